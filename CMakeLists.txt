@@ -15,7 +15,7 @@ option(KAFKASIM_TESTS "Build the tests" ON)
 option(KAFKASIM_SANITIZE "Address and undefined behaviour sanitizers" OFF)
 option(KAFKASIM_FUZZ "libFuzzer targets (clang)" OFF)
 option(KAFKASIM_COVERAGE "Count which lines of core are executed (gcov)" OFF)
-set(KAFKASIM_PROFILE "" CACHE STRING "generate: runs note what they execute; use: compile by that (tests/bench/tuned)")
+option(KAFKASIM_TUNED "Release builds with g++: compile the common paths by what they execute (tests/bench/tuning)" ON)
 # A subset of the folders, to work on one part of the tree alone; empty = everything.
 set(KAFKASIM_PARTS "" CACHE STRING "Folders to build (core/log;sim/kernel;...); empty = all")
 
@@ -55,15 +55,7 @@ if(KAFKASIM_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 
-if(KAFKASIM_PROFILE AND NOT CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  message(FATAL_ERROR "KAFKASIM_PROFILE needs g++, not ${CMAKE_CXX_COMPILER_ID}")
-endif()
-if(KAFKASIM_PROFILE STREQUAL generate)
-  add_compile_options(-fprofile-generate)
-  add_link_options(-fprofile-generate)
-elseif(KAFKASIM_PROFILE STREQUAL use)
-  add_compile_options(-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile)
-endif()
+
 
 find_package(Threads REQUIRED)
 find_package(Boost 1.74 REQUIRED COMPONENTS graph random)
@@ -146,9 +138,13 @@ set(FRONT_SOURCES ${SIM_SOURCES})
 set(FRONT_ROOMS "^sim/((cli|explore|import|plot|report|scenario|why)/|simulation_(settings|value))")
 list(FILTER FRONT_SOURCES INCLUDE REGEX "${FRONT_ROOMS}")
 list(FILTER SIM_SOURCES EXCLUDE REGEX "${FRONT_ROOMS}")
-set(WATCHERS sim/report/chronicle.cpp sim/report/chronicle_clients.cpp)  # but for these, which look on at each event
+set(WATCHERS sim/report/chronicle.cpp sim/report/chronicle_clients.cpp sim/report/lag_meter.cpp)  # but for these, which look on at each event
 list(REMOVE_ITEM FRONT_SOURCES ${WATCHERS})
 list(APPEND SIM_SOURCES ${WATCHERS})
+
+include(tests/bench/tuning/tuning.cmake)
+kafkasim_take_path(CORE_SOURCES core)
+kafkasim_take_path(SIM_SOURCES sim)
 
 set_source_files_properties(${ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Where scenarios and plot scripts are looked for when the program stands outside the source tree.
@@ -197,9 +193,16 @@ set_source_files_properties(${CMAKE_BINARY_DIR}/page_assets.cpp PROPERTIES SKIP_
                             SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -Wno-overlength-strings)
 target_sources(kafkasim_front PRIVATE ${CMAKE_BINARY_DIR}/page_assets.cpp)
 
+# What programs link: the system alone, or everything.
+add_library(kafkasim_system INTERFACE)
+target_link_libraries(kafkasim_system INTERFACE kafkasim_core)
+add_library(kafkasim_all INTERFACE)
+target_link_libraries(kafkasim_all INTERFACE kafkasim_system kafkasim_sim)
+kafkasim_tune_paths()
+
 if(EXISTS ${CMAKE_SOURCE_DIR}/sim/cli/main.cpp AND NOT KAFKASIM_PARTS)
   add_executable(kafkasim sim/cli/main.cpp)
-  target_link_libraries(kafkasim PRIVATE kafkasim_sim ${ALLOCATOR})
+  target_link_libraries(kafkasim PRIVATE kafkasim_all ${ALLOCATOR})
 endif()
 
 # `cmake --install`, and a Debian package (preset `deb`): the program, its scenarios and plots, completion, manual page.

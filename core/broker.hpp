@@ -83,8 +83,6 @@ class Broker {
   const LogDir& disk() const { return replicas_.disk(); }
   /// See Log::retire_below. Not for partitions of the offsets topic: a coordinator loads the whole log.
   void retire_below(TopicPartition tp, Offset offset) { replicas_.retire_below(tp, offset); }
-  /// See Log::share_with.
-  void share_log(TopicPartition tp, const Log& other) { replicas_.share_log(tp, other); }
 
   /// The log directory as this process leaves it, however it ended.
   LogDir take_disk() && { return std::move(replicas_).take_disk(); }

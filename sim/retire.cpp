@@ -21,9 +21,9 @@ namespace {
 // Below that it is not worth a walk.
 constexpr std::int64_t kWorthIt = 64;
 
-using Offsets = std::map<TopicPartition, Offset>;
+using LeastOffsets = std::map<TopicPartition, Offset>;
 
-void lower(Offsets& offsets, TopicPartition tp, Offset to) {
+void lower(LeastOffsets& offsets, TopicPartition tp, Offset to) {
   if (!to.known()) return;
   Offset& least = offsets.try_emplace(tp, to).first->second;
   least = std::min(least, to);
@@ -31,8 +31,8 @@ void lower(Offsets& offsets, TopicPartition tp, Offset to) {
 
 // Offsets that are named in messages: on the way, in a socket, in a queue, or parked at a broker. However late a
 // request is read, its answer is what it would have been; and whoever is told where to begin begins there.
-Offsets named_in_messages(const World& world) {
-  Offsets named;
+LeastOffsets named_in_messages(const World& world) {
+  LeastOffsets named;
   const auto fetched = [&](const auto& partitions) {
     for (const FetchRequest::Partition& part : partitions) lower(named, part.partition, part.fetch_offset);
   };
@@ -113,19 +113,21 @@ class Unanswered {
     for (const auto& [index, producer] : world.history.producers()) {
       const Host& host = world.hosts[index];
       if (!host.up()) continue;
-      producer.payloads.each([&](PayloadId id, const Payload& payload) {
-        if (payload.state == Payload::State::pending && id.client == host.node.value())
-          first_.try_emplace({payload.partition, id.client}, id);
+      std::int64_t open = producer.open_batches;
+      producer.payloads.each_from_the_end([&](PayloadId id, const Payload& payload) {
+        if (open == 0) return false;
+        if (payload.state != Payload::State::pending) return true;
+        first_[payload.partition][id.client] = id;
+        return --open > 0;
       });
     }
   }
-  bool before(TopicPartition tp, PayloadId id) const {
-    const auto first = first_.find({tp, id.client});
-    return first != first_.end() && first->second <= id;
-  }
+
+  /// By client: its first one for that partition.
+  const DenseMap<std::int32_t, PayloadId>& first(TopicPartition tp) { return first_[tp]; }
 
  private:
-  std::map<std::pair<TopicPartition, std::int32_t>, PayloadId> first_;
+  PartitionMap<DenseMap<std::int32_t, PayloadId>> first_;
 };
 
 using Cursor = core::HeldBatches::const_iterator;
@@ -138,12 +140,15 @@ Cursor first_from(const core::Log& log, Offset offset) {
 // Batches behind which an earlier one of their producer lies.
 std::set<PayloadId> overtakers(Cursor begin, Cursor end) {
   std::set<PayloadId> found;
-  std::map<std::int32_t, PayloadId> earliest;
+  DenseMap<std::int32_t, PayloadId> earliest;
   while (end != begin) {
     const PayloadId id = (--end)->payload;
-    const auto [first, fresh] = earliest.try_emplace(id.client, id);
-    if (first->second < id) found.insert(id);
-    first->second = std::min(first->second, id);
+    auto first = earliest.find(id.client);
+    if (first == earliest.end()) first = earliest.emplace(id.client, id).first;
+    if (first->second < id)
+      found.insert(id);
+    else
+      first->second = id;
   }
   return found;
 }
@@ -176,19 +181,19 @@ class Retirement {
   /// Below it no replica has anything. Unknown while one is down.
   Offset gone() const { return logs_.size() < replicas_.size() ? Offset{} : start_; }
 
-  void run(const Offsets& named, std::optional<Unanswered>& unanswered) {
+  void run(const LeastOffsets& named, std::optional<Unanswered>& unanswered) {
     if (logs_.size() < replicas_.size()) return;
     std::optional<Offset> upto = behind_readers(world_, tp_, stored_);
     if (!upto) return;
     if (const auto at = named.find(tp_); at != named.end()) *upto = std::min(*upto, at->second);
     if (*upto < world_.history.retired(tp_).end() + kWorthIt) return;
     if (!unanswered) unanswered.emplace(world_);
-    read(*upto, *unanswered);
+    read(*upto, unanswered->first(tp_));
     for (const BrokerId id : replicas_) running(world_, id).retire_below(tp_, world_.history.retired(tp_).end());
   }
 
  private:
-  void read(Offset upto, const Unanswered& unanswered) {
+  void read(Offset upto, const DenseMap<std::int32_t, PayloadId>& unanswered) {
     const Offset from = world_.history.retired(tp_).end();
     std::vector<Cursor> at;
     std::set<Offset> openings;
@@ -199,9 +204,12 @@ class Retirement {
         openings.insert(segment->base);
     }
     const Cursor end = logs_.front()->batches().end();
-    const std::set<PayloadId> ahead = overtakers(at.front(), end);
+    const std::set<PayloadId> ahead =
+        world_.history.partition(tp_).overtaken ? overtakers(at.front(), end) : std::set<PayloadId>{};
     for (Cursor batch = at.front(); batch != end && batch->next_offset() <= upto; ++batch) {
-      if (batch->kept || unanswered.before(tp_, batch->payload) || !same_everywhere(*batch, at)) return;
+      const auto open = unanswered.find(batch->payload.client);
+      if (batch->kept || (open != unanswered.end() && open->second <= batch->payload) || !same_everywhere(*batch, at))
+        return;
       world_.history.retire(tp_, *batch, openings.contains(batch->base_offset), ahead.contains(batch->payload));
     }
   }
@@ -224,23 +232,11 @@ class Retirement {
 
 }  // namespace
 
-void share_batches(World& world) {
-  const View view{world};
-  for (const auto& [tp, registration] : view.metadata().partitions) {
-    const core::Partition* first = nullptr;
-    for (const BrokerId id : registration.replicas) {
-      const core::Partition* const replica = view.replica(tp, id);
-      if (first != nullptr && replica != nullptr) running(world, id).share_log(tp, first->log());
-      if (first == nullptr) first = replica;
-    }
-  }
-}
-
 void retire_verified(World& world) {
   if (!world.plan->may_retire || world.phase != Phase::traffic) return;
-  const Offsets named = named_in_messages(world);
+  const LeastOffsets named = named_in_messages(world);
   std::optional<Unanswered> unanswered;  // asked for seldom
-  Offsets gone;
+  LeastOffsets gone;
   for (const auto& [tp, registration] : View{world}.metadata().partitions) {
     const Catalogue& names = *world.plan->names;
     if (tp.topic == names.offsets_topic || tp.topic == names.transactions_topic) continue;  // coordinators load all

@@ -5,9 +5,6 @@ namespace kafkasim::sim {
 
 struct World;
 
-/// What replicas hold alike lies in memory once. Nobody can tell.
-void share_batches(World& world);
-
 /// Lets the judge read the part of each partition's log that is the same on all replicas, cannot be cut off again, and
 /// lies behind everybody who reads; then the replicas forget it. Nothing that happens in a run depends on it: whatever
 /// else is asked of a log is answered as before.

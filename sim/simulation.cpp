@@ -65,12 +65,10 @@ bool Simulation::step() {
     world_.touched = 0;
     dispatch(event);
     if ((world_.touched & world_.recorder.domains()) != 0) world_.recorder.observe(view());
-    if (!world_.plan->watchful.empty()) observe_timeline(world_);
+    // A restart goes on after events that touch nothing, too.
+    if ((world_.touched & world_.awaited) != 0 || world_.awaited == domain::all) observe_timeline(world_);
   }
-  if (events() % kTidyEvery == 0) {
-    share_batches(world_);
-    retire_verified(world_);
-  }
+  if (events() % kTidyEvery == 0) retire_verified(world_);
   if (world_.phase == Phase::traffic && !world_.scenario().duration && world_.timeline.unfinished == 0 &&
       !world_.timeline.over) {
     world_.timeline.over = true;
@@ -107,6 +105,7 @@ const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
   INVARIANT(scenario->timeline.size() == world_.scenario().timeline.size(), "the same entries stand in both scenarios");
   auto plan = std::make_shared<Plan>(*world_.plan);
   plan->scenario = std::move(scenario);
+  world_.awaited = domain::all;
   world_.plan = std::move(plan);
   return *world_.plan;
 }

@@ -91,6 +91,7 @@ bool Simulation::change_settings(const Simulation& was, const Simulation& shall)
   for (std::size_t i = 0; i < hosts; ++i) after.hosts[i].timers = before.hosts[i].timers;
   if (!change_state(world_, before, after)) return false;
   world_.plan = shall.world_.plan;
+  world_.awaited = domain::all;
   for (Host& host : world_.hosts) {
     if (!set_timers(world_, was.world_, shall.world_, host.index)) return false;
     const bool client = host.role == Role::producer || host.role == Role::consumer;

@@ -37,7 +37,8 @@ const Host* View::broker_host(BrokerId id) const {
   // Brokers are the first hosts and numbered from 1, mostly.
   const auto likely = static_cast<std::size_t>(id.value()) - 1;
   if (likely < world_->hosts.size())
-    if (const Host& host = world_->hosts[likely]; host.role == Role::broker && host.node == id) return &host;
+    if (const Host& host = world_->hosts[likely]; host.role == Role::broker && host.node == id) [[likely]]
+      return &host;
   for (const Host& host : world_->hosts)
     if (host.role == Role::broker && host.node == id) return &host;
   return nullptr;

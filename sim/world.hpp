@@ -67,6 +67,14 @@ struct Plan {
 class EventObserver;
 
 struct World {
+  // Compiled once, in world.cpp: they are those of every process and of all that these hold.
+  World();
+  World(const World&);
+  World(World&&) noexcept;
+  World& operator=(const World&);
+  World& operator=(World&&) noexcept;
+  ~World();
+
   std::shared_ptr<const Plan> plan;
   Scheduler scheduler;
   SeededLuck luck;
@@ -85,6 +93,7 @@ struct World {
   std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
   Phase phase = Phase::traffic;
   Domains touched = domain::all;
+  Domains awaited = domain::all;  // by the timeline, as of its last look; all: an entry has moved on since
   std::uint64_t next_incarnation = 1;
   std::int32_t next_client_node = 1001;
   Outbox outbox;                      // scratch; empty between events
@@ -96,7 +105,7 @@ struct World {
 
   FIELDS(scheduler, luck, network, hosts, producers, consumers, queues, timeline, history, invariants, splits, recorder,
          last_metadata, contents, processed, phase, touched, next_incarnation, next_client_node)
-  NOT_STATE(plan, outbox, observer)
+  NOT_STATE(plan, awaited, outbox, observer)
 };
 
 }  // namespace kafkasim::sim

@@ -1,6 +1,8 @@
 find_package(Catch2 REQUIRED)
 add_compile_definitions(CATCH_CONFIG_FAST_COMPILE)  # an exception ends the test case instead of the assertion
 
+add_compile_options($<$<CONFIG:Release>:-O1>)  # their time goes into what they test
+
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 kafkasim_sources(TEST_SOURCES tests)
 if(KAFKASIM_PARTS)
@@ -38,10 +40,10 @@ set_source_files_properties(support/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS 
 
 add_executable(kafkasim_tests ${TEST_SOURCES})
 set_target_properties(kafkasim_tests PROPERTIES UNITY_BUILD_MODE GROUP)
-target_link_libraries(kafkasim_tests PRIVATE kafkasim_sim Catch2::Catch2)
+target_link_libraries(kafkasim_tests PRIVATE kafkasim_all Catch2::Catch2)
 target_compile_definitions(kafkasim_tests PRIVATE KAFKASIM_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
                            KAFKASIM_BINARY_DIR="${CMAKE_BINARY_DIR}")
-target_compile_options(kafkasim_tests PRIVATE $<$<CONFIG:Release>:-O1>)
+
 target_precompile_headers(kafkasim_tests PRIVATE <spdlog/spdlog.h> <fmt/format.h> [["sim/world.hpp"]] [["sim/view.hpp"]]
                           [["tests/support/catch.hpp"]])
 # Two processes of much the same length: tests that run whole scenarios, and the others.
@@ -65,7 +67,7 @@ if(NOT KAFKASIM_PARTS)
   add_test(NAME live_pages COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page/live.py $<TARGET_FILE:kafkasim>)
   set_tests_properties(pages live_pages PROPERTIES SKIP_RETURN_CODE 77)
   add_executable(kafkasim_half_way same_bytes/half_way.cpp)
-  target_link_libraries(kafkasim_half_way PRIVATE kafkasim_sim)
+  target_link_libraries(kafkasim_half_way PRIVATE kafkasim_all)
   add_test(NAME determinism COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism release)
   add_test(NAME mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism mutants)
   set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

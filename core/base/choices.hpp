@@ -35,6 +35,8 @@ class Choices {
   virtual ~Choices() = default;
   /// A number in [0, bound). bound > 0.
   virtual std::uint64_t below(Choice what, std::uint64_t bound) = 0;
+  /// The widest question there is: what a distribution turns into a value.
+  virtual std::uint64_t word(Choice what) { return below(what, ~std::uint64_t{0}); }
   /// Answers questions that concern `subject` alone (a topic, a group, a peer): how often it is asked about others does
   /// not move its answers. Valid for the questions of one step.
   virtual Choices& about(std::string_view /*subject*/) { return *this; }

@@ -16,13 +16,18 @@ class InvariantViolation : public std::logic_error {
 
 [[noreturn, gnu::cold]] void fail_invariant(std::string_view condition, std::string_view reason, std::string_view file,
                                             int line);
+/// `what`: "line: reason (condition)". Two words are all that each of many thousand places has to prepare.
+[[noreturn, gnu::cold]] void fail_invariant(const char* file, const char* what);
 
 }  // namespace kafkasim
 
+#define KAFKASIM_TEXT(token) #token
+#define KAFKASIM_TEXT_OF(macro) KAFKASIM_TEXT(macro)
+
 /// `INVARIANT(condition, "what is always true")`. Split `a && b` into two; write an implication as `if (a) INVARIANT(b,
 /// ...)`.
-#define INVARIANT(condition, reason)                                      \
-  do {                                                                    \
-    if (!(condition)) [[unlikely]]                                        \
-      ::kafkasim::fail_invariant(#condition, reason, __FILE__, __LINE__); \
+#define INVARIANT(condition, reason)                                                                    \
+  do {                                                                                                  \
+    if (!(condition)) [[unlikely]]                                                                      \
+      ::kafkasim::fail_invariant(__FILE__, KAFKASIM_TEXT_OF(__LINE__) ": " reason " (" #condition ")"); \
   } while (false)

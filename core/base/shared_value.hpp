@@ -14,9 +14,11 @@ template <class T>
 class SharedValue {
  public:
   using element_type = const T;
+  static constexpr bool kRelocatable = true;
 
   SharedValue() = default;
-  explicit SharedValue(T value) : node_{new Node{std::move(value)}} {}
+  explicit SharedValue(T&& value) : node_{new Node{std::move(value)}} {}
+  explicit SharedValue(const T& value) : node_{new Node{value}} {}
 
   explicit operator bool() const { return node_ != nullptr; }
   const T& operator*() const { return node_->value; }
@@ -30,6 +32,7 @@ class SharedValue {
  private:
   struct Node : boost::intrusive_ref_counter<Node, boost::thread_unsafe_counter> {
     explicit Node(T&& of) : value{std::move(of)} {}
+    explicit Node(const T& of) : value{of} {}
     T value;
   };
   boost::intrusive_ptr<const Node> node_;

@@ -33,10 +33,8 @@ constexpr Instant at_nanoseconds(std::int64_t value) { return Instant{Duration{v
 
 /// `from + span`, or kNever when either is infinite.
 constexpr Instant later(Instant from, Duration span) {
-  const std::int64_t limit = std::numeric_limits<std::int64_t>::max();
-  if (from == kNever) return kNever;
-  if (from > kStart && span.count() > limit - nanoseconds(from)) return kNever;
-  return from + span;
+  std::int64_t sum = 0;
+  return __builtin_add_overflow(nanoseconds(from), span.count(), &sum) || from == kNever ? kNever : at_nanoseconds(sum);
 }
 
 }  // namespace kafkasim

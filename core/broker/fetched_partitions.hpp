@@ -28,10 +28,10 @@ class FetchedPartitions {
   using const_iterator = const Partition*;
 
   FetchedPartitions() = default;
-  explicit FetchedPartitions(std::vector<Partition>&& all) { renew(0, std::move(all)); }
+  explicit FetchedPartitions(FetchRequest::Partitions&& all) { renew(0, std::move(all)); }
 
   /// From now on these, of which the first `kept` are as before.
-  void renew(std::size_t kept, std::vector<Partition>&& all) {
+  void renew(std::size_t kept, FetchRequest::Partitions&& all) {
     INVARIANT(kept <= all.size(), "what is kept is among them");
     const bool known = kept > 0 && !empty();  // the mask has those that are kept
     const std::uint64_t mask = known ? node_->mask : 0;
@@ -67,7 +67,7 @@ class FetchedPartitions {
  private:
   // Counted without a fence.
   struct Node : boost::intrusive_ref_counter<Node, boost::thread_unsafe_counter> {
-    std::vector<Partition> all;
+    FetchRequest::Partitions all;
     std::uint64_t mask = 0;
   };
   using Pointer = boost::intrusive_ptr<Node>;

@@ -1,6 +1,5 @@
 // What a fetcher thread does with answers (R2.5-R2.7, R2.36).
 #include <algorithm>
-#include <boost/container/small_vector.hpp>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -9,8 +8,9 @@
 namespace kafkasim::core {
 
 void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in) {
-  boost::container::small_vector<TopicPartition, 8> to_the_end;
-  std::size_t asked = response.partitions.empty() ? 0 : first_answered(response);
+  Few<TopicPartition, 8> to_the_end;
+  std::size_t asked = response.partitions.empty() ? requested_.size() : first_answered(response);
+  untouched_ = std::min(untouched_, asked);
   for (const FetchResponse::Partition& answer : response.partitions) {
     const TopicPartition tp = answer.partition;
     while (asked < requested_.size() && requested_[asked].partition != tp) ++asked;
@@ -26,7 +26,7 @@ void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in)
   for (const TopicPartition tp : to_the_end) {
     const auto at = std::find(partitions_.rbegin(), partitions_.rend(), tp);
     INVARIANT(at != partitions_.rend(), "what brought data is still copied");
-    std::rotate(at.base() - 1, at.base(), partitions_.end());
+    for (auto place = at.base(); place != partitions_.end(); ++place) std::iter_swap(place - 1, place);
   }
   if (out_of_range_.empty()) {
     run(in);
@@ -38,10 +38,10 @@ void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in)
 // Its place in the request. What brings data stands last there.
 std::size_t FetcherThread::first_answered(const FetchResponse& response) const {
   const TopicPartition first = response.partitions.front().partition;
-  const auto at = std::find_if(requested_.rbegin(), requested_.rend(),
-                               [first](const FetchRequest::Partition& part) { return part.partition == first; });
-  INVARIANT(at != requested_.rend(), "a leader answers what was asked");
-  return static_cast<std::size_t>(requested_.rend() - at) - 1;
+  std::size_t behind = requested_.size();
+  while (behind > 0 && requested_[behind - 1].partition != first) --behind;
+  INVARIANT(behind > 0, "a leader answers what was asked");
+  return behind - 1;
 }
 
 void FetcherThread::settle(TopicPartition tp, const FollowerStep& step, const FetchRequest::Partition& requested,

@@ -36,6 +36,7 @@ void FetcherThread::add(TopicPartition tp) {
 
 void FetcherThread::remove(TopicPartition tp) {
   delayed_until_.erase(tp);
+  untouched_ = 0;
   if (std::erase(partitions_, tp) > 0 && named_) ++*named_;
 }
 
@@ -102,15 +103,16 @@ void FetcherThread::run(FetcherTurn& in) {
 
 // What is fetched is settled before the connection stands (the blocking sender connects inside the call).
 bool FetcherThread::build_fetch(FetcherTurn& in) {
-  std::erase_if(delayed_until_, [&](const auto& delayed) { return delayed.second <= in.turn.now; });
+  if (!delayed_until_.empty())
+    std::erase_if(delayed_until_, [&](const auto& delayed) { return delayed.second <= in.turn.now; });
   const std::uint64_t unrest = std::exchange(unrest_, in.replicas.unrest());
   const bool undisturbed = unrest == unrest_ && delayed_until_.empty();
   requested_.reserve(partitions_.size());
-  std::size_t size = 0;
   // What they ask for stands as it was, but for those that were answered: mostly the last few.
   const std::size_t asked = undisturbed ? std::min(requested_.size(), partitions_.size()) : 0;
+  std::size_t size = std::min(untouched_, asked);
   while (size < asked && requested_[size].partition == partitions_[size]) ++size;
-  as_before_ = size;
+  untouched_ = as_before_ = size;
   for (std::size_t i = size; i < partitions_.size(); ++i) {
     const TopicPartition tp = partitions_[i];
     if (undisturbed && size < requested_.size() && requested_[size].partition == tp) {
@@ -123,7 +125,7 @@ bool FetcherThread::build_fetch(FetcherTurn& in) {
     if (size == requested_.size()) requested_.emplace_back();
     requested_[size++] = partition->next_fetch(config_.replica_fetch_max_bytes);
   }
-  requested_.resize(size);
+  requested_.cut_to(size);
   return !requested_.empty();
 }
 

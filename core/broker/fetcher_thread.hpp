@@ -51,7 +51,7 @@ class FetcherThread {
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
   FIELDS(self_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_, as_before_,
-         unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_)
+         untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_)
 
  private:
   void run(FetcherTurn& in);
@@ -78,9 +78,10 @@ class FetcherThread {
   State state_ = State::asleep;
   std::vector<TopicPartition> partitions_;  // in fetch order: what brought data goes to the end
   std::map<TopicPartition, Instant> delayed_until_;
-  std::vector<FetchRequest::Partition> requested_;  // of the Fetch built last; the partition of an answered one: none
-  std::size_t as_before_ = 0;                       // so many at its head stand as they were in the one before
-  std::uint64_t unrest_ = 0;                        // of the replicas, when it was built
+  FetchRequest::Partitions requested_;  // of the Fetch built last; the partition of an answered one: none
+  std::size_t as_before_ = 0;           // so many at its head stand as they were in the one before
+  std::size_t untouched_ = 0;           // of those: neither answered nor moved since
+  std::uint64_t unrest_ = 0;            // of the replicas, when it was built
   std::vector<FetchRequest::Partition> out_of_range_;  // of the ListOffsets in flight
   /// Partitions that the next Fetch names: those that have changed since the last one, or all in a new session.
   std::optional<std::size_t> named_;

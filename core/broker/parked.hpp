@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/broker/fetched_partitions.hpp"
 #include "core/broker/purgatory.hpp"
@@ -36,7 +37,7 @@ struct ParkedProduce {
   };
   RequestToken token;
   Instant deadline = kNever;
-  std::vector<Part> partitions;
+  Few<Part, 1> partitions;
   std::vector<Marked> markers{};
 
   bool complete() const {

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <boost/container/flat_map.hpp>
+#include <boost/container/vector.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <utility>
-#include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/invariant.hpp"
@@ -80,7 +80,8 @@ class PartitionTable {
   }
 
   Map partitions_;
-  std::vector<std::vector<std::uint32_t>> places_;  // by topic and number: where in partitions_
+  boost::container::vector<boost::container::vector<std::uint32_t>>
+      places_;  // by topic and number: where in partitions_
 };
 
 }  // namespace kafkasim::core

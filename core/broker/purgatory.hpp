@@ -2,14 +2,13 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/flat_set.hpp>
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/ring.hpp"
 #include "core/broker/fetched_partitions.hpp"
 #include "core/protocol/effects.hpp"
 
@@ -24,7 +23,9 @@ std::uint64_t mask_of_all(const Partitions& partitions) {
 }
 template <class Partitions>
 bool names(const Partitions& partitions, TopicPartition tp) {
-  return std::any_of(partitions.begin(), partitions.end(), [tp](const auto& part) { return part.partition == tp; });
+  for (const auto& part : partitions)
+    if (part.partition == tp) return true;
+  return false;
 }
 inline std::uint64_t mask_of_all(const FetchedPartitions& partitions) { return partitions.mask(); }
 inline bool names(const FetchedPartitions& partitions, TopicPartition tp) { return partitions.find(tp) != nullptr; }
@@ -39,23 +40,26 @@ class Purgatory {
   Purgatory() = default;
   explicit Purgatory(TimerKind timer) : timer_{timer, 0} {}
 
-  void park(Operation operation, Turn& turn) {
-    const Number number = next_++;
+  void park(Operation&& operation, Turn& turn) {
+    arm(operation.deadline, turn);
     const std::uint64_t mask = mask_of_all(operation.partitions);
-    deadlines_.insert({operation.deadline, number});
-    parked_.push_back({number, mask, std::move(operation)});
-    arm(turn);
+    parked_.emplace_back(next_++, mask, std::move(operation));
   }
 
   /// Of the next operation that is parked.
   Number next_number() const { return next_; }
 
-  /// Those that wait for this partition, in order of arrival.
-  boost::container::small_vector<Number, 8> watching(TopicPartition tp) const {
-    boost::container::small_vector<Number, 8> numbers;
-    for (const Parked& parked : parked_)
-      if ((parked.mask & mask_of(tp)) != 0 && names(parked.operation.partitions, tp)) numbers.push_back(parked.number);
-    return numbers;
+  /// answered(operation) for those that wait for this partition, in order of arrival; true: it waits no more.
+  template <class Answered>
+  void check(TopicPartition tp, Answered&& answered) {
+    const std::uint64_t bit = mask_of(tp);
+    for (std::size_t at = 0; at < parked_.size();) {
+      Parked& parked = parked_[at];
+      if ((parked.mask & bit) != 0 && names(parked.operation.partitions, tp) && answered(parked.operation))
+        parked_.erase(at);
+      else
+        ++at;
+    }
   }
 
   /// Null when it is gone already.
@@ -68,29 +72,32 @@ class Purgatory {
     const auto at = locate(number);
     INVARIANT(at != parked_.end(), "only a parked operation is taken");
     Operation operation = std::move(at->operation);
-    parked_.erase(at);
-    const auto erased = deadlines_.erase({operation.deadline, number});
-    INVARIANT(erased == 1, "what is parked has a deadline");
+    parked_.erase(at.index());
     return operation;
   }
 
   /// The timer rang: those whose time is over, oldest deadline first. Arms the timer again.
   std::vector<Operation> expire(Turn& turn) {
     std::vector<Operation> expired;
-    armed_ = kNever;
-    while (!deadlines_.empty() && deadlines_.begin()->first <= turn.now) {
-      expired.push_back(take(deadlines_.begin()->second));
+    Instant next = kNever;
+    for (Parked& parked : parked_) {
+      if (parked.operation.deadline <= turn.now)
+        expired.push_back(std::move(parked.operation));  // its deadline stays
+      else
+        next = std::min(next, parked.operation.deadline);
     }
-    arm(turn);
+    parked_.erase_if([&](const Parked& parked) { return parked.operation.deadline <= turn.now; });
+    if (expired.size() > 1)
+      std::stable_sort(expired.begin(), expired.end(),
+                       [](const Operation& a, const Operation& b) { return a.deadline < b.deadline; });
+    armed_ = kNever;
+    arm(next, turn);
     return expired;
   }
 
   /// The peer is gone: nobody waits for the answers.
   void forget(std::uint32_t connection) {
-    std::vector<Number> gone;
-    for (const Parked& parked : parked_)
-      if (parked.operation.token.connection == connection) gone.push_back(parked.number);
-    for (const Number number : gone) take(number);
+    parked_.erase_if([connection](const Parked& parked) { return parked.operation.token.connection == connection; });
   }
 
   std::size_t size() const { return parked_.size(); }
@@ -101,10 +108,11 @@ class Purgatory {
   }
 
   friend bool operator==(const Purgatory&, const Purgatory&) = default;
-  FIELDS(timer_, parked_, deadlines_, next_, armed_)
+  FIELDS(timer_, parked_, next_, armed_)
 
  private:
   struct Parked {
+    Parked(Number its, std::uint64_t bits, Operation&& what) : number{its}, mask{bits}, operation{std::move(what)} {}
     Number number = 0;
     std::uint64_t mask = 0;  // of its partitions: most of the others need not be compared
     Operation operation;
@@ -119,17 +127,14 @@ class Purgatory {
     return at != parked_.end() && at->number == number ? at : parked_.end();
   }
 
-  void arm(Turn& turn) {
-    if (deadlines_.empty() || deadlines_.begin()->first >= armed_) return;
-    armed_ = deadlines_.begin()->first;
-    turn.out.timer(timer_, armed_);
+  void arm(Instant at, Turn& turn) {
+    if (at < armed_) turn.out.timer(timer_, armed_ = at);
   }
 
   TimerKey timer_;
-  std::vector<Parked> parked_;  // by number
-  boost::container::flat_set<std::pair<Instant, Number>> deadlines_;
+  Ring<Parked> parked_;  // by number
   Number next_ = 0;
-  Instant armed_ = kNever;
+  Instant armed_ = kNever;  // no deadline lies before
 };
 
 }  // namespace kafkasim::core

@@ -38,13 +38,12 @@ void ReplicaManager::on_delete_records(RequestToken from, const DeleteRecordsReq
 void ReplicaManager::recheck_deletes(TopicPartition tp, Turn& turn) {
   if (deletes_.size() == 0) return;
   const Partition* here = partition(tp);
-  for (const auto number : deletes_.watching(tp)) {
-    const ParkedDelete* parked = deletes_.find(number);
-    INVARIANT(parked != nullptr, "an answer parks nothing");
-    const bool leads = here != nullptr && here->is_leader();
-    if (!leads || here->low_watermark(image()) >= parked->partitions.front().up_to)
-      answer_delete(deletes_.take(number), turn);
-  }
+  deletes_.check(tp, [&](const ParkedDelete& parked) {
+    const bool waits =
+        here != nullptr && here->is_leader() && here->low_watermark(image()) < parked.partitions.front().up_to;
+    if (!waits) answer_delete(parked, turn);
+    return !waits;
+  });
 }
 
 // What it says is what is true now: done, led by somebody else, or not in time.

@@ -12,9 +12,7 @@ void ReplicaManager::check_dirs(Turn& turn) {
     if (disk_.dirs[dir].broken && !disk_.dirs[dir].offline) fail_dir(dir, turn);
 }
 
-bool ReplicaManager::can_write(TopicPartition tp, std::int64_t bytes, Turn& turn) {
-  const auto takes_all = [](const DirState& dir) { return dir.capacity == kUnlimited && !dir.broken; };
-  if (std::all_of(disk_.dirs.begin(), disk_.dirs.end(), takes_all)) return true;  // whichever it lies in
+bool ReplicaManager::dir_takes(TopicPartition tp, std::int64_t bytes, Turn& turn) {
   const auto found = disk_.replicas.find(tp);
   INVARIANT(found != disk_.replicas.end(), "a hosted replica lies in a directory");
   const std::int32_t number = found->second.dir;

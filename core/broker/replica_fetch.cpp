@@ -1,6 +1,5 @@
 // Fetch: read or wait (R2.10-R2.14); ListOffsets and OffsetForLeaderEpoch.
 #include <algorithm>
-#include <boost/container/small_vector.hpp>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -42,14 +41,14 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   fetch.max_bytes = std::min(request.max_bytes, config_.fetch_max_bytes);
   fetch.min_bytes = static_cast<std::int32_t>(std::min<std::int64_t>(request.min_bytes, fetch.max_bytes));
   fetch.read_committed = request.read_committed;
-  fetch.rack_id = std::move(request.rack_id);
+  if (!request.rack_id.empty()) fetch.rack_id = std::move(request.rack_id);
   const bool by_follower = request.replica_id.known();
   FetchSession* const session = by_follower ? &continue_session(from, request, turn) : nullptr;
   fetch.partitions = by_follower ? session->partitions : FetchedPartitions{std::move(request.partitions)};
 
   FetchResponse response;
   Budget budget{fetch.max_bytes};
-  boost::container::small_vector<TopicPartition, 8> moved;
+  Few<TopicPartition, 8> moved;
   bool at_once = request.max_wait <= Duration::zero() || fetch.partitions.empty();
   const bool may_be_idle = by_follower && !stale_epoch(request.replica_id, request.replica_epoch, image());
   const View now = view(turn);
@@ -145,11 +144,11 @@ void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
 }
 
 void ReplicaManager::recheck_fetches(TopicPartition tp, Turn& turn) {
-  if (fetches_.size() == 0) return;
-  for (const auto number : fetches_.watching(tp)) {
-    const ParkedFetch* fetch = fetches_.find(number);
-    if (fetch != nullptr && satisfied(*fetch, tp)) answer_fetch(fetches_.take(number), turn);
-  }
+  fetches_.check(tp, [&](const ParkedFetch& fetch) {
+    if (!satisfied(fetch, tp)) return false;
+    answer_fetch(fetch, turn);
+    return true;
+  });
 }
 
 // With min.bytes = 1 the touched partition decides alone: the others did not satisfy the fetch when they last changed.
@@ -233,13 +232,9 @@ std::size_t ReplicaManager::quiet_in(const ParkedFetch& fetch) const {
   return 0;
 }
 
-void ReplicaManager::disturb(TopicPartition tp, const Turn& turn) {
-  for (FetchSession& session : sessions_) {
-    if ((session.mask & mask_of(tp)) == 0) continue;
-    const FetchRequest::Partition* const part = session.partitions.find(tp);
-    if (part == nullptr) continue;
+void ReplicaManager::disturb(FetchSession& session, TopicPartition tp, const Turn& turn) {
+  if (const FetchRequest::Partition* const part = session.partitions.find(tp))
     disturb_from(session, static_cast<std::size_t>(part - session.partitions.begin()), turn);
-  }
 }
 
 void ReplicaManager::disturb_all(const Turn& turn) {

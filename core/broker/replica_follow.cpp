@@ -7,8 +7,7 @@ namespace kafkasim::core {
 FollowerStep ReplicaManager::follow(const FetchResponse::Partition& response, const FetchRequest::Partition& requested,
                                     Turn& turn) {
   Partition* partition = find(requested.partition);
-  std::int64_t bytes = 0;
-  for (const Batch& batch : response.records) bytes += batch.size_bytes;
+  const std::int64_t bytes = response.records.size_bytes();
   if (partition == nullptr || (bytes > 0 && !can_write(requested.partition, bytes, turn))) {
     INVARIANT(disk_.offline(requested.partition), "a fetcher fetches for hosted replicas");
     FollowerStep failed;

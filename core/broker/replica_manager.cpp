@@ -214,10 +214,6 @@ void ReplicaManager::set(const BrokerConfig& config, Turn& turn) {
   wake_cleaner(turn);
 }
 
-void ReplicaManager::share_log(TopicPartition tp, const Log& other) {
-  if (Partition* known = find(tp)) known->log().share_with(other);
-}
-
 void ReplicaManager::retire_below(TopicPartition tp, Offset offset) {
   if (Partition* known = find(tp)) known->log().retire_below(offset);
 }

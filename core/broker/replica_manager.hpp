@@ -130,8 +130,7 @@ class ReplicaManager {
   void set(const BrokerConfig& config, Turn& turn);
   /// Batches wholly below `offset` are never needed again here (see Log::retire_below).
   void retire_below(TopicPartition tp, Offset offset);
-  /// See Log::share_with.
-  void share_log(TopicPartition tp, const Log& other);
+
   std::size_t parked_produces() const { return produces_.size(); }
   std::size_t parked_fetches() const { return fetches_.size(); }
   const Purgatory<ParkedFetch>& waiting_fetches() const { return fetches_; }
@@ -164,8 +163,8 @@ class ReplicaManager {
 
   /// Partitions that grew in one step, and those of them whose high watermark moved with it.
   struct Appended {
-    boost::container::small_vector<TopicPartition, 4> grown;
-    boost::container::small_vector<TopicPartition, 4> moved;
+    Few<TopicPartition, 4> grown;
+    Few<TopicPartition, 4> moved;
   };
 
   // Something happened to a partition: its waiters are looked at again (R2.13, R2.40, R2.43).
@@ -192,7 +191,11 @@ class ReplicaManager {
   FetchSession& continue_session(RequestToken from, FetchRequest& request, const Turn& turn);
   std::size_t quiet_in(const ParkedFetch& fetch) const;
   /// Something is about to happen to the partition that a follower may have to hear of, or that its times count for.
-  void disturb(TopicPartition tp, const Turn& turn);
+  void disturb(TopicPartition tp, const Turn& turn) {
+    for (FetchSession& session : sessions_)
+      if ((session.mask & mask_of(tp)) != 0) disturb(session, tp, turn);
+  }
+  void disturb(FetchSession& session, TopicPartition tp, const Turn& turn);
   void disturb_all(const Turn& turn);
   /// Only the first `to` are quiet from now on.
   void disturb_from(FetchSession& session, std::size_t to, const Turn& turn);
@@ -202,7 +205,12 @@ class ReplicaManager {
   void check_dirs(Turn& turn);
   void fail_dir(std::size_t dir, Turn& turn);
   /// The directory of `tp` takes `bytes` more. False: it does not, and is offline from now on.
-  bool can_write(TopicPartition tp, std::int64_t bytes, Turn& turn);
+  bool can_write(TopicPartition tp, std::int64_t bytes, Turn& turn) {
+    for (const DirState& dir : disk_.dirs)
+      if (dir.capacity != kUnlimited || dir.broken) return dir_takes(tp, bytes, turn);
+    return true;  // whichever it lies in
+  }
+  bool dir_takes(TopicPartition tp, std::int64_t bytes, Turn& turn);
   std::int64_t used_bytes(std::int32_t dir) const;
   // replica_retention.cpp
   bool retention_matters(const Turn& turn) const;

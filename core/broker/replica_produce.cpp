@@ -154,18 +154,18 @@ void ReplicaManager::on_high_watermark(Partition& partition, Turn& turn) {
 void ReplicaManager::recheck_produces(TopicPartition tp, Turn& turn) {
   if (produces_.size() == 0) return;
   const Partition* partition = find(tp);
-  for (const auto number : produces_.watching(tp)) {
-    ParkedProduce* produce = produces_.find(number);
-    if (produce == nullptr) continue;
-    for (ParkedProduce::Part& part : produce->partitions) {
+  produces_.check(tp, [&](ParkedProduce& produce) {
+    for (ParkedProduce::Part& part : produce.partitions) {
       if (part.partition != tp || part.done || !part.required_offset.known()) continue;  // a group coordinator's marker
       const std::optional<ErrorCode> verdict =
           partition == nullptr ? missing(tp) : partition->check_produce(part.required_offset);
       part.done = verdict.has_value();
       part.error = verdict.value_or(ErrorCode::NONE);
     }
-    if (produce->complete()) answer_produce(produces_.take(number), turn);
-  }
+    if (!produce.complete()) return false;
+    answer_produce(produce, turn);
+    return true;
+  });
 }
 
 void ReplicaManager::answer_produce(const ParkedProduce& produce, Turn& turn) const {

@@ -206,10 +206,8 @@ void ClientMetadata::raise_epoch(TopicPartition tp, LeaderEpoch seen, Turn& turn
   turn.out.note(LeaderLearned{tp, BrokerId{}, seen});
 }
 
-Instant ClientMetadata::next_deadline(const NetworkClient& network, Instant now) const {
-  if (in_flight_) return kNever;
-  const Instant due = std::max(wanted_at(), look_at_);
-  if (due > now) return due;
+/// Of a refresh that is due.
+Instant ClientMetadata::next_chance(const NetworkClient& network, Instant now) const {
   if (tried_at_ != now)
     return now;  // it became due after maybe_update was called: the thread's next turn begins at once
   // Due, but nobody can take the request: a connection, a reply or an expiry changes that, or the end of a back-off.
@@ -240,8 +238,8 @@ std::int32_t ClientMetadata::partition_count(TopicId topic) const {
   return it == partition_counts_.end() ? 0 : it->second;
 }
 
-boost::container::small_vector<std::int32_t, 16> ClientMetadata::available(TopicId topic) const {
-  boost::container::small_vector<std::int32_t, 16> numbers;
+Few<std::int32_t, 16> ClientMetadata::available(TopicId topic) const {
+  Few<std::int32_t, 16> numbers;
   for (auto it = leaders_.lower_bound(TopicPartition{topic, 0}); it != leaders_.end() && it->first.topic == topic; ++it)
     if (it->second.id.known()) numbers.push_back(it->first.partition);
   return numbers;

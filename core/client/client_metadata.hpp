@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <boost/container/flat_map.hpp>
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/network/network_client.hpp"
 #include "core/protocol/config.hpp"
@@ -83,7 +84,10 @@ class ClientMetadata {
   /// Until then neither maybe_update nor start_over does anything, nor draws, as long as no reply comes.
   Instant rests_until() const { return std::min(in_flight_ ? kNever : wanted_at(), start_over_at()); }
   /// When maybe_update has something to do; kNever while a request is in flight.
-  Instant next_deadline(const NetworkClient& network, Instant now) const;
+  Instant next_deadline(const NetworkClient& network, Instant now) const {
+    const Instant due = in_flight_ ? kNever : std::max(wanted_at(), look_at_);
+    return due > now ? due : next_chance(network, now);
+  }
 
   // --- what is believed ---------------------------------------------------------------------------------------------
   Leader leader(TopicPartition tp) const;
@@ -96,7 +100,7 @@ class ClientMetadata {
   /// Of each partition's replicas, by number; empty unless want_racks() was called.
   std::vector<std::vector<std::string>> racks(TopicId topic) const;
   /// Partitions of the topic that have a leader, in number order.
-  boost::container::small_vector<std::int32_t, 16> available(TopicId topic) const;
+  Few<std::int32_t, 16> available(TopicId topic) const;
   struct Lead {
     BrokerId broker;
     TopicPartition partition;
@@ -140,13 +144,14 @@ class ClientMetadata {
   }
   /// One that is due by itself: is its back-off over?
   bool may_go(Turn& turn);
+  Instant next_chance(const NetworkClient& network, Instant now) const;
   Instant allowed_at(Turn& turn) const;
 
   ClientConfig config_;
   std::vector<NodeId> bootstrap_;
   std::vector<NodeId> nodes_;
   std::vector<TopicId> topics_;  // sorted
-  boost::container::flat_map<TopicId, std::int32_t> partition_counts_;
+  DenseMap<TopicId, std::int32_t> partition_counts_;
   boost::container::flat_map<TopicPartition, Leader> leaders_;
   mutable Near near_;
   bool update_requested_ = true;  // nothing is known at the start

@@ -136,7 +136,7 @@ class Consumer {
   bool fetch_or_wait(Turn& turn);
   void send_fetches(Turn& turn);
   bool after_wait(Turn& turn);
-  void end_poll(consumer::Fetched fetched, consumer::Thrown thrown, Turn& turn);
+  void end_poll(consumer::Fetched&& fetched, consumer::Thrown thrown, Turn& turn);
   void end_commit(consumer::Thrown thrown, Turn& turn);
   void enter(consumer::ApplicationCall::Kind kind, Stage stage, Duration limit, Turn& turn);
   Instant time_to_next_poll(Instant now) const;
@@ -147,6 +147,7 @@ class Consumer {
 
   // Outcomes of requests (consumer/outcomes.cpp).
   void on_outcome(consumer::Outcome&& outcome, Turn& turn);
+  void on_other_outcome(consumer::Outcome&& outcome, Turn& turn);
   void note_errors(const Response& reply, Turn& turn);
 
   // Coordinator (consumer/coordinator_lookup.cpp).

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/deque.hpp>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/accumulator.hpp"
 #include "core/client/producer/partition_choice.hpp"
@@ -225,7 +225,7 @@ class Producer {
   Sequences* sequencing() { return config_.enable_idempotence ? &sequences_ : nullptr; }
 
   /// In flight, in the order of writing. They leave in much the same order.
-  using Requests = boost::container::deque<SentRequest>;
+  using Requests = Ring<SentRequest>;
   /// No state: no batch in flight without an answer was created before.
   struct OldestInFlight {
     Instant created = kNever;

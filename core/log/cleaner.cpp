@@ -254,7 +254,7 @@ Cleaning::Written Cleaning::write_next(Log& log) {
     written.bytes += batch.size_bytes;
     pass(batch, log, left, written.records);
   }
-  for (const Batch& batch : left) written.bytes += batch.size_bytes;
+  written.bytes += left.size_bytes();
   log.replace_segments(group.base, group.end, left, transactions_.take_kept());
   return written;
 }

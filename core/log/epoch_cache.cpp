@@ -32,16 +32,14 @@ void EpochCache::truncate_from_start(Offset start) {
   entries_.erase(entries_.begin(), kept);
 }
 
-EpochEndOffset EpochCache::end_offset_for(LeaderEpoch epoch, Offset log_end) const {
-  if (!epoch.known()) return {};
-  if (epoch == latest()) return {epoch, log_end};
+EpochEndOffset EpochCache::end_of_earlier(LeaderEpoch epoch) const {
   const auto higher = first_above(entries_, epoch);
   if (higher == entries_.end()) return {};
   if (higher == entries_.begin()) return {epoch, higher->start};
   return {std::prev(higher)->epoch, higher->start};
 }
 
-std::optional<LeaderEpoch> EpochCache::epoch_at(Offset offset) const {
+std::optional<LeaderEpoch> EpochCache::earlier_at(Offset offset) const {
   const auto above = std::upper_bound(entries_.begin(), entries_.end(), offset,
                                       [](Offset wanted, const EpochEntry& entry) { return wanted < entry.start; });
   if (above == entries_.begin()) return std::nullopt;

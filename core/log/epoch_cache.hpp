@@ -42,9 +42,15 @@ class EpochCache {
   /// Unknown when empty.
   LeaderEpoch latest() const { return entries_.empty() ? LeaderEpoch{} : entries_.back().epoch; }
   /// Where the largest epoch <= `epoch` ends in a log that ends at `log_end`; both unknown = undefined.
-  EpochEndOffset end_offset_for(LeaderEpoch epoch, Offset log_end) const;
+  EpochEndOffset end_offset_for(LeaderEpoch epoch, Offset log_end) const {
+    if (!epoch.known()) return {};
+    return epoch == latest() ? EpochEndOffset{epoch, log_end} : end_of_earlier(epoch);
+  }
   /// Epoch of the record at `offset`; none below the first entry.
-  std::optional<LeaderEpoch> epoch_at(Offset offset) const;
+  std::optional<LeaderEpoch> epoch_at(Offset offset) const {
+    if (!entries_.empty() && entries_.back().start <= offset) return entries_.back().epoch;
+    return earlier_at(offset);
+  }
   /// The largest epoch below `epoch`, the smallest above it.
   std::optional<EpochEntry> previous(LeaderEpoch epoch) const;
   std::optional<EpochEntry> next(LeaderEpoch epoch) const;
@@ -55,6 +61,8 @@ class EpochCache {
 
  private:
   void begin(LeaderEpoch epoch, Offset start);
+  EpochEndOffset end_of_earlier(LeaderEpoch epoch) const;
+  std::optional<LeaderEpoch> earlier_at(Offset offset) const;
 
   Entries entries_;
 };

@@ -23,7 +23,7 @@ std::int32_t misdated(const Batch& batch, const TopicConfig& config, Instant wal
 }
 
 /// The batch's part in what a segment knows of its records.
-void enter(Segment& segment, const Batch& batch, std::int32_t interval, bool first) {
+inline void enter(Segment& segment, const Batch& batch, std::int32_t interval, bool first) {
   segment.largest_timestamp = first ? batch.max_timestamp : std::max(segment.largest_timestamp, batch.max_timestamp);
   if (segment.bytes_since_entry > interval) {
     ++segment.offset_entries;
@@ -90,35 +90,36 @@ AppendResult Log::append_as_leader(Batch& batch, LeaderEpoch epoch, std::optiona
   if (!result.appended()) return result;
   batch.base_offset = log_end_;
   batch.leader_epoch = epoch;
-  write(batch, result);
+  write(SharedBatch{batch}, result);
   flush_if_due(result);
   return result;
 }
 
-AppendResult Log::append_as_follower(std::span<const Batch> fetched) {
+AppendResult Log::append_as_follower(std::span<const SharedBatch> fetched) {
   INVARIANT(!fetched.empty(), "an append holds a batch");
   AppendResult result;
   std::int64_t bytes = 0;
-  Instant newest = fetched.front().max_timestamp;
-  for (const Batch& batch : fetched) {
-    bytes += batch.size_bytes;
-    newest = std::max(newest, batch.max_timestamp);
+  Instant newest = fetched.front()->max_timestamp;
+  for (const SharedBatch& batch : fetched) {
+    bytes += batch->size_bytes;
+    newest = std::max(newest, batch->max_timestamp);
   }
   if (bytes > config_.segment_bytes) {
     result.error = ErrorCode::RECORD_LIST_TOO_LARGE;
     return result;
   }
-  if (roll_if_full(bytes, newest, fetched.front().base_offset)) {
+  if (roll_if_full(bytes, newest, fetched.front()->base_offset)) {
     result.rolled = true;
     result.flushed_to = flushed_end_;
   }
-  for (const Batch& batch : fetched) {
+  for (const SharedBatch& shared : fetched) {
+    const Batch& batch = *shared;
     INVARIANT(batch.base_offset >= log_end_, "a follower appends at or above its log end (R1.9)");
     INVARIANT(batch.leader_epoch.known(), "the leader stamped it");
     INVARIANT(batch.record_count <= batch.last_offset_delta + 1, "a batch has an offset for each record");
-    write(batch, result);
+    write(shared, result);
   }
-  result.first_offset = fetched.front().base_offset;
+  result.first_offset = fetched.front()->base_offset;
   flush_if_due(result);
   return result;
 }
@@ -150,17 +151,18 @@ void Log::roll(Offset base) {
   producers_.take_snapshot();
 }
 
-void Log::write(const Batch& batch, AppendResult& result) {
+void Log::write(SharedBatch shared, AppendResult& result) {
+  const Batch& batch = *shared;
   Segment& active = segments_.back();
   const bool first = active.position == end_position_;
   if (first) active.first_timestamp = batch.max_timestamp;
   enter(active, batch, config_.index_interval_bytes, first);
   epochs_.assign(batch.leader_epoch, batch.base_offset);
-  batches_.push_back(batch);
-  positions_.push_back(end_position_);
+  batches_.push_back(std::move(shared), end_position_);
   end_position_ += batch.size_bytes;
   log_end_ = batch.next_offset();
-  if (const auto ended = producers_.update(batch); ended && ended->aborted) aborted_.push_back(*ended);
+  if (batch.idempotent())
+    if (const auto ended = producers_.update(batch); ended && ended->aborted) aborted_.push_back(*ended);
   producers_.reach(log_end_);
   result.first_offset = batch.base_offset;
   result.last_offset = batch.last_offset();
@@ -188,7 +190,7 @@ bool Log::truncate_to(Offset to) {
   const std::size_t kept = index_of(to);
   end_position_ = position_of(kept);
   batches_.cut_to(kept);
-  positions_.cut_to(kept);
+
   for (; segments_.back().base > to; segments_.pop_back()) producers_.delete_snapshot(segments_.back().base);
   look_over_active_segment();
   epochs_.truncate_from_end(to);
@@ -221,9 +223,7 @@ void Log::replace_segments(Offset base, Offset end, const Batches& left,
             "whole segments are replaced, never the active one");
   INVARIANT(first_held_ <= base, "what is written anew was not retired");
   const std::size_t kept_before = index_of(base), kept_from = index_of(end);
-  std::int64_t bytes = 0;
-  for (const Batch& batch : left) bytes += batch.size_bytes;
-  std::int64_t position = segments_[next].position - bytes;
+  std::int64_t position = segments_[next].position - left.size_bytes();
   const std::int64_t freed = position - segments_[first].position;
   // An empty file keeps its date: it counts as what was in it last.
   Segment cleaned{.base = base,
@@ -231,21 +231,16 @@ void Log::replace_segments(Offset base, Offset end, const Batches& left,
                   .first_timestamp = segments_[first].first_timestamp,
                   .largest_timestamp = segments_[next - 1].largest_timestamp};
   HeldBatches batches;
-  SharedDeque<std::int64_t> positions;
-  const auto add = [&](const Batch& batch, std::int64_t at) {
-    batches.push_back(batch);
-    positions.push_back(at);
-  };
-  for (std::size_t i = 0; i < kept_before; ++i) add(batches_[i], positions_[i] + freed);
-  for (const Batch& batch : left) {
-    if (&batch == &left.front()) cleaned.first_timestamp = batch.max_timestamp;
-    enter(cleaned, batch, config_.index_interval_bytes, &batch == &left.front());
-    add(batch, position);
-    position += batch.size_bytes;
+  for (std::size_t i = 0; i < kept_before; ++i) batches.push_back(batches_.entry(i).batch, position_of(i) + freed);
+  for (const SharedBatch& batch : left.shared()) {
+    const bool opens = &batch == left.shared().data();
+    if (opens) cleaned.first_timestamp = batch->max_timestamp;
+    enter(cleaned, *batch, config_.index_interval_bytes, opens);
+    batches.push_back(batch, position);
+    position += batch->size_bytes;
   }
-  for (std::size_t i = kept_from; i < batches_.size(); ++i) add(batches_[i], positions_[i]);
+  for (std::size_t i = kept_from; i < batches_.size(); ++i) batches.push_back(batches_.entry(i).batch, position_of(i));
   batches_ = std::move(batches);
-  positions_ = std::move(positions);
   for (std::size_t i = 0; i < first; ++i) segments_[i].position += freed;
   for (std::size_t i = first + 1; i < next; ++i) producers_.delete_snapshot(segments_[i].base);
   segments_[first] = cleaned;
@@ -257,8 +252,7 @@ void Log::replace_segments(Offset base, Offset end, const Batches& left,
   aborted_.insert(behind, aborted.begin(), aborted.end());
 }
 
-void Log::increment_log_start(Offset to) {
-  if (to <= log_start_) return;
+void Log::move_log_start(Offset to) {
   INVARIANT(to <= log_end_, "a log starts inside itself");
   log_start_ = to;
   epochs_.truncate_from_start(to);
@@ -322,19 +316,11 @@ void Log::retire_below(Offset offset) {
   forget_first(index_of(std::min(offset, log_end_)));
 }
 
-void Log::share_with(const Log& other) {
-  if (batches_.empty() || other.batches_.empty()) return;
-  const Offset both = std::max(batches_.front().base_offset, other.batches_.front().base_offset);
-  const auto ahead = static_cast<std::ptrdiff_t>(other.index_of(both)) - static_cast<std::ptrdiff_t>(index_of(both));
-  batches_.share_with(other.batches_, ahead);
-  positions_.share_with(other.positions_, ahead);
-}
-
 void Log::forget_first(std::size_t count) {
   if (count == 0) return;
   first_held_ = batches_[count - 1].next_offset();
-  for (; count > 0; --count) {
-    const Batch& oldest = batches_.front();
+  for (std::size_t at = 0; at < count; ++at) {
+    const Batch& oldest = batches_[at];
     // Retention has taken the segments of what it deletes already.
     if (oldest.base_offset >= segments_.front().base) {
       const Segment& its = segments_[segment_of(oldest.base_offset)];
@@ -342,10 +328,9 @@ void Log::forget_first(std::size_t count) {
       if (first) retired_segment_ = its.emptied();
       enter(retired_segment_, oldest, config_.index_interval_bytes, first);
     }
-    retired_producers_.update(oldest);
-    batches_.pop_front();
-    positions_.pop_front();
+    if (oldest.idempotent()) retired_producers_.update(oldest);
   }
+  batches_.pop_front(count);
   retired_producers_.on_high_watermark(first_held_);
 }
 

@@ -11,9 +11,10 @@
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
-#include "core/base/shared_deque.hpp"
+#include "core/base/invariant.hpp"
 #include "core/base/time.hpp"
 #include "core/log/epoch_cache.hpp"
+#include "core/log/held_batches.hpp"
 #include "core/log/producer_state.hpp"
 #include "core/log/producer_state_manager.hpp"
 #include "core/protocol/batch.hpp"
@@ -42,9 +43,6 @@ struct Segment {
 
 /// Of one log: mostly a single one.
 using Segments = boost::container::small_vector<Segment, 1>;
-
-/// What a log holds: chunks that copies of it share.
-using HeldBatches = SharedDeque<Batch>;
 
 /// What one round of retention did.
 struct Deletion {
@@ -94,8 +92,9 @@ class Log {
   /// What one fetch brought from the leader (R1.9), as one append: offsets and epochs are kept, neither sequences
   /// (R4.5) nor max.message.bytes are checked, and no segment is rolled in between; all of it must fit into one, else
   /// RECORD_LIST_TOO_LARGE. The first base offset must not be below the log end.
-  AppendResult append_as_follower(std::span<const Batch> fetched);
-  AppendResult append_as_follower(const Batch& batch) { return append_as_follower(std::span{&batch, 1}); }
+  AppendResult append_as_follower(std::span<const SharedBatch> fetched);
+  AppendResult append_as_follower(const Batches& fetched) { return append_as_follower(fetched.shared()); }
+  AppendResult append_as_follower(const Batch& batch) { return append_as_follower(Batches{batch}); }
   /// A new leader's epoch begins at the log end, even if it never writes (R2.29).
   void assign_epoch_start(LeaderEpoch epoch) { epochs_.assign(epoch, log_end_); }
   /// Cuts everything at and above `to`: batches, epochs, producer state (R4.7), flushed end. False: `to` is not below
@@ -106,7 +105,9 @@ class Log {
   /// A new active segment begins at the log end, unless one does already.
   void roll();
   /// Moves the log start up (R1.21); lower values are ignored. `to` <= log end.
-  void increment_log_start(Offset to);
+  void increment_log_start(Offset to) {
+    if (to > log_start_) move_log_start(to);
+  }
   /// One run of the retention task (R1.14-R1.18): old segments go, as a prefix, as long as they lie below the high
   /// watermark; below the log start, above retention.bytes, or older than retention.ms by `wall`. The log start
   /// follows.
@@ -126,6 +127,9 @@ class Log {
   /// one in any case if `at_least_one` (R1.37, R1.38). One read never leaves its segment. `from` at or above the bound
   /// but not above the log end: empty, no error.
   ReadResult read(Offset from, Offset bound, std::int64_t max_bytes, bool at_least_one) const;
+  /// The same of an offset that it covers(), into `records`. Returns their bytes.
+  std::int64_t read(Offset from, Offset bound, std::int64_t max_bytes, bool at_least_one, Batches& records) const;
+  bool covers(Offset from) const { return log_start_ <= from && from <= log_end_; }
   /// Bytes a read from `from` up to `bound` could return, over all segments; 0 if `from` >= `bound`. Costs O(log
   /// batches).
   std::int64_t readable_bytes(Offset from, Offset bound) const;
@@ -209,27 +213,35 @@ class Log {
   /// Batches wholly below `offset` will never be read, truncated or lost again on this replica: they may be forgotten.
   /// Nothing else that can be asked of this log changes by it.
   void retire_below(Offset offset);
-  /// Replicas hold mostly the same batches: those lie in memory once from now on. Nothing that can be asked changes.
-  void share_with(const Log& other);
 
   friend bool operator==(const Log&, const Log&) = default;
-  FIELDS(config_, batches_, positions_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_,
-         log_start_, log_end_, flushed_end_, first_held_, end_position_)
+  FIELDS(config_, batches_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_, log_start_,
+         log_end_, flushed_end_, first_held_, end_position_)
 
  private:
   bool roll_if_full(std::int64_t bytes, Instant newest, Offset base);
   void roll(Offset base);
+  void move_log_start(Offset to);
   void look_over_active_segment();
   bool expired(const Segment& segment, Instant wall) const;
   template <class Deletable>
   void delete_prefix(Offset high_watermark, Deletable&& deletable, Deletion& done);
   void drop_below_first_segment(Deletion& done);
-  void write(const Batch& batch, AppendResult& result);
+  void write(SharedBatch shared, AppendResult& result);
   void flush_if_due(AppendResult& result);
-  std::size_t index_of(Offset offset) const;
+  // The first held batch that ends above `offset`.
+  std::size_t index_of(Offset offset) const {
+    INVARIANT(offset >= first_held_, "retired batches are never asked for again");
+    return batches_.first_above(offset);
+  }
   Offset next_index_entry(Offset end) const;
-  std::int64_t position_of(std::size_t index) const;
-  std::size_t segment_of(Offset offset) const;
+  std::int64_t position_of(std::size_t index) const {
+    return index == batches_.size() ? end_position_ : batches_.entry(index).position;
+  }
+  std::size_t segment_of(Offset offset) const {
+    return offset >= segments_.back().base ? segments_.size() - 1 : closed_segment_of(offset);
+  }
+  std::size_t closed_segment_of(Offset offset) const;
   // log_producers.cpp
   void rebuild_producers(Offset end);
   void tell_producers(Offset from, Offset to);
@@ -239,8 +251,7 @@ class Log {
   void forget_first(std::size_t count);
 
   TopicConfig config_;
-  HeldBatches batches_;                  // ascending
-  SharedDeque<std::int64_t> positions_;  // byte position of each held batch since the log began
+  HeldBatches batches_;
   Segments segments_;
   EpochCache epochs_;
   ProducerStateManager producers_;

@@ -8,24 +8,28 @@ namespace kafkasim::core {
 
 ReadResult Log::read(Offset from, Offset bound, std::int64_t max_bytes, bool at_least_one) const {
   ReadResult result;
-  if (from < log_start_ || from > log_end_) {
+  if (covers(from))
+    result.size_bytes = read(from, bound, max_bytes, at_least_one, result.records);
+  else
     result.error = ErrorCode::OFFSET_OUT_OF_RANGE;
-    return result;
-  }
-  if (from >= bound || from == log_end_) return result;
-  const auto first = batches_.begin() + static_cast<std::ptrdiff_t>(index_of(from));
-  if (first == batches_.end()) return result;
-  const std::size_t next_segment = segment_of(first->base_offset) + 1;
-  Offset end = bound;
-  if (next_segment < segments_.size()) end = std::min(end, segments_[next_segment].base);
-  auto last = first;
-  for (; last != batches_.end() && last->next_offset() <= end; ++last) {
-    const bool forced = at_least_one && last == first;
-    if (!forced && result.size_bytes + last->size_bytes > max_bytes) break;
-    result.size_bytes += last->size_bytes;
-  }
-  result.records.assign(first, last);
   return result;
+}
+
+std::int64_t Log::read(Offset from, Offset bound, std::int64_t max_bytes, bool at_least_one, Batches& records) const {
+  if (from >= bound || from == log_end_) return 0;
+  const std::size_t first = index_of(from);
+  if (first == batches_.size()) return 0;
+  const std::size_t next_segment = segment_of(batches_[first].base_offset) + 1;
+  const Offset end = next_segment < segments_.size() ? std::min(bound, segments_[next_segment].base) : bound;
+  std::int64_t bytes = 0;
+  for (std::size_t at = first; at < batches_.size(); ++at) {
+    const HeldBatches::Entry& entry = batches_.entry(at);
+    const bool forced = at_least_one && at == first;
+    if (entry.next > end || (!forced && bytes + entry.batch->size_bytes > max_bytes)) break;
+    bytes += entry.batch->size_bytes;
+    records.push_back(entry.batch);
+  }
+  return bytes;
 }
 
 /// Of the segment that ends at `end`, or holds it. Where exactly entries lie is not kept: they are index.interval.bytes
@@ -76,8 +80,15 @@ std::int64_t Log::position_at(Offset offset) const {
 }
 
 Offset Log::offset_at_position(std::int64_t position) const {
-  const auto at = std::lower_bound(positions_.begin(), positions_.end(), position);
-  return at == positions_.end() ? log_end_ : batches_[static_cast<std::size_t>(at - positions_.begin())].base_offset;
+  std::size_t low = 0;
+  for (std::size_t high = batches_.size(); low < high;) {
+    const std::size_t middle = low + (high - low) / 2;
+    if (position_of(middle) < position)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return low == batches_.size() ? log_end_ : batches_[low].base_offset;
 }
 
 Offset Log::offset_for_time(Instant at) const {
@@ -110,27 +121,7 @@ const Batch* Log::batch_at(Offset offset) const {
   return &batches_[index];
 }
 
-// The first held batch that ends above `offset`. Mostly it is one of the last: the search begins there, each step twice
-// as long as the one before.
-std::size_t Log::index_of(Offset offset) const {
-  INVARIANT(offset >= first_held_, "retired batches are never asked for again");
-  const auto ends_below = [](const Batch& batch, Offset wanted) { return batch.next_offset() <= wanted; };
-  const auto begin = batches_.begin();
-  auto end = batches_.end();  // whatever lies from here on ends above
-  for (std::ptrdiff_t step = 1; end - begin > step; step *= 2) {
-    const auto probe = end - step;
-    if (ends_below(*probe, offset))
-      return static_cast<std::size_t>(std::lower_bound(probe + 1, end, offset, ends_below) - begin);
-    end = probe;
-  }
-  return static_cast<std::size_t>(std::lower_bound(begin, end, offset, ends_below) - begin);
-}
-
-std::int64_t Log::position_of(std::size_t index) const {
-  return index == positions_.size() ? end_position_ : positions_[index];
-}
-
-std::size_t Log::segment_of(Offset offset) const {
+std::size_t Log::closed_segment_of(Offset offset) const {
   const auto above = std::upper_bound(segments_.begin(), segments_.end(), offset,
                                       [](Offset wanted, const Segment& segment) { return wanted < segment.base; });
   if (above == segments_.begin()) return 0;

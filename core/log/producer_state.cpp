@@ -13,9 +13,19 @@ void begin_epoch(ProducerEntry& producer, ProducerEpoch epoch) {
   producer.batches.clear();
 }
 
-void remember(ProducerEntry& producer, const BatchMetadata& batch) {
-  if (producer.batches.size() == ProducerState::kCachedBatches) producer.batches.erase(producer.batches.begin());
-  producer.batches.push_back(batch);
+inline void remember(ProducerEntry& producer, const BatchMetadata& batch) {
+  if (producer.batches.size() < ProducerState::kCachedBatches) return producer.batches.push_back(batch);
+  BatchMetadata* const known = producer.batches.data();
+  for (std::size_t at = 1; at < ProducerState::kCachedBatches; ++at) known[at - 1] = known[at];
+  known[ProducerState::kCachedBatches - 1] = batch;
+}
+
+// Null: it is not known. Mostly there are few: then looking at each is the fastest.
+template <class Entries>
+auto* entry_of(Entries& entries, ProducerId id) {
+  auto at = entries.size() <= 8 ? entries.begin() : entries.lower_bound(id);
+  while (at != entries.end() && at->first < id) ++at;
+  return at != entries.end() && at->first == id ? &at->second : nullptr;
 }
 
 constexpr ProducerEpoch kHighestEpoch{0x7fff};
@@ -29,8 +39,7 @@ bool has_sequence(const Batch& batch) { return batch.base_sequence >= 0; }
 ProducerCheck ProducerState::check(const Batch& batch, const AppendTerms& terms) const {
   if (!batch.idempotent()) return {};
   if (is_marker(batch)) return check_marker(batch, terms);
-  const auto found = entries_.find(batch.producer_id);
-  const ProducerEntry* const entry = found == entries_.end() ? nullptr : &found->second;
+  const ProducerEntry* const entry = entry_of(entries_, batch.producer_id);
   if (entry != nullptr && has_sequence(batch) && batch.producer_epoch == entry->epoch)
     for (const BatchMetadata& known : entry->batches)
       if (known.first_sequence == batch.base_sequence && known.last_sequence == batch.last_sequence())
@@ -89,7 +98,8 @@ std::optional<CompletedTransaction> ProducerState::update(const Batch& batch) {
         marker && asked != verifying_.end() && asked->second.bumps_epoch && asked->second.epoch == batch.producer_epoch;
     if (asked != verifying_.end() && batch.transactional && !next) verifying_.erase(asked);
   }
-  ProducerEntry& entry = entries_[batch.producer_id];
+  ProducerEntry* const known = entry_of(entries_, batch.producer_id);
+  ProducerEntry& entry = known != nullptr ? *known : entries_[batch.producer_id];
   begin_epoch(entry, batch.producer_epoch);
   entry.last_timestamp = batch.max_timestamp;
   if (marker) return end(batch, entry);
@@ -120,8 +130,7 @@ void ProducerState::drop_replicated(Offset high_watermark) {
   std::erase_if(unreplicated_, [high_watermark](const auto& ended) { return ended.second < high_watermark; });
 }
 
-Offset ProducerState::first_unstable() const {
-  if (open_.empty() && unreplicated_.empty()) return Offset{};
+Offset ProducerState::first_transaction() const {
   if (open_.empty()) return unreplicated_.begin()->first;
   if (unreplicated_.empty()) return open_.begin()->first;
   return std::min(open_.begin()->first, unreplicated_.begin()->first);
@@ -175,9 +184,10 @@ void ProducerState::reload(ProducerEntries entries) {
 }
 
 void ProducerState::expire(Instant wall, Duration age) {
-  std::erase_if(entries_, [&](const auto& entry) {
-    return !entry.second.transaction_start.known() && wall - entry.second.last_timestamp >= age;
-  });
+  for (auto at = entries_.begin(); at != entries_.end();) {
+    const bool old = !at->second.transaction_start.known() && wall - at->second.last_timestamp >= age;
+    at = old ? entries_.erase(at) : std::next(at);
+  }
   std::erase_if(verifying_, [&](const auto& asked) { return wall - asked.second.since >= age; });
 }
 

@@ -2,6 +2,7 @@
 // R4.2-R4.7, R4.19-R4.21).
 #pragma once
 
+#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/batch.hpp"
@@ -27,7 +29,7 @@ struct BatchMetadata {
 
 struct ProducerEntry {
   ProducerEpoch epoch;
-  std::vector<BatchMetadata> batches;  // oldest first, at most kCachedBatches; none: a marker began the epoch
+  Few<BatchMetadata, 5> batches;       // oldest first, at most kCachedBatches; none: a marker began the epoch
   Instant last_timestamp{};            // of its newest batch
   CoordinatorEpoch coordinator_epoch;  // of its newest marker
   Offset transaction_start;            // known: its transaction is open here since that offset
@@ -37,7 +39,7 @@ struct ProducerEntry {
   FIELDS(epoch, batches, last_timestamp, coordinator_epoch, transaction_start)
 };
 
-using ProducerEntries = std::map<ProducerId, ProducerEntry>;
+using ProducerEntries = boost::container::flat_map<ProducerId, ProducerEntry>;
 
 struct ProducerCheck {
   ErrorCode error = ErrorCode::NONE;
@@ -105,7 +107,7 @@ class ProducerState {
     if (!unreplicated_.empty()) drop_replicated(high_watermark);
   }
   /// First offset of the first transaction that is open, or whose marker may still be lost (R4.20); unknown: none.
-  Offset first_unstable() const;
+  Offset first_unstable() const { return open_.empty() && unreplicated_.empty() ? Offset{} : first_transaction(); }
   bool has_open_transaction(ProducerId producer, ProducerEpoch epoch) const;
   /// The guard for the next batch of that producer; 0: its transaction is open here, nobody need ask.
   std::uint64_t begin_verification(const Batch& batch, bool bumps_epoch, Instant now);
@@ -122,6 +124,7 @@ class ProducerState {
   bool verified(const Batch& batch, const AppendTerms& terms) const;
   std::optional<CompletedTransaction> end(const Batch& marker, ProducerEntry& entry);
   void drop_replicated(Offset high_watermark);
+  Offset first_transaction() const;
 
   ProducerEntries entries_;
   std::map<Offset, ProducerId> open_;      // by first offset

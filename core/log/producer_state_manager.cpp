@@ -8,7 +8,7 @@ void ProducerStateManager::take_snapshot() {
   if (end_ <= snapshot_end_) return;
   ProducerEntries newest = state_.entries();
   for (auto& [id, producer] : newest)
-    if (producer.batches.size() > 1) producer.batches.erase(producer.batches.begin(), producer.batches.end() - 1);
+    if (producer.batches.size() > 1) producer.batches = {producer.batches.back()};
   snapshots_.insert_or_assign(end_, SharedValue<ProducerEntries>{std::move(newest)});
   snapshot_end_ = end_;
 }

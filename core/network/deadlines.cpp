@@ -57,14 +57,13 @@ Instant NetworkClient::exact_request_deadline() const {
   return next;
 }
 
-Instant NetworkClient::next_connection_deadline(Instant horizon) const {
-  if (not_before_.connections >= horizon) return kNever;
+Instant NetworkClient::find_connection_deadline() const {
   const Instant next = exact_connection_deadline();
   INVARIANT(next >= not_before_.connections, "no connection ends earlier than was thought possible");
   return not_before_.connections = next;
 }
 
-Instant NetworkClient::next_deadline(Instant horizon) const {
+Instant NetworkClient::find_deadline(Instant horizon) const {
   const Instant connection = next_connection_deadline(horizon);
   if (not_before_.requests >= std::min(connection, horizon)) return connection;
   const Instant request = exact_request_deadline();

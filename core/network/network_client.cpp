@@ -24,13 +24,6 @@ NetworkClient::NetworkClient(ChannelId base, const ClientConfig& config, std::in
   INVARIANT(max_in_flight > 0, "a connection that may carry no request is useless");
 }
 
-// There are few: looking at each is the fastest.
-NetworkClient::Connection* NetworkClient::find(NodeId node) {
-  for (auto& [id, connection] : connections_)
-    if (id == node) return &connection;
-  return nullptr;
-}
-
 NetworkClient::Connection& NetworkClient::at(ChannelId channel) {
   Connection* const connection = find(node_of(channel));
   INVARIANT(connection != nullptr, "a channel reports only after it was opened");
@@ -42,7 +35,11 @@ bool NetworkClient::may_connect(const Connection& connection, Instant now) const
   return connection.last_attempt == Instant::min() || now >= connection.last_attempt + connection.backoff;
 }
 
-void NetworkClient::connect(NodeId node, Connection& connection, Turn& turn) {
+void NetworkClient::try_to_connect(NodeId node, Turn& turn) {
+  INVARIANT(node.known(), "a request goes to a known node");
+  INVARIANT(node.value() < kChannelSpan, "node ids fit into the channels of one client");
+  Connection& connection = connections_[node];
+  if (!may_connect(connection, turn.now)) return;
   connection.state = ConnectionState::connecting;
   connection.last_attempt = turn.now;
   connection.setup_deadline = later(turn.now, setup_.draw(connection.failed_setups, turn));
@@ -50,38 +47,35 @@ void NetworkClient::connect(NodeId node, Connection& connection, Turn& turn) {
   turn.out.open(channel(node), peer_of(node));
 }
 
-bool NetworkClient::ready(NodeId node, Turn& turn) {
-  INVARIANT(node.known(), "a request goes to a known node");
-  INVARIANT(node.value() < kChannelSpan, "node ids fit into the channels of one client");
-  Connection* const known = find(node);
-  Connection& connection = known == nullptr ? connections_[node] : *known;
-  if (may_connect(connection, turn.now)) connect(node, connection, turn);
-  return takes(connection);
-}
-
 bool NetworkClient::can_send(NodeId node) const {
   const Connection* connection = find(node);
   return connection != nullptr && takes(*connection);
 }
 
-Correlation NetworkClient::send(NodeId node, Request request, Duration timeout, std::int64_t tag, Turn& turn,
-                                bool answered) {
+template <Given Message>
+Correlation NetworkClient::write(NodeId node, Message&& request, std::size_t api, Duration timeout, std::int64_t tag,
+                                 Turn& turn, bool answered) {
   Connection* const known = find(node);
   INVARIANT(known != nullptr, "requests go only to connected nodes");
   Connection& connection = *known;
   INVARIANT(takes(connection), "requests go only to connected nodes below their in-flight limit");
-  const auto api = static_cast<std::int32_t>(request.index());
   const std::int64_t bytes = wire_size(request);
   const Correlation correlation = next_correlation_++;
   connection.last_active = turn.now;
   // What the peer has not read may still lie in the socket. Only the host knows how much of it does.
   connection.unread += bytes;
   connection.writing = !answered || connection.unread > send_buffer_;
-  turn.out.request(channel(node), correlation, std::move(request), bytes, connection.writing ? send_buffer_ : 0);
-  connection.in_flight.push_back(InFlight{correlation, api, tag, node, turn.now, timeout, bytes, answered});
+  turn.out.request(channel(node), correlation, std::forward<Message>(request), bytes,
+                   connection.writing ? send_buffer_ : 0);
+  connection.in_flight.push_back(
+      InFlight{correlation, static_cast<std::int32_t>(api), tag, node, turn.now, timeout, bytes, answered});
   not_before_.requests = std::min(not_before_.requests, later(turn.now, timeout));
   return correlation;
 }
+
+template Correlation NetworkClient::write(NodeId, Request&&, std::size_t, Duration, std::int64_t, Turn&, bool);
+template Correlation NetworkClient::write(NodeId, ProduceRequest&&, std::size_t, Duration, std::int64_t, Turn&, bool);
+template Correlation NetworkClient::write(NodeId, FetchRequest&&, std::size_t, Duration, std::int64_t, Turn&, bool);
 
 /// Book-keeping of any end of a connection (ClusterConnectionStates: back-off from this moment, P-33).
 Disconnection NetworkClient::lose(NodeId node, Connection& connection, LossReason reason, Turn& turn) {
@@ -196,32 +190,6 @@ std::int32_t NetworkClient::in_flight() const {
   std::int32_t total = 0;
   for (const auto& [node, connection] : connections_) total += static_cast<std::int32_t>(connection.in_flight.size());
   return total;
-}
-
-std::optional<NodeId> NetworkClient::least_loaded(const std::vector<NodeId>& nodes, Turn& turn) const {
-  if (nodes.empty()) return std::nullopt;
-  const std::size_t first = turn.choices.below(Choice::least_loaded_node, nodes.size());
-  std::optional<NodeId> sendable, connecting, connectable;
-  std::int32_t fewest = max_in_flight_;
-  Instant longest_ago = kNever;
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const NodeId node = nodes[(first + i) % nodes.size()];
-    const Connection* connection = find(node);
-    if (can_send(node)) {
-      if (in_flight(node) >= fewest) continue;
-      fewest = in_flight(node);
-      sendable = node;
-    } else if (connection != nullptr && preparing(*connection)) {
-      connecting = node;
-    } else if (connection == nullptr || may_connect(*connection, turn.now)) {
-      const Instant attempt = connection == nullptr ? Instant::min() : connection->last_attempt;
-      if (attempt >= longest_ago) continue;
-      longest_ago = attempt;
-      connectable = node;
-    }
-  }
-  if (sendable) return sendable;
-  return connecting ? connecting : connectable;
 }
 
 }  // namespace kafkasim::core

@@ -3,13 +3,14 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/deque.hpp>
 #include <boost/container/flat_map.hpp>
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/network/exponential_backoff.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"
@@ -29,7 +30,7 @@ struct InFlight {
 
   template <class Message>
   bool is() const {
-    return api == static_cast<std::int32_t>(Request{Message{}}.index());
+    return api == kApi<Message>;
   }
   friend bool operator==(const InFlight&, const InFlight&) = default;
   FIELDS(correlation, api, tag, node, sent, timeout, bytes, answered)
@@ -88,12 +89,25 @@ class NetworkClient {
   // --- sending ------------------------------------------------------------------------------------------------
   /// True: a request may be sent to the node now. False: not yet; a connection is begun if there is none and the
   /// reconnect back-off is over (P-33).
-  bool ready(NodeId node, Turn& turn);
+  bool ready(NodeId node, Turn& turn) {
+    const Connection* const known = find(node);
+    if (known != nullptr && known->state != ConnectionState::disconnected) return takes(*known);
+    try_to_connect(node, turn);
+    return false;
+  }
   /// As ready(), without connecting.
   bool can_send(NodeId node) const;
   /// Writes a request. can_send(node) must hold. Counted as in flight until on_response (or on_written, if it is not
   /// `answered`), a disconnection or `timeout`. The next one can be sent when all of it is in the socket.
-  Correlation send(NodeId node, Request request, Duration timeout, std::int64_t tag, Turn& turn, bool answered = true);
+  Correlation send(NodeId node, Request request, Duration timeout, std::int64_t tag, Turn& turn, bool answered = true) {
+    return write(node, std::move(request), request.index(), timeout, tag, turn, answered);
+  }
+  /// The same of those that there are many of: they become a Request where they leave.
+  template <class Message>
+  requires std::same_as<Message, ProduceRequest> || std::same_as<Message, FetchRequest> Correlation
+  send(NodeId node, Message&& request, Duration timeout, std::int64_t tag, Turn& turn, bool answered = true) {
+    return write(node, std::forward<Message>(request), kApi<Message>, timeout, tag, turn, answered);
+  }
   /// Closes the connection from our side; returns what was in flight. Nothing happens when there is none.
   std::optional<Disconnection> close(NodeId node, Turn& turn);
   /// The client ends: closes every connection, drops what is in flight.
@@ -120,11 +134,15 @@ class NetworkClient {
   /// The earliest instant at which on_tick would find something. Kafka's Java client does not always wake then:
   /// its thread sleeps up to request.timeout.ms when nothing else happens (S-42); that is its owner's decision.
   /// What is not before `horizon` may be told as kNever.
-  Instant next_deadline(Instant horizon = kNever) const;
+  Instant next_deadline(Instant horizon = kNever) const {
+    return rests_until() >= horizon ? kNever : find_deadline(horizon);
+  }
   /// Until then on_tick finds nothing, whatever is answered meanwhile; it may well be later.
   Instant rests_until() const { return std::min(not_before_.connections, not_before_.requests); }
   /// As next_deadline, without the expiry of requests: what the Java client does wake for.
-  Instant next_connection_deadline(Instant horizon = kNever) const;
+  Instant next_connection_deadline(Instant horizon = kNever) const {
+    return not_before_.connections >= horizon ? kNever : find_connection_deadline();
+  }
 
   // --- questions --------------------------------------------------------------------------------------------------
   ConnectionState state(NodeId node) const;
@@ -146,10 +164,10 @@ class NetworkClient {
     std::int32_t failed_attempts = 0;
     Instant setup_deadline = kNever;  // while connecting, and of the question while checking
     std::int32_t failed_setups = 0;
-    Instant last_active{};                        // last write or read, while connected
-    boost::container::deque<InFlight> in_flight;  // oldest first; holds no memory before the first
-    std::int64_t unread = 0;                      // bytes written that the peer may not have read yet
-    bool writing = false;                         // the last request is not known to be in the socket as a whole
+    Instant last_active{};     // last write or read, while connected
+    Ring<InFlight> in_flight;  // oldest first
+    std::int64_t unread = 0;   // bytes written that the peer may not have read yet
+    bool writing = false;      // the last request is not known to be in the socket as a whole
 
     friend bool operator==(const Connection&, const Connection&) = default;
     FIELDS(state, last_attempt, backoff, failed_attempts, setup_deadline, failed_setups, last_active, in_flight, unread,
@@ -160,7 +178,15 @@ class NetworkClient {
   NOT_STATE(not_before_)  // a bound on deadlines
 
  private:
-  Connection* find(NodeId node);
+  template <Given Message>
+  Correlation write(NodeId node, Message&& request, std::size_t api, Duration timeout, std::int64_t tag, Turn& turn,
+                    bool answered);
+  // There are few: looking at each is the fastest.
+  Connection* find(NodeId node) {
+    for (auto& [id, connection] : connections_)
+      if (id == node) return &connection;
+    return nullptr;
+  }
   const Connection* find(NodeId node) const { return const_cast<NetworkClient*>(this)->find(node); }
   Connection& at(ChannelId channel);
   ChannelId channel(NodeId node) const { return base_ + node.value(); }
@@ -172,11 +198,13 @@ class NetworkClient {
     return connection.state == ConnectionState::connecting || connection.state == ConnectionState::checking;
   }
   bool may_connect(const Connection& connection, Instant now) const;
-  void connect(NodeId node, Connection& connection, Turn& turn);
+  void try_to_connect(NodeId node, Turn& turn);
   void open_for_requests(Connection& connection, Instant now);
   Disconnection lose(NodeId node, Connection& connection, LossReason reason, Turn& turn);
   std::optional<LossReason> expired(const Connection& connection, Instant now) const;
   std::vector<Disconnection> look_for_expired(Turn& turn);
+  Instant find_deadline(Instant horizon) const;
+  Instant find_connection_deadline() const;
   Instant exact_connection_deadline() const;
   Instant exact_request_deadline() const;
   /// No state: nothing is due before these instants, so nobody need look. They fall when a deadline is set and rise

@@ -2,13 +2,16 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
+#include <initializer_list>
+#include <span>
 #include <variant>
 #include <vector>
 
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/index_iterator.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/shared_value.hpp"
 #include "core/base/time.hpp"
@@ -44,7 +47,7 @@ struct OffsetRun {
   friend bool operator==(const OffsetRun&, const OffsetRun&) = default;
   FIELDS(first, count)
 };
-using OffsetRuns = boost::container::small_vector<OffsetRun, 1>;
+using OffsetRuns = Few<OffsetRun, 1>;
 using OffsetRunsPtr = SharedValue<OffsetRuns>;
 
 /// Records that compaction has taken out of a client's batch, or with it.
@@ -64,7 +67,7 @@ struct RecordTimes {
   friend bool operator==(const RecordTimes&, const RecordTimes&) = default;
   FIELDS(count, first, spacing)
 };
-using RecordTimesRuns = boost::container::small_vector<RecordTimes, 3>;
+using RecordTimesRuns = Few<RecordTimes, 3>;
 using RecordTimesPtr = SharedValue<RecordTimesRuns>;
 
 /// As its writer made it, a batch has a record at each of its offsets. Compaction takes records away and leaves the
@@ -163,6 +166,43 @@ inline Batch marker_batch(const TransactionMarker& marker, ProducerEpoch epoch) 
   return batch;
 }
 
-using Batches = std::vector<Batch>;
+/// Once a leader has appended a batch nobody changes it: replicas, answers and readers hold the same one.
+using SharedBatch = SharedValue<Batch>;
+
+/// Batches in a row, as a read gives them.
+class Batches {
+ public:
+  using value_type = Batch;
+  using const_iterator = IndexIterator<const Batches, const Batch>;
+
+  Batches() = default;
+  Batches(std::initializer_list<Batch> batches) {
+    for (const Batch& batch : batches) push_back(batch);
+  }
+
+  std::size_t size() const { return shared_.size(); }
+  bool empty() const { return shared_.empty(); }
+  const Batch& operator[](std::size_t index) const { return *shared_[index]; }
+  const Batch& front() const { return *shared_.front(); }
+  const Batch& back() const { return *shared_.back(); }
+  const_iterator begin() const { return {this, 0}; }
+  const_iterator end() const { return {this, size()}; }
+  /// For whoever keeps them.
+  std::span<const SharedBatch> shared() const { return {shared_.data(), shared_.size()}; }
+  std::int64_t size_bytes() const {
+    std::int64_t bytes = 0;
+    for (const SharedBatch& batch : shared_) bytes += batch->size_bytes;
+    return bytes;
+  }
+
+  void push_back(const SharedBatch& batch) { shared_.push_back(batch); }
+  void push_back(Batch batch) { shared_.emplace_back(std::move(batch)); }
+
+  friend bool operator==(const Batches&, const Batches&) = default;
+  FIELDS(shared_)
+
+ private:
+  Few<SharedBatch, 3> shared_;
+};
 
 }  // namespace kafkasim

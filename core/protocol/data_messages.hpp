@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
@@ -51,7 +52,7 @@ struct ProduceResponse {
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(partition, error, base_offset, log_start_offset, current_leader, record_errors)
   };
-  std::vector<Partition> partitions;
+  Few<Partition, 2> partitions;
   friend bool operator==(const ProduceResponse&, const ProduceResponse&) = default;
   FIELDS(partitions)
 };
@@ -70,12 +71,13 @@ struct FetchRequest {
     FIELDS(partition, fetch_offset, current_leader_epoch, last_fetched_epoch, log_start_offset, partition_max_bytes,
            high_watermark)
   };
+  using Partitions = Few<Partition, 1>;
   BrokerId replica_id;        // unknown = a consumer
   BrokerEpoch replica_epoch;  // tells a restarted follower from its earlier self (KIP-903)
   Duration max_wait{};
   std::int32_t min_bytes = 1;
   std::int32_t max_bytes = 50 << 20;
-  std::vector<Partition> partitions;
+  Partitions partitions;
   /// A follower's: so many of the first ones it asks for as in its last fetch on this connection.
   std::size_t as_before = 0;
   /// How many are on the wire: an incremental fetch session names those that changed (KIP-227). None: all.

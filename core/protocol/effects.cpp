@@ -15,9 +15,11 @@ Outbox::~Outbox() = default;
 
 void Outbox::open(ChannelId channel, NodeId peer) { effects_.emplace_back(OpenChannel{channel, peer}); }
 void Outbox::close(ChannelId channel) { effects_.emplace_back(CloseChannel{channel}); }
-void Outbox::request(ChannelId channel, Correlation correlation, Request&& request, std::int64_t bytes,
+template <Given Message>
+void Outbox::request(ChannelId channel, Correlation correlation, Message&& request, std::int64_t bytes,
                      std::int64_t send_buffer) {
-  effects_.emplace_back(std::in_place_type<SendRequest>, channel, correlation, std::move(request), bytes, send_buffer);
+  effects_.emplace_back(std::in_place_type<SendRequest>, channel, correlation, std::forward<Message>(request), bytes,
+                        send_buffer);
 }
 void Outbox::no_reply(RequestToken to) { effects_.emplace_back(NoReply{to}); }
 void Outbox::drop(RequestToken of) { effects_.emplace_back(DropConnection{of}); }
@@ -25,14 +27,14 @@ void Outbox::timer(TimerKey key, Instant at) { effects_.emplace_back(SetTimer{ke
 void Outbox::flush(TopicPartition tp, Offset end, bool waits) { effects_.emplace_back(FlushLog{tp, end, waits}); }
 void Outbox::clear() { effects_.clear(); }
 
-template <class Answer>
-void Outbox::reply(RequestToken to, Answer response) {
-  effects_.emplace_back(std::in_place_type<SendReply>, to, std::move(response));
+template <Given Answer>
+void Outbox::reply(RequestToken to, Answer&& response) {
+  effects_.emplace_back(std::in_place_type<SendReply>, to, std::forward<Answer>(response));
 }
 
-template <class What>
-void Outbox::note(What what) {
-  effects_.emplace_back(std::in_place_type<Note>, std::move(what));
+template <Given What>
+void Outbox::note(What&& what) {
+  effects_.emplace_back(std::in_place_type<Note>, std::forward<What>(what));
 }
 
 template <class What>
@@ -43,13 +45,18 @@ void Outbox::add(What effect) {
 // Naming a member function of each alternative makes the compiler emit it here.
 namespace {
 
+template <class Answer>
+using Replies = void (Outbox::*)(RequestToken, Answer&&);
+template <class What>
+using Tells = void (Outbox::*)(What&&);
+
 template <class... Answers>
 auto replies(const std::variant<Answers...>*) {
-  return std::tuple{&Outbox::reply<Answers>..., &Outbox::reply<Response>};
+  return std::tuple{Replies<Answers>{&Outbox::reply<Answers>}..., Replies<Response>{&Outbox::reply<Response>}};
 }
 template <class... Notes>
 auto notes(const std::variant<Notes...>*) {
-  return std::tuple{&Outbox::note<Notes>..., &Outbox::note<Note>};
+  return std::tuple{Tells<Notes>{&Outbox::note<Notes>}..., Tells<Note>{&Outbox::note<Note>}};
 }
 template <class... Effects>
 auto others(const std::variant<Effects...>*) {
@@ -57,6 +64,10 @@ auto others(const std::variant<Effects...>*) {
 }
 
 }  // namespace
+
+template void Outbox::request(ChannelId, Correlation, Request&&, std::int64_t, std::int64_t);
+template void Outbox::request(ChannelId, Correlation, ProduceRequest&&, std::int64_t, std::int64_t);
+template void Outbox::request(ChannelId, Correlation, FetchRequest&&, std::int64_t, std::int64_t);
 
 extern const decltype(replies(static_cast<const Response*>(nullptr))) kOutboxReplies;
 extern const decltype(notes(static_cast<const Note*>(nullptr))) kOutboxNotes;

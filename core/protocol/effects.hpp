@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -82,8 +83,9 @@ struct CloseChannel {
   ChannelId channel;
 };
 struct SendRequest {
-  SendRequest(ChannelId on, Correlation number, Request&& message, std::int64_t size, std::int64_t buffer)
-      : channel{on}, correlation{number}, request{std::move(message)}, bytes{size}, send_buffer{buffer} {}
+  template <class Message>
+  SendRequest(ChannelId on, Correlation number, Message&& message, std::int64_t size, std::int64_t buffer)
+      : channel{on}, correlation{number}, request{std::forward<Message>(message)}, bytes{size}, send_buffer{buffer} {}
   ChannelId channel;
   Correlation correlation;
   Request request;
@@ -134,18 +136,21 @@ struct Halt {};
 struct SendUnblocked {};
 /// Records poll() hands out, in order: one at each of `count` offsets in a row.
 struct PolledRecords {
+  static constexpr bool kRelocatable = true;
   TopicPartition partition;
   Offset first;  // offset of the first record handed out
   std::int32_t count = 0;
   std::int32_t skip = 0;  // offsets of `batch` before `first`
-  Batch batch;            // whose records these are
+  SharedBatch batch;      // whose records these are
   friend bool operator==(const PolledRecords&, const PolledRecords&) = default;
   FIELDS(partition, first, count, skip, batch)
 };
 struct PollReturned {
-  std::vector<PolledRecords> records;
+  using Records = Few<PolledRecords, 3>;
+  using Offsets = Few<std::pair<TopicPartition, Offset>, 2>;
+  Records records;
   /// ConsumerRecords.nextOffsets(): positions that have moved, also past what is no record for the application.
-  std::vector<std::pair<TopicPartition, Offset>> next_offsets{};
+  Offsets next_offsets{};
   std::string_view exception{};  // poll() threw: Kafka's class name; empty = it returned
 };
 /// A blocking or asynchronous call ended.
@@ -165,6 +170,10 @@ using Effect = std::variant<OpenChannel, CloseChannel, SendRequest, SendReply, N
                             FlushLog, ResizeThreads, Terminate, Halt, SendUnblocked, PollReturned, CallReturned,
                             ListenerCalled, ClientClosed, Note>;
 
+/// Deduced from an argument that its caller gives away.
+template <class T>
+concept Given = !std::is_reference_v<T> && !std::is_const_v<T>;
+
 /// What one step wants done, in order. The variants it holds are large: all that builds, moves or destroys them is
 /// compiled once, in effects.cpp, for every alternative there is.
 class Outbox {
@@ -178,20 +187,29 @@ class Outbox {
 
   void open(ChannelId channel, NodeId peer);
   void close(ChannelId channel);
-  /// `bytes`: its wire_size.
-  void request(ChannelId channel, Correlation correlation, Request&& request, std::int64_t bytes,
+  /// `request`: a Request; or, as they are many, a ProduceRequest or FetchRequest. `bytes`: its wire_size.
+  template <Given Message>
+  void request(ChannelId channel, Correlation correlation, Message&& request, std::int64_t bytes,
                std::int64_t send_buffer = 0);
   /// `response`: an alternative of Response, or one itself.
+  template <Given Answer>
+  void reply(RequestToken to, Answer&& response);
   template <class Answer>
-  void reply(RequestToken to, Answer response);
+  void reply(RequestToken to, const Answer& response) {
+    reply(to, Answer{response});
+  }
   void no_reply(RequestToken to);
   void drop(RequestToken of);
   void timer(TimerKey key, Instant at);
   void cancel(TimerKey key) { timer(key, kNever); }
   void flush(TopicPartition tp, Offset end, bool waits = false);
   /// `what`: an alternative of Note, or one itself.
+  template <Given What>
+  void note(What&& what);
   template <class What>
-  void note(What what);
+  void note(const What& what) {
+    note(What{what});
+  }
   /// `effect`: an alternative of Effect.
   template <class What>
   void add(What effect);

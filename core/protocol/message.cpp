@@ -10,12 +10,6 @@ constexpr std::int64_t kHeader = 40;
 constexpr std::int64_t kPerPartition = 40;
 constexpr std::int64_t kPerTransaction = 40;
 
-std::int64_t size_of(const Batches& batches) {
-  std::int64_t bytes = 0;
-  for (const Batch& batch : batches) bytes += batch.size_bytes;
-  return bytes;
-}
-
 template <class T>
 concept HasPartitions = requires(const T& message) {
   message.partitions.size();
@@ -31,7 +25,7 @@ std::int64_t size_of(const T& message) {
   if constexpr (std::is_same_v<T, ProduceRequest>)
     for (const auto& part : message.partitions) bytes += part.batch.size_bytes;
   if constexpr (std::is_same_v<T, FetchResponse>)
-    for (const auto& part : message.partitions) bytes += size_of(part.records);
+    for (const auto& part : message.partitions) bytes += part.records.size_bytes();
   if constexpr (std::is_same_v<T, AddPartitionsToTxnRequest> || std::is_same_v<T, AddPartitionsToTxnResponse>)
     for (const auto& one : message.transactions)
       bytes += kPerTransaction + kPerPartition * static_cast<std::int64_t>(one.partitions.size());
@@ -87,6 +81,10 @@ std::string_view api_name(std::size_t alternative) {
 std::int64_t wire_size(const Request& request) {
   return std::visit([](const auto& message) { return size_of(message); }, request);
 }
+std::int64_t wire_size(const ProduceRequest& request) { return size_of(request); }
+
+std::int64_t wire_size(const FetchRequest& request) { return size_of(request); }
+
 std::int64_t wire_size(const Response& response) {
   return std::visit([](const auto& message) { return size_of(message); }, response);
 }

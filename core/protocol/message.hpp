@@ -1,6 +1,7 @@
 // Every request and response that travels between processes.
 #pragma once
 
+#include <boost/mp11/algorithm.hpp>
 #include <string_view>
 #include <variant>
 
@@ -41,6 +42,10 @@ struct Response
 
 static_assert(std::variant_size_v<Request::variant> == std::variant_size_v<Response::variant>);
 
+/// Request::index() of one that holds a `Message`.
+template <class Message>
+inline constexpr std::int32_t kApi = boost::mp11::mp_find<Request::variant, Message>::value;
+
 /// "Produce", "Fetch", ... as Kafka's ApiKeys prints them.
 std::string_view api_name(std::size_t alternative);
 inline std::string_view api_name(const Request& request) { return api_name(request.index()); }
@@ -49,5 +54,7 @@ inline std::string_view api_name(const Response& response) { return api_name(res
 /// Bytes on the wire, framing included: what links and network threads are charged for.
 std::int64_t wire_size(const Request& request);
 std::int64_t wire_size(const Response& response);
+std::int64_t wire_size(const ProduceRequest& request);
+std::int64_t wire_size(const FetchRequest& request);
 
 }  // namespace kafkasim

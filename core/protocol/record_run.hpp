@@ -2,9 +2,9 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
 
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/time.hpp"
 
@@ -26,12 +26,19 @@ struct RecordRun {
   /// CreateTime of record i on a machine whose clock is right.
   Instant create_time(std::int32_t i) const { return timestamp(i) + time_offset; }
 
+  /// Without its first `taken` records from now on.
+  void pass(std::int32_t taken) {
+    first += taken;
+    count -= taken;
+    handed_over = timestamp(taken);
+  }
+
   friend bool operator==(const RecordRun&, const RecordRun&) = default;
   FIELDS(first, count, record_bytes, handed_over, spacing, time_offset, lacks_key)
 };
 
 /// Of one batch: one run, or two where the batch began while records were handed over.
-using RecordRuns = boost::container::small_vector<RecordRun, 2>;
+using RecordRuns = Few<RecordRun, 2>;
 
 /// Calls use(run) for the records from the `skip`th on, `count` of them, as runs of their own.
 template <class Use>

@@ -24,7 +24,7 @@ bool stale_epoch(BrokerId replica, BrokerEpoch epoch, const MetadataImage& metad
   return registered != nullptr && !registered->fenced && epoch < registered->epoch;
 }
 
-void Partition::refuse(ErrorCode error, FetchResponse::Partition& answer) const {
+[[gnu::noinline]] void Partition::refuse(ErrorCode error, FetchResponse::Partition& answer) const {
   answer = {};
   answer.partition = tp_;
   answer.error = error;
@@ -65,14 +65,12 @@ std::int64_t Partition::read(const FetchRequest::Partition& request, Offset boun
       return 0;
     }
   }
-  const std::int64_t limit = std::min<std::int64_t>(max_bytes, request.partition_max_bytes);
-  ReadResult data = log_.read(request.fetch_offset, bound, limit, at_least_one);
-  if (data.error != ErrorCode::NONE) {
-    refuse(data.error, answer);
+  if (!log_.covers(request.fetch_offset)) {
+    refuse(ErrorCode::OFFSET_OUT_OF_RANGE, answer);
     return 0;
   }
-  if (data.size_bytes > 0) answer.records = std::move(data.records);
-  return data.size_bytes;
+  const std::int64_t limit = std::min<std::int64_t>(max_bytes, request.partition_max_bytes);
+  return log_.read(request.fetch_offset, bound, limit, at_least_one, answer.records);
 }
 
 FetchEffects Partition::fetch_by_follower(const FetchRequest::Partition& request, BrokerId replica,
@@ -85,7 +83,7 @@ FetchEffects Partition::fetch_by_follower(const FetchRequest::Partition& request
     refuse(ErrorCode::NOT_LEADER_OR_FOLLOWER, answer);
     return {};
   }
-  record_fetch(request, replica, followers_.at(replica), replica_epoch, leader_log_end, effects, view);
+  record_fetch(request, replica, *follower(replica), replica_epoch, leader_log_end, effects, view);
   return effects;
 }
 

@@ -60,11 +60,12 @@ FollowerStep Partition::on_fetch_response(const FetchResponse::Partition& respon
 
 void Partition::append_fetched(const FetchResponse::Partition& response, LeaderEpoch requested_epoch,
                                FollowerStep& step) {
-  const auto newer = std::find_if(response.records.begin(), response.records.end(), [&](const Batch& batch) {
-    return settings_.rules.follower_drops_newer_epochs && batch.leader_epoch > requested_epoch;
-  });
-  const auto old = static_cast<std::size_t>(newer - response.records.begin());
-  if (const std::span<const Batch> taken{response.records.data(), old}; !taken.empty()) {
+  std::span<const SharedBatch> taken = response.records.shared();
+  std::size_t old = 0;
+  while (old < taken.size() &&
+         (taken[old]->leader_epoch <= requested_epoch || !settings_.rules.follower_drops_newer_epochs))
+    ++old;
+  if (taken = taken.first(old); !taken.empty()) {
     const AppendResult appended = log_.append_as_follower(taken);
     if (appended.error != ErrorCode::NONE) {  // larger than a segment may be: no more fetches in this leadership (R2.7)
       failed_ = true;
@@ -73,7 +74,7 @@ void Partition::append_fetched(const FetchResponse::Partition& response, LeaderE
     }
     step.flushed_to = appended.flushed_to;
     step.synced = appended.synced;
-    for (const Batch& batch : taken) step.appended_bytes += batch.size_bytes;
+    for (const SharedBatch& batch : taken) step.appended_bytes += batch->size_bytes;
   }
   step.hw_moved = set_follower_hw(response.high_watermark);
   log_.increment_log_start(std::min(response.log_start_offset, hw_));

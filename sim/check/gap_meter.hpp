@@ -104,8 +104,10 @@ class GapMeter {
   void close(Instant at, bool answered) {
     if (since_ >= at) return;
     longest_ = std::max(longest_, at - since_);
-    if (at - since_ >= kWindow) windows_.push_back({since_, at, answered});
+    if (at - since_ >= kWindow) [[unlikely]]
+      keep({since_, at, answered});
   }
+  [[gnu::noinline]] void keep(const Window& window) { windows_.push_back(window); }
 
   // The record after a quiet time was not refused: what failed before that time is over.
   void part() {

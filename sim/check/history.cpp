@@ -55,7 +55,9 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
 }
 
 void History::process_started(HostIndex who, NodeId node, Instant) {
-  if (producers_.contains(who)) nodes_[node.value()] = who;
+  if (!producers_.contains(who)) return;
+  nodes_[node.value()] = who;
+  producers_.at(who).open_batches = 0;
 }
 
 void History::process_ended(HostIndex who, Instant now) {
@@ -123,10 +125,10 @@ const ReadLog& History::retired(TopicPartition tp) const {
   return found == retired_.end() ? kNothing : found->second;
 }
 
-std::optional<HostIndex> History::producer_of(PayloadId id) const {
-  const auto found = nodes_.find(id.client);
-  if (found == nodes_.end()) return std::nullopt;
-  return found->second;
+Payload* History::open_batch(PayloadId id) {
+  const auto host = producer_of(id);
+  Payload* const known = host ? producers_.at(*host).payloads.find(id) : nullptr;
+  return known != nullptr && known->state == Payload::State::pending ? known : nullptr;
 }
 
 const Payload* History::payload(PayloadId id) const {
@@ -142,11 +144,6 @@ std::pair<std::int64_t, Instant> History::record(const Payload& payload, std::in
   }
   INVARIANT(false, "the record lies in its batch");
   return {};
-}
-
-const GroupHistory* History::group_of(HostIndex member) const {
-  const auto found = group_by_host_.find(member);
-  return found == group_by_host_.end() ? nullptr : &groups_.nth(found->second)->second;
 }
 
 }  // namespace kafkasim::sim

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/effects.hpp"
@@ -18,7 +19,6 @@
 #include "sim/check/append_times.hpp"
 #include "sim/check/commit_trail.hpp"
 #include "sim/check/dated_count.hpp"
-#include "sim/check/dense_map.hpp"
 #include "sim/check/gap_meter.hpp"
 #include "sim/check/histogram.hpp"
 #include "sim/check/interval_set.hpp"
@@ -44,7 +44,7 @@ struct Dropped {
 struct DeliveredPartition {
   IntervalSet handed_out;                       // offsets poll() returned, to any member, whose records still count
   IntervalSet worked;                           // ... and that were worked through
-  std::map<LeaderEpoch, std::int64_t> reached;  // after the greatest of them, by the epoch of its record
+  DenseMap<LeaderEpoch, std::int64_t> reached;  // after the greatest of them, by the epoch of its record
   std::int64_t delivered = 0;                   // records, repeated ones included
   std::int64_t processed = 0;
   DatedCount out_of_order;                  // handed out below the greatest offset so far
@@ -212,9 +212,11 @@ struct PartitionHistory {
   std::int64_t isr_expands = 0;
   GapMeter unavailable;  // over all producers
   Instant created = kStart;
-  std::int64_t log_end = 0;            // its leader's
-  EndTrail ends;                       // the same, now and then
-  AppendTimes appended;                // kept where transactions can be open
+  std::int64_t log_end = 0;                      // its leader's
+  EndTrail ends;                                 // the same, now and then
+  AppendTimes appended;                          // kept where transactions can be open
+  DenseMap<std::int32_t, std::uint32_t> latest;  // by client: the greatest serial that a leader has appended
+  bool overtaken = false;                        // a smaller one came behind it
   std::int64_t preloaded = 0;          // records that lay there at time 0: the first ones of its log, as far as not cut
   std::int64_t preloaded_removed = 0;  // of them: by retention
   IntervalSet preloaded_compacted;     // of them: by compaction, by offset
@@ -226,8 +228,8 @@ struct PartitionHistory {
   Instant under_replicated_since = kNever, under_min_isr_since = kNever, offline_since = kNever;
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(elections_clean, elections_unclean, isr_shrinks, isr_expands, unavailable, created, log_end, ends, appended,
-         preloaded, preloaded_removed, preloaded_compacted, believed, leading, dead, truncations, under_replicated,
-         under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since)
+         latest, overtaken, preloaded, preloaded_removed, preloaded_compacted, believed, leading, dead, truncations,
+         under_replicated, under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since)
 };
 
 /// A note worth telling, with its time and teller.
@@ -305,6 +307,9 @@ class History {
   void fetched_between_racks(HostIndex member, std::int64_t bytes);
   /// Its process ended with these in its hands.
   void dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now);
+  /// For the parts of latency, which are told where it is. Null: it has its answer.
+  Payload* open_batch(PayloadId id);
+
   /// The judge reads this batch now, as the next of its partition's log: it is durable on every replica and behind
   /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see ReadLog::pass().
   /// `overtook`: an earlier one of its producer lies behind it; its records are told apart at the end.
@@ -325,7 +330,10 @@ class History {
   std::int64_t controller_changes() const { return controller_changes_; }
   /// Whose batch that is; null for preloaded and brokers' own ones.
   const Payload* payload(PayloadId id) const;
-  std::optional<HostIndex> producer_of(PayloadId id) const;
+  std::optional<HostIndex> producer_of(PayloadId id) const {
+    const auto found = nodes_.find(id.client);
+    return found == nodes_.end() ? std::nullopt : std::optional{found->second};
+  }
   /// What the retired part of a log held; its end() is 0 when there is none.
   const ReadLog& retired(TopicPartition tp) const;
   const std::vector<StoryEvent>& story() const { return story_; }
@@ -371,7 +379,10 @@ class History {
     static_assert(!std::is_same_v<Other, BatchClosed>, "its records are taken over");
   }
 
-  const GroupHistory* group_of(HostIndex member) const;
+  const GroupHistory* group_of(HostIndex member) const {
+    const auto found = group_by_host_.find(member);
+    return found == group_by_host_.end() ? nullptr : &groups_.nth(found->second)->second;
+  }
   GroupHistory* group_of(HostIndex member) {
     return const_cast<GroupHistory*>(static_cast<const History*>(this)->group_of(member));
   }
@@ -393,7 +404,7 @@ class History {
   std::set<HostIndex> idle_;                                           // brokers that are down, starting or frozen
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
   std::vector<StoryEvent> story_;
-  std::map<TopicPartition, ReadLog> retired_;
+  PartitionMap<ReadLog> retired_;
   std::int64_t controller_changes_ = 0;
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;

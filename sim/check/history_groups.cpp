@@ -91,19 +91,19 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
     DeliveredPartition& at = group->partitions[range.partition];
     const std::int64_t begin = range.first.value();
     const std::int64_t end = begin + range.count;
-    at.forget_cut(range.batch.leader_epoch, begin);
+    at.forget_cut(range.batch->leader_epoch, begin);
     if (!at.dropped.empty()) at.take_up(begin, end);
     group->delivered += range.count;
     group->redelivered += at.handed_out.insert(begin, end);
     at.delivered += range.count;
     at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
-    std::int64_t& reached = at.reached[range.batch.leader_epoch];
+    std::int64_t& reached = at.reached[range.batch->leader_epoch];
     reached = std::max(reached, end);
     group->gap_by_partition[range.partition].answered(0, now);
     if (keep_deliveries_)
       group->deliveries.push_back(
-          {member, range.partition, range.first, range.count, range.skip, range.batch.payload, now});
-    const Payload* payload = this->payload(range.batch.payload);
+          {member, range.partition, range.first, range.count, range.skip, range.batch->payload, now});
+    const Payload* payload = this->payload(range.batch->payload);
     if (payload == nullptr) continue;
     each_part(payload->runs, range.skip, range.count,
               [&](const RecordRun& run) { group->end_to_end.add_run(now - run.handed_over, run.spacing, run.count); });

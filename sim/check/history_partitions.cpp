@@ -118,8 +118,13 @@ void History::on(HostIndex who, const LogAppended& note, Instant now) {
   if (has_transactions_)
     if (PartitionHistory& at = partitions_[note.partition]; at.leading.contains(who))
       at.appended.add(who, note.from, now);
-  if (note.payload != PayloadId{})
-    log_ends_at(note.partition, note.to.value(), now);  // a client's batch, at the leader
+  if (note.payload == PayloadId{}) return;
+  // A client's batch, at the leader.
+  PartitionHistory& at = partitions_[note.partition];
+  std::uint32_t& latest = at.latest[note.payload.client];
+  at.overtaken = at.overtaken || note.payload.serial < latest;
+  latest = std::max(latest, note.payload.serial);
+  log_ends_at(note.partition, note.to.value(), now);
 }
 
 }  // namespace kafkasim::sim

@@ -96,6 +96,7 @@ void History::on(HostIndex who, BatchClosed& note, Instant now) {
   payload.records = records_in(note.runs);
   payload.runs = std::move(note.runs);
   payload.closed = now;
+  ++at.open_batches;
   INVARIANT(payload.records > 0, "a batch holds records");
   const Instant oldest = payload.runs.front().handed_over;
   const std::int64_t records = payload.records;
@@ -128,13 +129,16 @@ Payload& History::answered(ProducerHistory& at, PayloadId id, Payload::State sta
   INVARIANT(payload.state == Payload::State::pending, "a batch is answered once");
   payload.state = state;
   payload.done = now;
-  for (GapMeter* gap :
-       {&at.gap, &at.gap_by_partition[payload.partition], &partitions_[payload.partition].unavailable}) {
+  --at.open_batches;
+  const auto tell = [&](GapMeter& gap) {
     if (state == Payload::State::acked)
-      gap->answered(payload.records, now);
+      gap.answered(payload.records, now);
     else
-      gap->failed(payload.records, now);
-  }
+      gap.failed(payload.records, now);
+  };
+  tell(at.gap);
+  tell(at.gap_by_partition[payload.partition]);
+  tell(partitions_[payload.partition].unavailable);
   return payload;
 }
 
@@ -168,6 +172,7 @@ void History::on(HostIndex who, const BatchError& note, Instant) {
   // It was split, which is no retry. Its parts follow: the same records, which wait on.
   at.split_records += at.payloads.at(note.payload).records;
   at.payloads.erase(note.payload);
+  --at.open_batches;
 }
 
 void History::on(HostIndex who, const RecordsRejected& note, Instant now) {

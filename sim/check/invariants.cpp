@@ -13,7 +13,7 @@ namespace {
 
 bool among(const std::vector<BrokerId>& set, BrokerId id) { return std::find(set.begin(), set.end(), id) != set.end(); }
 
-[[noreturn]] void breach(const World& world, TopicPartition tp, const std::string& what) {
+[[noreturn, gnu::cold]] void breach(const World& world, TopicPartition tp, const std::string& what) {
   fail_invariant(world.plan->names->name(tp), what, __FILE__, __LINE__);
 }
 
@@ -23,24 +23,14 @@ bool holds_record(const core::Log& log, Offset offset, LeaderEpoch epoch) {
   return offset < log.log_end() && log.epochs().epoch_at(offset) == epoch;
 }
 
-// Which held batch has the offset, the number of them all if none has; what is asked for lies at `likely` or among the
-// last, mostly.
-std::size_t batch_with(const core::Log& log, Offset offset, std::size_t likely) {
-  constexpr std::size_t kNear = 8;
-  const core::HeldBatches& batches = log.batches();
-  const std::size_t all = batches.size();
-  if (likely < all)
-    if (const Batch& batch = batches[likely]; batch.base_offset <= offset && offset < batch.next_offset())
-      return likely;
-  for (std::size_t back = 1; back <= std::min(kNear, all); ++back)
-    if (const Batch& batch = batches[all - back]; batch.base_offset <= offset)
-      return offset < batch.next_offset() ? all - back : all;
-  const auto behind = std::upper_bound(batches.begin(), batches.end(), offset,
-                                       [](Offset wanted, const Batch& batch) { return wanted < batch.base_offset; });
-  if (behind == batches.begin()) return all;
-  const auto at = static_cast<std::size_t>(behind - batches.begin()) - 1;
-  return offset < batches[at].next_offset() ? at : all;
+// Which held batch has the offset; the number of them all if none has.
+std::size_t batch_with(const core::HeldBatches& batches, Offset offset) {
+  const std::size_t at = batches.first_above(offset);
+  return at < batches.size() && batches[at].base_offset <= offset ? at : batches.size();
 }
+
+// Mostly a follower holds the very one that its leader does.
+bool same(const Batch& a, const Batch& b) { return &a == &b || a == b; }
 
 const core::Partition* replica_of(const World& world, HostIndex who, TopicPartition tp) {
   const core::Broker* broker = world.hosts[who].broker();
@@ -71,22 +61,22 @@ Invariants::Match Invariants::match(const core::Log& a, const core::Log& b, Topi
   }
   const core::HeldBatches& ones = a.batches();
   const core::HeldBatches& others = b.batches();
-  std::size_t one = batch_with(a, from, a.batches().size() - 1);
-  std::size_t other = batch_with(b, from, one);  // replicas forget old batches together
+  std::size_t one = batch_with(ones, from);
+  std::size_t other = batch_with(others, from);
   if (one == ones.size() || other == others.size()) return Match::in_part;
   if (one > 0 && other > 0 && ones[one].leader_epoch == others[other].leader_epoch)
-    if (const Batch& before = ones[one - 1]; before != others[other - 1]) return differ(before.leader_epoch);
+    if (const Batch& before = ones[one - 1]; !same(before, others[other - 1])) return differ(before.leader_epoch);
   for (; one < ones.size() && other < others.size(); ++one, ++other) {
     const Batch &mine = ones[one], &its = others[other];
     if (mine.leader_epoch != its.leader_epoch) return Match::in_part;  // they part here, and are cut before they meet
-    if (mine != its) return differ(mine.leader_epoch);
+    if (!same(mine, its)) return differ(mine.leader_epoch);
   }
   return one == ones.size() ? Match::whole : Match::in_part;
 }
 
 void Invariants::committed_on(const World& world, TopicPartition tp, const PartitionRegistration* truly,
                               const std::vector<BrokerId>& isr, Committed last, const char* rule) const {
-  if (!last.offset.known() || excused_.contains(tp)) return;
+  if (!last.offset.known() || is_excused(tp)) return;
   const View view{world};
   const bool knows = truly == nullptr || &isr == &truly->isr;  // the controller's own members are replicas: LeaderInIsr
   for (const BrokerId member : isr) {
@@ -122,10 +112,10 @@ void Invariants::on(const World& world, HostIndex who, const HighWatermarkMoved&
   if (note.to < log.log_start()) breach(world, tp, "HighWatermark: it is below the log start");
   Mark& mark = marks_[who][tp];
   // A broker that comes back within its session leads on in the same epoch, with what its machine kept.
-  if (mark.epoch == replica->leader_epoch() && note.to < mark.high_watermark && !excused_.contains(tp))
+  if (mark.epoch == replica->leader_epoch() && note.to < mark.high_watermark && !is_excused(tp))
     breach(world, tp, "HighWatermark: a leader's went back within its epoch");
   mark = {replica->leader_epoch(), note.to};
-  if (note.to <= log.log_start() || excused_.contains(tp)) return;
+  if (note.to <= log.log_start() || is_excused(tp)) return;
 
   const Committed last{note.to - 1, log.epochs().epoch_at(note.to - 1).value_or(LeaderEpoch{})};
   const PartitionRegistration* truly = View{world}.metadata().partition(tp);
@@ -184,7 +174,7 @@ void Invariants::on(const World& world, HostIndex who, const LogTruncated& note)
   const TopicPartition tp = note.partition;
   const BrokerId self{world.hosts[who].node};
   const PartitionRegistration* truly = View{world}.metadata().partition(tp);
-  if (truly == nullptr || excused_.contains(tp)) return;
+  if (truly == nullptr || is_excused(tp)) return;
   if (const auto committed = committed_.find(tp); committed != committed_.end() && among(truly->isr, self))
     committed_on(world, tp, truly, {self}, committed->second, "StrongIsr");
   const View view{world};

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/protocol/notes.hpp"
-#include "sim/check/dense_map.hpp"
 #include "sim/net/topology.hpp"
 
 namespace kafkasim {
@@ -77,6 +77,7 @@ class Invariants {
     friend bool operator==(const Committed&, const Committed&) = default;
     FIELDS(offset, epoch)
   };
+  bool is_excused(TopicPartition tp) const { return !excused_.empty() && excused_.contains(tp); }
   void excuse(TopicPartition tp, Excuse why) { excused_.try_emplace(tp, why); }
   /// `truly`: the partition as the controller knows it; null: it does not.
   void committed_on(const World& world, TopicPartition tp, const PartitionRegistration* truly,

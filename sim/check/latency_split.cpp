@@ -17,77 +17,63 @@ Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cas
 
 std::string_view name(LatencyPart which) { return kPartNames[static_cast<std::size_t>(which)]; }
 
-LatencySplits::Flight* LatencySplits::flight(PayloadId payload) {
-  const auto found = flights_.find(payload.client);
-  return found == flights_.end() ? nullptr : found->second.find(payload);
+void LatencySplits::on(HostIndex, const BatchSent& note, Instant now, History& history) {
+  if (Payload* const batch = history.open_batch(note.payload))
+    batch->way = {.first_sent = std::min(batch->way.first_sent, now), .sent = now};
 }
 
-void LatencySplits::on(HostIndex, const BatchClosed& note, Instant) {
-  flights_[note.payload.client].append(note.payload);
-}
-
-void LatencySplits::on(HostIndex, const BatchSent& note, Instant now) {
-  Flight* at = flight(note.payload);
-  if (at == nullptr) return;
-  const Instant first = at->first_sent == kNever ? now : at->first_sent;
-  *at = Flight{.first_sent = first, .sent = now, .awaits_replicas = at->awaits_replicas};
-}
-
-void LatencySplits::note_served(const Envelope& request, Instant now) {
+void LatencySplits::note_served(const Envelope& request, Instant now, History& history) {
   const auto* produce = std::get_if<ProduceRequest>(&std::get<Request>(request.body));
   if (produce == nullptr) return;
   for (const ProduceRequest::Partition& one : produce->partitions) {
-    Flight* at = flight(one.batch.payload);
-    if (at == nullptr) continue;
-    at->arrived = request.arrived;
-    at->began = request.began;
-    at->served = now;
-    at->awaits_replicas = produce->acks == Acks::all;
+    Payload* const batch = history.open_batch(one.batch.payload);
+    if (batch == nullptr) continue;
+    batch->way.arrived = request.arrived;
+    batch->way.began = request.began;
+    batch->way.served = now;
+    batch->awaits_replicas = produce->acks == Acks::all;
     if (produce->acks != Acks::none)
       requests_.emplace(std::pair{request.connection, request.correlation}, one.batch.payload);
   }
 }
 
-void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now) {
+void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now, History& history) {
   const auto [begin, end] = requests_.equal_range({connection, correlation});
   for (auto one = begin; one != end; ++one)
-    if (Flight* at = flight(one->second)) at->replied = now;
+    if (Payload* const batch = history.open_batch(one->second)) batch->way.replied = now;
   requests_.erase(begin, end);
 }
 
-void LatencySplits::on(HostIndex who, const LogAppended& note, Instant) {
-  if (const Flight* at = flight(note.payload); at != nullptr && at->awaits_replicas)
+void LatencySplits::on(HostIndex who, const LogAppended& note, Instant, History& history) {
+  if (note.payload == PayloadId{}) return;
+  if (const Payload* const batch = history.open_batch(note.payload); batch != nullptr && batch->awaits_replicas)
     appended_[who][note.partition].push_back({note.to, note.payload});
 }
 
-void LatencySplits::on(HostIndex who, const HighWatermarkMoved& note, Instant now) {
+void LatencySplits::on(HostIndex who, const HighWatermarkMoved& note, Instant now, History& history) {
   const auto leader = appended_.find(who);
   if (leader == appended_.end()) return;
   const auto found = leader->second.find(note.partition);
   if (found == leader->second.end()) return;
-  std::deque<Waiting>& waiting = found->second;
+  Ring<Waiting>& waiting = found->second;
   for (; !waiting.empty() && waiting.front().to <= note.to; waiting.pop_front())
-    if (Flight* at = flight(waiting.front().payload)) at->committed = now;
+    if (Payload* const batch = history.open_batch(waiting.front().payload)) batch->way.committed = now;
 }
 
 // Another leadership: what was appended before is not this leader's to complete.
-void LatencySplits::on(HostIndex who, const BecameLeader& note, Instant) { appended_[who].erase(note.partition); }
-void LatencySplits::on(HostIndex who, const BecameFollower& note, Instant) { appended_[who].erase(note.partition); }
-
-void LatencySplits::on(HostIndex, const BatchFailed& note, Instant) {
-  if (flight(note.payload) != nullptr) flights_[note.payload.client].erase(note.payload);
+void LatencySplits::on(HostIndex who, const BecameLeader& note, Instant, History&) {
+  appended_[who].erase(note.partition);
+}
+void LatencySplits::on(HostIndex who, const BecameFollower& note, Instant, History&) {
+  appended_[who].erase(note.partition);
 }
 
 // Stages of an earlier attempt that was served late are clamped into the way of the last one: the sum stays exact.
-void LatencySplits::acked(HostIndex who, const BatchAcked& note, Instant now, const History& history) {
+void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, History& history) {
   const Payload* payload = history.payload(note.payload);
   INVARIANT(payload != nullptr, "the history knows a batch that is acknowledged");
   const RecordRuns& runs = payload->runs;
-  PayloadTable<Flight>& flying = flights_[note.payload.client];
-  const Flight* found = flying.find(note.payload);
-  INVARIANT(found != nullptr, "an acknowledged batch was closed before");
-  const Flight at = *found;
-  flying.erase(note.payload);
+  const BatchWay& at = payload->way;
   const auto stage = [&](Instant instant, Instant after, Instant before) {
     return instant == kNever ? before : std::clamp(instant, after, before);
   };

@@ -4,15 +4,14 @@
 #include <array>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
-#include <deque>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 
+#include "core/base/dense_map.hpp"
+#include "core/base/ring.hpp"
 #include "core/protocol/notes.hpp"
-#include "sim/check/dense_map.hpp"
 #include "sim/check/histogram.hpp"
-#include "sim/check/payload_table.hpp"
 #include "sim/net/connection.hpp"
 
 namespace kafkasim::sim {
@@ -35,7 +34,8 @@ std::string_view name(LatencyPart part);
 /// Durations by part.
 using LatencyParts = std::array<Duration, kLatencyParts>;
 
-/// A value, fed by the world beside the history; nothing in a run depends on it.
+/// A value, fed by the world; nothing in a run depends on it. The way of each batch it writes into the history's
+/// record.
 class LatencySplits {
  public:
   struct Producer {
@@ -56,38 +56,26 @@ class LatencySplits {
   void leave_out() { left_out_ = true; }
   /// `what`: a note, by its own type. `history` has heard of a BatchAcked already.
   template <class What>
-  void note(HostIndex who, const What& what, Instant now, const History& history) {
-    if (left_out_) return;
-    if constexpr (std::is_same_v<What, BatchAcked>)
-      acked(who, what, now, history);
-    else
-      on(who, what, now);
+  void note(HostIndex who, const What& what, Instant now, History& history) {
+    if (!left_out_) on(who, what, now, history);
   }
   /// An io thread is done with a produce request and hands it to the broker's code.
-  void served(const Envelope& request, Instant now) {
-    if (!left_out_) note_served(request, now);
+  void served(const Envelope& request, Instant now, History& history) {
+    if (!left_out_) note_served(request, now, history);
   }
   /// The broker gave its reply to that request.
-  void replied(ConnectionId connection, Correlation correlation, Instant now) {
-    if (!requests_.empty()) note_replied(connection, correlation, now);
+  void replied(ConnectionId connection, Correlation correlation, Instant now, History& history) {
+    if (!requests_.empty()) note_replied(connection, correlation, now, history);
   }
 
   const DenseMap<HostIndex, Producer>& producers() const { return producers_; }
   const Last& last() const { return last_; }
 
   friend bool operator==(const LatencySplits&, const LatencySplits&) = default;
-  FIELDS(producers_, flights_, requests_, appended_, last_)
+  FIELDS(producers_, requests_, appended_, last_)
   NOT_STATE(left_out_)
 
  private:
-  // A batch without an answer; instants of its latest attempt, kNever = not there yet.
-  struct Flight {
-    Instant first_sent = kNever, sent = kNever;
-    Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
-    bool awaits_replicas = false;  // acks=all, as of the latest attempt that was served
-    friend bool operator==(const Flight&, const Flight&) = default;
-    FIELDS(first_sent, sent, arrived, began, served, committed, replied, awaits_replicas)
-  };
   struct Waiting {
     Offset to;
     PayloadId payload;
@@ -95,26 +83,23 @@ class LatencySplits {
     FIELDS(to, payload)
   };
 
-  void note_served(const Envelope& request, Instant now);
-  void note_replied(ConnectionId connection, Correlation correlation, Instant now);
-  void on(HostIndex who, const BatchClosed& note, Instant now);
-  void on(HostIndex who, const BatchSent& note, Instant now);
-  void acked(HostIndex who, const BatchAcked& note, Instant now, const History& history);
-  void on(HostIndex who, const BatchFailed& note, Instant now);
-  void on(HostIndex who, const LogAppended& note, Instant now);
-  void on(HostIndex who, const HighWatermarkMoved& note, Instant now);
-  void on(HostIndex who, const BecameLeader& note, Instant now);
-  void on(HostIndex who, const BecameFollower& note, Instant now);
+  void note_served(const Envelope& request, Instant now, History& history);
+  void note_replied(ConnectionId connection, Correlation correlation, Instant now, History& history);
+  static void on(HostIndex who, const BatchSent& note, Instant now, History& history);
+  void on(HostIndex who, const BatchAcked& note, Instant now, History& history);
+  void on(HostIndex who, const LogAppended& note, Instant now, History& history);
+  void on(HostIndex who, const HighWatermarkMoved& note, Instant now, History& history);
+  void on(HostIndex who, const BecameLeader& note, Instant now, History& history);
+  void on(HostIndex who, const BecameFollower& note, Instant now, History& history);
   template <class Other>
-  void on(HostIndex, const Other&, Instant) {}
-  Flight* flight(PayloadId payload);
+  static void on(HostIndex, const Other&, Instant, History&) {}
 
   DenseMap<HostIndex, Producer> producers_;
-  DenseMap<std::int32_t, PayloadTable<Flight>> flights_;  // by client
+
   // Of requests that are being served, or parked.
   boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
   // By a leader, above its high watermark: what is acknowledged when that has passed it.
-  DenseMap<HostIndex, PartitionMap<std::deque<Waiting>>> appended_;
+  DenseMap<HostIndex, PartitionMap<Ring<Waiting>>> appended_;
   Last last_;
   bool left_out_ = false;
 };

@@ -21,7 +21,7 @@ class PayloadTable {
     INVARIANT(entries_.empty() || entries_.back().id < id, "batches are numbered in the order in which they are fixed");
     if (entries_.empty()) first_ = id;
     ++size_;
-    return entries_.push_back(Entry{id, true, T{}}).value;
+    return entries_.emplace_back(id).value;
   }
 
   /// Null when it is not held, or not any more.
@@ -45,9 +45,12 @@ class PayloadTable {
     INVARIANT(at != kNowhere, "what is forgotten was held");
     Entry& entry = entries_.edit(at);
     entry.held = false;
-    entry.value = T{};
+
     --size_;
-    while (!entries_.empty() && !entries_.front().held) entries_.pop_front();
+    if (at > 0) return;
+    std::size_t gone = 1;
+    while (gone < entries_.size() && !entries_[gone].held) ++gone;
+    entries_.pop_front(gone);
     first_ = entries_.empty() ? PayloadId{} : entries_.front().id;
   }
 
@@ -59,6 +62,13 @@ class PayloadTable {
     for (const Entry& entry : entries_)
       if (entry.held) visit(entry.id, entry.value);
   }
+  /// visit(id, value), descending, as long as it returns true.
+  template <class Visit>
+  void each_from_the_end(Visit&& visit) const {
+    for (std::size_t i = entries_.size(); i > 0; --i)
+      if (const Entry& entry = entries_[i - 1]; entry.held && !visit(entry.id, entry.value)) return;
+  }
+
   /// The greatest id whose value satisfies `wanted`; null when there is none.
   template <class Predicate>
   const T* last(Predicate&& wanted) const {
@@ -73,9 +83,10 @@ class PayloadTable {
 
  private:
   struct Entry {
+    explicit Entry(PayloadId its = {}) : id{its} {}
     PayloadId id;
     bool held = true;
-    T value;
+    T value{};
     friend bool operator==(const Entry&, const Entry&) = default;
     FIELDS(id, held, value)
   };

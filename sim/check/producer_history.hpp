@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/record_run.hpp"
-#include "sim/check/dense_map.hpp"
 #include "sim/check/gap_meter.hpp"
 #include "sim/check/histogram.hpp"
 #include "sim/check/interval_set.hpp"
@@ -20,10 +20,19 @@
 
 namespace kafkasim::sim {
 
-/// One batch of a producer, from the moment its records were fixed.
+/// Where the latest attempt to send a batch has got, and when; kNever: not there yet. The parts of its latency follow.
+struct BatchWay {
+  Instant first_sent = kNever, sent = kNever;
+  Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
+  friend bool operator==(const BatchWay&, const BatchWay&) = default;
+  FIELDS(first_sent, sent, arrived, began, served, committed, replied)
+};
+
+/// One batch of a producer, from the moment its records were fixed: the judge's only record of it.
 struct Payload {
   enum class State : std::uint8_t { pending, acked, failed } state = State::pending;
   bool resent = false;                // sent more than once: a copy may arrive late
+  bool awaits_replicas = false;       // acks=all, as of the latest attempt that was served
   ErrorCode error = ErrorCode::NONE;  // of a failed one
   TopicPartition partition;
   std::int32_t size_bytes = 0;
@@ -32,8 +41,9 @@ struct Payload {
   Offset base_offset;  // of an acked one; unknown with acks=0
   Instant closed{};
   Instant done = kNever;  // acked or failed
+  BatchWay way;
   friend bool operator==(const Payload&, const Payload&) = default;
-  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent)
+  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, awaits_replicas, way)
 };
 
 /// Counters that exist per producer and per producer and partition.
@@ -114,6 +124,7 @@ struct ProducerHistory {
   GapMeter gap;
   PartitionMap<GapMeter> gap_by_partition;
   PayloadTable<Payload> payloads;
+  std::int64_t open_batches = 0;  // of them: its latest process has no answer yet
   std::map<PayloadId, Removal> removed;
   std::map<TopicPartition, CompactedAway> compacted;
   std::int64_t split_records = 0;  // of a batch that was too large, whose parts are about to be told
@@ -124,8 +135,8 @@ struct ProducerHistory {
   ProducerEpoch epoch;
   friend bool operator==(const ProducerHistory&, const ProducerHistory&) = default;
   FIELDS(counts, by_partition, retries, errors, exceptions, batches, batch_records, batch_bytes, runs, latency, blocked,
-         gap, gap_by_partition, payloads, removed, compacted, split_records, unsent, not_taken, first_sent, last_acked,
-         epoch)
+         gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
+         first_sent, last_acked, epoch)
 };
 
 }  // namespace kafkasim::sim

@@ -27,7 +27,7 @@ void ReadLog::pass(const Batch& batch, bool opens) {
 }
 
 bool ReadLog::add(HostIndex producer, PayloadId id, const Payload& payload, bool settled) {
-  std::int64_t& latest = latest_.try_emplace(producer, 0).first->second;
+  std::int64_t& latest = latest_[producer];
   const bool plain = settled && in_order(payload.runs, latest);
   ReadRecords read{.producer = producer,
                    .begin = payload.runs.front().first,
@@ -36,8 +36,8 @@ bool ReadLog::add(HostIndex producer, PayloadId id, const Payload& payload, bool
                    .payload = plain ? PayloadId{} : id};
   for (const RecordRun& run : payload.runs) latest = std::max(latest, run.first + run.count);
   std::vector<ReadRecords>& records = segments_.back().records;
-  const auto last =
-      std::find_if(records.rbegin(), records.rend(), [&](const ReadRecords& one) { return one.producer == producer; });
+  auto last = records.rbegin();
+  while (last != records.rend() && last->producer != producer) ++last;
   if (plain && last != records.rend() && !last->kept()) {
     last->end = read.end;
     last->count += read.count;

@@ -4,9 +4,9 @@
 
 #include <boost/container/deque.hpp>
 #include <cstdint>
-#include <map>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/batch.hpp"
@@ -66,7 +66,7 @@ class ReadLog {
  private:
   Offset end_{0};
   boost::container::deque<ReadSegment> segments_;
-  std::map<HostIndex, std::int64_t> latest_;  // index after a producer's latest record so far
+  DenseMap<HostIndex, std::int64_t> latest_;  // index after a producer's latest record so far
 };
 
 }  // namespace kafkasim::sim

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <map>
 
+#include "core/base/dense_map.hpp"
 #include "core/protocol/batch.hpp"
 #include "sim/check/dated_count.hpp"
-#include "sim/check/dense_map.hpp"
 #include "sim/check/interval_set.hpp"
 #include "sim/net/topology.hpp"
 

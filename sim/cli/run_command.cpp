@@ -268,7 +268,9 @@ class Runner {
     } else {
       const auto go_on = [] { return !interrupted(); };
       const auto work = [&](std::size_t i) { run_variant(all[i], i < pages, go_on, runs[i]); };
-      whole = run_ordered(all.size(), threads(), {work, take, waiting});
+      // Three variants on two cores end sooner side by side than when the third has one to itself.
+      const bool few = options_.jobs == 0 && all.size() < 2 * threads();
+      whole = run_ordered(all.size(), few ? all.size() : threads(), {work, take, waiting});
     }
     share_stories(results);  // of a file that was not finished
     keep(results);

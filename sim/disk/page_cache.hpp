@@ -22,6 +22,7 @@ class PageCache {
   void cold_below(TopicPartition tp, Offset offset);
   /// Offsets from here on are read from memory.
   Offset cached_from(TopicPartition tp) const;
+  bool holds_all() const { return from_.empty(); }
   void clear() { *this = PageCache{}; }
   /// The log is gone.
   void deleted(TopicPartition tp);

@@ -106,6 +106,7 @@ void strike(World& world, std::size_t index) {
     return;
   }
   state.status = EntryStatus::started;
+  world.awaited = domain::all;
   // A wait takes effect when its condition comes true; everything else takes effect now.
   if (first) world.recorder.before_entry(View{world}, index, false);
   if (entry.verb != Verb::wait && first) state.struck = world.now();
@@ -126,6 +127,7 @@ void came_true(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
   world.recorder.before_entry(View{world}, index, false);
   state.struck = world.now();
+  world.awaited = domain::all;
   world.touched |= domain::timeline;
   arm_followers(world, index, true);
   if (heard_of(world, index)) finish(world, index);
@@ -168,6 +170,19 @@ void check_when(World& world, std::size_t index) {
   if (state.holding_since != kNever) return;
   state.holding_since = world.now();
   schedule_entry(world, world.now() + entry.when.lasting, index, entry_step::strike);
+}
+
+// What observe_timeline() asks of an event for that entry, as it stands.
+Domains awaited_by(const World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  const EntryState& state = world.timeline.entries[index];
+  if (entry.verb == Verb::restart) return domain::all;
+  if (state.status == EntryStatus::waiting)
+    return entry.when.kind == When::Kind::condition ? world.plan->when[index].domains() : 0;
+  if (state.status != EntryStatus::started) return 0;
+  if (entry.verb == Verb::shutdown) return domain::hosts;
+  if (entry.verb != Verb::wait || entry.wait_for) return 0;
+  return state.struck == kNever ? world.plan->wait[index].domains() : domain::brokers;
 }
 
 void look(World& world, std::size_t index) {
@@ -342,7 +357,7 @@ bool watches(const Entry& entry) {
 }
 
 void observe_timeline(World& world) {
-  if (world.plan->watchful.empty() || world.phase != Phase::traffic) return;
+  if (world.phase != Phase::traffic) return;
   const auto& entries = world.scenario().timeline;
   for (const std::size_t i : world.plan->watchful) {
     EntryState& state = world.timeline.entries[i];
@@ -359,6 +374,8 @@ void observe_timeline(World& world) {
       if (gone) finish(world, i);
     }
   }
+  world.awaited = 0;
+  for (const std::size_t i : world.plan->watchful) world.awaited |= awaited_by(world, i);
 }
 
 void call_answered(World& world, std::size_t index, std::string_view exception) {

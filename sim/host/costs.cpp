@@ -1,11 +1,11 @@
 #include "sim/host/costs.hpp"
+#include <algorithm>
 
 namespace kafkasim::sim {
 namespace {
 
-Duration draw(const Distribution& distribution, Choices& choices) {
-  if (distribution.is_constant()) return distribution.draw_duration(0);
-  return distribution.draw_duration(choices.below(Choice::service_time, ~std::uint64_t{0}));
+inline Duration draw(const Distribution& distribution, Choices& choices) {
+  return Duration{std::max<std::int64_t>(0, distribution.draw(choices, Choice::service_time))};
 }
 
 std::int64_t batches_in(const Response& response) {

@@ -43,10 +43,13 @@ struct Performer {
   void operator()(SendReply& reply) {
     const std::int64_t bytes = wire_size(reply.response);
     Instant written{};
-    world.splits.replied(reply.to.connection, reply.to.correlation, world.now());
+    world.splits.replied(reply.to.connection, reply.to.correlation, world.now(), world.history);
     if (!finish(reply.to, written)) return;
-    if (std::holds_alternative<FetchResponse>(reply.response)) count_traffic(reply.to, bytes);
-    const Instant ready = bytes_read(world, host, reply.response, std::max(written, durable));
+    Instant ready = std::max(written, durable);
+    if (const auto* const fetched = std::get_if<FetchResponse>(&reply.response)) {
+      count_traffic(reply.to, bytes);
+      ready = bytes_read(world, host, *fetched, ready);
+    }
     if (ready > written) {
       written = ready;
       hold_until(reply.to, ready);
@@ -136,8 +139,9 @@ struct Performer {
   // What leaves a rack for a reader is what clouds charge for. Who has no rack sits beside broker 1.
   void count_traffic(RequestToken token, std::int64_t bytes) {
     const Host& reader = world.hosts[world.network.connection(token.connection).client];
+    if (reader.role != Role::consumer) return;
     const std::string& rack = reader.rack.empty() ? world.hosts.front().rack : reader.rack;
-    if (reader.role == Role::consumer && rack != host.rack) world.history.fetched_between_racks(reader.index, bytes);
+    if (rack != host.rack) world.history.fetched_between_racks(reader.index, bytes);
   }
 
   // The answer is not ready yet: its network thread waits for the disk.
@@ -163,33 +167,14 @@ struct Performer {
 
 }  // namespace
 
-Domains domains_of(Role role) {
-  switch (role) {
-    case Role::broker:
-      return domain::brokers | domain::logs;
-    case Role::controller:
-      return domain::metadata;
-    case Role::producer:
-      return domain::producers;
-    case Role::consumer:
-      return domain::consumers;
-    case Role::admin:
-      return domain::timeline;
-    case Role::queue:
-    case Role::sender:
-    case Role::worker:
-      return domain::producers | domain::consumers;
-  }
-  return domain::all;
-}
-
 void perform(World& world, Host& host, Outbox& outbox) {
   const std::uint16_t generation = host.generation;
   Performer performer{.world = world, .host = host};
   for (Effect& effect : outbox.effects()) {
     std::visit(performer, effect);
-    if (host.generation != generation) return;  // the process ended itself: nothing more is done for it
+    if (host.generation != generation) break;  // the process ended itself: nothing more is done for it
   }
+  outbox.clear();
 }
 
 }  // namespace kafkasim::sim

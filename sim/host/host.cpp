@@ -13,7 +13,7 @@ Instant ThreadPool::run(Instant ready, Duration cost) {
   return *thread;
 }
 
-Instant Host::wall(Instant now) const {
+Instant Host::wrong_wall(Instant now) const {
   Instant shown = now;
   for (const ClockFault& fault : clock) {
     const std::int64_t run = (now - fault.since).count();

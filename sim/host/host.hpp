@@ -115,7 +115,8 @@ struct Host {
          program, timers, stash, socket, channels, accepted, orphans, network_threads, io_threads, queued, waiting,
          differing, log_dir, metadata, disk, disks, page_cache, clock)
   /// What its wall clock says.
-  Instant wall(Instant now) const;
+  Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
+  Instant wrong_wall(Instant now) const;
 };
 
 }  // namespace kafkasim::sim

@@ -1,6 +1,7 @@
 #include "sim/host/life_cycle.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -72,7 +73,7 @@ void overtake_by_reset(World& world, Connection& on) {
   if (given_up == on.unread.end()) return;
   std::uint64_t served = 2 + world.luck.of(on.to_server.luck).below(Choice::service_time, 2);
   if (on.muted) --served;  // one is being worked on
-  boost::container::deque<std::uint32_t> left;
+  Ring<std::uint32_t> left;
   for (auto at = on.unread.begin(); at != given_up; ++at) {
     const bool answered = gets_answer(std::get<Request>(world.network.envelopes().at(*at).body));
     if (answered && served == 0)
@@ -81,7 +82,7 @@ void overtake_by_reset(World& world, Connection& on) {
       left.push_back(*at);
     if (answered && served > 0) --served;
   }
-  left.insert(left.end(), given_up, on.unread.end());
+  std::copy(given_up, on.unread.end(), std::back_inserter(left));
   on.unread = std::move(left);
 }
 

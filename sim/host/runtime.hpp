@@ -1,6 +1,7 @@
 // How a process is called and how what it wants is done: the only place where the system meets the world.
 #pragma once
 
+#include <optional>
 #include <type_traits>
 #include <utility>
 
@@ -10,9 +11,27 @@
 namespace kafkasim::sim {
 
 /// Parts of the world that a process of this role touches when it runs.
-Domains domains_of(Role role);
+constexpr Domains domains_of(Role role) {
+  switch (role) {
+    case Role::broker:
+      return domain::brokers | domain::logs;
+    case Role::controller:
+      return domain::metadata;
+    case Role::producer:
+      return domain::producers;
+    case Role::consumer:
+      return domain::consumers;
+    case Role::admin:
+      return domain::timeline;
+    case Role::queue:
+    case Role::sender:
+    case Role::worker:
+      return domain::producers | domain::consumers;
+  }
+  return domain::all;
+}
 
-/// Performs what a process put into the outbox, in order.
+/// Performs what a process put into the outbox, in order, and leaves it empty.
 void perform(World& world, Host& host, Outbox& outbox);
 
 /// Calls `step(program, turn)` on the process of `host`, then performs its effects. The process must exist.
@@ -20,8 +39,8 @@ template <class Step>
 void call_process(World& world, Host& host, Step&& step) {
   INVARIANT(host.up(), "only a running process is called");
   INVARIANT(!host.frozen, "a frozen process does nothing");
-  Outbox outbox;
-  outbox.effects().swap(world.outbox.effects());  // has its memory; nested calls get one of their own
+  std::optional<Outbox> own;  // of a call that an effect of another one brings about
+  Outbox& outbox = world.outbox.effects().empty() ? world.outbox : own.emplace();
   Turn turn{.now = world.now(), .wall = host.wall(world.now()), .choices = world.luck.of(host.luck), .out = outbox};
   std::visit(
       [&](auto& program) {
@@ -40,9 +59,7 @@ void call_process(World& world, Host& host, Step&& step) {
       },
       host.program);
   world.touched |= domains_of(host.role);
-  perform(world, host, outbox);
-  outbox.clear();
-  outbox.effects().swap(world.outbox.effects());
+  if (!outbox.effects().empty()) perform(world, host, outbox);
 }
 
 // --- events (see event_kind.hpp) ------------------------------------------------------------------------------------
@@ -65,13 +82,17 @@ void close_client_end(World& world, ConnectionId id, Envelope::Kind kind);
 void wrote_request(World& world, ConnectionId id, Correlation correlation, std::int64_t bytes,
                    std::int64_t send_buffer);
 /// The buffers of a connection moved on: a client that waits for room may hear of it.
-void look_for_room(World& world, ConnectionId id);
+void look_for_room(World& world, ConnectionId id, Connection& on);
 /// What the socket has not taken yet is lost.
 void tear_writing(Connection& on);
 /// Responses that wait for an earlier one are gone with the client's end.
 void drop_parked(World& world, Connection& on);
 /// Reads the next request of a connection if nothing forbids it.
-void try_read(World& world, ConnectionId id);
+void try_read(World& world, ConnectionId id, Connection& on);
+inline void try_read(World& world, ConnectionId id) {
+  Connection& on = world.network.connection(id);
+  if (!on.muted && !on.unread.empty()) try_read(world, id, on);
+}
 /// An envelope that reached a client process (connected, response, closed): handled now or after its cost.
 void hand_to_client(World& world, Host& host, std::uint32_t handle, const Envelope& envelope);
 

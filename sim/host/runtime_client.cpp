@@ -17,7 +17,8 @@ Duration cost_of(World& world, const Host& host, const Connection& on, const Env
   if (envelope.kind != Envelope::Kind::response) return {};
   const auto& response = std::get<Response>(envelope.body);
   Choices& choices = world.luck.of(on.to_client.luck);
-  return world.plan->costs.handle(response, envelope.bytes, choices) + append_delay(world, host, response, choices);
+  const Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
+  return appends_at_full_speed(world, host) ? cost : cost + append_delay(world, host, response, choices);
 }
 
 // A client reads the answers of a connection in the order of its requests (P-32): behind one that a `hold` delays, the
@@ -29,7 +30,7 @@ bool waits_its_turn(const Connection& on, Correlation correlation) {
 void receive(World& world, Host& host, std::uint32_t handle, const Envelope& envelope);
 
 // The answer that later ones waited for is there.
-void unpark(World& world, Host& host, ConnectionId id) {
+[[gnu::noinline]] void unpark(World& world, Host& host, ConnectionId id) {
   while (true) {
     Connection& on = world.network.connection(id);
     if (!client_end_alive(world, on) || on.parked.empty()) return;
@@ -41,6 +42,34 @@ void unpark(World& world, Host& host, ConnectionId id) {
     std::erase(on.overtaken, correlation);
     receive(world, host, handle, envelope);
   }
+}
+
+// An answer on a connection where a `hold` delays some.
+[[gnu::noinline]] void receive_in_order(World& world, Host& host, std::uint32_t handle) {
+  const Envelope& envelope = world.network.envelopes().at(handle);
+  const ConnectionId id = envelope.connection;
+  Connection& on = world.network.connection(id);
+  if (waits_its_turn(on, envelope.correlation)) {
+    const auto place = std::find_if(on.parked.begin(), on.parked.end(), [&](std::uint32_t other) {
+      return world.network.envelopes().at(other).correlation > envelope.correlation;
+    });
+    on.parked.insert(place, handle);
+    return;
+  }
+  std::erase(on.overtaken, envelope.correlation);
+  receive(world, host, handle, envelope);
+  unpark(world, host, id);
+}
+
+// A dead process's machine answers what still arrives with a reset (unless its teardown is still to come).
+[[gnu::noinline]] void refuse(World& world, std::uint32_t handle) {
+  const Envelope envelope = world.network.envelopes().take(handle);
+  Connection& on = world.network.connection(envelope.connection);
+  drop_parked(world, on);
+  const bool answer = envelope.kind == Envelope::Kind::syn_ack || envelope.kind == Envelope::Kind::response;
+  if (answer && !on.client_open && on.server_open)
+    world.network.transmit({.kind = Envelope::Kind::reset, .to_server = true, .connection = envelope.connection},
+                           world.now(), world.scheduler, world.luck);
 }
 
 }  // namespace
@@ -69,40 +98,65 @@ void close_client_end(World& world, ConnectionId id, Envelope::Kind kind) {
 void hand_to_client(World& world, Host& host, std::uint32_t handle, const Envelope& envelope) {
   Connection& on = world.network.connection(envelope.connection);
   if (envelope.kind == Envelope::Kind::syn_ack) on.established = true;
-  if (!client_end_alive(world, on)) {
-    const bool answer = envelope.kind == Envelope::Kind::syn_ack || envelope.kind == Envelope::Kind::response;
-    const ConnectionId id = envelope.connection;
-    world.network.envelopes().take(handle);
-    drop_parked(world, on);
-    // A dead process's machine answers what still arrives with a reset (unless its teardown is still to come).
-    if (answer && !on.client_open && on.server_open)
-      world.network.transmit({.kind = Envelope::Kind::reset, .to_server = true, .connection = id}, world.now(),
-                             world.scheduler, world.luck);
-    return;
-  }
-  if (envelope.kind == Envelope::Kind::response && waits_its_turn(on, envelope.correlation)) {
-    const auto place = std::find_if(on.parked.begin(), on.parked.end(), [&](std::uint32_t other) {
-      return world.network.envelopes().at(other).correlation > envelope.correlation;
-    });
-    on.parked.insert(place, handle);
-    return;
-  }
-  const ConnectionId id = envelope.connection;
-  const bool delayed = !on.overtaken.empty() && envelope.kind == Envelope::Kind::response;
-  if (delayed) std::erase(on.overtaken, envelope.correlation);
+  if (!client_end_alive(world, on)) [[unlikely]]
+    return refuse(world, handle);
+  if (!on.overtaken.empty() && envelope.kind == Envelope::Kind::response) [[unlikely]]
+    return receive_in_order(world, host, handle);
   receive(world, host, handle, envelope);
-  if (delayed) unpark(world, host, id);
 }
 
 namespace {
 
 // All records of a produce request are stored, and nothing else is said.
-bool acknowledges(const Envelope& envelope) {
-  const auto* const response = std::get_if<Response>(&envelope.body);
-  const auto* const produced = response == nullptr ? nullptr : std::get_if<ProduceResponse>(response);
-  return produced != nullptr &&
-         std::all_of(produced->partitions.begin(), produced->partitions.end(),
-                     [](const ProduceResponse::Partition& one) { return one.error == ErrorCode::NONE; });
+bool acknowledges(const Response& response) {
+  const auto* const produced = std::get_if<ProduceResponse>(&response);
+  if (produced == nullptr) return false;
+  for (const ProduceResponse::Partition& one : produced->partitions)
+    if (one.error != ErrorCode::NONE) return false;
+  return true;
+}
+
+// The application above a producer hands over what is due before the answer is read.
+void answer_producer(World& world, Host& host, std::uint32_t handle, Envelope& envelope) {
+  const ConnectionId id = envelope.connection;
+  const Correlation correlation = envelope.correlation;
+  // What the process sends while it catches up may take the envelope's place.
+  Response response = std::get<Response>(std::move(envelope.body));
+  world.network.envelopes().drop(handle);
+  bool undisturbed = false;
+  if (acknowledges(response))
+    undisturbed = world.hooks().hear_success(world, host);
+  else
+    world.hooks().catch_up(world, host);
+  // The process may have opened connections, and closed this one, while it caught up.
+  const Connection& on = world.network.connection(id);
+  if (!client_end_alive(world, on)) return;
+  call_process(world, host, [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Producer>)
+      program.on_response(on.channel, correlation, std::move(response), turn);
+  });
+  if (!undisturbed) world.hooks().after_step(world, host);
+}
+
+// The connection stands, or has ended.
+[[gnu::noinline]] void tell_of_connection(World& world, Host& host, std::uint32_t handle) {
+  const Envelope envelope = world.network.envelopes().take(handle);
+  world.hooks().catch_up(world, host);
+  Connection& on = world.network.connection(envelope.connection);
+  if (!client_end_alive(world, on)) return;  // closed while it caught up
+  const ChannelId channel = on.channel;
+  if (envelope.kind == Envelope::Kind::syn_ack) {
+    call_process(world, host, [&](auto& program, Turn& turn) { program.on_connected(channel, turn); });
+  } else {
+    const bool refused = envelope.kind == Envelope::Kind::refuse;
+    INVARIANT(refused || envelope.kind == Envelope::Kind::reset || envelope.kind == Envelope::Kind::fin,
+              "a server sends no other segments");
+    on.client_open = false;
+    drop_parked(world, on);
+    host.channels.erase(channel);
+    call_process(world, host, [&](auto& program, Turn& turn) { program.on_disconnected(channel, refused, turn); });
+  }
+  world.hooks().after_step(world, host);
 }
 
 void receive(World& world, Host& host, std::uint32_t handle, const Envelope& envelope) {
@@ -125,47 +179,18 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
 }  // namespace
 
 void on_handled(World& world, Host& host, std::uint32_t handle) {
-  Envelope& envelope = world.network.envelopes().at(handle);
-  const ConnectionId id = envelope.connection;
-  if (!client_end_alive(world, world.network.connection(id))) return world.network.envelopes().drop(handle);
-  const Envelope::Kind kind = envelope.kind;
-  const Correlation correlation = envelope.correlation;
-  const bool success = acknowledges(envelope);
-  // What the process sends while it catches up may take the envelope's place.
-  Response response = kind == Envelope::Kind::response ? std::get<Response>(std::move(envelope.body)) : Response{};
-  world.network.envelopes().drop(handle);
-  bool undisturbed = false;
-  if (success)
-    undisturbed = world.hooks().hear_success(world, host);
-  else
-    world.hooks().catch_up(world, host);
-  // The process may have opened connections, and closed this one, while it caught up.
-  Connection& on = world.network.connection(id);
-  if (!client_end_alive(world, on)) return;
-  const ChannelId channel = on.channel;
-  switch (kind) {
-    case Envelope::Kind::syn_ack:
-      call_process(world, host, [&](auto& program, Turn& turn) { program.on_connected(channel, turn); });
-      break;
-    case Envelope::Kind::response:
-      call_process(world, host, [&](auto& program, Turn& turn) {
-        program.on_response(channel, correlation, std::move(response), turn);
-      });
-      break;
-    case Envelope::Kind::refuse:
-    case Envelope::Kind::reset:
-    case Envelope::Kind::fin: {
-      const bool refused = kind == Envelope::Kind::refuse;
-      on.client_open = false;
-      drop_parked(world, on);
-      host.channels.erase(channel);
-      call_process(world, host, [&](auto& program, Turn& turn) { program.on_disconnected(channel, refused, turn); });
-      break;
-    }
-    default:
-      INVARIANT(false, "a server sends no such segment");
-  }
-  if (!undisturbed) world.hooks().after_step(world, host);
+  Slab<Envelope>& envelopes = world.network.envelopes();
+  Envelope& envelope = envelopes.at(handle);
+  const Connection& on = world.network.connection(envelope.connection);
+  if (!client_end_alive(world, on)) [[unlikely]]
+    return envelopes.drop(handle);
+  if (envelope.kind != Envelope::Kind::response) [[unlikely]]
+    return tell_of_connection(world, host, handle);
+  if (host.role == Role::producer) return answer_producer(world, host, handle, envelope);
+  call_process(world, host, [&](auto& program, Turn& turn) {
+    program.on_response(on.channel, envelope.correlation, std::get<Response>(std::move(envelope.body)), turn);
+    envelopes.drop(handle);  // before a request takes its place
+  });
 }
 
 void on_timer(World& world, Host& host, std::uint32_t payload) {

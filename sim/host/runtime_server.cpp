@@ -20,7 +20,7 @@ bool server_end_alive(const World& world, const Connection& on) {
   return on.server_open && server.generation == on.server_generation && server.up();
 }
 
-void on_syn(World& world, ConnectionId id) {
+[[gnu::noinline]] void on_syn(World& world, ConnectionId id) {
   Connection& on = world.network.connection(id);
   Host& server = world.hosts[on.server];
   const bool accepted = listens(world, server, on.client);
@@ -37,7 +37,7 @@ void on_syn(World& world, ConnectionId id) {
       world.now(), world.scheduler, world.luck);
 }
 
-void drop_unread(World& world, Connection& on) {
+[[gnu::noinline]] void drop_unread(World& world, Connection& on) {
   for (const std::uint32_t handle : on.unread) world.network.envelopes().take(handle);
   on.unread.clear();
 }
@@ -47,11 +47,14 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
   ++server.queued;
   const HostCosts& costs = world.plan->costs;
   // What is served for a closed connection may come from a network thread that has ended.
-  Instant& thread = server.network_threads[on.network_thread % server.network_threads.size()];
+  const std::size_t threads = server.network_threads.size();
+  Instant& thread =
+      server.network_threads[on.network_thread < threads ? on.network_thread : on.network_thread % threads];
   thread = std::max(world.now(), thread) + costs.network_thread.draw_duration(0);
   const auto& request = std::get<Request>(envelope.body);
   Choices& choices = world.luck.of(on.to_server.luck);
-  const Duration work = costs.serve(request, envelope.bytes, choices) + append_delay(world, server, request, choices);
+  Duration work = costs.serve(request, envelope.bytes, choices);
+  if (!appends_at_full_speed(world, server)) work += append_delay(world, server, request, choices);
   const Instant done = server.io_threads.run(thread, work);
   envelope.began = done - work;
   world.scheduler.schedule(done, on.server, event_kind::served, handle);
@@ -59,7 +62,7 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
 
 // A request that was held back while its connection ended: the process that should have read it does, and nobody hears
 // the answer. Another process never sees it.
-void serve_late(World& world, std::uint32_t handle) {
+[[gnu::noinline]] void serve_late(World& world, std::uint32_t handle) {
   Envelope& envelope = world.network.envelopes().at(handle);
   const Connection& on = world.network.connection(envelope.connection);
   Host& server = world.hosts[on.server];
@@ -73,7 +76,7 @@ void serve_late(World& world, std::uint32_t handle) {
 }
 
 // The peer closed or its machine reset the connection: the process hears of it.
-void server_end_lost(World& world, ConnectionId id) {
+[[gnu::noinline]] void server_end_lost(World& world, ConnectionId id) {
   Connection& on = world.network.connection(id);
   Host& server = world.hosts[on.server];
   on.server_open = false;
@@ -83,6 +86,24 @@ void server_end_lost(World& world, ConnectionId id) {
     call_process(world, server, [&](auto& program, Turn& turn) {
       if constexpr (requires { program.on_connection_closed(id, turn); }) program.on_connection_closed(id, turn);
     });
+}
+
+// What the server's machine deals with itself: no process reads it from a socket.
+[[gnu::noinline]] void on_stray(World& world, std::uint32_t handle) {
+  const Envelope& envelope = world.network.envelopes().at(handle);
+  const Envelope::Kind kind = envelope.kind;
+  const ConnectionId id = envelope.connection;
+  const bool sent = kind == Envelope::Kind::request || kind == Envelope::Kind::fin;
+  INVARIANT(sent || kind == Envelope::Kind::syn || kind == Envelope::Kind::reset, "a client sends no other segments");
+  if (sent && envelope.released) return serve_late(world, handle);
+  world.network.envelopes().drop(handle);
+  const bool open = world.network.connection(id).server_open;
+  if (kind == Envelope::Kind::syn && !open) on_syn(world, id);
+  if (kind == Envelope::Kind::reset && open) server_end_lost(world, id);
+  // Nobody has that connection any more: the machine resets it. A teardown that is still to come resets it later.
+  if (kind == Envelope::Kind::request && !open)
+    world.network.transmit({.kind = Envelope::Kind::reset, .to_server = false, .connection = id}, world.now(),
+                           world.scheduler, world.luck);
 }
 
 }  // namespace
@@ -97,8 +118,7 @@ void close_server_end(World& world, ConnectionId id, Envelope::Kind kind) {
                          world.luck);
 }
 
-void try_read(World& world, ConnectionId id) {
-  Connection& on = world.network.connection(id);
+void try_read(World& world, ConnectionId id, Connection& on) {
   Host& server = world.hosts[on.server];
   if (on.muted || on.unread.empty() || server.frozen || !server_end_alive(world, on)) return;
   if (world.now() < on.readable_from) {
@@ -121,7 +141,7 @@ void try_read(World& world, ConnectionId id) {
   on.unread.pop_front();
   on.muted = true;
   on.requests.read += envelope.bytes;
-  look_for_room(world, id);
+  look_for_room(world, id, on);
   serve(world, server, on, handle, envelope);
 }
 
@@ -134,7 +154,7 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
   if (!host.up() || host.generation != on.server_generation) return envelopes.drop(handle);  // its reader is dead
   INVARIANT(host.queued > 0, "a served request was in the queue");
   --host.queued;
-  world.splits.served(envelope, world.now());
+  world.splits.served(envelope, world.now(), world.history);
   call_process(world, host, [&](auto& program, Turn& turn) {
     if constexpr (requires { program.on_request(RequestToken{}, std::get<Request>(std::move(envelope.body)), turn); })
       program.on_request({envelope.connection, envelope.correlation}, std::get<Request>(std::move(envelope.body)),
@@ -155,40 +175,15 @@ void on_packet(World& world, std::uint32_t handle) {
   Envelope& envelope = *arrived;
   const ConnectionId id = envelope.connection;
   Connection& on = world.network.connection(id);
-  if (!envelope.to_server) {
-    hand_to_client(world, world.hosts[on.client], handle, envelope);
-    return;
-  }
-  switch (envelope.kind) {
-    case Envelope::Kind::syn:
-      world.network.envelopes().take(handle);
-      if (!on.server_open) on_syn(world, id);
-      return;
-    case Envelope::Kind::request:
-    case Envelope::Kind::fin:
-      envelope.arrived = world.now();
-      if (envelope.released && !server_end_alive(world, on)) return serve_late(world, handle);
-      if (!server_end_alive(world, on)) {
-        const bool answer = envelope.kind == Envelope::Kind::request;
-        world.network.envelopes().take(handle);
-        // Nobody has that connection any more: the machine resets it. A teardown that is still to come resets it later.
-        if (answer && !on.server_open)
-          world.network.transmit({.kind = Envelope::Kind::reset, .to_server = false, .connection = id}, world.now(),
-                                 world.scheduler, world.luck);
-        return;
-      }
-      on.unread.push_back(handle);
-      if (envelope.kind == Envelope::Kind::request) on.requests.arrived += envelope.bytes;
-      look_for_room(world, id);
-      try_read(world, id);
-      return;
-    case Envelope::Kind::reset:
-      world.network.envelopes().take(handle);
-      if (on.server_open) server_end_lost(world, id);
-      return;
-    default:
-      INVARIANT(false, "a client sends no such segment");
-  }
+  if (!envelope.to_server) return hand_to_client(world, world.hosts[on.client], handle, envelope);
+  const bool read = envelope.kind == Envelope::Kind::request || envelope.kind == Envelope::Kind::fin;
+  if (read) envelope.arrived = world.now();
+  if (!read || !server_end_alive(world, on)) [[unlikely]]
+    return on_stray(world, handle);
+  on.unread.push_back(handle);
+  if (envelope.kind == Envelope::Kind::request) on.requests.arrived += envelope.bytes;
+  look_for_room(world, id, on);
+  try_read(world, id, on);
 }
 
 }  // namespace kafkasim::sim

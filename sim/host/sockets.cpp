@@ -21,20 +21,20 @@ std::int64_t taken(const World& world, const RequestStream& stream) {
 
 void wrote_request(World& world, ConnectionId id, Correlation correlation, std::int64_t bytes,
                    std::int64_t send_buffer) {
-  RequestStream& stream = world.network.connection(id).requests;
+  Connection& on = world.network.connection(id);
+  RequestStream& stream = on.requests;
   stream.sent += bytes;
   if (send_buffer == 0) return;
   INVARIANT(stream.writing == Writing::no, "a client writes one request after the other");
   stream.writing = Writing::partly;
   stream.last = correlation;
   stream.from = stream.sent - send_buffer;
-  look_for_room(world, id);
+  look_for_room(world, id, on);
 }
 
-void look_for_room(World& world, ConnectionId id) {
-  const Connection& on = world.network.connection(id);
+void look_for_room(World& world, ConnectionId id, Connection& on) {
   if (on.requests.writing != Writing::partly || taken(world, on.requests) < on.requests.from) return;
-  world.network.connection(id).requests.writing = Writing::wholly;
+  on.requests.writing = Writing::wholly;
   world.scheduler.schedule(world.now(), on.client, event_kind::written, id);
 }
 

@@ -44,13 +44,6 @@ Duration delay_of(const World& world, const Host& host, TopicPartition tp, std::
   return delay;
 }
 
-// Nothing to add in the usual case, without a look at every batch.
-bool appends_at_full_speed(const World& world, const Host& host) {
-  return host.role != Role::broker || (!world.scenario().cluster.disk.stalls &&
-                                       std::all_of(host.disks.begin(), host.disks.end(),
-                                                   [](const DiskQueue& disk) { return disk.slower == disk.than; }));
-}
-
 // Serves whoever waits for that disk. What the system writes in the background has it when nobody does, and a third of
 // it meanwhile: reads go first twice (mq-deadline, writes_starved). When more waits to be written than 15 % of 16 GB of
 // memory (half way from vm.dirty_background_ratio to vm.dirty_ratio), it has three quarters.
@@ -93,11 +86,10 @@ std::size_t dir_of(const Host& host, TopicPartition tp) {
 }
 
 // sendfile of what is not in memory blocks the network thread until the disk has it.
-Instant bytes_read(World& world, Host& host, const Response& response, Instant from) {
-  const auto* fetched = std::get_if<FetchResponse>(&response);
-  if (fetched == nullptr) return from;
+Instant bytes_read(World& world, Host& host, const FetchResponse& response, Instant from) {
+  if (host.page_cache.holds_all()) return from;
   Instant done = from;
-  for (const FetchResponse::Partition& part : fetched->partitions) {
+  for (const FetchResponse::Partition& part : response.partitions) {
     if (part.records.empty()) continue;
     const Offset cached = host.page_cache.cached_from(part.partition);
     std::int64_t cold = 0;
@@ -131,7 +123,6 @@ Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool wai
 
 Duration append_delay(const World& world, const Host& host, const Request& request, Choices& choices) {
   Duration delay{};
-  if (appends_at_full_speed(world, host)) return delay;
   if (const auto* produce = std::get_if<ProduceRequest>(&request))
     for (const ProduceRequest::Partition& part : produce->partitions)
       delay += delay_of(world, host, part.partition, part.batch.size_bytes, choices);
@@ -140,7 +131,6 @@ Duration append_delay(const World& world, const Host& host, const Request& reque
 
 Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices) {
   Duration delay{};
-  if (appends_at_full_speed(world, host)) return delay;
   if (const auto* fetched = std::get_if<FetchResponse>(&response))
     for (const FetchResponse::Partition& part : fetched->partitions)
       for (const Batch& batch : part.records) delay += delay_of(world, host, part.partition, batch.size_bytes, choices);

@@ -57,10 +57,11 @@ std::string_view name_of(Choice what) {
   }
 }
 
-std::uint64_t SeededChooser::below(Choice what, std::uint64_t bound) {
-  for (auto& [kind, draws] : streams_)  // there are few
-    if (kind == what) return draws.below(bound);
-  return streams_.emplace(what, stream(key_, name_of(what))).first->second.below(bound);
+Stream& SeededChooser::begin_stream(Choice what) {
+  Stream& fresh = streams_.emplace(what, stream(key_, name_of(what))).first->second;
+  std::uint8_t place = 0;
+  for (const auto& [kind, draws] : streams_) places_[index_of(kind)] = ++place;
+  return fresh;
 }
 
 Choices& SeededChooser::about(std::string_view subject) {

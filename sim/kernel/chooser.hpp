@@ -25,17 +25,26 @@ std::string_view name_of(Choice what);
 class SeededChooser final : public Choices {
  public:
   explicit SeededChooser(std::uint64_t seed = 0, std::string_view asker = "") : key_{hash_name(seed, asker)} {}
-  std::uint64_t below(Choice what, std::uint64_t bound) override;
+  std::uint64_t below(Choice what, std::uint64_t bound) override { return stream_of(what).below(bound); }
+  std::uint64_t word(Choice what) override { return stream_of(what).below_greatest(); }
   Choices& about(std::string_view subject) override;
 
   FIELDS(key_, streams_, about_)
+  NOT_STATE(places_)  // an index of streams_
   friend bool operator==(const SeededChooser& a, const SeededChooser& b) {
     return a.key_ == b.key_ && a.streams_ == b.streams_ && a.about_ == b.about_;
   }
 
  private:
+  Stream& stream_of(Choice what) {
+    const std::uint8_t place = places_[static_cast<std::size_t>(what)];
+    return place == 0 ? begin_stream(what) : streams_.nth(place - 1U)->second;
+  }
+  Stream& begin_stream(Choice what);
+
   std::uint64_t key_;
-  boost::container::flat_map<Choice, Stream> streams_;         // made at the first question
+  std::array<std::uint8_t, kChoiceKinds> places_{};     // by kind: where its stream is, from 1; 0: it has none yet
+  boost::container::flat_map<Choice, Stream> streams_;  // made at the first question
   boost::container::map<std::uint64_t, SeededChooser> about_;  // by the subject's hash
 };
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <vector>
 
+#include "core/base/choices.hpp"
 #include "core/base/time.hpp"
 #include "sim/kernel/quantile_table.hpp"
 #include "sim/kernel/random.hpp"
@@ -43,18 +44,14 @@ class Distribution {
 
   /// Pure: the same word gives the same value.
   std::int64_t draw(std::uint64_t word) const {
-    switch (kind_) {
-      case Kind::constant:
-        return low_;
-      case Kind::uniform:
-        return low_ + static_cast<std::int64_t>(multiply_high(word, span_));
-      case Kind::table:
-        return table_->draw(word);
-      case Kind::empirical:
-        return (*samples_)[multiply_high(word, samples_->size())];
-    }
-    return low_;
+    if (kind_ == Kind::constant) return low_;
+    if (kind_ == Kind::table) [[likely]]
+      return table_->draw(word);
+    if (kind_ == Kind::uniform) return low_ + static_cast<std::int64_t>(multiply_high(word, span_));
+    return (*samples_)[multiply_high(word, samples_->size())];
   }
+  /// With a word of `choices`, unless it needs none.
+  std::int64_t draw(Choices& choices, Choice what) const { return is_constant() ? low_ : draw(choices.word(what)); }
   /// As a span of time, for distributions of nanoseconds; never negative.
   Duration draw_duration(std::uint64_t word) const {
     const std::int64_t value = draw(word);

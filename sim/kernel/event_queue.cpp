@@ -133,13 +133,16 @@ void EventQueue::push_back_in_window(const Entry& entry) {
 
 void EventQueue::insert_in_window(std::uint64_t at, std::uint64_t what, std::uint64_t cause) {
   // Mostly it is due soon, and a consumed place is free before the window: the few that come first move up.
-  if (head_ > 0 && head_ < tail_ && at < window_[head_ + (tail_ - head_) / 2].at) {
-    Entry* place = &window_[--head_];
-    for (; place[1].at <= at; ++place) *place = place[1];
-    *place = {at, what, cause};
-    if (tail_ - head_ > kWindowLimit) give_back_far_half();
-    return;
-  }
+  const std::size_t live = tail_ - head_;
+  Entry* place = window_.data() + head_;
+  if (head_ == 0 || live - 1 >= kWindowLimit - 1 || at >= place[live - 1].at)
+    return insert_from_the_end(at, what, cause);
+  for (; place->at <= at; ++place) place[-1] = *place;
+  place[-1] = {at, what, cause};
+  --head_;
+}
+
+[[gnu::noinline]] void EventQueue::insert_from_the_end(std::uint64_t at, std::uint64_t what, std::uint64_t cause) {
   if (tail_ == window_.size() || (head_ >= kConsumedLimit && head_ >= tail_ / 2)) {
     std::copy(window_.begin() + static_cast<std::ptrdiff_t>(head_),
               window_.begin() + static_cast<std::ptrdiff_t>(tail_), window_.begin());
@@ -147,12 +150,10 @@ void EventQueue::insert_in_window(std::uint64_t at, std::uint64_t what, std::uin
     head_ = 0;
   }
   if (tail_ == window_.size()) window_.resize(2 * tail_);
-  const auto begin = window_.begin() + static_cast<std::ptrdiff_t>(head_);
-  const auto end = window_.begin() + static_cast<std::ptrdiff_t>(tail_++);
-  const auto hole =
-      std::upper_bound(begin, end, at, [](std::uint64_t time, const Entry& entry) { return time < entry.at; });
-  std::move_backward(hole, end, end + 1);
-  *hole = {at, what, cause};
+  const Entry* const first = window_.data() + head_;
+  Entry* place = window_.data() + tail_++;
+  for (; place != first && place[-1].at > at; --place) *place = place[-1];
+  *place = {at, what, cause};
   if (tail_ - head_ > kWindowLimit) give_back_far_half();
 }
 

@@ -154,6 +154,7 @@ class EventQueue {
   void spread(const Bucket& bucket);
   void push_back_in_window(const Entry& entry);
   void insert_in_window(std::uint64_t at, std::uint64_t what, std::uint64_t cause);
+  void insert_from_the_end(std::uint64_t at, std::uint64_t what, std::uint64_t cause);
   void give_back_far_half();
   void assign(const std::vector<Event>& ordered);
 

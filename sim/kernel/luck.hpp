@@ -1,8 +1,8 @@
 // Who asks: every asker has luck of its own, so that what is added to a scenario leaves the others' draws alone.
 #pragma once
 
+#include <boost/container/stable_vector.hpp>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <string_view>
 
@@ -30,7 +30,7 @@ class SeededLuck final : public Luck {
   explicit SeededLuck(std::uint64_t seed = 0) : seed_{seed} {}
   Asker asker(std::string_view name) override;
   /// Stays where it is while askers are added.
-  Choices& of(Asker asker) override { return choosers_[asker]; }
+  SeededChooser& of(Asker asker) override { return choosers_[asker]; }
 
   FIELDS(seed_, numbers_, choosers_)
   friend bool operator==(const SeededLuck& a, const SeededLuck& b) {
@@ -39,8 +39,8 @@ class SeededLuck final : public Luck {
 
  private:
   std::uint64_t seed_;
-  std::map<std::uint64_t, Asker> numbers_;  // by the name's hash
-  std::deque<SeededChooser> choosers_;      // [asker]
+  std::map<std::uint64_t, Asker> numbers_;                   // by the name's hash
+  boost::container::stable_vector<SeededChooser> choosers_;  // [asker]
 };
 
 }  // namespace kafkasim::sim

@@ -53,6 +53,13 @@ class Stream {
     return static_cast<std::uint64_t>(product >> 64);
   }
 
+  /// below(2^64 - 1), which comes to this: the one uneven word is 0.
+  std::uint64_t below_greatest() {
+    for (;;)
+      if (const std::uint64_t drawn = word(); drawn != 0) [[likely]]
+        return drawn - 1;
+  }
+
   /// True with probability numerator / denominator: one draw, compared with an integer threshold.
   bool chance(std::uint64_t numerator, std::uint64_t denominator) {
     INVARIANT(denominator > 0, "a share has a denominator");

@@ -1,6 +1,7 @@
 // A pool of values named by 32-bit handles: what an event's payload refers to.
 #pragma once
 
+#include <boost/container/vector.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -20,25 +21,18 @@ class Slab {
   using Handle = std::uint32_t;
 
   Handle put(T&& value) {
-    const Handle handle = make();
-    at(handle) = std::move(value);
-    return handle;
+    return make([&] { return std::move(value); }).first;
   }
 
-  /// A fresh value, to be filled in where it lies: at() finds it.
-  Handle make() {
-    std::uint32_t index = 0;
-    if (free_.empty()) {
-      index = static_cast<std::uint32_t>(slots_.size());
-      INVARIANT(index <= kIndexMask, "a slab holds at most 2^24 values at a time");
-      slots_.push_back(Slot{});
-    } else {
-      index = free_.back();
-      free_.pop_back();
-    }
+  /// What `made()` returns, made where it lies.
+  template <class Made>
+  std::pair<Handle, T&> make(Made&& made) {
+    if (free_.empty()) [[unlikely]]
+      add_slot();
+    const std::uint32_t index = free_.back();
+    free_.pop_back();
     Slot& slot = slots_[index];
-    slot.value.emplace(Fresh{});
-    return (std::uint32_t{slot.use} << kIndexBits) | index;
+    return {(std::uint32_t{slot.use} << kIndexBits) | index, slot.value.emplace(InPlace<Made>{made})};
   }
 
   T& at(Handle handle) { return *slot_of(handle).value; }
@@ -76,9 +70,11 @@ class Slab {
   static constexpr int kIndexBits = 24;
   static constexpr std::uint32_t kIndexMask = (1U << kIndexBits) - 1;
 
-  // Makes a T where it lies. emplace() without it would fill all of the memory with zeros first.
-  struct Fresh {
-    operator T() const { return T{}; }  // NOLINT(google-explicit-constructor)
+  // Gives emplace() a value that is neither moved nor filled with zeros first.
+  template <class Made>
+  struct InPlace {
+    Made& made;
+    operator T() const { return made(); }  // NOLINT(google-explicit-constructor)
   };
 
   struct Slot {
@@ -87,6 +83,12 @@ class Slab {
     FIELDS(value, use)
     friend bool operator==(const Slot&, const Slot&) = default;
   };
+
+  [[gnu::noinline]] void add_slot() {
+    INVARIANT(slots_.size() <= kIndexMask, "a slab holds at most 2^24 values at a time");
+    free_.push_back(static_cast<std::uint32_t>(slots_.size()));
+    slots_.emplace_back();
+  }
 
   Slot& slot_of(Handle handle) {
     const std::uint32_t index = handle & kIndexMask;
@@ -97,8 +99,8 @@ class Slab {
     return slot;
   }
 
-  std::vector<Slot> slots_;
-  std::vector<std::uint32_t> free_;  // used last in, first out
+  boost::container::vector<Slot> slots_;  // knows its size without a division
+  std::vector<std::uint32_t> free_;       // used last in, first out
 };
 
 }  // namespace kafkasim::sim

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/fault/timeline.hpp"
 #include "sim/measure/compiled.hpp"
 #include "sim/measure/moment.hpp"
 #include "sim/measure/recorder.hpp"

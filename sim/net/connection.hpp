@@ -1,12 +1,12 @@
 // A TCP connection as its two hosts see it.
 #pragma once
 
-#include <boost/container/deque.hpp>
 #include <cstdint>
 #include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/kernel/luck.hpp"
 #include "sim/net/topology.hpp"
@@ -27,9 +27,10 @@ struct Envelope {
   std::int32_t missing = -1;   // segments that must be sent again; 0: all have arrived; -1: none has been looked at
   bool admitted = false;       // through the receiver's link
   bool released = false;       // was held back; now nothing stops it
-  std::variant<std::monostate, Request, Response> body{};
+
   // Of a request, for the judge: when it came to the server's machine, and when an io thread took it.
   Instant arrived = kNever, began = kNever;
+  std::variant<std::monostate, Request, Response> body{std::monostate{}};
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
   FIELDS(kind, to_server, connection, correlation, bytes, sequence, missing, admitted, released, body, arrived, began)
@@ -37,6 +38,7 @@ struct Envelope {
 
 /// One direction of a connection: bytes leave one after the other and arrive in order.
 struct Lane {
+  HostIndex from = 0, to = 0;
   Asker luck = 0;                        // shared with earlier connections of the same conversation
   std::uint32_t written = 0;             // envelopes so far
   std::uint32_t received = 0;            // of them, in order
@@ -47,7 +49,7 @@ struct Lane {
   bool abandoned = false;                // the sender gave up: nothing more is received
 
   friend bool operator==(const Lane&, const Lane&) = default;
-  FIELDS(luck, written, received, last_arrival, lost, waiting, attempts, abandoned)
+  FIELDS(from, to, luck, written, received, last_arrival, lost, waiting, attempts, abandoned)
 };
 
 /// The buffers between a client's process and its broker's, and the one request, if any, that the client wants to know
@@ -83,9 +85,9 @@ struct Connection {
   Lane to_client;
 
   // The server's side of it: one request at a time (R6.2).
-  boost::container::deque<std::uint32_t> unread{};  // request envelopes in the socket buffer
-  bool muted = false;                               // a request is being worked on
-  Instant readable_from{};                          // the network thread is done with the last response
+  Ring<std::uint32_t> unread{};  // request envelopes in the socket buffer
+  bool muted = false;            // a request is being worked on
+  Instant readable_from{};       // the network thread is done with the last response
   std::uint16_t network_thread = 0;
   RequestStream requests{};
   // The client's side: responses handled one after the other, in the order of their requests.

@@ -36,6 +36,12 @@ Duration serialisation(std::int64_t bytes, std::int64_t bits) {
   return bits == 0 ? Duration{} : Duration{(bytes * 8'000'000'000 + bits - 1) / bits};
 }
 
+// Both draw from one stream: in an order that is not the compiler's to choose.
+inline Duration delay(const Distribution& latency, const Distribution& jitter, Choices& choices) {
+  const std::int64_t first = jitter.draw(choices, Choice::network_delay);
+  return Duration{first + latency.draw(choices, Choice::network_delay)};
+}
+
 bool is_reset(Envelope::Kind kind) { return kind == Envelope::Kind::reset || kind == Envelope::Kind::refuse; }
 
 }  // namespace
@@ -52,6 +58,8 @@ ConnectionId Network::connect(HostIndex client, std::uint16_t generation, Channe
   connection.client_generation = generation;
   connection.channel = channel;
   connection.server = server;
+  connection.to_server.from = connection.to_client.to = client;
+  connection.to_server.to = connection.to_client.from = server;
   const std::string conversation = std::to_string(channel);
   connection.to_server.luck = luck.asker(topology_.name(client) + " > " + topology_.name(server) + " " + conversation);
   connection.to_client.luck = luck.asker(topology_.name(server) + " > " + topology_.name(client) + " " + conversation);
@@ -72,28 +80,27 @@ const std::vector<Degradation>* Network::degraded(Way way) const {
   return found == degraded_.end() ? nullptr : &found->second;
 }
 
-// When the last byte has left: through the sender's link, then through every limited one.
-Instant Network::leaves(Way way, std::int64_t bytes, Instant now, Instant ready) {
-  if (way.from == way.to) return ready;  // no link has it
+// When the last byte is there: it leaves through the sender's link, and travels.
+inline Instant Network::arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices) {
+  if (way.from == way.to) return ready + kLoopback;  // no link has it
   Instant sent = links_[way.from].out.pass(now, ready, serialisation(bytes, costs_.bandwidth_bits));
+  Duration span = topology_.latency(way.from, way.to) + delay(costs_.latency, costs_.jitter, choices);
+  if (!degraded_.empty()) [[unlikely]]
+    add_faults(way, bytes, now, ready, choices, sent, span);
+  return sent + std::max(span, Duration{});
+}
+
+// It leaves through every limited link, too, and each fault makes its way longer.
+[[gnu::noinline]] void Network::add_faults(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices,
+                                           Instant& sent, Duration& span) {
   const auto* faults = degraded(way);
-  if (faults == nullptr) return sent;
-  for (const Degradation& fault : *faults)
+  if (faults == nullptr) return;
+  for (const Degradation& fault : *faults) {
     if (fault.queue != 0)
       sent =
           std::max(sent, queues_[fault.queue - 1].pass(now, ready, serialisation(bytes, fault.quality.bandwidth_bits)));
-  return sent;
-}
-
-Duration Network::travels(Way way, Choices& choices) const {
-  if (way.from == way.to) return kLoopback;
-  const auto draw = [&](const Distribution& of) {
-    return Duration{of.is_constant() ? of.draw(0) : of.draw(choices.below(Choice::network_delay, ~std::uint64_t{0}))};
-  };
-  Duration span = topology_.latency(way.from, way.to) + draw(costs_.latency) + draw(costs_.jitter);
-  if (const auto* faults = degraded(way))
-    for (const Degradation& fault : *faults) span += draw(fault.quality.latency) + draw(fault.quality.jitter);
-  return std::max(span, Duration{});
+    span += delay(fault.quality.latency, fault.quality.jitter, choices);
+  }
 }
 
 // The median without jitter.
@@ -123,18 +130,17 @@ std::int32_t Network::lost_of(Way way, std::int32_t sent, Choices& choices) cons
 }
 
 void Network::transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, Luck& luck) {
-  send_off(envelopes_.put(std::move(envelope)), from, scheduler, luck);
+  Lane& on = lane(connection(envelope.connection), envelope.to_server);
+  if (!is_reset(envelope.kind)) envelope.sequence = ++on.written;
+  const std::int64_t bytes = envelope.bytes;
+  send_off(envelopes_.put(std::move(envelope)), on, bytes, from, scheduler, luck);
 }
 
-void Network::send_off(std::uint32_t handle, Instant from, Scheduler& scheduler, Luck& luck) {
+void Network::send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler,
+                       Luck& luck) {
   INVARIANT(from >= scheduler.now(), "nothing is sent in the past");
-  Envelope& envelope = envelopes_.at(handle);
-  Connection& of = connection(envelope.connection);
-  const Way way = way_of(of, envelope.to_server);
-  Lane& on = lane(of, envelope.to_server);
-  if (!is_reset(envelope.kind)) envelope.sequence = ++on.written;
-  const Instant sent = leaves(way, envelope.bytes, scheduler.now(), from);
-  on.last_arrival = std::max(sent + travels(way, luck.of(on.luck)), on.last_arrival);
+  on.last_arrival =
+      std::max(arrival({on.from, on.to}, bytes, scheduler.now(), from, luck.of(on.luck)), on.last_arrival);
   scheduler.schedule(on.last_arrival, 0, event_kind::packet, handle);
 }
 
@@ -143,46 +149,62 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, Luck& luc
   if (envelope.released) return &envelope;
   Connection& of = connection(envelope.connection);
   Lane& on = lane(of, envelope.to_server);
-  if ((of.severed || on.abandoned) && !is_reset(envelope.kind)) {
-    envelopes_.take(handle);
+  if ((of.severed || on.abandoned) && !is_reset(envelope.kind)) [[unlikely]] {
+    envelopes_.drop(handle);
     return nullptr;
   }
   if (envelope.admitted) return &envelope;
-  const Way way = way_of(of, envelope.to_server);
-  const bool open = carries(way);
-  if (!open)
-    envelope.missing = segments(envelope.bytes);  // maybe sent again, and lost again
-  else if (envelope.missing != 0)
-    envelope.missing = degraded_.empty() ? 0 : lost_of(way, segments(envelope.bytes), luck.of(on.luck));
-  if (is_reset(envelope.kind)) {
-    if (envelope.missing == 0) return &envelope;
-    envelopes_.take(handle);  // a reset is sent once
-    return nullptr;
-  }
-  if (envelope.missing != 0) {
-    wait_for_retransmission(handle, scheduler);
-    return nullptr;
-  }
-  // TCP delivers in order: what follows a lost segment waits for it, also while it is on its way again.
-  if (envelope.sequence != on.received + 1) {
-    keep_in_order(on.waiting, handle);
-    return nullptr;
+
+  // Mostly nothing is wrong with its link, nor with what came before it.
+  if (degraded_.empty() && carries({on.from, on.to}) && envelope.sequence == on.received + 1 && on.waiting.empty())
+      [[likely]] {
+    envelope.missing = 0;
+  } else {
+    const bool reset = is_reset(envelope.kind);
+    if (!in_turn(handle, on, scheduler, luck)) return nullptr;
+    if (reset) return &envelope;
   }
   ++on.received;
-  if (!on.waiting.empty() && envelopes_.at(on.waiting.front()).sequence == on.received + 1) {
-    scheduler.schedule(scheduler.now(), 0, event_kind::packet, on.waiting.front());
-    on.waiting.erase(on.waiting.begin());
-  }
   envelope.admitted = true;
-  if (way.from == way.to) return &envelope;
+  if (on.from == on.to) return &envelope;
+
   // The receiver's link takes what several senders sent at once one after the other; the last byte of a lone one is
   // here now.
-  SerialQueue& link = links_[way.to].in;
+  SerialQueue& link = links_[on.to].in;
   const Duration time = serialisation(envelope.bytes, costs_.bandwidth_bits);
   link.busy_until = std::max(scheduler.now(), link.busy_until + time);
   if (link.busy_until == scheduler.now()) return &envelope;
   scheduler.schedule(link.busy_until, 0, event_kind::packet, handle);
   return nullptr;
+}
+
+// False: some of it is lost, or of one before it.
+[[gnu::noinline]] bool Network::in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, Luck& luck) {
+  Envelope& envelope = envelopes_.at(handle);
+  const Way way{on.from, on.to};
+  if (!carries(way))
+    envelope.missing = segments(envelope.bytes);  // maybe sent again, and lost again
+  else if (envelope.missing != 0)
+    envelope.missing = lost_of(way, segments(envelope.bytes), luck.of(on.luck));
+  if (is_reset(envelope.kind)) {
+    if (envelope.missing == 0) return true;
+    envelopes_.drop(handle);  // a reset is sent once
+    return false;
+  }
+  if (envelope.missing != 0) {
+    wait_for_retransmission(handle, scheduler);
+    return false;
+  }
+  // TCP delivers in order: what follows a lost segment waits for it, also while it is on its way again.
+  if (envelope.sequence != on.received + 1) {
+    keep_in_order(on.waiting, handle);
+    return false;
+  }
+  if (!on.waiting.empty() && envelopes_.at(on.waiting.front()).sequence == envelope.sequence + 1) {
+    scheduler.schedule(scheduler.now(), 0, event_kind::packet, on.waiting.front());
+    on.waiting.erase(on.waiting.begin());
+  }
+  return true;
 }
 
 void Network::keep_in_order(std::vector<std::uint32_t>& handles, std::uint32_t handle) const {
@@ -219,7 +241,7 @@ void Network::retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, 
   Lane& lane = to_server ? on.to_server : on.to_client;
   if (lane.lost.empty()) return;
   if (on.severed) return discard(lane);
-  const Way way = way_of(on, to_server);
+  const Way way{lane.from, lane.to};
   std::size_t through = 0;
   for (; through < lane.lost.size() && carries(way); ++through) {
     Envelope& envelope = envelopes_.at(lane.lost[through]);
@@ -227,9 +249,7 @@ void Network::retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, 
     envelope.missing = lost_of(way, again, luck.of(lane.luck));
     if (envelope.missing > 0) break;
     const std::int64_t bytes = std::min(envelope.bytes, again * kSegmentBytes);
-    const Instant sent = leaves(way, bytes, scheduler.now(), scheduler.now());
-    lane.last_arrival = std::max(sent + travels(way, luck.of(lane.luck)), lane.last_arrival);
-    scheduler.schedule(lane.last_arrival, 0, event_kind::packet, lane.lost[through]);
+    send_off(lane.lost[through], lane, bytes, scheduler.now(), scheduler, luck);
   }
   lane.lost.erase(lane.lost.begin(), lane.lost.begin() + static_cast<std::ptrdiff_t>(through));
   if (lane.lost.empty()) return;

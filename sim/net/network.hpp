@@ -1,6 +1,7 @@
 // Delivers envelopes: latency, bandwidth, order, loss, silence on a cut link and retransmission after the heal.
 #pragma once
 
+#include <boost/container/vector.hpp>
 #include <cstdint>
 #include <map>
 #include <type_traits>
@@ -48,15 +49,20 @@ class Network {
   template <class Message>
   void transmit(ConnectionId id, Correlation correlation, std::int64_t bytes, Message&& message, Instant from,
                 Scheduler& scheduler, Luck& luck) {
-    const std::uint32_t handle = envelopes_.make();
-    Envelope& envelope = envelopes_.at(handle);
-    envelope.to_server = std::is_same_v<Message, Request>;
-    envelope.kind = envelope.to_server ? Envelope::Kind::request : Envelope::Kind::response;
-    envelope.connection = id;
-    envelope.correlation = correlation;
-    envelope.bytes = bytes;
-    envelope.body.template emplace<Message>(std::move(message));
-    send_off(handle, from, scheduler, luck);
+    constexpr bool to_server = std::is_same_v<Message, Request>;
+    const auto [handle, envelope] = envelopes_.make([&] {
+      Envelope fresh;
+      fresh.kind = to_server ? Envelope::Kind::request : Envelope::Kind::response;
+      fresh.to_server = to_server;
+      fresh.connection = id;
+      fresh.correlation = correlation;
+      fresh.bytes = bytes;
+      return fresh;
+    });
+    envelope.body.template emplace<Message>(std::forward<Message>(message));
+    Lane& on = lane(connection(id), to_server);
+    envelope.sequence = ++on.written;
+    send_off(handle, on, bytes, from, scheduler, luck);
   }
   /// A packet event: the envelope if it has reached the machine; the caller takes it from envelopes(). Null: it waits
   /// (for a retransmission, for the receiver's link) or is gone (a reset; anything on a severed connection).
@@ -92,15 +98,14 @@ class Network {
     HostIndex to = 0;
   };
 
-  static Way way_of(const Connection& on, bool to_server) {
-    return to_server ? Way{on.client, on.server} : Way{on.server, on.client};
-  }
   static Lane& lane(Connection& on, bool to_server) { return to_server ? on.to_server : on.to_client; }
   bool carries(Way way) const;
   const std::vector<Degradation>* degraded(Way way) const;
-  void send_off(std::uint32_t handle, Instant from, Scheduler& scheduler, Luck& luck);
-  Instant leaves(Way way, std::int64_t bytes, Instant now, Instant ready);
-  Duration travels(Way way, Choices& choices) const;
+  void send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler, Luck& luck);
+  Instant arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices);
+  void add_faults(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices, Instant& sent,
+                  Duration& span);
+  bool in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, Luck& luck);
   Duration usual(Way way) const;
   std::int32_t lost_of(Way way, std::int32_t segments, Choices& choices) const;
   void keep_in_order(std::vector<std::uint32_t>& handles, std::uint32_t handle) const;
@@ -110,7 +115,7 @@ class Network {
 
   Topology topology_;
   NetworkCosts costs_;
-  std::vector<Connection> connections_;  // [id - 1]
+  boost::container::vector<Connection> connections_;  // [id - 1]
   Slab<Envelope> envelopes_;
   std::vector<std::uint8_t> powered_;
   std::vector<HostLink> links_;

@@ -308,6 +308,7 @@ class Chronicle : public EventObserver {
   struct Client {
     std::optional<std::size_t> driver;  // in World::producers or World::consumers
     std::string group;
+    std::int64_t redelivered = 0;  // to its group, when it was last looked at
     const GroupHistory* history = nullptr;
     std::map<std::string, std::int64_t> threw{};
     bool given_up = false;

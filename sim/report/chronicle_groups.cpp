@@ -1,5 +1,6 @@
 // What the chronicle keeps of groups: who began a rebalance, whom it waited for, where members went on to read.
 #include <algorithm>
+#include <utility>
 
 #include "core/client/consumer.hpp"
 #include "core/group/coordinator.hpp"
@@ -225,6 +226,7 @@ void Chronicle::add_position(HostIndex who, PositionTurn turn) {
 // Records came a second time: to a member that has not heard yet that others own its partitions?
 void Chronicle::read_again(HostIndex host) {
   const GroupHistory& history = *clients_[host].history;
+  if (history.redelivered == std::exchange(clients_[host].redelivered, history.redelivered)) return;
   std::int64_t& known = groups_[clients_[host].group].redelivered;
   std::int64_t records = history.redelivered - known;
   if (records == 0) return;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/time.hpp"
 #include "sim/observer.hpp"
 
@@ -15,7 +16,7 @@ namespace kafkasim::sim {
 class LagMeter : public EventObserver {
  public:
   struct Group {
-    std::map<TopicPartition, std::int64_t> committed, visible, lag;
+    PartitionMap<std::int64_t> committed, visible, lag;
     std::int64_t total = 0;
     std::int64_t max = 0;
     std::int64_t max_partition = 0;

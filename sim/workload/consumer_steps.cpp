@@ -35,7 +35,7 @@ void poll_or_call(World& world, ConsumerDriver& driver) {
     poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
 }
 
-std::int64_t records_in(const boost::container::deque<PolledRecords>& ranges) {
+std::int64_t records_in(const Ring<PolledRecords>& ranges) {
   std::int64_t count = 0;
   for (const PolledRecords& range : ranges) count += range.count;
   return count;
@@ -126,7 +126,7 @@ void after_processing(World& world, ConsumerDriver& driver) {
     // commitSync of the offset after the record just done.
     const PolledRecords& front = driver.to_process.front();
     const Offset next = front.first + driver.done_of_front + 1;
-    const Offsets offsets{{front.partition, next, front.batch.leader_epoch}};
+    const Offsets offsets{{front.partition, next, front.batch->leader_epoch}};
     count_processed(world, driver, 1);
     ask_commit(world, driver, offsets, true);
   } else if (!commit_polled(world, driver)) {

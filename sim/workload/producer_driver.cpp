@@ -156,13 +156,13 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
   // What is due when the traffic ends is not sent any more.
   if (const auto& duration = world.scenario().duration) until = std::min(until, kStart + *duration - Duration{1});
   if (!driver.initialized && can_send(world, driver)) initialize(world, driver);
-  while (can_send(world, driver) && !driver.queue.empty()) {
+  while (!driver.queue.empty() && can_send(world, driver)) {
     HandOver records = driver.queue.front();
     driver.queue.pop_front();
     hand_over(world, driver, std::move(records));
     flush_at_the_end(world, driver);
   }
-  while (can_send(world, driver) && !driver.manual.empty() && (!driver.batch_open || driver.manual.front().entry) &&
+  while (!driver.manual.empty() && can_send(world, driver) && (!driver.batch_open || driver.manual.front().entry) &&
          !waits_for_records(world, driver, driver.manual.front())) {
     const ManualRecord record = driver.manual.front();
     driver.manual.pop_front();
@@ -174,9 +174,8 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     hand_over(world, driver, {.first = record.index, .due = world.now(), .again = record.again, .manual = record});
   }
   const ProducerSpec& spec = spec_of(world, driver);
-  while (can_send(world, driver) && !driver.stopped) {
+  while (driver.traffic.next_at() <= until && !driver.stopped && can_send(world, driver)) {
     const Instant next = driver.traffic.next_at();
-    if (next > until) break;
     if (past_stop(world, driver, next)) {
       driver.stopped = true;
       break;
@@ -194,7 +193,7 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     driver.traffic.advance(ticks);
     hand_over_new(world, driver, ticks * driver.traffic.burst(), next, even ? spacing : Duration{});
   }
-  while (can_send(world, driver) && !driver.stopped && driver.free_loops > 0) {
+  while (driver.free_loops > 0 && !driver.stopped && can_send(world, driver)) {
     const std::int64_t room = room_in_transaction(world, driver, world.now());
     if (room == 0) continue;
     const std::int64_t loops = std::min(room, driver.free_loops);

@@ -1,7 +1,6 @@
 // The application above one producer: when it calls send(), with what, and what it does with failures.
 #pragma once
 
-#include <boost/container/deque.hpp>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "core/base/ids.hpp"
+#include "core/base/ring.hpp"
 #include "core/protocol/record_run.hpp"
 #include "sim/net/topology.hpp"
 #include "sim/workload/record_work.hpp"
@@ -114,12 +114,12 @@ struct ProducerDriver {
   Instant blocked_since{};
   bool blocked = false;  // inside send() or flush()
   PlannedWake wake;
-  bool stopped = false;                     // the application's loop has ended
-  bool gave_up = false;                     // ... by an error: what is due from then on is never taken
-  bool closed_loop = false;                 // max or await: records follow answers, not the clock
-  std::int64_t free_loops = 0;              // await(N): loops without a record under way
-  boost::container::deque<HandOver> queue;  // held up by a blocked send(), or to be sent again (on.failure: resend)
-  boost::container::deque<ManualRecord> manual;
+  bool stopped = false;         // the application's loop has ended
+  bool gave_up = false;         // ... by an error: what is due from then on is never taken
+  bool closed_loop = false;     // max or await: records follow answers, not the clock
+  std::int64_t free_loops = 0;  // await(N): loops without a record under way
+  Ring<HandOver> queue;         // held up by a blocked send(), or to be sent again (on.failure: resend)
+  Ring<ManualRecord> manual;
   bool batch_open = false;              // an own_batch record was handed over and its batch has not left yet
   std::optional<ProducerCall> calling;  // what it is inside of, unless that is send()
   bool initialized = false;             // initTransactions() was called, or need not be

@@ -41,7 +41,7 @@ void note_open(RecordWork& work, const PolledRecords& range) {
   if (fresh || first < records.committed) records.committed = first;
   for (std::int64_t offset = first; offset < first + range.count; ++offset) records.offsets.insert(offset);
   records.end = first + range.count;
-  records.epoch = range.batch.leader_epoch;
+  records.epoch = range.batch->leader_epoch;
 }
 
 // A supervisor starts the process again.
@@ -109,13 +109,13 @@ void leave_what_is_not_due(World& world, ConsumerDriver& driver, PollReturned& p
     const Duration delay = delay_in(world, failure, range.partition.topic);
     if (delay == Duration{}) continue;
     for (std::int32_t i = 0; i < range.count; ++i) {
-      const Instant due = range.batch.timestamp(range.skip + i) + delay;
+      const Instant due = range.batch->timestamp(range.skip + i) + delay;
       if (due <= world.now() && !left.contains(range.partition)) continue;
       if (left.try_emplace(range.partition, range.first + i).second) work.held[range.partition] = due;
       range.count = i;
     }
   }
-  std::erase_if(polled.records, [](const PolledRecords& range) { return range.count == 0; });
+  polled.records.erase_if([](const PolledRecords& range) { return range.count == 0; });
   for (auto& [tp, next] : polled.next_offsets)
     if (const auto at = left.find(tp); at != left.end()) next = at->second;
   work.put_back.assign(left.begin(), left.end());

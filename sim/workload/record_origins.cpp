@@ -42,10 +42,10 @@ std::vector<RecordInHand> records_of(const World& world, const PolledRecords& ra
     const Offset offset = range.first + std::ssize(records);
     records.push_back({range.partition, offset, {source, number, range.partition, offset}});
   };
-  const auto found = world.contents.find(range.batch.payload);
+  const auto found = world.contents.find(range.batch->payload);
   if (found == world.contents.end()) {
     const std::int64_t before =
-        (std::int64_t{range.batch.payload.serial} - 1) * preload_of(world, range.partition).batch;
+        (std::int64_t{range.batch->payload.serial} - 1) * preload_of(world, range.partition).batch;
     for (std::int32_t i = 0; i < range.count; ++i) add({0, range.partition}, before + range.skip + i);
     return records;
   }

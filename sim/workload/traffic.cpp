@@ -1,7 +1,9 @@
 #include "sim/workload/traffic.hpp"
 
 #include <algorithm>
+#include <array>
 #include <boost/multiprecision/cpp_bin_float.hpp>
+#include <charconv>
 
 #include "core/base/invariant.hpp"
 #include "sim/kernel/wide.hpp"
@@ -187,7 +189,8 @@ std::int64_t KeyModel::number(std::int64_t index) const {
 std::string KeyModel::text(std::int64_t index) const {
   INVARIANT(keyed(), "only keyed records have a key");
   if (spec_.kind == KeySpec::Kind::constant) return spec_.constant;
-  return "k" + std::to_string(number(index));
+  std::array<char, 21> text{'k'};
+  return {text.data(), std::to_chars(text.data() + 1, text.data() + text.size(), number(index)).ptr};
 }
 
 Distribution distribution_of(const DistributionSpec& spec) {

@@ -1,7 +1,8 @@
 # Speed, not correctness: built on request (add_subdirectory from the tests), never run by the test programs.
 file(GLOB_RECURSE BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 add_executable(kafkasim_bench ${BENCH_SOURCES})
-target_link_libraries(kafkasim_bench PRIVATE kafkasim_sim ${ALLOCATOR})
+target_link_libraries(kafkasim_bench PRIVATE kafkasim_all ${ALLOCATOR})
+target_compile_options(kafkasim_bench PRIVATE $<$<CONFIG:Release>:-O2>)
 target_precompile_headers(kafkasim_bench REUSE_FROM kafkasim_sim)
 target_compile_definitions(kafkasim_bench PRIVATE KAFKASIM_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 # Where Debian's libns3-dev is installed: ns-3's best scheduler on the same events. (Its .pc file wants more than is there.)

@@ -1,7 +1,7 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 file(GLOB CHAOS_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 add_executable(kafkasim_chaos ${CHAOS_SOURCES})
-target_link_libraries(kafkasim_chaos PRIVATE kafkasim_sim)
+target_link_libraries(kafkasim_chaos PRIVATE kafkasim_all)
 target_precompile_headers(kafkasim_chaos REUSE_FROM kafkasim_sim)
 set_target_properties(kafkasim_chaos PROPERTIES UNITY_BUILD OFF)
 

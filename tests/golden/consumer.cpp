@@ -243,10 +243,11 @@ class ReaderScript {
     call(now);
     for (bool more = true; more;) {
       more = transport_.pump(metadata_, now);
-      for (core::consumer::Outcome outcome; transport_.take_outcome(outcome);)
+      transport_.take_outcomes([&](core::consumer::Outcome& outcome) {
         if (auto* reply = std::get_if<Response>(&outcome.result))
           if (auto* fetched = std::get_if<FetchResponse>(reply))
             fetcher_.on_reply(outcome.request, std::move(*fetched), subscriptions_, metadata_, now);
+      });
       for (Effect& effect : std::exchange(out.effects(), {})) more = answer(effect) || more;
     }
   }

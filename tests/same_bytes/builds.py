@@ -20,10 +20,10 @@ def preset(root, name):
 
 
 def compiler(root, name, command, flags):
-    """A build of its own in build/determinism, as the release preset but for compiler and flags."""
+    """A build of its own in build/determinism, as the release preset but for compiler and flags, and not tuned."""
     folder = f"build/determinism/{name}"
     return made(root, folder, ["-S", ".", "-B", folder, "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release", "-DKAFKASIM_TESTS=OFF",
-                               f"-DCMAKE_CXX_COMPILER={command}", f"-DCMAKE_CXX_FLAGS_RELEASE={flags}"])
+                               "-DKAFKASIM_TUNED=OFF", f"-DCMAKE_CXX_COMPILER={command}", f"-DCMAKE_CXX_FLAGS_RELEASE={flags}"])
 
 
 def tree_of(node):
@@ -81,16 +81,11 @@ def rows_of_clang(root):
     yield rows.Row("clang++ 14 -O3", compiler(root, "clang-O3", "clang++-14", "-O3"))
 
 
-def tuned(root):
-    subprocess.run([root / "tests" / "bench" / "tuned"], check=True, stdout=subprocess.DEVNULL)
-    return root / "build" / "tuned" / "bin" / "kafkasim"
-
-
 def of_compilers(root, scratch):
     """Built one after the other, when they are asked for."""
     yield rows.Row("g++ -O0", preset(root, "debug"))
     yield rows.Row("g++ -O3", compiler(root, "gcc-O3", "g++", "-O3"))
-    yield rows.Row("g++ -O2, tuned", tuned(root))
+    yield rows.Row("g++ -O2, not tuned", compiler(root, "gcc-O2", "g++", "-O2"))
     yield rows.Row("g++, address and undefined behaviour sanitizers", preset(root, "asan"))
     yield from rows_of_clang(root)
     yield libcxx(root, scratch)

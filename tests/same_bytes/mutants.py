@@ -43,7 +43,7 @@ ALL = [
   }
 """),
     Mutant("pointer-tie-break", "of equally loaded nodes the one whose note lies first in memory is asked",
-           "half way", "core/network/network_client.cpp",
+           "half way", "core/network/least_loaded.cpp",
            "      if (in_flight(node) >= fewest) continue;\n",
            """      const std::unique_ptr<char[]> note{new char[72]}, other{new char[72]};
       const bool tie = sendable && in_flight(node) == fewest && std::less<>{}(note.get(), other.get());

@@ -56,7 +56,7 @@ Names declared(std::string statement) {
       R"(^\s*(using|typedef|friend|static|template|explicit|enum\b[^{]*$|struct\b[^{]*$|class\b[^{]*$)\b)"};
   static const std::regex type{R"(^\s*(enum|struct|class)\b[^{]*\{\})"}, name{R"((\w+)\s*(\[[^\]]*\]|:\s*\d+)?\s*$)"};
   while (std::regex_search(statement, access)) statement = std::regex_replace(statement, access, "");
-  if (std::regex_search(statement, nothing)) return {};
+  if (std::regex_search(statement, nothing) || statement.find(" operator=") != std::string::npos) return {};
   statement = std::regex_replace(statement, type, "type");
   for (std::string before; before != statement;) {
     before = statement;
@@ -161,6 +161,7 @@ struct Plain {
   explicit Plain(int first) : first{first}, second{2} {}
   int twice(int by = 2) const { return first * by; }
   auto operator<=>(const Plain&) const = default;
+  Plain& operator=(const Plain&);
   static constexpr int kLimit = 3;
   using Numbers = std::vector<int>;
   FIELDS(by_number_, text, first,

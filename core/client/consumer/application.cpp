@@ -63,11 +63,8 @@ void Consumer::arrived(Turn& turn) {
 }
 
 bool Consumer::pump(Turn& turn) {
-  bool happened = transport_.pump(metadata_, turn);
-  for (consumer::Outcome outcome; transport_.take_outcome(outcome);) {
-    happened = true;
-    on_outcome(std::move(outcome), turn);
-  }
+  const bool happened = transport_.pump(metadata_, turn);
+  transport_.take_outcomes([&](consumer::Outcome& outcome) { on_outcome(std::move(outcome), turn); });
   ForMembership host{*this, turn};
   member_.after_network(host);
   if (happened) call_.woken = true;
@@ -79,7 +76,7 @@ void Consumer::arm(Turn& turn) {
   if (in_call() && turn.now < call_.sleep_until) {
     next = call_.sleep_until;
   } else if (in_call()) {
-    next = std::min(call_.deadline, transport_.next_deadline(metadata_, turn.now));
+    next = transport_.next_deadline(metadata_, turn.now, call_.deadline);
     if (call_.stage == Stage::await) next = std::min(next, call_.wake);
   }
   if (next != armed_call_) turn.out.timer({TimerKind::poll, 0}, next);

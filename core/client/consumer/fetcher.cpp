@@ -1,20 +1,12 @@
 #include "core/client/consumer/fetcher.hpp"
 
 #include <algorithm>
-#include <boost/container/flat_map.hpp>
-#include <set>
 #include <utility>
 
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::core::consumer {
 namespace {
-
-// Values are handed out in the order in which partitions are listed; the map only groups them by node.
-struct NodeFetch {
-  std::vector<FetchRequest::Partition> partitions;
-  RequestContext context;
-};
 
 const FetchPosition& asked_position(const PendingRequest& request, TopicPartition tp) {
   const auto& positions = request.context.positions;
@@ -44,11 +36,9 @@ BrokerId read_replica(TopicPartition tp, SubscriptionState& subscriptions, Clien
 
 }  // namespace
 
-boost::container::small_flat_set<TopicPartition, 8> Fetcher::buffered_partitions() const {
-  boost::container::small_flat_set<TopicPartition, 8> buffered;
-  if (in_line_) buffered.insert(in_line_->partition);
-  for (const CompletedFetch& fetch : completed_) buffered.insert(fetch.partition);
-  return buffered;
+bool Fetcher::holds(TopicPartition tp) const {
+  const auto its = [tp](const CompletedFetch& fetch) { return fetch.partition == tp; };
+  return (in_line_ && its(*in_line_)) || std::any_of(completed_.begin(), completed_.end(), its);
 }
 
 void Fetcher::add_buffered(std::vector<PayloadId>& all) const {
@@ -61,40 +51,47 @@ void Fetcher::add_buffered(std::vector<PayloadId>& all) const {
 
 void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subscriptions, ClientMetadata& metadata,
                            Transport& transport, Turn& turn) {
-  const auto buffered = buffered_partitions();
-  auto busy = pending_nodes_;
-  for (const TopicPartition tp : buffered) {
-    const PartitionState* partition = subscriptions.find(tp);
-    if (partition != nullptr && partition->fetchable())
-      busy.insert(read_replica(tp, subscriptions, metadata, turn.now));
-  }
-  boost::container::flat_map<NodeId, NodeFetch> by_node;
+  // Who has a partition whose records wait here is not asked. So none of these is fetched: it is read from such a one.
+  Few<NodeId, 8> busy;
+  const auto buffered = [&](TopicPartition tp) {
+    if (const PartitionState* partition = subscriptions.find(tp); partition != nullptr && partition->fetchable())
+      busy.push_back(read_replica(tp, subscriptions, metadata, turn.now));
+  };
+  if (in_line_) buffered(in_line_->partition);
+  for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
+
+  Few<std::pair<NodeId, TopicPartition>, 8> wanted;  // by node, then in the order of fetching
   for (const TopicPartition tp : subscriptions.order()) {
-    const PartitionState* partition = subscriptions.find(tp);
-    if (!partition->fetchable() || buffered.contains(tp)) continue;
-    const FetchPosition& position = partition->position;
-    if (!position.current_leader.id.known()) {
-      metadata.request_update();
+    const PartitionState& partition = *subscriptions.find(tp);
+    if (!partition.fetchable()) continue;
+    if (!partition.position.current_leader.id.known()) {
+      if (!holds(tp)) metadata.request_update();
       continue;
     }
     const NodeId node = read_replica(tp, subscriptions, metadata, turn.now);
-    if (busy.contains(node) || transport.unavailable(Link::data, node, turn.now)) continue;
-    NodeFetch& fetch = by_node[node];
-    fetch.partitions.push_back({tp, position.offset, position.current_leader.epoch, LeaderEpoch{}, Offset{},
-                                config.max_partition_fetch_bytes});
-    fetch.context.positions.emplace_back(tp, position);
+    if (pending(node) || std::find(busy.begin(), busy.end(), node) != busy.end()) continue;
+    if (transport.unavailable(Link::data, node, turn.now)) continue;
+    const auto* place = wanted.end();
+    while (place != wanted.begin() && place[-1].first > node) --place;
+    wanted.insert(place, {node, tp});
   }
-  for (auto& [node, fetch] : by_node) {
-    FetchRequest request;
+
+  for (const auto* next = wanted.begin(); next != wanted.end();) {
+    const NodeId node = next->first;
+    sessions_[node] = true;
+    PendingRequest& pending = transport.begin_request(Link::data, node, config.client.request_timeout, turn);
+    auto& request = pending.request.emplace<FetchRequest>();
     request.max_wait = config.fetch_max_wait;
     request.min_bytes = config.fetch_min_bytes;
     request.max_bytes = config.fetch_max_bytes;
-    request.partitions = std::move(fetch.partitions);
     request.read_committed = config.read_committed;
-    request.rack_id = config.client_rack;
-    pending_nodes_.insert(node);
-    sessions_.insert(node);
-    transport.send(Link::data, node, std::move(request), config.client.request_timeout, std::move(fetch.context), turn);
+    if (!config.client_rack.empty()) request.rack_id = config.client_rack;
+    for (; next != wanted.end() && next->first == node; ++next) {
+      const FetchPosition& position = subscriptions.find(next->second)->position;
+      request.partitions.push_back({next->second, position.offset, position.current_leader.epoch, LeaderEpoch{},
+                                    Offset{}, config.max_partition_fetch_bytes});
+      pending.context.positions.emplace_back(next->second, position);
+    }
   }
 }
 
@@ -102,7 +99,7 @@ std::int32_t Fetcher::close_sessions(const ConsumerConfig& config, const ClientM
                                      Turn& turn) const {
   std::int32_t asked = 0;
   const std::vector<NodeId>& known = metadata.nodes();
-  for (const NodeId node : sessions_) {
+  for (const auto& [node, pending] : sessions_) {
     const bool reachable = std::find(known.begin(), known.end(), node) != known.end() &&
                            !transport.unavailable(Link::data, node, turn.now);
     if (!reachable) continue;
@@ -117,19 +114,20 @@ std::int32_t Fetcher::close_sessions(const ConsumerConfig& config, const ClientM
 }
 
 void Fetcher::on_failure(const PendingRequest& request, SubscriptionState& subscriptions) {
-  pending_nodes_.erase(request.node);
+  sessions_[request.node] = false;
   for (const auto& [tp, position] : request.context.positions)
     if (PartitionState* partition = subscriptions.find(tp)) partition->preferred_replica = BrokerId{};
 }
 
 void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, SubscriptionState& subscriptions,
                        ClientMetadata& metadata, Turn& turn) {
-  pending_nodes_.erase(request.node);
-  std::set<ErrorCode> errors;
+  sessions_[request.node] = false;
+  Few<ErrorCode, 4> errors;
   for (FetchResponse::Partition& partition : response.partitions) {
     const TopicPartition tp = partition.partition;
     const FetchPosition& asked = asked_position(request, tp);
-    if (partition.error != ErrorCode::NONE) errors.insert(partition.error);
+    if (partition.error != ErrorCode::NONE && std::find(errors.begin(), errors.end(), partition.error) == errors.end())
+      errors.insert(std::lower_bound(errors.begin(), errors.end(), partition.error), partition.error);
     const bool moved =
         partition.error == ErrorCode::NOT_LEADER_OR_FOLLOWER || partition.error == ErrorCode::FENCED_LEADER_EPOCH;
     // The old leader names the new one (KIP-951, C-15).
@@ -153,8 +151,10 @@ void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, 
                                         {},
                                         partition.preferred_read_replica});
     std::vector<AbortedTransaction>& aborted = completed_.back().aborted;
-    std::sort(aborted.begin(), aborted.end(),
-              [](const AbortedTransaction& a, const AbortedTransaction& b) { return a.first_offset < b.first_offset; });
+    if (aborted.size() > 1)
+      std::sort(aborted.begin(), aborted.end(), [](const AbortedTransaction& a, const AbortedTransaction& b) {
+        return a.first_offset < b.first_offset;
+      });
   }
   for (const ErrorCode error : errors) turn.out.note(ClientError{"Fetch", error});
 }
@@ -196,20 +196,24 @@ bool Fetcher::initialize(CompletedFetch& fetch, const ConsumerConfig& config, Su
   return false;
 }
 
-bool CompletedFetch::take(std::int32_t& remaining, std::vector<PolledRecords>& out) {
+bool CompletedFetch::take(std::int32_t& remaining, PollReturned::Records& out) {
   while (remaining > 0) {
     if (next_batch == batches.size()) {  // Kafka notices the end only when it looks for one more record
       if (!batches.empty()) next_offset = batches.back().next_offset();
       return true;
     }
-    const Batch& batch = batches[next_batch];
+    const SharedBatch& shared = batches.shared()[next_batch];
+    const Batch& batch = *shared;
     INVARIANT(batch.last_offset() >= next_offset, "the first batch holds the position (C-11), others come later");
     last_epoch = batch.leader_epoch;
     if (is_aborted(batch)) {
       next_offset = batch.next_offset();
     } else if (batch.kind == Batch::Kind::control) {
       for (const OffsetRun& run : batch.runs()) next_offset = std::max(next_offset, batch.base_offset + run.end());
-    } else if (!take_from(batch, remaining, out)) {
+    } else if (batch.kept) {
+      for (const OffsetRun& run : *batch.kept)
+        if (!take_from(shared, run, remaining, out)) return false;
+    } else if (!take_from(shared, {0, batch.record_count}, remaining, out)) {
       return false;
     }
     ++next_batch;
@@ -233,19 +237,17 @@ bool CompletedFetch::is_aborted(const Batch& batch) {
 }
 
 // False: it holds more of them.
-bool CompletedFetch::take_from(const Batch& batch, std::int32_t& remaining, std::vector<PolledRecords>& out) {
-  for (const OffsetRun& run : batch.runs()) {
-    const auto skip = static_cast<std::int32_t>(std::max<std::int64_t>(run.first, next_offset - batch.base_offset));
-    if (skip >= run.end()) continue;
-    const std::int32_t count = std::min(remaining, run.end() - skip);
-    if (count == 0) return false;
-    out.push_back(PolledRecords{partition, batch.base_offset + skip, count, skip, batch});
-    remaining -= count;
-    next_offset = batch.base_offset + (skip + count);
-    handed_out = true;
-    if (skip + count < run.end()) return false;
-  }
-  return true;
+bool CompletedFetch::take_from(const SharedBatch& batch, OffsetRun run, std::int32_t& remaining,
+                               PollReturned::Records& out) {
+  const auto skip = static_cast<std::int32_t>(std::max<std::int64_t>(run.first, next_offset - batch->base_offset));
+  if (skip >= run.end()) return true;
+  const std::int32_t count = std::min(remaining, run.end() - skip);
+  if (count == 0) return false;
+  out.push_back(PolledRecords{partition, batch->base_offset + skip, count, skip, batch});
+  remaining -= count;
+  next_offset = batch->base_offset + (skip + count);
+  handed_out = true;
+  return skip + count == run.end();
 }
 
 void Fetcher::hand_out(CompletedFetch& fetch, std::int32_t& remaining, SubscriptionState& subscriptions, Fetched& out) {
@@ -273,7 +275,7 @@ Fetched Fetcher::collect(const ConsumerConfig& config, SubscriptionState& subscr
   Fetched out;
   std::int32_t remaining = config.max_poll_records;
   // What is there of a paused partition is looked at again by the next poll.
-  boost::container::deque<CompletedFetch> paused;
+  std::vector<CompletedFetch> paused;
   while (remaining > 0) {
     if (const PartitionState* at = in_line_ ? subscriptions.find(in_line_->partition) : nullptr;
         at != nullptr && at->paused) {

@@ -1,14 +1,14 @@
 // Fetch requests, buffered replies and hand-out (Fetcher, FetchBuffer, FetchCollector; C-4..C-17, C-24).
 #pragma once
 
-#include <boost/container/deque.hpp>
-#include <boost/container/flat_set.hpp>
 #include <cstdint>
 #include <optional>
 #include <string_view>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/client/consumer/transport.hpp"
@@ -43,7 +43,7 @@ struct CompletedFetch {
 
   /// Up to `remaining` records from next_offset on go to `out`; control batches and offsets without a record are
   /// passed. True: looked for one more and found none, so that next_offset lies behind the last batch.
-  bool take(std::int32_t& remaining, std::vector<PolledRecords>& out);
+  bool take(std::int32_t& remaining, PollReturned::Records& out);
 
   friend bool operator==(const CompletedFetch&, const CompletedFetch&) = default;
   FIELDS(partition, next_offset, error, high_watermark, batches, next_batch, last_epoch, handed_out, aborted, aborting,
@@ -51,13 +51,13 @@ struct CompletedFetch {
 
  private:
   bool is_aborted(const Batch& batch);
-  bool take_from(const Batch& batch, std::int32_t& remaining, std::vector<PolledRecords>& out);
+  bool take_from(const SharedBatch& batch, OffsetRun run, std::int32_t& remaining, PollReturned::Records& out);
 };
 
 /// What one poll() hands out (Fetch).
 struct Fetched {
-  std::vector<PolledRecords> records;
-  std::vector<std::pair<TopicPartition, Offset>> next_offsets;  // of the partitions whose position has moved
+  PollReturned::Records records;
+  PollReturned::Offsets next_offsets;  // of the partitions whose position has moved
   /// Without records it may still be none: a poll() returns as soon as a position has moved.
   bool empty() const { return next_offsets.empty(); }
 };
@@ -83,21 +83,23 @@ class Fetcher {
   bool buffered() const { return in_line_.has_value() || !completed_.empty(); }
   /// Batches that were fetched and not handed out to the end.
   void add_buffered(std::vector<PayloadId>& all) const;
-  bool pending(NodeId node) const { return pending_nodes_.contains(node); }
+  bool pending(NodeId node) const {
+    const auto session = sessions_.find(node);
+    return session != sessions_.end() && session->second;
+  }
 
   friend bool operator==(const Fetcher&, const Fetcher&) = default;
-  FIELDS(pending_nodes_, sessions_, completed_, in_line_)
+  FIELDS(sessions_, completed_, in_line_)
 
  private:
-  boost::container::small_flat_set<TopicPartition, 8> buffered_partitions() const;
+  bool holds(TopicPartition tp) const;
   bool initialize(CompletedFetch& fetch, const ConsumerConfig& config, SubscriptionState& subscriptions,
                   ClientMetadata& metadata, Thrown& thrown, Turn& turn);
   void hand_out(CompletedFetch& fetch, std::int32_t& remaining, SubscriptionState& subscriptions, Fetched& out);
 
-  boost::container::small_flat_set<NodeId, 4> pending_nodes_;
-  boost::container::small_flat_set<NodeId, 4> sessions_;  // whom it ever fetched from
-  boost::container::deque<CompletedFetch> completed_;     // not looked at yet, oldest first
-  std::optional<CompletedFetch> in_line_;                 // being handed out
+  DenseMap<NodeId, bool> sessions_;        // whom it ever fetched from, and whether a fetch is under way there
+  Ring<CompletedFetch> completed_;         // not looked at yet, oldest first
+  std::optional<CompletedFetch> in_line_;  // being handed out
 };
 
 }  // namespace kafkasim::core::consumer

@@ -18,6 +18,19 @@ concept HasError = requires(const Message& message) {
 
 void Consumer::on_outcome(consumer::Outcome&& outcome, Turn& turn) {
   const consumer::PendingRequest& request = outcome.request;
+  Response* const reply = std::get_if<Response>(&outcome.result);
+  const auto* const fetch = std::get_if<FetchRequest>(&request.request);
+  if (fetch == nullptr) return on_other_outcome(std::move(outcome), turn);
+  if (fetch->partitions.empty()) return void(--call_.asked);  // the end of a session
+  if (reply == nullptr) return fetcher_.on_failure(request, subscriptions_);
+  auto& data = std::get<FetchResponse>(*reply);
+  if (fetch->read_committed)  // for this reader the partition ends there, and so does its lag
+    for (FetchResponse::Partition& part : data.partitions) part.high_watermark = part.last_stable_offset;
+  fetcher_.on_reply(request, std::move(data), subscriptions_, metadata_, turn);
+}
+
+void Consumer::on_other_outcome(consumer::Outcome&& outcome, Turn& turn) {
+  const consumer::PendingRequest& request = outcome.request;
   Response* reply = std::get_if<Response>(&outcome.result);
   ErrorCode error = reply == nullptr ? std::get<ErrorCode>(outcome.result) : ErrorCode::NONE;
   if (reply != nullptr) {
@@ -32,14 +45,7 @@ void Consumer::on_outcome(consumer::Outcome&& outcome, Turn& turn) {
   const auto as = [reply]<class Message>(Message empty) {
     return reply == nullptr ? std::move(empty) : std::move(std::get<Message>(*reply));
   };
-  if (const auto* fetch = std::get_if<FetchRequest>(&request.request)) {
-    if (fetch->partitions.empty()) return void(--call_.asked);  // the end of a session
-    if (reply == nullptr) return fetcher_.on_failure(request, subscriptions_);
-    FetchResponse data = as(FetchResponse{});
-    if (fetch->read_committed)  // for this reader the partition ends there, and so does its lag
-      for (FetchResponse::Partition& part : data.partitions) part.high_watermark = part.last_stable_offset;
-    return fetcher_.on_reply(request, std::move(data), subscriptions_, metadata_, turn);
-  }
+
   if (std::holds_alternative<ListOffsetsRequest>(request.request))
     return on_list_offsets(request, error, as(ListOffsetsResponse{}), turn);
   if (std::holds_alternative<OffsetForLeaderEpochRequest>(request.request))

@@ -166,7 +166,7 @@ Instant Consumer::heartbeat_wake(Instant now) const {
   if (in_call() && call_.lookup_step != ApplicationCall::LookupStep::start) return kNever;
   if (!lookup_.coordinator.known()) due = now;
   if (!reading && transport_.has_arrivals()) due = now;
-  if (!reading) due = std::min(due, transport_.next_deadline(metadata_, now));
+  if (!reading) due = transport_.next_deadline(metadata_, now, due);
   return member_.tick_at(due, now, config_);
 }
 
@@ -201,8 +201,8 @@ bool Consumer::fetch_or_wait(Turn& turn) {
   if (!call_.all_positions) call_.wake = std::min(call_.wake, backoff_over);
   if (transport_.in_flight() == 0) call_.wake = std::min(call_.wake, backoff_over);
   call_.stage = Stage::await;
-  // `woken` stands: an answer that was dealt with since the last wait ends this one at once, and what follows from it is
-  // done in the next round (ConsumerNetworkClient.firePendingCompletedRequests wakes its client).
+  // `woken` stands: an answer that was dealt with since the last wait ends this one at once, and what follows from it
+  // is done in the next round (ConsumerNetworkClient.firePendingCompletedRequests wakes its client).
   pump(turn);
   return true;
 }
@@ -218,7 +218,7 @@ bool Consumer::after_wait(Turn& turn) {
 }
 
 /// The next fetches leave before the records are returned (C-1).
-void Consumer::end_poll(Fetched fetched, Thrown thrown, Turn& turn) {
+void Consumer::end_poll(Fetched&& fetched, Thrown thrown, Turn& turn) {
   if (!fetched.empty()) {
     send_fetches(turn);
   }

@@ -7,7 +7,7 @@
 namespace kafkasim::core::consumer {
 
 void SubscriptionState::assign(const std::vector<TopicPartition>& partitions) {
-  std::map<TopicPartition, PartitionState> next;
+  PartitionMap<PartitionState> next;
   for (const TopicPartition tp : partitions) {
     const PartitionState* kept = find(tp);
     next.emplace(tp, kept == nullptr ? PartitionState{} : *kept);
@@ -21,16 +21,6 @@ std::vector<TopicPartition> SubscriptionState::sorted() const {
   std::vector<TopicPartition> all;
   for (const auto& [tp, state] : partitions_) all.push_back(tp);
   return all;
-}
-
-const PartitionState* SubscriptionState::find(TopicPartition tp) const {
-  const auto it = partitions_.find(tp);
-  return it == partitions_.end() ? nullptr : &it->second;
-}
-
-PartitionState* SubscriptionState::find(TopicPartition tp) {
-  const auto it = partitions_.find(tp);
-  return it == partitions_.end() ? nullptr : &it->second;
 }
 
 void SubscriptionState::move_to_end(TopicPartition tp) {

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/protocol/config.hpp"
@@ -62,8 +62,11 @@ class SubscriptionState {
   const std::vector<TopicPartition>& order() const { return order_; }
   std::vector<TopicPartition> sorted() const;
   bool assigned(TopicPartition tp) const { return partitions_.contains(tp); }
-  const PartitionState* find(TopicPartition tp) const;
-  PartitionState* find(TopicPartition tp);
+  const PartitionState* find(TopicPartition tp) const { return const_cast<SubscriptionState*>(this)->find(tp); }
+  PartitionState* find(TopicPartition tp) {
+    const auto found = partitions_.find(tp);
+    return found == partitions_.end() ? nullptr : &found->second;
+  }
   void move_to_end(TopicPartition tp);
   void mark_pending_revocation();
 
@@ -86,7 +89,7 @@ class SubscriptionState {
 
  private:
   std::vector<TopicPartition> order_;
-  std::map<TopicPartition, PartitionState> partitions_;
+  PartitionMap<PartitionState> partitions_;
 };
 
 }  // namespace kafkasim::core::consumer

@@ -1,7 +1,6 @@
 #include "core/client/consumer/transport.hpp"
 
 #include <algorithm>
-#include <boost/container/flat_set.hpp>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -26,8 +25,20 @@ Transport::Transport(const ClientConfig& config)
     : data_{0, config, kMaxInFlight}, coordinator_{NetworkClient::kChannelSpan, config, kMaxInFlight} {}
 
 void Transport::send(Link link, NodeId node, Request request, Duration timeout, RequestContext context, Turn& turn) {
-  PendingRequest pending{link, node, std::move(request), timeout, turn.now, false, std::move(context)};
-  pending_.emplace(next_tag_++, std::move(pending));
+  PendingRequest& pending = begin_request(link, node, timeout, turn);
+  pending.request = std::move(request);
+  pending.context = std::move(context);
+}
+
+PendingRequest& Transport::begin_request(Link link, NodeId node, Duration timeout, const Turn& turn) {
+  Outcome& fresh = pending_.emplace_back();
+  ++unwritten_;
+  fresh.tag = next_tag_++;
+  fresh.request.link = link;
+  fresh.request.node = node;
+  fresh.request.timeout = timeout;
+  fresh.request.created = turn.now;
+  return fresh.request;
 }
 
 void Transport::try_connect(Link link, NodeId node, Turn& turn) { client(link).ready(node, turn); }
@@ -41,26 +52,24 @@ std::optional<NodeId> Transport::least_loaded(const std::vector<NodeId>& nodes, 
   return data_.least_loaded(nodes, turn);
 }
 
-void Transport::finish(std::int64_t tag, std::variant<ErrorCode, Response> result) {
-  const auto it = pending_.find(tag);
-  INVARIANT(it != pending_.end(), "every request has one outcome");
-  outcomes_.push_back(Outcome{std::move(it->second), std::move(result)});
-  pending_.erase(it);
+Outcome& Transport::finish(std::int64_t tag) {
+  auto its = pending_.begin();
+  while (its != pending_.end() && its->tag != tag) ++its;
+  INVARIANT(its != pending_.end(), "every request has one outcome");
+  if (!its->request.written) --unwritten_;
+  outcomes_.splice(outcomes_.end(), pending_, its);
+  return *its;
 }
 
 /// A request that expired in flight looks like any other lost connection to the Java consumer (DisconnectException).
 void Transport::lose(const Disconnection& lost, ClientMetadata* metadata, Turn& turn) {
   if (metadata != nullptr) metadata->on_disconnected(lost, turn);
   for (const InFlight& request : lost.aborted)
-    if (request.tag != kMetadataTag) finish(request.tag, ErrorCode::NETWORK_EXCEPTION);
+    if (request.tag != kMetadataTag) finish(request.tag).result = ErrorCode::NETWORK_EXCEPTION;
 }
 
 ChannelId Transport::channel_of(Link link, NodeId node) {
   return node.value() + (link == Link::data ? 0 : NetworkClient::kChannelSpan);
-}
-
-boost::container::deque<Transport::Arrival>::const_iterator Transport::end_of(ChannelId channel) const {
-  return std::find_if(inbox_.begin(), inbox_.end(), ends(channel));
 }
 
 void Transport::disconnect(Link link, NodeId node, ClientMetadata& metadata, Turn& turn) {
@@ -72,26 +81,34 @@ void Transport::disconnect(Link link, NodeId node, ClientMetadata& metadata, Tur
 
 /// A connection whose end lies unread in the inbox takes no more: the request fails when the end is read, as one that
 /// was written to a socket that the peer had closed.
-void Transport::transmit(Turn& turn) {
-  for (auto& [tag, request] : pending_) {
-    if (request.written || end_of(channel_of(request.link, request.node)) != inbox_.end()) continue;
-    if (!client(request.link).ready(request.node, turn)) continue;
+void Transport::write_queued(Turn& turn) {
+  for (Outcome& pending : pending_) {
+    PendingRequest& request = pending.request;
+    if (request.written) continue;
+    if (!inbox_.empty() && std::any_of(inbox_.begin(), inbox_.end(), ends(channel_of(request.link, request.node))))
+      continue;
+    NetworkClient& by = client(request.link);
+    if (!by.ready(request.node, turn)) continue;
     request.written = true;
-    client(request.link).send(request.node, request.request, request.timeout, tag, turn);
+    --unwritten_;
+    if (const auto* const fetch = std::get_if<FetchRequest>(&request.request))
+      by.send(request.node, FetchRequest{*fetch}, request.timeout, pending.tag, turn);
+    else
+      by.send(request.node, request.request, request.timeout, pending.tag, turn);
   }
 }
 
 /// ConsumerNetworkClient.checkDisconnects and failExpiredRequests.
 void Transport::fail_unsendable(Turn& turn) {
   std::vector<std::pair<std::int64_t, ErrorCode>> failed;
-  for (const auto& [tag, request] : pending_) {
+  for (const auto& [tag, request, result] : pending_) {
     if (request.written) continue;
     if (client(request.link).state(request.node) == ConnectionState::disconnected)
       failed.emplace_back(tag, ErrorCode::NETWORK_EXCEPTION);
     else if (turn.now >= later(request.created, request.timeout))
       failed.emplace_back(tag, ErrorCode::REQUEST_TIMED_OUT);
   }
-  for (const auto& [tag, error] : failed) finish(tag, error);
+  for (const auto& [tag, error] : failed) finish(tag).result = error;
 }
 
 void Transport::take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn) {
@@ -104,23 +121,36 @@ void Transport::take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn) {
   const std::optional<InFlight> answered = from.on_response(arrival.channel, arrival.correlation, turn);
   if (!answered) return;
   if (answered->tag == kMetadataTag) return metadata.on_response(std::get<MetadataResponse>(arrival.response), turn);
-  finish(answered->tag, std::move(arrival.response));
+  finish(answered->tag).result.emplace<Response>(std::move(arrival.response));
 }
 
 /// One look at the sockets brings one message from each (Selector.poll). A connection that ended before anybody saw it
 /// stand was never there (SocketChannel.finishConnect).
 void Transport::read(ClientMetadata& metadata, Turn& turn) {
-  boost::container::small_flat_set<ChannelId, 8> seen;
-  boost::container::deque<Arrival> left;
-  boost::container::deque<Arrival> all = std::exchange(inbox_, {});
-  for (auto at = all.begin(); at != all.end(); ++at) {
-    if (at->kind == Arrival::Kind::connected && std::any_of(at, all.end(), ends(at->channel))) continue;
-    if (seen.insert(at->channel).second)
-      take(std::move(*at), metadata, turn);
-    else
-      left.push_back(std::move(*at));
+  Few<ChannelId, 8> seen;
+  for (std::size_t at = 0; at < inbox_.size();) {
+    Arrival& arrival = inbox_[at];
+    const auto behind = inbox_.begin() + static_cast<std::ptrdiff_t>(at);
+    if (arrival.kind != Arrival::Kind::connected || std::none_of(behind, inbox_.end(), ends(arrival.channel))) {
+      if (std::find(seen.begin(), seen.end(), arrival.channel) != seen.end()) {
+        ++at;
+        continue;
+      }
+      seen.push_back(arrival.channel);
+      take(std::move(arrival), metadata, turn);
+    }
+    inbox_.erase(at);
   }
-  inbox_ = std::move(left);
+}
+
+/// True: some connection was too old.
+bool Transport::expire(NetworkClient& client, Link link, ClientMetadata& metadata, Turn& turn) {
+  const std::vector<Disconnection> expired = client.on_tick(turn);
+  for (const Disconnection& lost : expired) {
+    inbox_.erase_if([gone = channel_of(link, lost.node)](const Arrival& arrival) { return arrival.channel == gone; });
+    lose(lost, &metadata, turn);
+  }
+  return !expired.empty();
 }
 
 /// Each look is followed by one at the time: what is too old behind the message just read goes with its connection.
@@ -129,45 +159,32 @@ bool Transport::pump(ClientMetadata& metadata, Turn& turn) {
   bool happened = !inbox_.empty();
   do {
     if (!inbox_.empty()) read(metadata, turn);
-    for (NetworkClient* each : {&data_, &coordinator_}) {
-      for (const Disconnection& lost : each->on_tick(turn)) {
-        happened = true;
-        const ChannelId gone = channel_of(each == &data_ ? Link::data : Link::coordinator, lost.node);
-        const auto stale = [gone](const Arrival& arrival) { return arrival.channel == gone; };
-        inbox_.erase(std::remove_if(inbox_.begin(), inbox_.end(), stale), inbox_.end());
-        lose(lost, &metadata, turn);
-      }
-    }
+    if (turn.now >= data_.rests_until()) happened |= expire(data_, Link::data, metadata, turn);
+    if (turn.now >= coordinator_.rests_until()) happened |= expire(coordinator_, Link::coordinator, metadata, turn);
   } while (!inbox_.empty());
   for (const Disconnection& lost : metadata.start_over(data_, turn)) lose(lost, &metadata, turn);
   metadata.maybe_update(data_, kMetadataTag, turn);
   transmit(turn);
-  fail_unsendable(turn);
+  if (unwritten_ > 0) fail_unsendable(turn);
   return happened || !outcomes_.empty();
-}
-
-bool Transport::take_outcome(Outcome& out) {
-  if (outcomes_.empty()) return false;
-  out = std::move(outcomes_.front());
-  outcomes_.pop_front();
-  return true;
 }
 
 bool Transport::coordinator_pending() const {
   return std::any_of(pending_.begin(), pending_.end(),
-                     [](const auto& entry) { return entry.second.link == Link::coordinator; });
+                     [](const auto& entry) { return entry.request.link == Link::coordinator; });
 }
 
-Instant Transport::next_deadline(const ClientMetadata& metadata, Instant now) const {
-  Instant next = kNever;
+Instant Transport::next_deadline(const ClientMetadata& metadata, Instant now, Instant horizon) const {
+  Instant next = horizon;
   const auto consider = [&](Instant at) {
     if (at > now) next = std::min(next, at);
   };
-  consider(data_.next_deadline());
-  consider(coordinator_.next_deadline());
+  consider(data_.next_deadline(horizon));
+  consider(coordinator_.next_deadline(horizon));
   consider(metadata.next_deadline(data_, now));
-  for (const auto& [tag, request] : pending_)
-    if (!request.written) consider(later(request.created, request.timeout));
+  if (unwritten_ > 0)
+    for (const Outcome& pending : pending_)
+      if (!pending.request.written) consider(later(pending.request.created, pending.request.timeout));
   return next;
 }
 

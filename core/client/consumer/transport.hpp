@@ -2,15 +2,16 @@
 // thread of the process reads them. The coordinator has a connection of its own, as in Kafka.
 #pragma once
 
-#include <boost/container/deque.hpp>
 #include <cstdint>
-#include <map>
+#include <list>
 #include <optional>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/network/network_client.hpp"
@@ -30,9 +31,9 @@ struct RequestContext {
   Generation generation;  // when it was sent
   MemberId member_id;
   CommitPurpose purpose = CommitPurpose::none;
-  std::int32_t call = -1;                                           // of an application's commit
-  std::int64_t lookup = 0;                                          // of FindCoordinator
-  std::vector<std::pair<TopicPartition, FetchPosition>> positions;  // Fetch, OffsetForLeaderEpoch
+  std::int32_t call = -1;                                      // of an application's commit
+  std::int64_t lookup = 0;                                     // of FindCoordinator
+  Few<std::pair<TopicPartition, FetchPosition>, 2> positions;  // Fetch, OffsetForLeaderEpoch
 
   friend bool operator==(const RequestContext&, const RequestContext&) = default;
   FIELDS(generation, member_id, purpose, call, lookup, positions)
@@ -53,12 +54,13 @@ struct PendingRequest {
   FIELDS(link, node, request, timeout, created, written, context)
 };
 
-/// The outcome of a request: a reply, or the error the client made itself.
+/// A request and, once it has one, its outcome: a reply, or the error the client made itself.
 struct Outcome {
+  std::int64_t tag = 0;
   PendingRequest request;
   std::variant<ErrorCode, Response> result;  // NETWORK_EXCEPTION: disconnected; REQUEST_TIMED_OUT: never written
   friend bool operator==(const Outcome&, const Outcome&) = default;
-  FIELDS(request, result)
+  FIELDS(tag, request, result)
 };
 
 class Transport {
@@ -84,6 +86,8 @@ class Transport {
   // --- sending ------------------------------------------------------------------------------------------------------
   /// Queues a request; it is written by the next pump or transmit.
   void send(Link link, NodeId node, Request request, Duration timeout, RequestContext context, Turn& turn);
+  /// The same of one that its caller fills in where it lies.
+  PendingRequest& begin_request(Link link, NodeId node, Duration timeout, const Turn& turn);
   /// Begins to connect when there is no connection and the back-off is over.
   void try_connect(Link link, NodeId node, Turn& turn);
   /// The last attempt failed and the reconnect back-off is not over (NetworkClientUtils.isUnavailable).
@@ -94,14 +98,23 @@ class Transport {
   /// Closes our end; what was in flight or queued there fails with NETWORK_EXCEPTION at the next pump.
   void disconnect(Link link, NodeId node, ClientMetadata& metadata, Turn& turn);
   /// Writes what can be written now.
-  void transmit(Turn& turn);
+  void transmit(Turn& turn) {
+    if (unwritten_ > 0) write_queued(turn);
+  }
 
   // --- reading ------------------------------------------------------------------------------------------------------
   /// One pass of the network loop: takes arrivals, notices expiry, refreshes metadata, writes. True: something
   /// happened.
   bool pump(ClientMetadata& metadata, Turn& turn);
-  /// Outcomes in the order in which they became known.
-  bool take_outcome(Outcome& out);
+  /// use(outcome) in the order in which they became known, also of those that become known by it.
+  template <class Use>
+  void take_outcomes(Use&& use) {
+    while (!outcomes_.empty()) {
+      std::list<Outcome> taken;
+      taken.splice(taken.end(), outcomes_, outcomes_.begin());
+      use(taken.front());
+    }
+  }
 
   // --- questions ----------------------------------------------------------------------------------------------------
   /// Batches in fetch replies that nobody has read.
@@ -109,8 +122,8 @@ class Transport {
   std::int32_t in_flight() const { return data_.in_flight() + coordinator_.in_flight(); }
   /// Requests not finished, written or not, on the coordinator's connection.
   bool coordinator_pending() const;
-  /// When pump has something to do though nothing arrives; later than `now`.
-  Instant next_deadline(const ClientMetadata& metadata, Instant now) const;
+  /// When pump has something to do though nothing arrives; later than `now`, and not later than `horizon`.
+  Instant next_deadline(const ClientMetadata& metadata, Instant now, Instant horizon) const;
 
   friend bool operator==(const Transport&, const Transport&) = default;
   struct Arrival {
@@ -123,6 +136,7 @@ class Transport {
     FIELDS(channel, kind, correlation, response)
   };
   FIELDS(data_, coordinator_, pending_, next_tag_, inbox_, outcomes_)
+  NOT_STATE(unwritten_)  // of pending_
 
  private:
   NetworkClient& client(Link link) { return link == Link::data ? data_ : coordinator_; }
@@ -130,19 +144,23 @@ class Transport {
   void read(ClientMetadata& metadata, Turn& turn);
   void take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn);
   void lose(const Disconnection& lost, ClientMetadata* metadata, Turn& turn);
-  void finish(std::int64_t tag, std::variant<ErrorCode, Response> result);
+  /// Its result is to be filled in.
+  Outcome& finish(std::int64_t tag);
+  void write_queued(Turn& turn);
+  bool expire(NetworkClient& client, Link link, ClientMetadata& metadata, Turn& turn);
   void fail_unsendable(Turn& turn);
   static ChannelId channel_of(Link link, NodeId node);
-  /// The unread news that this channel is closed.
-  boost::container::deque<Arrival>::const_iterator end_of(ChannelId channel) const;
+
   Link link_of(ChannelId channel) const { return data_.owns(channel) ? Link::data : Link::coordinator; }
 
   NetworkClient data_;
   NetworkClient coordinator_;
-  std::map<std::int64_t, PendingRequest> pending_;  // by tag, oldest first
-  std::int64_t next_tag_ = 1;                       // 0: metadata requests
-  boost::container::deque<Arrival> inbox_;
-  boost::container::deque<Outcome> outcomes_;  // not taken yet
+  // A request lies in one place from when it is wanted until its outcome has been dealt with: the lists hand it on.
+  std::list<Outcome> pending_;  // oldest first
+  std::size_t unwritten_ = 0;
+  std::int64_t next_tag_ = 1;  // 0: metadata requests
+  Ring<Arrival> inbox_;
+  std::list<Outcome> outcomes_;  // not taken yet
 };
 
 }  // namespace kafkasim::core::consumer

@@ -25,6 +25,7 @@ void Consumer::validate_positions(Thrown& thrown, Turn& turn) {
     return;
   }
   check_against_new_metadata();
+  if (subscriptions_.has_all_positions()) return;
   std::map<NodeId, std::pair<OffsetForLeaderEpochRequest, RequestContext>> by_node;
   for (const TopicPartition tp : subscriptions_.due(FetchState::await_validation, turn.now)) {
     const FetchPosition& position = subscriptions_.find(tp)->position;
@@ -70,8 +71,7 @@ void Consumer::complete_validation(TopicPartition tp, const FetchPosition& asked
   const consumer::Validated how =
       consumer::complete_validation(subscriptions_, tp, asked, end, config_.auto_offset_reset);
   if (how == consumer::Validated::truncated) pending_throw_ = {ErrorCode::NONE, "LogTruncationException"};
-  if (how == consumer::Validated::cut_back)
-    turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
+  if (how == consumer::Validated::cut_back) turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
 }
 
 }  // namespace kafkasim::core

@@ -17,13 +17,13 @@ std::int64_t unused_overhead(std::int32_t record_bytes) {
 
 /// Appends without effect but one until the batch is full or the sticky partitioner moves on: at least 1.
 std::int32_t appendable(const ProducerBatch& batch, const ProducerBatch::Fit& each, const StickyPartitioner* sticky) {
-  std::int64_t count = (batch.write_limit - batch.size_bytes) / each.bytes;
-  if (sticky != nullptr) {
+  std::int64_t room = batch.write_limit - batch.size_bytes;
+  if (sticky != nullptr) {  // the record that reaches its limit is the last
     const std::int64_t header = batch.record_count == 0 ? kBatchHeaderBytes : 0;
-    const std::int64_t left = sticky->hard_limit() - sticky->produced_bytes() - header;
-    count = std::min(count, (left + each.bytes - 1) / each.bytes);
+    room = std::min(room, sticky->hard_limit() - sticky->produced_bytes() - header + each.bytes - 1);
   }
-  return static_cast<std::int32_t>(std::clamp<std::int64_t>(count, 1, each.alike));
+  if (room >= std::int64_t{each.alike} * each.bytes) return each.alike;
+  return std::max(1, static_cast<std::int32_t>(room / each.bytes));
 }
 }  // namespace
 
@@ -69,17 +69,18 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
   StickyPartitioner* const partitioner = sticky == nullptr ? nullptr : &sticky->partitioner;
   const auto draw = [&] { partitioner->choose(draw_partition(topic, sticky->partitions, metadata, turn)); };
   Appended result;
-  TopicPartition found{};
-  Queue* its = nullptr;  // of the partition that was found last
+
+  TopicPartition tp{topic, choice.value};
+  if (choice.kind == PartitionChoice::Kind::key)
+    tp.partition = partition_for_hash(choice.value, metadata.partition_count(topic));
+  if (partitioner != nullptr && !partitioner->chosen()) draw();
+  Queue* its = nullptr;
   while (run.count > 0) {
-    TopicPartition tp{topic, choice.value};
-    if (choice.kind == PartitionChoice::Kind::key)
-      tp.partition = partition_for_hash(choice.value, metadata.partition_count(topic));
-    if (partitioner != nullptr) {
-      if (!partitioner->chosen()) draw();
-      tp.partition = partitioner->current_partition();
+    if (its == nullptr || (partitioner != nullptr && tp.partition != partitioner->current_partition())) {
+      if (partitioner != nullptr) tp.partition = partitioner->current_partition();
+      its = find(tp);
+      if (its == nullptr) its = &add_queue(tp, metadata);
     }
-    if (its == nullptr || tp != found) its = &queue_of(found = tp, metadata);
     Queue& queue = *its;
     // P-54: a switch that was held back by an open batch happens before the next append.
     ProducerBatch* last = queue.last();
@@ -116,7 +117,7 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
       seen_.ready_until = Instant::min();
     }
     result.count += count;
-    run = after(run, count);
+    run.pass(count);
     if (partitioner != nullptr && partitioner->add(batch.size_bytes - bytes_before, full)) draw();
   }
   return result;

@@ -1,15 +1,16 @@
 // The record accumulator: queues of batches per partition, memory, readiness, draining (P-6..P-16).
 #pragma once
 
-#include <boost/container/deque.hpp>
 #include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/ring.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/partition_choice.hpp"
 #include "core/client/producer/producer_batch.hpp"
@@ -46,9 +47,9 @@ class Accumulator {
 
   // --- readiness (P-12, P-13) ---------------------------------------------------------------------------------------
   struct Ready {
-    boost::container::small_vector<NodeId, 8> nodes;  // leaders with something to send, by id
-    Instant next_check = kNever;                      // when a linger or back-off ends
-    bool unknown_leaders = false;                     // of partitions with queued data (P-16)
+    Few<NodeId, 8> nodes;          // leaders with something to send, by id
+    Instant next_check = kNever;   // when a linger or back-off ends
+    bool unknown_leaders = false;  // of partitions with queued data (P-16)
   };
   /// `exhausted`: a send() waits for memory. `closing`: close() or flush() was called. The next draws of P-56 go by the
   /// queues as they are now. The answer stands until the next call.
@@ -60,7 +61,9 @@ class Accumulator {
                                    const Transactions* transactions = nullptr);
   /// Whether a node that is ready can take its batches (partitioner.availability.timeout.ms). One that has not for so
   /// long gets no new keyless records.
-  void see_node(NodeId node, bool takes, Instant now);
+  void see_node(NodeId node, bool takes, Instant now) {
+    if (config_.partitioner_availability_timeout > Duration::zero()) see_latency(node, takes, now);
+  }
   /// ready() says the same until then, as long as no batch joins or leaves a queue.
   Instant ready_until() const { return seen_.ready_until; }
   void mute(TopicPartition tp) { muted_.insert(tp); }
@@ -94,7 +97,7 @@ class Accumulator {
   template <class Visit>
   void each_fresh(Visit&& visit) const {
     for (const auto& [tp, queue] : queues_)
-      if (queue.length > 0 && !queue.batches.back().has_sequence()) visit(tp);
+      if (queue.length() > 0 && !queue.batches.back().has_sequence()) visit(tp);
   }
   /// Some queue holds more than one batch: every further send() wakes the sender (P-1).
   bool backlog() const { return seen_.backlogged > 0; }
@@ -107,25 +110,24 @@ class Accumulator {
   Instant next_expiry(Instant horizon = kNever) const;
 
   friend bool operator==(const Accumulator&, const Accumulator&) = default;
-  /// Pops its front cheaply however long it is; holds no memory before the first batch.
-  using Batches =
-      boost::container::deque<ProducerBatch, void, boost::container::deque_options_t<boost::container::block_size<4U>>>;
+
   struct Queue {
     /// Instead of a load: it has no leader, or one that takes nothing; ready() has not seen it yet.
     static constexpr std::int32_t kPassedOver = -1, kUnseen = -2;
-    Batches batches;
+    Ring<ProducerBatch> batches;
     std::int32_t load = kUnseen;  // how many batches it had when ready() last looked: draws go by it (P-56)
-    // No state: what follows from the batches and from the metadata seen last.
-    std::int32_t length = 0;
+    // No state: what follows from the metadata seen last.
     std::uint32_t place = 0;  // among the queues
     ClientMetadata::Leader leader{};
+    std::uint32_t led_at = 0, led = 0;  // its place among the partitions that this one leads, and how many they are
 
-    /// None: null. One step back from the end: deque::back() divides to find it.
-    ProducerBatch* last() { return length == 0 ? nullptr : &*--batches.end(); }
+    std::int32_t length() const { return static_cast<std::int32_t>(batches.size()); }
+    /// None: null.
+    ProducerBatch* last() { return batches.empty() ? nullptr : &batches.back(); }
     const ProducerBatch* last() const { return const_cast<Queue*>(this)->last(); }
     friend bool operator==(const Queue& a, const Queue& b) { return a.batches == b.batches && a.load == b.load; }
     FIELDS(batches, load)
-    NOT_STATE(length, place, leader)
+    NOT_STATE(place, leader, led_at, led)
   };
   struct Sticky {
     StickyPartitioner partitioner{};
@@ -151,17 +153,21 @@ class Accumulator {
     Instant oldest = kNever;      // no head of a queue was created before
     std::int64_t leaders = -1;    // version of the metadata that Queue::leader is from
     /// Positions, ascending, of the queues that hold a batch, and of those with a load above 0.
-    boost::container::small_vector<std::uint32_t, 8> busy{}, loaded{};
-    bool load_stale = true;                // queues have grown or shrunk since ready() looked
-    bool load_anew = true;                 // ... or there are other queues or leaders
-    std::size_t near = 0;                  // position of the queue looked up last
+    Few<std::uint32_t, 8> busy{}, loaded{};
+    bool load_stale = true;  // queues have grown or shrunk since ready() looked
+    bool load_anew = true;   // ... or there are other queues or leaders
+
     Ready ready;                           // what ready() said last
     Instant ready_until = Instant::min();  // it says the same before, as queues and leaders stand
     friend bool operator==(const Seen&, const Seen&) { return true; }
   };
-  Queue* find(TopicPartition tp);
+  Queue* find(TopicPartition tp) {
+    const auto found = queues_.find(tp);
+    return found == queues_.end() ? nullptr : &found->second;
+  }
   const Queue* find(TopicPartition tp) const { return const_cast<Accumulator*>(this)->find(tp); }
-  Queue& queue_of(TopicPartition tp, const ClientMetadata& metadata);
+  Queue& add_queue(TopicPartition tp, const ClientMetadata& metadata);
+  static void learn_leader(Queue& queue, TopicPartition tp, const ClientMetadata& metadata);
   /// The batch that takes the topic's next keyless record, if there is one with room.
   const ProducerBatch* open_batch(const StickyPartitioner& partitioner, TopicId topic) const;
   Instant oldest_head() const;
@@ -175,15 +181,16 @@ class Accumulator {
   void renew_leaders(const ClientMetadata& metadata);
   void see_load();
   void see_whole_load();
+  void see_latency(NodeId node, bool takes, Instant now);
   bool silent(NodeId node) const;
   enum class Verdict : std::uint8_t { take, skip, stop };
   Verdict examine(const ProducerBatch& first, std::int64_t drained_bytes, const Sequences* sequences,
                   const Transactions* transactions, Instant now) const;
 
   ProducerConfig config_;
-  boost::container::flat_map<TopicPartition, Queue> queues_;  // never removed: an empty queue counts for P-56
-  boost::container::flat_map<TopicId, Sticky> sticky_;
-  boost::container::flat_map<NodeId, std::int32_t> drain_index_;
+  PartitionMap<Queue> queues_;  // never removed: an empty queue counts for P-56
+  DenseMap<TopicId, Sticky> sticky_;
+  DenseMap<NodeId, std::uint32_t> drain_index_;
   boost::container::flat_map<NodeId, Latency> nodes_;  // only with partitioner.availability.timeout.ms
   boost::container::flat_set<TopicPartition> muted_;
   std::int64_t available_ = 0;

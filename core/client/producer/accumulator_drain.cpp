@@ -12,8 +12,8 @@ const Accumulator::Ready& Accumulator::ready(const ClientMetadata& metadata, boo
                                              Instant now) {
   Ready& result = seen_.ready;
   const bool plain = !exhausted && !closing && muted_.empty();
-  renew_leaders(metadata);
-  see_load();
+  if (seen_.leaders != metadata.version()) renew_leaders(metadata);
+  if (seen_.load_stale || seen_.load_anew) see_load();
   if (plain && now < seen_.ready_until) return result;
   result.nodes.clear();
   result.next_check = kNever;
@@ -27,18 +27,20 @@ const Accumulator::Ready& Accumulator::ready(const ClientMetadata& metadata, boo
       result.unknown_leaders = true;
       continue;
     }
-    if (std::find(result.nodes.begin(), result.nodes.end(), leader.id) != result.nodes.end() || muted(tp)) continue;
+    const NodeId* among = result.nodes.begin();
+    while (among != result.nodes.end() && *among < leader.id) ++among;
+    if ((among != result.nodes.end() && *among == leader.id) || muted(tp)) continue;
     const bool backing_off = head.backing_off(now);
     const Instant waited_enough = later(head.last_attempt, backing_off ? head.backoff : config_.linger);
-    const bool full = queue.length > 1 || head.full();
+    const bool full = queue.length() > 1 || head.full();
     const bool sendable = full || now >= waited_enough || exhausted || closing;
     if (sendable && !backing_off) {
-      result.nodes.push_back(leader.id);
+      result.nodes.insert(among, leader.id);
     } else {
       result.next_check = std::min(result.next_check, waited_enough);
     }
   }
-  if (result.nodes.size() > 1) std::sort(result.nodes.begin(), result.nodes.end());
+
   seen_.ready_until = plain ? result.next_check : Instant::min();
   return result;
 }
@@ -57,21 +59,30 @@ Accumulator::Verdict Accumulator::examine(const ProducerBatch& first, std::int64
 std::vector<ProducerBatch> Accumulator::drain(NodeId node, const ClientMetadata& metadata, Sequences* sequences,
                                               Instant now, const Transactions* transactions) {
   std::vector<ProducerBatch> drained;
-  const std::span<const ClientMetadata::Lead> led = metadata.led_by(node);
-  if (led.empty()) return drained;
-  std::int32_t& index = drain_index_[node];
-  const std::size_t start = static_cast<std::size_t>(index) % led.size();
+  if (seen_.leaders != metadata.version()) renew_leaders(metadata);
+  // Of the node's partitions only those with a batch are looked at, in turn from the one that was examined last.
+  Few<Queue*, 8> waiting;
+  for (const std::uint32_t place : seen_.busy)
+    if (Queue& queue = queues_.nth(place)->second; queue.leader.id == node) waiting.push_back(&queue);
+  const std::size_t led = waiting.empty() ? metadata.led_by(node).size() : waiting.front()->led;
+  if (led == 0) return drained;
+  std::uint32_t& index = drain_index_[node];
+  const std::size_t start = index < led ? index : index % led;
+  index = static_cast<std::uint32_t>((start == 0 ? led : start) - 1);  // P-14: it goes first next time
+  std::size_t next = 0;
+  while (next < waiting.size() && waiting[next]->led_at < start) ++next;
   std::int64_t bytes = 0;
-  for (std::size_t step = 0; step < led.size(); ++step) {
-    const std::size_t at = (start + step) % led.size();
-    index = static_cast<std::int32_t>(at);  // P-14: the partition examined last goes first next time
-    const TopicPartition tp = led[at].partition;
-    Queue* queue = find(tp);
-    if (queue == nullptr || queue->length == 0 || muted(tp)) continue;
+  for (std::size_t left = waiting.size(); left > 0; --left) {
+    if (next == waiting.size()) next = 0;
+    Queue* const queue = waiting[next++];
     ProducerBatch& first = queue->batches.front();
+    if (muted(first.partition)) continue;
     first.see_leader_epoch(queue->leader.epoch);
     const Verdict verdict = examine(first, bytes, sequences, transactions, now);
-    if (verdict == Verdict::stop) break;
+    if (verdict == Verdict::stop) {
+      index = queue->led_at;
+      break;
+    }
     if (verdict == Verdict::skip) continue;
     if (drained.empty()) drained.reserve(2);  // seldom more
     pop_head(*queue, drained);

@@ -7,18 +7,25 @@
 
 namespace kafkasim::core {
 
+void Accumulator::learn_leader(Queue& queue, TopicPartition tp, const ClientMetadata& metadata) {
+  queue.leader = metadata.leader(tp);
+  const std::span<const ClientMetadata::Lead> led = metadata.led_by(queue.leader.id);
+  const auto its = std::lower_bound(led.begin(), led.end(), ClientMetadata::Lead{queue.leader.id, tp});
+  queue.led_at = static_cast<std::uint32_t>(its - led.begin());
+  queue.led = static_cast<std::uint32_t>(led.size());
+}
+
 void Accumulator::renew_leaders(const ClientMetadata& metadata) {
-  if (seen_.leaders == metadata.version()) return;
   seen_.leaders = metadata.version();
   seen_.load_anew = true;
   seen_.ready_until = Instant::min();
-  for (auto& [tp, queue] : queues_) queue.leader = metadata.leader(tp);
+  for (auto& [tp, queue] : queues_) learn_leader(queue, tp, metadata);
   for (auto& [topic, sticky] : sticky_) sticky.partitions = metadata.partition_count(topic);
 }
 
 /// The draws go by the queues as ready() sees them now.
 void Accumulator::see_load() {
-  if (!std::exchange(seen_.load_stale, false) && !seen_.load_anew) return;
+  seen_.load_stale = false;
   if (seen_.load_anew) return see_whole_load();
   for (const std::uint32_t place : seen_.loaded) {
     Queue& queue = queues_.nth(place)->second;
@@ -26,7 +33,7 @@ void Accumulator::see_load() {
   }
   for (const std::uint32_t place : seen_.busy) {
     Queue& queue = queues_.nth(place)->second;
-    if (queue.load != Queue::kPassedOver) queue.load = queue.length;
+    if (queue.load != Queue::kPassedOver) queue.load = queue.length();
   }
   seen_.loaded = seen_.busy;
 }
@@ -40,15 +47,14 @@ void Accumulator::see_whole_load() {
     if (tp.topic != std::exchange(topic, tp.topic)) left_over = 0;
     queue.load = Queue::kPassedOver;
     if (!queue.leader.id.known()) continue;
-    const bool passed_over = queue.length > 0 && silent(queue.leader.id);
-    if (!passed_over) queue.load = queue.length > 0 ? queue.length : left_over;
+    const bool passed_over = queue.length() > 0 && silent(queue.leader.id);
+    if (!passed_over) queue.load = queue.length() > 0 ? queue.length() : left_over;
     if (queue.load > 0) seen_.loaded.push_back(queue.place);
-    left_over = passed_over ? queue.length : 0;
+    left_over = passed_over ? queue.length() : 0;
   }
 }
 
-void Accumulator::see_node(NodeId node, bool takes, Instant now) {
-  if (config_.partitioner_availability_timeout <= Duration::zero()) return;
+void Accumulator::see_latency(NodeId node, bool takes, Instant now) {
   Latency& latency = nodes_.try_emplace(node, Latency{now, now}).first->second;
   latency.ready = now;
   if (takes) latency.drained = now;

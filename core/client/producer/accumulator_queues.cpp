@@ -8,46 +8,26 @@
 
 namespace kafkasim::core {
 
-Accumulator::Queue* Accumulator::find(TopicPartition tp) {
-  // Queues of a topic's partitions lie side by side: mostly it is as far from the last one as their numbers are.
-  if (seen_.near < queues_.size()) {
-    auto* const near = &*queues_.nth(seen_.near);
-    const std::ptrdiff_t apart = tp.partition - near->first.partition;
-    const std::size_t guess = seen_.near + static_cast<std::size_t>(apart);
-    if (guess < queues_.size() && near[apart].first == tp) {
-      seen_.near = guess;
-      return &near[apart].second;
-    }
-  }
-  const auto it = queues_.find(tp);
-  if (it == queues_.end()) return nullptr;
-  seen_.near = queues_.index_of(it);
-  return &it->second;
-}
-
-/// The queue, made when there is none.
-Accumulator::Queue& Accumulator::queue_of(TopicPartition tp, const ClientMetadata& metadata) {
-  if (Queue* queue = find(tp)) return *queue;
+Accumulator::Queue& Accumulator::add_queue(TopicPartition tp, const ClientMetadata& metadata) {
   Queue& fresh = queues_[tp];
-  fresh.leader = metadata.leader(tp);
+  learn_leader(fresh, tp, metadata);
   seen_.load_anew = true;
   seen_.busy.clear();  // those behind it have moved
   std::uint32_t place = 0;
   for (auto& [partition, queue] : queues_) {
     queue.place = place++;
-    if (queue.length > 0) seen_.busy.push_back(queue.place);
+    if (queue.length() > 0) seen_.busy.push_back(queue.place);
   }
   return fresh;
 }
 
 /// A batch joined the queue.
 void Accumulator::entered(Queue& queue) {
-  INVARIANT(std::ssize(queue.batches) == queue.length + 1, "every batch that joins a queue is counted");
   ++seen_.batches;
-  ++queue.length;
-  if (queue.length == 1)
+
+  if (queue.length() == 1)
     seen_.busy.insert(std::lower_bound(seen_.busy.begin(), seen_.busy.end(), queue.place), queue.place);
-  if (queue.length == 2) ++seen_.backlogged;
+  if (queue.length() == 2) ++seen_.backlogged;
   seen_.oldest = std::min(seen_.oldest, queue.batches.front().created);
   seen_.load_stale = true;
   seen_.ready_until = Instant::min();
@@ -57,12 +37,12 @@ void Accumulator::entered(Queue& queue) {
 void Accumulator::pop_head(Queue& queue, std::vector<ProducerBatch>& into) {
   into.push_back(std::move(queue.batches.front()));
   queue.batches.pop_front();
-  INVARIANT(std::ssize(queue.batches) == queue.length - 1, "every batch that leaves a queue was counted");
+
   --seen_.batches;
-  --queue.length;
-  if (queue.length == 0) seen_.busy.erase(std::lower_bound(seen_.busy.begin(), seen_.busy.end(), queue.place));
-  if (queue.length == 1) --seen_.backlogged;
-  if (queue.length > 0) seen_.oldest = std::min(seen_.oldest, queue.batches.front().created);
+
+  if (queue.length() == 0) seen_.busy.erase(std::lower_bound(seen_.busy.begin(), seen_.busy.end(), queue.place));
+  if (queue.length() == 1) --seen_.backlogged;
+  if (queue.length() > 0) seen_.oldest = std::min(seen_.oldest, queue.batches.front().created);
   seen_.load_stale = true;
   seen_.ready_until = Instant::min();
 }
@@ -73,7 +53,7 @@ void Accumulator::requeue(ProducerBatch batch) {
   auto at = queue->batches.begin();
   if (batch.has_sequence())
     while (at != queue->batches.end() && at->has_sequence() && at->base_sequence < batch.base_sequence) ++at;
-  queue->batches.insert(at, std::move(batch));
+  queue->batches.insert(at.index(), std::move(batch));
   entered(*queue);
 }
 
@@ -123,7 +103,7 @@ bool Accumulator::holds_up_to(std::uint64_t number) const {
 Instant Accumulator::oldest_head() const {
   Instant oldest = kNever;
   for (const auto& [tp, queue] : queues_)
-    if (queue.length > 0) oldest = std::min(oldest, queue.batches.front().created);
+    if (queue.length() > 0) oldest = std::min(oldest, queue.batches.front().created);
   return oldest;
 }
 

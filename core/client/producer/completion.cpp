@@ -35,10 +35,7 @@ Producer::SentRequest Producer::take_request(std::int64_t tag) {
   while (at != requests_.end() && at->tag != tag) ++at;
   INVARIANT(at != requests_.end(), "a produce request in flight has its batches");
   SentRequest taken = std::move(*at);
-  if (at == requests_.begin())
-    requests_.pop_front();
-  else
-    requests_.erase(at);
+  requests_.erase(at.index());
   return taken;
 }
 

@@ -15,9 +15,7 @@ RecordRun first_of(const RecordRun& run, std::int32_t count) {
 
 RecordRun after(const RecordRun& run, std::int32_t count) {
   RecordRun rest = run;
-  rest.first += count;
-  rest.count -= count;
-  rest.handed_over = run.timestamp(count);
+  rest.pass(count);
   return rest;
 }
 
@@ -25,29 +23,22 @@ namespace {
 // Spacing is told in whole nanoseconds: the last record of many in a row is told that much too early.
 constexpr Duration kRounding = 1us;
 
-/// True when `next` continues `run` without a seam. A run of one record takes the spacing that leads to the next.
-bool continues(const RecordRun& run, const RecordRun& next) {
+/// True when `count` records of `next` continue `run` without a seam. A run of one record takes the spacing that leads
+/// to the next.
+inline bool continues(const RecordRun& run, const RecordRun& next, std::int32_t count) {
   if (next.first != run.first + run.count || next.record_bytes != run.record_bytes) return false;
   if (next.time_offset != run.time_offset || next.lacks_key != run.lacks_key) return false;
   const Duration gap = next.handed_over - run.timestamp(run.count - 1);
   if (gap < Duration::zero()) return false;
-  if (run.count == 1 && next.count > 1) return gap >= next.spacing && gap < next.spacing + kRounding;
-  return (run.count == 1 || gap == run.spacing) && (next.count == 1 || gap == next.spacing);
+  if (run.count == 1 && count > 1) return gap >= next.spacing && gap < next.spacing + kRounding;
+  return (run.count == 1 || gap == run.spacing) && (count == 1 || gap == next.spacing);
 }
 
-// The least value above this one, which is not below zero, that takes more bytes.
-std::int64_t next_longer(std::int64_t value) { return std::int64_t{1} << (7 * varint_bytes(value) - 1); }
 }  // namespace
 
-ProducerBatch::Fit ProducerBatch::fit(const RecordRun& run, std::int32_t ahead) const {
-  const std::int32_t before = record_count + ahead;
-  if (before == 0 && run.count == 1) return {run.record_bytes, 1};
+/// `before`: records in the batch then. `alike`: how many of the run's are as far from the first by their offsets.
+ProducerBatch::Fit ProducerBatch::fit_late(const RecordRun& run, std::int32_t before, std::int64_t alike) const {
   const Instant its_time = run.create_time(0), first = record_count == 0 ? its_time : runs.front().create_time(0);
-  std::int64_t alike = std::min<std::int64_t>(next_longer(before) - before, run.count);
-  // Mostly all of them come so soon that the difference in time takes a single byte.
-  constexpr Duration kSoon = 63ms;
-  if (its_time >= first && its_time - first + run.spacing * (alike - 1) < kSoon)
-    return {record_bytes_at(run.record_bytes, before, 0), static_cast<std::int32_t>(alike)};
   const std::int64_t base = milliseconds(first);
   const std::int64_t later_by = milliseconds(its_time) - base;
   if (later_by < 0) {
@@ -65,30 +56,19 @@ void ProducerBatch::append(const RecordRun& run, std::int32_t count, const Fit& 
   INVARIANT(!append_closed, "the caller asked for room");
   INVARIANT(record_count == 0 || size_bytes + each.bytes <= write_limit, "the caller asked for room");
   INVARIANT(count <= each.alike, "records of one append are of one size");
-  const RecordRun part = first_of(run, count);
-  if (!runs.empty() && continues(runs.back(), part)) {
+  if (!runs.empty() && continues(runs.back(), run, count)) {
     RecordRun& last = runs.back();
-    if (last.count == 1) last.spacing = count > 1 ? part.spacing : part.handed_over - last.handed_over;
-    if (last.count == 1) last.handed_over = part.handed_over - last.spacing;
+    if (last.count == 1) {
+      last.spacing = count > 1 ? run.spacing : run.handed_over - last.handed_over;
+      last.handed_over = run.handed_over - last.spacing;
+    }
     last.count += count;
   } else {
-    if (runs.size() == runs.capacity()) runs.reserve(4 * runs.size());
-    runs.push_back(part);
+    runs.emplace_back(run).count = count;
   }
   record_count += count;
   size_bytes += count * each.bytes;
-  newest = std::max(newest, part.create_time(count - 1));
-}
-
-void ProducerBatch::see_leader_epoch(LeaderEpoch epoch) {
-  if (!epoch.known() || epoch == leader_epoch) return;
-  leader_epoch = epoch;
-  attempts_at_leader_change = attempts;
-}
-
-bool ProducerBatch::backing_off(Instant now) const {
-  if (attempts == 0 || attempts == attempts_at_leader_change) return false;
-  return now < later(last_attempt, backoff);
+  newest = std::max(newest, run.create_time(count - 1));
 }
 
 void ProducerBatch::requeued(Duration wait, Instant now) {

@@ -1,6 +1,7 @@
 // One batch on its way from the first append to the end of its futures (P-7..P-10, P-23, P-30).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "core/network/exponential_backoff.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/record_run.hpp"
+#include "core/protocol/record_size.hpp"
 
 namespace kafkasim::core {
 
@@ -47,7 +49,17 @@ struct ProducerBatch {
     std::int32_t alike = 1;
   };
   /// `ahead`: so many records come before them.
-  Fit fit(const RecordRun& run, std::int32_t ahead = 0) const;
+  Fit fit(const RecordRun& run, std::int32_t ahead = 0) const {
+    const std::int32_t before = record_count + ahead;
+    const Duration behind = record_count == 0 ? Duration{} : run.create_time(0) - runs.front().create_time(0);
+    const auto alike = static_cast<std::int32_t>(std::min<std::int64_t>(next_longer(before) - before, run.count));
+    // Mostly all of them come so soon that the difference in time takes a single byte.
+    constexpr Duration kSoon = 63ms;
+    if (behind < Duration{} || behind + run.spacing * (alike - 1) >= kSoon) [[unlikely]]
+      return fit_late(run, before, alike);
+    return {record_bytes_at(run.record_bytes, before, 0), alike};
+  }
+  Fit fit_late(const RecordRun& run, std::int32_t before, std::int64_t alike) const;
   /// P-9: the first record always fits.
   bool has_room(const Fit& record) const {
     if (append_closed) return false;
@@ -59,9 +71,15 @@ struct ProducerBatch {
   /// Adds the first `count` records of the run; has_room for all of them. `each`: what fit(run) says.
   void append(const RecordRun& run, std::int32_t count, const Fit& each);
   /// Remembers the partition's leader epoch: a newer one during a retry ends the back-off (P-48).
-  void see_leader_epoch(LeaderEpoch epoch);
+  void see_leader_epoch(LeaderEpoch epoch) {
+    if (!epoch.known() || epoch == leader_epoch) return;
+    leader_epoch = epoch;
+    attempts_at_leader_change = attempts;
+  }
   /// P-12: attempts > 0, its wait is not over, and no new leader is known.
-  bool backing_off(Instant now) const;
+  bool backing_off(Instant now) const {
+    return attempts != 0 && attempts != attempts_at_leader_change && now < later(last_attempt, backoff);
+  }
   /// Counts a failed attempt; the batch waits before it is drained again (P-25, P-26).
   void requeued(Duration wait, Instant now);
   bool expired(Duration delivery_timeout, Instant now) const { return now >= later(created, delivery_timeout); }

@@ -97,8 +97,7 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
     data.transactional = transactions_.on();
     data.max_timestamp = batch.newest;
     set_times(data, batch.runs);
-    data.lacks_keys =
-        std::any_of(batch.runs.begin(), batch.runs.end(), [](const RecordRun& run) { return run.lacks_key; });
+    for (const RecordRun& run : batch.runs) data.lacks_keys = data.lacks_keys || run.lacks_key;
     data.payload = payload(batch);
     turn.out.note(BatchSent{data.payload, batch.partition, node, batch.attempts});
   }
@@ -113,7 +112,7 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
 bool Producer::identity_ready(Turn& turn) {
   if (!config_.enable_idempotence) return true;
   if (transactions_.on()) return transaction_allows_sending(turn);
-  sequences_.resolve();
+  if (sequences_.unsettled()) sequences_.resolve();
   if (sequences_.bump_due()) {
     sequences_.bump();
     if (sequences_.has_producer_id()) turn.out.note(ProducerIdentity{sequences_.producer_id(), sequences_.epoch()});

@@ -49,13 +49,15 @@ void Sequences::stamp(ProducerBatch& batch) {
 }
 
 void Sequences::track(const ProducerBatch& batch) {
-  std::vector<Slot>& slots = partitions_[batch.partition].in_flight;
+  auto& slots = partitions_[batch.partition].in_flight;
   const Slot slot = slot_of(batch);
   slots.insert(std::upper_bound(slots.begin(), slots.end(), slot), slot);
 }
 
 void Sequences::untrack(const ProducerBatch& batch) {
-  std::erase(partitions_[batch.partition].in_flight, slot_of(batch));
+  auto& slots = partitions_[batch.partition].in_flight;
+  const Slot slot = slot_of(batch);
+  for (const Slot* at = slots.begin(); at != slots.end();) at = *at == slot ? slots.erase(at) : at + 1;
 }
 
 void Sequences::acked(const ProducerBatch& batch, Offset base_offset) {

@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
+#include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/client/producer/producer_batch.hpp"
@@ -80,7 +82,7 @@ class Sequences {
     std::int32_t next = 0;
     std::int32_t last_acked = -1;
     Offset last_acked_offset;
-    std::vector<Slot> in_flight;  // ascending; queued again counts as in flight
+    Few<Slot, 5> in_flight;  // ascending; queued again counts as in flight
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(producer_id, epoch, next, last_acked, last_acked_offset, in_flight)
   };
@@ -96,7 +98,7 @@ class Sequences {
   bool transactional_ = false;
   bool hole_ = false;
   bool bump_due_ = false;
-  std::map<TopicPartition, Partition> partitions_;
+  PartitionMap<Partition> partitions_;
   std::map<TopicPartition, std::int32_t> unresolved_;  // the sequence after the last unresolved one
   std::set<TopicPartition> to_renumber_;
 };

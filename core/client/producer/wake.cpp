@@ -12,7 +12,7 @@ Instant Producer::next_wake(Instant now) const {
   Instant next = metadata_.next_deadline(network_, now);
   const bool idle = accumulator_.empty() && network_.in_flight() == 0;
   if (!idle) next = std::min(next, later(last_wake_, config_.client.request_timeout));
-  if (accumulator_.backlog() && !blocked_) next = std::min(next, network_.next_deadline());
+  if (accumulator_.backlog() && !blocked_) next = std::min(next, network_.next_deadline(next));
   next = std::min(next, network_.next_connection_deadline(next));
   // Batches expire when there is a producer id again (P-37) and no request of their transaction on its way (P-62).
   if (!has_identity() || transactions_.busy()) return next;

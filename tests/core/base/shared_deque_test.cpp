@@ -43,8 +43,10 @@ TEST_CASE("it is a deque, and so are its copies, each by itself", "[base][shared
       model[at] = -step;
     } else if (all.size() < 12 && step % 7 == 0) {
       all.push_back(all.front());
-    } else if (draw % 3 == 1) {
-      queue.share_with(all[draw / 128 % all.size()].first, static_cast<std::ptrdiff_t>(draw / 2048 % 65) - 32);
+    } else if (draw % 16 == 1) {
+      const std::size_t count = std::min<std::size_t>(model.size(), draw / 128 % 70);
+      queue.pop_front(count);
+      model.erase(model.begin(), model.begin() + static_cast<std::ptrdiff_t>(count));
     } else if (draw % 3 == 0) {
       const std::size_t size = model.size() - std::min<std::size_t>(model.size(), draw / 128 % 40);
       queue.cut_to(size);
@@ -70,27 +72,18 @@ TEST_CASE("a copy shares what it does not change", "[base][shared_deque]") {
   CHECK(std::lower_bound(queue.begin(), queue.end(), 40) - queue.begin() == 40);
 }
 
-TEST_CASE("queues that were filled apart share the whole chunks in which they are alike", "[base][shared_deque]") {
-  constexpr auto kChunk = static_cast<std::int64_t>(Queue::kChunk);
-  Queue whole, rest;
-  for (std::int64_t i = 0; i < 5 * kChunk + 3; ++i) whole.push_back(i);
-  for (std::int64_t i = kChunk; i < 5 * kChunk + 1; ++i) rest.push_back(i == 2 * kChunk ? -1 : i);
-  for (int i = 0; i < 4; ++i) rest.pop_front();
-  const auto shared = [&](std::int64_t value) {
-    return &rest[static_cast<std::size_t>(value - kChunk - 4)] == &whole[static_cast<std::size_t>(value)];
-  };
-  rest.share_with(whole, kChunk + 3);  // out of step: nothing is alike
-  CHECK_FALSE(shared(4 * kChunk));
-  rest.share_with(whole, kChunk + 4);
-  CHECK(shared(kChunk + 4));
-  CHECK_FALSE(shared(2 * kChunk));  // they differ there
-  CHECK(shared(3 * kChunk));
-  CHECK(shared(5 * kChunk - 1));
-  CHECK_FALSE(shared(5 * kChunk));  // still being filled
-  rest.push_back(0);
-  rest.edit(0) = 0;
-  CHECK(whole[static_cast<std::size_t>(kChunk) + 4] == kChunk + 4);
-  CHECK(whole.size() == static_cast<std::size_t>(5 * kChunk) + 3);
+TEST_CASE("what is taken off a long queue leaves the others where they are", "[base][shared_deque]") {
+  Queue queue;
+  std::deque<std::int64_t> model;
+  for (std::int64_t next = 0; next < 3000; ++next) model.push_back(queue.push_back(next));
+  const std::int64_t* const last = &queue.back();
+  while (model.size() > 37) {
+    queue.pop_front(37);
+    model.erase(model.begin(), model.begin() + 37);
+    REQUIRE(same(queue, model));
+  }
+  CHECK(&queue.back() == last);
+  CHECK_THROWS_AS(queue.pop_front(queue.size() + 1), InvariantViolation);
 }
 
 TEST_CASE("equal contents are equal wherever they lie in their chunks", "[base][shared_deque]") {

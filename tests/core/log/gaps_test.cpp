@@ -136,7 +136,7 @@ TEST_CASE("a consumer reads a log with gaps: each record once, and its position 
     config.auto_offset_reset = OffsetReset::earliest;
     config.max_poll_records = 1 + dice.below(7);
     FakeCluster cluster{config, false};
-    cluster.logs[orders(0)].batches = all.batches;
+    cluster.logs[orders(0)].batches.assign(all.batches.begin(), all.batches.end());
     Offsets seen;
     for (int polls = 0; cluster.consumer.position(orders(0)) != Offset{all.end}; ++polls) {
       REQUIRE(polls < 1000);

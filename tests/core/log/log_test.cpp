@@ -39,6 +39,16 @@ TEST_CASE("a leader refuses what is too large (R1.8)", "[log]") {
   CHECK(log.append_as_leader(fits, LeaderEpoch{0}).appended());
 }
 
+TEST_CASE("a follower holds the very batches that its leader has", "[log]") {
+  Log leader, follower;
+  for (std::int64_t base = 0; base < 10; base += 2) leader.append_as_follower(replicated(base, 0, 2));
+  follower.append_as_follower(leader.read(Offset{0}, leader.log_end(), 1 << 20, true).records);
+  REQUIRE(follower.batches().size() == 5);
+  for (std::size_t i = 0; i < 5; ++i) CHECK(&follower.batches()[i] == &leader.batches()[i]);
+  leader.truncate_fully(Offset{20});
+  CHECK(offsets(follower.batches()) == "0-1 2-3 4-5 6-7 8-9");
+}
+
 TEST_CASE("a follower keeps offsets, may skip, may not go back (R1.9)", "[log]") {
   Log log;
   log.append_as_follower(replicated(0, 0, 5));
@@ -353,5 +363,5 @@ TEST_CASE("a log is a value", "[log]") {
   CHECK_FALSE(one == two);
   int members = 0;
   one.each_field([&](const char*, const auto&) { ++members; });
-  CHECK(members == 14);
+  CHECK(members == 13);
 }

@@ -1,5 +1,5 @@
 // The judge's map against a plain one: without gaps, with gaps, from any first key.
-#include "sim/check/dense_map.hpp"
+#include "core/base/dense_map.hpp"
 
 #include <map>
 

@@ -21,13 +21,12 @@ TEST_CASE("a handle names its value until it is taken", "[kernel][slab]") {
   CHECK(slab.empty());
 }
 
-TEST_CASE("a value is filled in where it lies, and its place is free once it is dropped", "[kernel][slab]") {
+TEST_CASE("a value is made where it lies, and its place is free once it is dropped", "[kernel][slab]") {
   Slab<std::string> slab;
-  const auto first = slab.make();
-  CHECK(slab.at(first).empty());
-  slab.at(first) = "filled";
-  CHECK(slab.take(first) == "filled");
-  const auto second = slab.make();
+  const auto [first, value] = slab.make([] { return std::string{"made"}; });
+  CHECK(&value == &slab.at(first));
+  CHECK(slab.take(first) == "made");
+  const auto second = slab.make([] { return std::string{}; }).first;
   CHECK(slab.at(second).empty());
   slab.drop(second);
   CHECK(slab.empty());

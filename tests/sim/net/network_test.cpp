@@ -95,6 +95,22 @@ TEST_CASE("bandwidth: bytes leave one after the other", "[net]") {
                              {now + 550'000, 3}, {now + 1'500'000, 1}, {now + 1'550'000, 2}});
 }
 
+TEST_CASE("jitter is drawn before latency, whichever compiler built it", "[net]") {
+  NetworkCosts costs;
+  costs.latency = Distribution::uniform(0, 1'000);
+  costs.jitter = Distribution::uniform(0, 30);
+  Wire wire{costs};
+  const ConnectionId id = wire.connect();
+  ScriptedLuck luck;
+  luck.answers.then(Choice::network_delay, ~std::uint64_t{0} - 1).then(Choice::network_delay, 0);
+  wire.scripted = &luck;
+  const Instant sent = wire.scheduler.now();
+  wire.send(id, 1, 100);
+  wire.run(sent + 1s);
+  REQUIRE(wire.arrivals.size() == 1);
+  CHECK(wire.arrivals[0].first == nanoseconds(sent + 500us) + 30);
+}
+
 TEST_CASE("jitter never lets an envelope overtake", "[net]") {
   NetworkCosts costs;
   costs.jitter = Distribution::uniform(0, 5'000'000);

@@ -8,7 +8,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/invariant.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim {
 
 /// A sorted array in which a key is first looked for at its distance from the first one: there it stands where hosts,
 /// clients or the partitions of the first topic are without a gap. An insertion moves the values behind it.
@@ -21,37 +21,42 @@ class DenseMap : public boost::container::flat_map<Key, T> {
 
   typename Base::iterator find(Key key) {
     const std::size_t place = expected(key);
-    return place < this->size() ? this->nth(place) : Base::find(key);
+    return stands_at(place, key) ? this->nth(place) : search(key);
   }
-  typename Base::const_iterator find(Key key) const {
-    const std::size_t place = expected(key);
-    return place < this->size() ? this->nth(place) : Base::find(key);
-  }
+  typename Base::const_iterator find(Key key) const { return const_cast<DenseMap*>(this)->find(key); }
   bool contains(Key key) const { return find(key) != this->end(); }
   T& operator[](Key key) {
     const std::size_t place = expected(key);
-    return place < this->size() ? this->nth(place)->second : Base::operator[](key);
+    return stands_at(place, key) ? this->nth(place)->second : search_or_add(key);
   }
   T& at(Key key) {
-    const auto found = find(key);
-    INVARIANT(found != this->end(), "who is asked for is known");
-    return found->second;
+    const std::size_t place = expected(key);
+    return stands_at(place, key) ? this->nth(place)->second : search_known(key);
   }
   const T& at(Key key) const { return const_cast<DenseMap*>(this)->at(key); }
 
  private:
   static std::size_t number(std::integral auto key) { return static_cast<std::size_t>(key); }
   static std::size_t number(TopicPartition tp) { return static_cast<std::size_t>(tp.partition); }
+  template <class Tag, class Rep>
+  static std::size_t number(Id<Tag, Rep> id) {
+    return static_cast<std::size_t>(id.value());
+  }
 
-  // Where it stands if there is no gap before it; size() when it does not.
-  std::size_t expected(Key key) const {
-    if (this->empty()) return 0;
-    const std::size_t place = number(key) - number(this->begin()->first);
-    return place < this->size() && this->nth(place)->first == key ? place : this->size();
+  // Where it stands if there is no gap before it.
+  std::size_t expected(Key key) const { return this->empty() ? 0 : number(key) - number(this->begin()->first); }
+  bool stands_at(std::size_t place, Key key) const { return place < this->size() && this->nth(place)->first == key; }
+
+  [[gnu::noinline]] typename Base::iterator search(Key key) { return Base::find(key); }
+  [[gnu::noinline]] T& search_or_add(Key key) { return Base::operator[](key); }
+  [[gnu::noinline]] T& search_known(Key key) {
+    const auto found = Base::find(key);
+    INVARIANT(found != this->end(), "who is asked for is known");
+    return found->second;
   }
 };
 
 template <class T>
 using PartitionMap = DenseMap<TopicPartition, T>;
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim
