@@ -202,6 +202,8 @@ KeptRecords kept_for(const Keeper& keeper, const Scenario& scenario) {
     const std::int64_t by_size = rate * (producer.value_size.first + 10) / std::max(1, producer.config.batch_size);
     const std::int64_t batches = records * std::clamp(by_age, std::min(by_size, rate), rate) / rate;
     kept.records += records;
+    // Records that go each their own way have each their own time and size.
+    if (spread) kept.bytes += records * static_cast<std::int64_t>(sizeof(RecordRun) + sizeof(RecordTimes));
     kept.bytes +=  // three replicas share the batch, and each has its place in the log
         batches * static_cast<std::int64_t>(sizeof(Payload) + sizeof(PayloadId) + 8 + sizeof(Batch) + 8 +
                                             3 * sizeof(core::HeldBatches::Entry));

@@ -217,7 +217,7 @@ class Retirement {
   // All replicas hold this batch next: the one rule that makes forgetting safe whoever leads later (log matching).
   bool same_everywhere(const Batch& batch, std::vector<Cursor>& at) const {
     for (std::size_t i = 0; i < at.size(); ++i)
-      if (at[i] == logs_[i]->batches().end() || !(&*at[i] == &batch || *at[i] == batch)) return false;
+      if (at[i] == logs_[i]->batches().end() || !core::same_batch(*at[i], batch)) return false;
     for (Cursor& one : at) ++one;
     return true;
   }

@@ -62,11 +62,12 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
                       partition->idle_fetch(part, request.replica_id, request.replica_epoch, now, effects);
     if (idle) {
       // Each fetch of one that is not in sync is a chance to join (R2.20).
-      const bool all_in_sync = partition->isr().size() == partition->replicas().size();
+      const std::vector<BrokerId>& isr = partition->isr();
       // Where this fetch has moved the high watermark the next one says something else. What it asks for anew is
       // lively.
       const bool quiet = i < request.as_before && !effects.hw_moved;
-      if (quiet && all_in_sync && session->quiet == i) session->add_quiet();
+      if (quiet && session->quiet == i && std::find(isr.begin(), isr.end(), request.replica_id) != isr.end())
+        session->add_quiet();
     } else {
       if (response.partitions.empty()) response.partitions.reserve(std::min<std::size_t>(fetch.partitions.size(), 8));
       FetchResponse::Partition& answer = response.partitions.emplace_back();
@@ -105,7 +106,8 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
 /// A leader that knows of a closer replica names it and reads nothing (KIP-392).
 FetchEffects ReplicaManager::read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                                const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
-                                               FetchResponse::Partition& answer, const Turn& turn) const {
+                                               FetchResponse::Partition& answer, const Turn& turn) {
+  if (config_.rack_aware_selector) disturb(part.partition, turn);  // it goes by when followers last had all
   const BrokerId closer = config_.rack_aware_selector
                               ? closest_replica(partition, fetch.rack_id, part.fetch_offset, view(turn))
                               : BrokerId{};

@@ -184,7 +184,7 @@ class ReplicaManager {
   void answer_markers(const ParkedProduce& produce, Turn& turn) const;
   FetchEffects read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                  const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
-                                 FetchResponse::Partition& answer, const Turn& turn) const;
+                                 FetchResponse::Partition& answer, const Turn& turn);
   void answer_fetch(const ParkedFetch& fetch, Turn& turn);
   bool satisfied(const ParkedFetch& fetch, TopicPartition touched) const;
   // Fetches of followers, and the partitions in them that need no look.

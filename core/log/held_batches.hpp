@@ -13,6 +13,9 @@
 
 namespace kafkasim::core {
 
+/// Mostly a follower holds the very one that its leader does.
+inline bool same_batch(const Batch& a, const Batch& b) { return &a == &b || a == b; }
+
 /// Reads as a sequence of batches, ascending. Copies share chunks of it, and replicas the batches themselves.
 class HeldBatches {
  public:

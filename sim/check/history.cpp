@@ -125,12 +125,6 @@ const ReadLog& History::retired(TopicPartition tp) const {
   return found == retired_.end() ? kNothing : found->second;
 }
 
-Payload* History::open_batch(PayloadId id) {
-  const auto host = producer_of(id);
-  Payload* const known = host ? producers_.at(*host).payloads.find(id) : nullptr;
-  return known != nullptr && known->state == Payload::State::pending ? known : nullptr;
-}
-
 const Payload* History::payload(PayloadId id) const {
   const auto host = producer_of(id);
   if (!host) return nullptr;

@@ -307,8 +307,10 @@ class History {
   void fetched_between_racks(HostIndex member, std::int64_t bytes);
   /// Its process ended with these in its hands.
   void dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now);
-  /// For the parts of latency, which are told where it is. Null: it has its answer.
-  Payload* open_batch(PayloadId id);
+  /// Payload::way of a batch of that producer, for the parts of latency to keep.
+  std::optional<std::uint32_t>& way_of(HostIndex producer, PayloadId id) {
+    return producers_.at(producer).payloads.at(id).way;
+  }
 
   /// The judge reads this batch now, as the next of its partition's log: it is durable on every replica and behind
   /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see ReadLog::pass().

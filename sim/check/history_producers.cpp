@@ -285,6 +285,7 @@ void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const
       payloads.erase(removal.first);
       return true;
     });
+  for (auto& [host, producer] : producers_) producer.payloads.tidy();
 }
 
 }  // namespace kafkasim::sim

@@ -29,9 +29,6 @@ std::size_t batch_with(const core::HeldBatches& batches, Offset offset) {
   return at < batches.size() && batches[at].base_offset <= offset ? at : batches.size();
 }
 
-// Mostly a follower holds the very one that its leader does.
-bool same(const Batch& a, const Batch& b) { return &a == &b || a == b; }
-
 const core::Partition* replica_of(const World& world, HostIndex who, TopicPartition tp) {
   const core::Broker* broker = world.hosts[who].broker();
   return broker == nullptr ? nullptr : broker->partition(tp);
@@ -65,11 +62,12 @@ Invariants::Match Invariants::match(const core::Log& a, const core::Log& b, Topi
   std::size_t other = batch_with(others, from);
   if (one == ones.size() || other == others.size()) return Match::in_part;
   if (one > 0 && other > 0 && ones[one].leader_epoch == others[other].leader_epoch)
-    if (const Batch& before = ones[one - 1]; !same(before, others[other - 1])) return differ(before.leader_epoch);
+    if (const Batch& before = ones[one - 1]; !core::same_batch(before, others[other - 1]))
+      return differ(before.leader_epoch);
   for (; one < ones.size() && other < others.size(); ++one, ++other) {
     const Batch &mine = ones[one], &its = others[other];
     if (mine.leader_epoch != its.leader_epoch) return Match::in_part;  // they part here, and are cut before they meet
-    if (!same(mine, its)) return differ(mine.leader_epoch);
+    if (!core::same_batch(mine, its)) return differ(mine.leader_epoch);
   }
   return one == ones.size() ? Match::whole : Match::in_part;
 }

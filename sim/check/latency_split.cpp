@@ -1,6 +1,7 @@
 #include "sim/check/latency_split.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/invariant.hpp"
 #include "sim/check/history.hpp"
@@ -17,36 +18,48 @@ Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cas
 
 std::string_view name(LatencyPart which) { return kPartNames[static_cast<std::size_t>(which)]; }
 
-void LatencySplits::on(HostIndex, const BatchSent& note, Instant now, History& history) {
-  if (Payload* const batch = history.open_batch(note.payload))
-    batch->way = {.first_sent = std::min(batch->way.first_sent, now), .sent = now};
+LatencySplits::Way* LatencySplits::way_of(PayloadId id, const History& history) {
+  const Payload* const batch = history.payload(id);
+  return batch == nullptr || !batch->way ? nullptr : &ways_.at(*batch->way);
 }
 
-void LatencySplits::note_served(const Envelope& request, Instant now, History& history) {
+void LatencySplits::on(HostIndex who, const BatchSent& note, Instant now, History& history) {
+  std::optional<std::uint32_t>& handle = history.way_of(who, note.payload);
+  if (!handle) handle = ways_.put({.first_sent = now});
+  Way& way = ways_.at(*handle);
+  way = {.first_sent = way.first_sent, .sent = now, .awaits_replicas = way.awaits_replicas};
+}
+
+void LatencySplits::on(HostIndex who, const BatchFailed& note, Instant, History& history) {
+  if (const auto handle = std::exchange(history.way_of(who, note.payload), std::nullopt)) ways_.drop(*handle);
+}
+
+void LatencySplits::note_served(const Envelope& request, Instant now, const History& history) {
   const auto* produce = std::get_if<ProduceRequest>(&std::get<Request>(request.body));
   if (produce == nullptr) return;
   for (const ProduceRequest::Partition& one : produce->partitions) {
-    Payload* const batch = history.open_batch(one.batch.payload);
-    if (batch == nullptr) continue;
-    batch->way.arrived = request.arrived;
-    batch->way.began = request.began;
-    batch->way.served = now;
-    batch->awaits_replicas = produce->acks == Acks::all;
+    Way* const way = way_of(one.batch.payload, history);
+    if (way == nullptr) continue;
+    way->arrived = request.arrived;
+    way->began = request.began;
+    way->served = now;
+    way->awaits_replicas = produce->acks == Acks::all;
     if (produce->acks != Acks::none)
       requests_.emplace(std::pair{request.connection, request.correlation}, one.batch.payload);
   }
 }
 
-void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now, History& history) {
+void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now,
+                                 const History& history) {
   const auto [begin, end] = requests_.equal_range({connection, correlation});
   for (auto one = begin; one != end; ++one)
-    if (Payload* const batch = history.open_batch(one->second)) batch->way.replied = now;
+    if (Way* const way = way_of(one->second, history)) way->replied = now;
   requests_.erase(begin, end);
 }
 
 void LatencySplits::on(HostIndex who, const LogAppended& note, Instant, History& history) {
   if (note.payload == PayloadId{}) return;
-  if (const Payload* const batch = history.open_batch(note.payload); batch != nullptr && batch->awaits_replicas)
+  if (const Way* const way = way_of(note.payload, history); way != nullptr && way->awaits_replicas)
     appended_[who][note.partition].push_back({note.to, note.payload});
 }
 
@@ -57,7 +70,7 @@ void LatencySplits::on(HostIndex who, const HighWatermarkMoved& note, Instant no
   if (found == leader->second.end()) return;
   Ring<Waiting>& waiting = found->second;
   for (; !waiting.empty() && waiting.front().to <= note.to; waiting.pop_front())
-    if (Payload* const batch = history.open_batch(waiting.front().payload)) batch->way.committed = now;
+    if (Way* const way = way_of(waiting.front().payload, history)) way->committed = now;
 }
 
 // Another leadership: what was appended before is not this leader's to complete.
@@ -73,7 +86,8 @@ void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, Histo
   const Payload* payload = history.payload(note.payload);
   INVARIANT(payload != nullptr, "the history knows a batch that is acknowledged");
   const RecordRuns& runs = payload->runs;
-  const BatchWay& at = payload->way;
+  INVARIANT(payload->way, "an acknowledged batch was sent before");
+  const Way at = ways_.take(*std::exchange(history.way_of(who, note.payload), std::nullopt));
   const auto stage = [&](Instant instant, Instant after, Instant before) {
     return instant == kNever ? before : std::clamp(instant, after, before);
   };

@@ -12,6 +12,7 @@
 #include "core/base/ring.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/check/histogram.hpp"
+#include "sim/kernel/slab.hpp"
 #include "sim/net/connection.hpp"
 
 namespace kafkasim::sim {
@@ -34,8 +35,7 @@ std::string_view name(LatencyPart part);
 /// Durations by part.
 using LatencyParts = std::array<Duration, kLatencyParts>;
 
-/// A value, fed by the world; nothing in a run depends on it. The way of each batch it writes into the history's
-/// record.
+/// A value, fed by the world beside the history; nothing in a run depends on it.
 class LatencySplits {
  public:
   struct Producer {
@@ -60,11 +60,11 @@ class LatencySplits {
     if (!left_out_) on(who, what, now, history);
   }
   /// An io thread is done with a produce request and hands it to the broker's code.
-  void served(const Envelope& request, Instant now, History& history) {
+  void served(const Envelope& request, Instant now, const History& history) {
     if (!left_out_) note_served(request, now, history);
   }
   /// The broker gave its reply to that request.
-  void replied(ConnectionId connection, Correlation correlation, Instant now, History& history) {
+  void replied(ConnectionId connection, Correlation correlation, Instant now, const History& history) {
     if (!requests_.empty()) note_replied(connection, correlation, now, history);
   }
 
@@ -72,10 +72,18 @@ class LatencySplits {
   const Last& last() const { return last_; }
 
   friend bool operator==(const LatencySplits&, const LatencySplits&) = default;
-  FIELDS(producers_, requests_, appended_, last_)
+  FIELDS(producers_, ways_, requests_, appended_, last_)
   NOT_STATE(left_out_)
 
  private:
+  // A batch without an answer; instants of its latest attempt, kNever = not there yet.
+  struct Way {
+    Instant first_sent = kNever, sent = kNever;
+    Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
+    bool awaits_replicas = false;  // acks=all, as of the latest attempt that was served
+    friend bool operator==(const Way&, const Way&) = default;
+    FIELDS(first_sent, sent, arrived, began, served, committed, replied, awaits_replicas)
+  };
   struct Waiting {
     Offset to;
     PayloadId payload;
@@ -83,9 +91,10 @@ class LatencySplits {
     FIELDS(to, payload)
   };
 
-  void note_served(const Envelope& request, Instant now, History& history);
-  void note_replied(ConnectionId connection, Correlation correlation, Instant now, History& history);
-  static void on(HostIndex who, const BatchSent& note, Instant now, History& history);
+  void note_served(const Envelope& request, Instant now, const History& history);
+  void note_replied(ConnectionId connection, Correlation correlation, Instant now, const History& history);
+  void on(HostIndex who, const BatchSent& note, Instant now, History& history);
+  void on(HostIndex who, const BatchFailed& note, Instant now, History& history);
   void on(HostIndex who, const BatchAcked& note, Instant now, History& history);
   void on(HostIndex who, const LogAppended& note, Instant now, History& history);
   void on(HostIndex who, const HighWatermarkMoved& note, Instant now, History& history);
@@ -94,7 +103,11 @@ class LatencySplits {
   template <class Other>
   static void on(HostIndex, const Other&, Instant, History&) {}
 
+  /// Null: it is not under way.
+  Way* way_of(PayloadId id, const History& history);
+
   DenseMap<HostIndex, Producer> producers_;
+  Slab<Way> ways_;  // see Payload::way
 
   // Of requests that are being served, or parked.
   boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -20,30 +21,23 @@
 
 namespace kafkasim::sim {
 
-/// Where the latest attempt to send a batch has got, and when; kNever: not there yet. The parts of its latency follow.
-struct BatchWay {
-  Instant first_sent = kNever, sent = kNever;
-  Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
-  friend bool operator==(const BatchWay&, const BatchWay&) = default;
-  FIELDS(first_sent, sent, arrived, began, served, committed, replied)
-};
-
-/// One batch of a producer, from the moment its records were fixed: the judge's only record of it.
+/// One batch of a producer, from the moment its records were fixed: all that the judge knows of it is found from here.
 struct Payload {
   enum class State : std::uint8_t { pending, acked, failed } state = State::pending;
-  bool resent = false;                // sent more than once: a copy may arrive late
-  bool awaits_replicas = false;       // acks=all, as of the latest attempt that was served
+  bool resent = false;  // sent more than once: a copy may arrive late
+
   ErrorCode error = ErrorCode::NONE;  // of a failed one
   TopicPartition partition;
   std::int32_t size_bytes = 0;
   std::int32_t records = 0;
+  std::optional<std::uint32_t> way;  // while it is under way: where LatencySplits has the stations that it has passed
   RecordRuns runs;
   Offset base_offset;  // of an acked one; unknown with acks=0
   Instant closed{};
   Instant done = kNever;  // acked or failed
-  BatchWay way;
+
   friend bool operator==(const Payload&, const Payload&) = default;
-  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, awaits_replicas, way)
+  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, way)
 };
 
 /// Counters that exist per producer and per producer and partition.

@@ -170,7 +170,7 @@ bool same(const core::Log& a, const core::Log& b) {
     return std::find_if(log.batches().begin(), log.batches().end(),
                         [&](const Batch& batch) { return batch.base_offset >= held && batch.next_offset() > start; });
   };
-  return std::equal(from(a), a.batches().end(), from(b), b.batches().end());
+  return std::equal(from(a), a.batches().end(), from(b), b.batches().end(), core::same_batch);
 }
 Value identical(const Asked& asked) {
   for (const TopicPartition tp : partitions_of(asked)) {

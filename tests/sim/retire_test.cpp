@@ -30,7 +30,7 @@ expect:
 
 std::size_t payloads(const Simulation& run) {
   std::size_t count = 0;
-  for (const auto& [host, producer] : run.view().history().producers()) count += producer.payloads.size();
+  for (const auto& [host, producer] : run.view().history().producers()) count += producer.payloads.places();
   return count;
 }
 
@@ -77,6 +77,9 @@ TEST_CASE("memory stays flat over simulated time", "[retire]") {
        "topics: { t: { config: { min.insync.replicas: 2 } } }\n"
        "consumers: { reader: { topics: [t], config: { auto.offset.reset: earliest } } }\n"
        "timeline: [{ every: 1min, freeze: follower 1 of t-0, for: 5s }]"},
+      {"one crash, after which some batches were sent twice",
+       "topics: { t: { partitions: 3 } }\n"
+       "timeline: [{ at: 9s, freeze: leader of t-0, for: 2s }, { at: 10s, crash: leader of t-0, for: 12s }]"},
       {"two producers that take turns",
        "topics: { t: {} }\n"
        "consumers: { reader: { topics: [t] } }"},

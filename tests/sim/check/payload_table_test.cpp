@@ -38,6 +38,29 @@ TEST_CASE("batches are found wherever others were forgotten", "[check][payloads]
   CHECK(table.last([](int value) { return value > 80; }) == nullptr);
 }
 
+TEST_CASE("batches that stay for ever do not keep the places behind them", "[check][payloads]") {
+  PayloadTable<int> table;
+  std::vector<int> staying;
+  for (int serial = 1; serial <= 20'000; ++serial) {
+    const PayloadId id{1001, static_cast<std::uint32_t>(serial)};
+    table.append(id) = serial;
+    if (serial % 3000 == 1)
+      staying.push_back(serial);
+    else
+      table.erase(id);
+    if (serial % 100 == 0) table.tidy();
+    REQUIRE(table.places() < 400);
+  }
+  CHECK(held(table) == staying);
+  CHECK(*table.last([](int value) { return value < 5000; }) == 3001);
+  table.at({1001, 3001}) = -1;
+  table.erase({1001, 1});
+  CHECK(table.find({1001, 1}) == nullptr);
+  CHECK(held(table).front() == -1);
+  CHECK(table.size() == staying.size() - 1);
+  CHECK_THROWS_AS(table.erase({1001, 2}), InvariantViolation);
+}
+
 TEST_CASE("a table of batches agrees with a plain map", "[check][payloads]") {
   Stream random{23};
   PayloadTable<int> table;
@@ -55,6 +78,7 @@ TEST_CASE("a table of batches agrees with a plain map", "[check][payloads]") {
       REQUIRE(table.find(at->first) == nullptr);
       plain.erase(at);
     }
+    table.tidy();
     REQUIRE(table.size() == plain.size());
     if (step % 50 != 0) continue;
     for (const auto& [id, value] : plain) REQUIRE(table.at(id) == value);
