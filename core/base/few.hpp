@@ -17,14 +17,9 @@
 
 namespace kafkasim {
 
-/// An object that may move by a copy of its bytes: nothing points into it. Others than plain ones say so themselves.
-template <class T>
-concept Relocatable =
-    (std::is_trivially_copy_constructible_v<T> && std::is_trivially_destructible_v<T>) || T::kRelocatable;
-
 /// Reads as a std::vector; up to `kInside` elements lie in the object itself. Unlike boost's small_vector it moves
-/// them by one copy of a known number of bytes, without a look at them.
-template <Relocatable T, std::uint32_t kInside>
+/// plain ones by one copy of a known number of bytes, without a look at them.
+template <class T, std::uint32_t kInside>
 class Few {
  public:
   using value_type = T;
@@ -127,10 +122,10 @@ class Few {
   void copy(const Few& other) {
     if (other.empty()) return;
     reserve(other.size_);
-    if constexpr (!std::is_trivially_copy_constructible_v<T>)
+    if constexpr (!std::is_trivially_copyable_v<T>)
       std::uninitialized_copy(other.begin(), other.end(), begin());
     else if (outside() || other.outside())
-      std::memcpy(static_cast<void*>(data()), other.data(), other.size() * sizeof(T));
+      std::memcpy(data(), other.data(), other.size() * sizeof(T));
     else
       inside_ = other.inside_;
     size_ = other.size_;
@@ -141,11 +136,19 @@ class Few {
     if (other.outside()) {
       data_ = std::exchange(other.data_, other.inside());
       capacity_ = std::exchange(other.capacity_, kInside);
+    } else if constexpr (!std::is_trivially_copyable_v<T>) {
+      relocate(other.data_, size_, data_);
     } else if (size_ > 0) {
       inside_ = other.inside_;
     }
   }
 
+  static void relocate(T* from, std::size_t count, T* to) noexcept {
+    for (; count > 0; --count, ++from, ++to) {
+      std::construct_at(to, std::move(*from));
+      std::destroy_at(from);
+    }
+  }
   void release() noexcept {
     std::destroy(begin(), end());
     if (outside()) std::allocator<T>{}.deallocate(data_, capacity_);
@@ -153,7 +156,7 @@ class Few {
   [[gnu::noinline]] void move_outside(std::size_t capacity) {
     INVARIANT(capacity <= 0xffff'ffff, "a few are counted in 32 bits");
     T* const places = std::allocator<T>{}.allocate(capacity);
-    if (size_ > 0) std::memcpy(static_cast<void*>(places), data(), size() * sizeof(T));
+    relocate(data_, size_, places);
     if (outside()) std::allocator<T>{}.deallocate(data_, capacity_);
     data_ = places;
     capacity_ = static_cast<std::uint32_t>(capacity);

@@ -14,7 +14,6 @@ template <class T>
 class SharedValue {
  public:
   using element_type = const T;
-  static constexpr bool kRelocatable = true;
 
   SharedValue() = default;
   explicit SharedValue(T&& value) : node_{new Node{std::move(value)}} {}

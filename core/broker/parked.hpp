@@ -61,7 +61,7 @@ struct ParkedFetch {
   FetchedPartitions partitions;
   /// First offsets of the segments in which they began to wait; only kept when that matters (min_bytes above 1).
   std::vector<Offset> segments{};
-  std::string rack_id{};  // of a consumer
+  SharedValue<std::string> rack_id{};  // of a consumer
 
   friend bool operator==(const ParkedFetch&, const ParkedFetch&) = default;
   FIELDS(token, deadline, replica_id, min_bytes, max_bytes, read_committed, partitions, segments, rack_id)

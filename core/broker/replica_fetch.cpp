@@ -41,7 +41,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   fetch.max_bytes = std::min(request.max_bytes, config_.fetch_max_bytes);
   fetch.min_bytes = static_cast<std::int32_t>(std::min<std::int64_t>(request.min_bytes, fetch.max_bytes));
   fetch.read_committed = request.read_committed;
-  if (!request.rack_id.empty()) fetch.rack_id = std::move(request.rack_id);
+  fetch.rack_id = std::move(request.rack_id);
   const bool by_follower = request.replica_id.known();
   FetchSession* const session = by_follower ? &continue_session(from, request, turn) : nullptr;
   fetch.partitions = by_follower ? session->partitions : FetchedPartitions{std::move(request.partitions)};
@@ -107,10 +107,10 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
 FetchEffects ReplicaManager::read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                                const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
                                                FetchResponse::Partition& answer, const Turn& turn) {
-  if (config_.rack_aware_selector) disturb(part.partition, turn);  // it goes by when followers last had all
-  const BrokerId closer = config_.rack_aware_selector
-                              ? closest_replica(partition, fetch.rack_id, part.fetch_offset, view(turn))
-                              : BrokerId{};
+  const bool selects = config_.rack_aware_selector && fetch.rack_id;
+  if (selects) disturb(part.partition, turn);  // it goes by when followers last had all
+  const BrokerId closer =
+      selects ? closest_replica(partition, *fetch.rack_id, part.fetch_offset, view(turn)) : BrokerId{};
   if (!closer.known())
     return partition.read_for_consumer(part, max_bytes, at_least_one, answer, false, fetch.read_committed);
   FetchRequest::Partition nothing = part;

@@ -10,6 +10,7 @@
 #include "core/base/few.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/shared_value.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/config.hpp"
@@ -83,7 +84,8 @@ struct FetchRequest {
   /// How many are on the wire: an incremental fetch session names those that changed (KIP-227). None: all.
   std::optional<std::size_t> named;
   bool read_committed = false;  // isolation.level: nothing above the last stable offset
-  std::string rack_id{};        // client.rack of a consumer: the leader may name a replica that is closer (KIP-392)
+  /// client.rack, if a consumer has one: the leader may name a replica that is closer (KIP-392).
+  SharedValue<std::string> rack_id{};
   friend bool operator==(const FetchRequest&, const FetchRequest&) = default;
   FIELDS(replica_id, replica_epoch, max_wait, min_bytes, max_bytes, partitions, as_before, named, read_committed,
          rack_id)

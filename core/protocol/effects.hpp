@@ -136,7 +136,6 @@ struct Halt {};
 struct SendUnblocked {};
 /// Records poll() hands out, in order: one at each of `count` offsets in a row.
 struct PolledRecords {
-  static constexpr bool kRelocatable = true;
   TopicPartition partition;
   Offset first;  // offset of the first record handed out
   std::int32_t count = 0;

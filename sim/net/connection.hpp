@@ -30,7 +30,11 @@ struct Envelope {
 
   // Of a request, for the judge: when it came to the server's machine, and when an io thread took it.
   Instant arrived = kNever, began = kNever;
-  std::variant<std::monostate, Request, Response> body{std::monostate{}};
+  struct Body : std::variant<std::monostate, Request, Response> {
+    using variant::variant;
+    Body() noexcept {}  // NOLINT(modernize-use-equals-default): else each envelope is filled with zeros first
+  };
+  Body body{};
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
   FIELDS(kind, to_server, connection, correlation, bytes, sequence, missing, admitted, released, body, arrived, began)

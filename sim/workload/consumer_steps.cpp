@@ -116,7 +116,8 @@ void begin_processing(World& world, ConsumerDriver& driver) {
     at += driver.per_record * count;
     driver.finish.emplace_back(count, at);
   } else {
-    for (std::int64_t i = 0; i < count; ++i) driver.finish.emplace_back(1, at += drawn_time(driver, driver.process));
+    for (std::int64_t i = 0; i < count; ++i)
+      driver.finish.emplace_back(1, at += driver.process.draw_duration(driver.stream.word()));
   }
   wake_for_records(world, driver);
 }

@@ -7,7 +7,7 @@ producers:
   probe: { topic: audit, rate: 50/s, config: { acks: 0, enable.idempotence: false } }
   bank: { topic: payments, rate: 50/s, transaction: { every: 10 records }, config: { transactional.id: bank } }
 consumers:
-  billing: { topics: [orders, audit], members: 2, process: 200us, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders, audit], members: 2, process: exp(200us), config: { auto.offset.reset: earliest } }
   books: { topics: [payments], config: { auto.offset.reset: earliest, isolation.level: read_committed } }
 timeline:
   - { wait: state(billing) == Stable }

@@ -257,7 +257,7 @@ Response FakeCluster::fetch(const FetchRequest& request, BrokerId broker, bool& 
     if (!errors["Fetch"].empty()) {
       part.error = errors["Fetch"].front();
       errors["Fetch"].pop_front();
-    } else if (log.leader == broker && closer.contains(asked.partition) && !request.rack_id.empty()) {
+    } else if (log.leader == broker && closer.contains(asked.partition) && request.rack_id) {
       part.preferred_read_replica = closer.at(asked.partition);
       data = true;
     } else if (closer.contains(asked.partition) && closer.at(asked.partition) == broker) {
