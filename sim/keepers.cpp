@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/log/held_batches.hpp"
 #include "sim/catalogue_of.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/verdict.hpp"

@@ -1,6 +1,7 @@
 #include "sim/retire.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <limits>
 #include <map>
 #include <optional>
@@ -20,6 +21,8 @@ namespace {
 
 // Below that it is not worth a walk.
 constexpr std::int64_t kWorthIt = 64;
+// In batches: one that is so far ahead of a walk has arrived in the cache, and can tell which payload is next.
+constexpr std::ptrdiff_t kAhead = 4;
 
 using LeastOffsets = std::map<TopicPartition, Offset>;
 
@@ -207,6 +210,8 @@ class Retirement {
     const std::set<PayloadId> ahead =
         world_.history.partition(tp_).overtaken ? overtakers(at.front(), end) : std::set<PayloadId>{};
     for (Cursor batch = at.front(); batch != end && batch->next_offset() <= upto; ++batch) {
+      logs_.front()->batches().look_ahead(batch.index());
+      if (end - batch > kAhead) world_.history.look_ahead((batch + kAhead)->payload);
       const auto open = unanswered.find(batch->payload.client);
       if (batch->kept || (open != unanswered.end() && open->second <= batch->payload) || !same_everywhere(*batch, at))
         return;

@@ -23,8 +23,16 @@ constexpr std::uint16_t kLook = 1;
 constexpr std::uint16_t kBound = 2;
 // How often a settling run looks whether anything is left to do.
 constexpr Duration kLookEvery = 100ms;
-// In events: seldom enough to cost nothing, often enough for what they leave behind to fit into a processor's cache.
-constexpr std::uint64_t kTidyEvery = 1 << 13;
+// In events: often enough for what they leave behind to be still in a processor's cache when it is forgotten.
+constexpr std::uint64_t kTidyEvery = 1 << 11;
+
+// Tidying looks at every partition and machine: a large cluster lets more events pass, so that it costs each the same.
+bool tidies_at(const World& world, std::uint64_t events) {
+  if (events % kTidyEvery != 0) return false;
+  constexpr std::uint64_t kEventsForEach = 16;
+  const std::uint64_t looks = View{world}.metadata().partitions.size() + world.hosts.size();
+  return events / kTidyEvery % (1 + looks * kEventsForEach / kTidyEvery) == 0;
+}
 
 // A frozen process finds these when it wakes; the kernel below it goes on with the others.
 bool waits_for_thaw(std::uint16_t kind) {
@@ -68,7 +76,7 @@ bool Simulation::step() {
     // A restart goes on after events that touch nothing, too.
     if ((world_.touched & world_.awaited) != 0 || world_.awaited == domain::all) observe_timeline(world_);
   }
-  if (events() % kTidyEvery == 0) retire_verified(world_);
+  if (tidies_at(world_, events())) retire_verified(world_);
   if (world_.phase == Phase::traffic && !world_.scenario().duration && world_.timeline.unfinished == 0 &&
       !world_.timeline.over) {
     world_.timeline.over = true;

@@ -8,6 +8,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/index_iterator.hpp"
+#include "core/base/prefetch.hpp"
 #include "core/base/shared_deque.hpp"
 #include "core/protocol/batch.hpp"
 
@@ -38,6 +39,12 @@ class HeldBatches {
   const_iterator begin() const { return {this, 0}; }
   const_iterator end() const { return {this, size()}; }
   const Entry& entry(std::size_t index) const { return entries_[index]; }
+  /// For a walk through old ones, which lie scattered and have left the processor's caches: it has come to `index`, and
+  /// a later one is on its way when the walk gets there.
+  [[gnu::always_inline]] void look_ahead(std::size_t index) const {
+    constexpr std::size_t kAhead = 8;
+    if (index + kAhead < size()) prefetch((*this)[index + kAhead]);
+  }
 
   /// The first one that ends above `offset`; size() when none does. Mostly it is one of the last.
   std::size_t first_above(Offset offset) const {

@@ -320,6 +320,7 @@ void Log::forget_first(std::size_t count) {
   if (count == 0) return;
   first_held_ = batches_[count - 1].next_offset();
   for (std::size_t at = 0; at < count; ++at) {
+    batches_.look_ahead(at);
     const Batch& oldest = batches_[at];
     // Retention has taken the segments of what it deletes already.
     if (oldest.base_offset >= segments_.front().base) {

@@ -316,6 +316,10 @@ class History {
   /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see ReadLog::pass().
   /// `overtook`: an earlier one of its producer lies behind it; its records are told apart at the end.
   void retire(TopicPartition tp, const Batch& batch, bool opens, bool overtook);
+  /// That batch will be read soon.
+  [[gnu::always_inline]] void look_ahead(PayloadId id) const {
+    if (const auto host = producer_of(id)) producers_.at(*host).payloads.look_ahead(id);
+  }
   /// Retention took from every replica what lies below these offsets. `held`: batches of it that are still on their way
   /// to an application.
   void forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held);

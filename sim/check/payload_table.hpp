@@ -8,6 +8,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/prefetch.hpp"
 #include "core/base/shared_deque.hpp"
 #include "core/protocol/batch.hpp"
 
@@ -35,6 +36,12 @@ class PayloadTable {
   const T* find(PayloadId id) const {
     const std::size_t at = locate(id);
     return at == kNowhere ? find_aside(id) : &entries_[at].value;
+  }
+
+  /// It will be asked for soon.
+  [[gnu::always_inline]] void look_ahead(PayloadId id) const {
+    if (const std::size_t distance = id.serial - first_.serial; distance < entries_.size())
+      prefetch(entries_[distance]);
   }
 
   T& at(PayloadId id) {

@@ -58,7 +58,9 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
     }
     INVARIANT(log->first_held() <= retired.end() || log->first_held() <= log->log_start(),
               "what was forgotten was read");
-    for (const Batch& batch : log->batches()) {
+    for (std::size_t at = 0; at < log->batches().size(); ++at) {
+      log->batches().look_ahead(at);
+      const Batch& batch = log->batches()[at];
       // A follower that became leader may still have files below its log start.
       if (batch.base_offset < retired.end() || batch.next_offset() <= log->log_start()) continue;
       if (const Payload* payload = history.payload(batch.payload))

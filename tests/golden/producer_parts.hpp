@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/ids.hpp"
+#include "core/base/time.hpp"
 #include "tests/golden/compare.hpp"
 
 namespace kafkasim::golden {
