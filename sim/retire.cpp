@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <limits>
 #include <map>
 #include <optional>
@@ -72,6 +73,14 @@ bool begins_at_the_end(const GroupSpec& group) {
   return latest(group.prototype) && std::all_of(group.members.begin(), group.members.end(), latest);
 }
 
+// How far back a group can begin in a partition, from the nearest to the farthest.
+enum class Reach : std::uint8_t { at_commit_or_end, at_commit_or_start, at_start };
+
+Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
+  if (begins_at_the_end(group)) return Reach::at_commit_or_end;
+  return commits_may_expire(scenario, group) ? Reach::at_start : Reach::at_commit_or_start;
+}
+
 // Batches in answers to consumers, and in their buffers.
 std::set<PayloadId> under_way(const World& world) {
   std::set<PayloadId> batches;
@@ -99,11 +108,12 @@ std::optional<Offset> behind_readers(const World& world, TopicPartition tp, Offs
   }
   for (const GroupSpec& group : world.scenario().consumers) {
     if (!reads(world, group, tp)) continue;
-    if (!begins_at_the_end(group) && commits_may_expire(world.scenario(), group)) return std::nullopt;
+    const Reach begins = may_begin(world.scenario(), group);
+    if (begins == Reach::at_start) return std::nullopt;
     const auto& committed = world.history.group(group.name)->committed;
     if (const auto at = committed.find(tp); at != committed.end())
       bound = std::min(bound, at->second);
-    else if (!begins_at_the_end(group))
+    else if (begins == Reach::at_commit_or_start)
       return std::nullopt;
   }
   return bound;
@@ -253,6 +263,15 @@ void retire_verified(World& world) {
   const bool removed = std::any_of(producers.begin(), producers.end(),
                                    [](const auto& producer) { return !producer.second.removed.empty(); });
   world.history.forget_removed(gone, removed ? under_way(world) : std::set<PayloadId>{});
+}
+
+bool needs_more(const Plan& other, const Plan& plan) {
+  if (!plan.may_retire) return false;
+  if (!other.may_retire || (plan.brokers_stay && !other.brokers_stay)) return true;
+  const auto no_farther = [&](const GroupSpec& its, const GroupSpec& ours) {
+    return may_begin(*other.scenario, its) <= may_begin(*plan.scenario, ours);
+  };
+  return !std::ranges::equal(other.scenario->consumers, plan.scenario->consumers, no_farther);
 }
 
 }  // namespace kafkasim::sim

@@ -9,6 +9,7 @@
 #include "sim/host/settings.hpp"
 #include "sim/kernel/event_kind.hpp"
 #include "sim/kernel/state_change.hpp"
+#include "sim/retire.hpp"
 #include "sim/simulation.hpp"
 
 namespace kafkasim::sim {
@@ -84,6 +85,7 @@ bool Simulation::change_settings(const Simulation& was, const Simulation& shall)
   const std::size_t hosts = world_.hosts.size();
   if (!(*was.world_.plan->names.get() == *shall.world_.plan->names.get())) return false;  // ids mean others
   if (shall.world_.hosts.size() != hosts || all_but_timers(was.world_) != all_but_timers(shall.world_)) return false;
+  if (needs_more(*shall.world_.plan, *world_.plan)) return false;
   // What is due is told apart by itself, and so is what was drawn for it.
   World before = was.world_, after = shall.world_;
   after.scheduler = before.scheduler;

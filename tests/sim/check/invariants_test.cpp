@@ -18,7 +18,7 @@ constexpr const char* kHealthy = R"(name: three replicas of one partition
 duration: 5s
 topics: { t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
 producers: { p: { topic: t, rate: 100/s, config: { acks: all } } }
-expect: ["in_log(p) > 0"]   # somebody asks for all of the log: it is kept, and can be damaged
+expect: ["offset_at(t-0, 1s) > 0"]   # somebody asks for all of the log: it is kept, and can be damaged
 )";
 constexpr TopicPartition kT0{TopicId{0}, 0};
 

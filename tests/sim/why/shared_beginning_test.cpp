@@ -170,7 +170,7 @@ const Late kLate[] = {
     {"killed-before-the-next-commit", 1, "consumers.g.config.max.poll.records=20"},
     {"fetch-waits-for-bytes", 0, "consumers.alarm.config.fetch.max.wait.ms=50"},
     {"fetch-waits-for-bytes", 0, "consumers.alarm.config.fetch.min.bytes=1"},
-    {"reader-ended", 0, "consumers.sender.config.auto.offset.reset=earliest"},
+    {"reader-ended", 0, "consumers.sender.config.auto.offset.reset=latest"},
     {"reader-ended", 0, "consumers.sender.on.error=retry"},
     {"small-fetches", 0, "consumers.stats.config.max.partition.fetch.bytes=1048576"},
     {"failing-record", 0, "consumers.billing.on.failure.backoff=10ms"},
@@ -232,6 +232,25 @@ TEST_CASE("a setting that matters later may be changed until then", "[why][share
     CHECK(forked.figures() == whole.figures());
     if (!late.in_vain) CHECK(forked.simulation.fingerprint() == whole.simulation.fingerprint());
   }
+}
+
+TEST_CASE("a trial that needs what the run has forgotten begins anew", "[why][shared_beginning]") {
+  const std::string yaml = R"(
+name: nobody reads what was written before the group came
+duration: 12s
+topics: { t: { partitions: 1 } }
+producers: { p: { topic: t, rate: 1000/s, config: { linger.ms: 0 } } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: latest } } }
+)";
+  const auto load = [&](std::vector<std::string> sets) {
+    return std::make_shared<const Scenario>(
+        load_scenario("test.yaml", yaml, {std::move(sets), std::nullopt}).scenarios.at(0));
+  };
+  const auto latest = load({}), earliest = load({"consumers.g.config.auto.offset.reset=earliest"});
+  const Instant from = kStart + 3s;  // the group waits for more members until then
+  CHECK_FALSE(takes(latest, earliest, from));
+  CHECK(takes(latest, load({"consumers.g.config.auto.offset.reset=none"}), from));
+  CHECK(figures(SharedBeginning{latest}.changed(earliest, from, {})) == figures(try_run(earliest, {})));
 }
 
 // Some minutes: when a row of sim/why/late_settings.cpp changes, or what a process keeps of a setting.
