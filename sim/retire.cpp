@@ -271,7 +271,8 @@ bool needs_more(const Plan& other, const Plan& plan) {
   const auto no_farther = [&](const GroupSpec& its, const GroupSpec& ours) {
     return may_begin(*other.scenario, its) <= may_begin(*plan.scenario, ours);
   };
-  return !std::ranges::equal(other.scenario->consumers, plan.scenario->consumers, no_farther);
+  const auto &theirs = other.scenario->consumers, &own = plan.scenario->consumers;
+  return !std::equal(theirs.begin(), theirs.end(), own.begin(), own.end(), no_farther);
 }
 
 }  // namespace kafkasim::sim
