@@ -6,8 +6,8 @@ import time
 from typing import Any
 
 from selenium import webdriver
-from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.action_chains import ActionChains
 
 
 class Browser:
@@ -27,13 +27,16 @@ class Browser:
         self.driver.quit()
 
     def size(self, width: int, height: int = 800, dark: bool = False, scale: float = 1) -> None:
-        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
-                                    {"width": width, "height": height, "deviceScaleFactor": scale, "mobile": width < 600})
+        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
+            "width": width, "height": height, "deviceScaleFactor": scale, "mobile": width < 600})
         self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [
             {"name": "prefers-color-scheme", "value": "dark" if dark else "light"}]})
 
     def open(self, page: pathlib.Path, place: str = "", bets: bool = False) -> float:
-        """Seconds until the page is ready; place: what stands behind # in the address; bets: a question is left to answer."""
+        """Opens a page and returns the seconds until it is ready.
+
+        `place` is the URL fragment. With `bets`, the page's opening question is not skipped.
+        """
         self.driver.get("about:blank")  # or another place in the same page would not load it again
         self.driver.get_log("browser")
         began = time.monotonic()

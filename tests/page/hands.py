@@ -4,6 +4,7 @@ from __future__ import annotations
 import pathlib
 import re
 import time
+from collections.abc import Callable
 
 from selenium.webdriver.common.keys import Keys
 
@@ -21,13 +22,13 @@ def press(browser: Browser, selector: str) -> None:
 CAUSE = r"3,993 records of checkout were lost.*Broker 1 acknowledged the records.*How it came.*broker 1 crashes"
 
 
-def steps(browser: Browser) -> list[tuple[str, object, str, str]]:
+def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
     """What is done, how, where to look, what must stand there (a pattern)."""
 
-    def click(selector: str) -> object:
+    def click(selector: str) -> Callable[[], None]:
         return lambda: press(browser, selector)
 
-    def ask(question: str) -> object:
+    def ask(question: str) -> Callable[[], None]:
         def act() -> None:
             field = browser.find("#question")
             field.clear()
@@ -37,37 +38,47 @@ def steps(browser: Browser) -> list[tuple[str, object, str, str]]:
     return [
         ("it opens on the run that lost most, while nobody has noticed", lambda: None, CHOSEN, "acks-1"),
         ("the instant between blow and answer", lambda: None, ".caption", "Broker 1, leader of orders.0, has crashed"),
-        ("the next event", lambda: browser.keys(Keys.ARROW_RIGHT), "#story [aria-current] .what", "3,99. records of checkout"),
-        ("a reader is told", lambda: None, "#spoken", r"19\.\d s\. .*fences broker 1.*are lost, though acknowledged.*Broker 2"),
+        ("the next event", lambda: browser.keys(Keys.ARROW_RIGHT), "#story [aria-current] .what",
+         "3,99. records of checkout"),
+        ("a reader is told", lambda: None, "#spoken",
+         r"19\.\d s\. .*fences broker 1.*are lost, though acknowledged.*Broker 2"),
         ("the one before", lambda: browser.keys(Keys.ARROW_LEFT), "#story [aria-current] .what", "go on"),
         ("to the beginning", lambda: browser.keys(Keys.HOME), NOW, r"0\.000 s"),
         ("a click on a line of the story", click("#story li:nth-child(4) button"), NOW, r"10\.\d+ s"),
         ("all runs", lambda: browser.keys("c"), "#runs", "acks-0.*acks-1.*acks-all"),
         ("a run by its number", lambda: browser.keys("1"), CHOSEN, "acks-0"),
         ("a red figure goes where it happened", click("#verdict td.bad:nth-child(3) .figure"), NOW, r"19\.\d+ s"),
-        ("... in its run", lambda: None, ".caption", r"3,99\d acknowledged records of checkout are lost: broker 2, the new leader"),
+        ("... in its run", lambda: None, ".caption",
+         r"3,99\d acknowledged records of checkout are lost: broker 2, the new leader"),
         ("... and tells why", lambda: None, "#why", CAUSE),
         ("... with the run that was spared, and the command that tries more", lambda: None, "#why",
-         r"acks-all.*checkout acks 1 → all.*kafkasim why acks-and-a-leader-crash\.yaml --seed 1 lost --of checkout --variant acks-1"),
+         r"acks-all.*checkout acks 1 → all.*"
+         r"kafkasim why acks-and-a-leader-crash\.yaml --seed 1 lost --of checkout --variant acks-1"),
         ("a step of the way there", click("#why li:nth-child(3) button"), NOW, r"19\.\d+ s"),
         ("another harm of the run", click("#why .other"), "#why h2", "out of order|no acknowledgement"),
         ("away with it", lambda: browser.keys(Keys.ESCAPE), "body:not(.asking) #story", "why[?]"),
-        ("a loss in the story, by key", lambda: browser.find("#story li:has(.ask) button").send_keys(Keys.ENTER), "#why", CAUSE),
+        ("a loss in the story, by key", lambda: browser.find("#story li:has(.ask) button").send_keys(Keys.ENTER),
+         "#why", CAUSE),
         ("... the key leads back", lambda: browser.keys(Keys.ESCAPE), "#story li:has(.ask) button:focus", "lost"),
         ("a loss on the log", click(".lostarea"), "#why", CAUSE),
-        ("... by key", lambda: (browser.keys(Keys.ESCAPE), browser.run("document.querySelector('g.asks').focus()"), browser.keys(Keys.ENTER)), "#why", CAUSE),
+        ("... by key", lambda: (browser.keys(Keys.ESCAPE), browser.run("document.querySelector('g.asks').focus()"),
+                                browser.keys(Keys.ENTER)), "#why", CAUSE),
         ("what would have saved them", click(".saved button"), CHOSEN, "acks-all"),
         ("... nothing to ask there", lambda: None, "body:not(.asking) #story", "Story|crashes"),
-        ("a record that was lost", lambda: (browser.keys("2"), ask("where did checkout#17000 end?")()), "#found", "acknowledged and is lost"),
-        ("a partition at an instant", ask("who led orders-0 at 12 s?"), "#found", "nobody leads, and nobody has noticed"),
+        ("a record that was lost", lambda: (browser.keys("2"), ask("where did checkout#17000 end?")()),
+         "#found", "acknowledged and is lost"),
+        ("a partition at an instant", ask("who led orders-0 at 12 s?"),
+         "#found", "nobody leads, and nobody has noticed"),
         ("... moves the time", lambda: None, NOW, r"12\.000 s"),
         ("a word of the story", ask("cuts"), "#found", "broker 1 cuts"),
         ("an instant in the proof", click("#lost tr:nth-child(4) .time"), NOW, r"8\.\d+ s"),
         ("the legend", click("[data-do=explain]"), "#legend", "High watermark"),
         ("... and away", click("[data-do=explain]"), "#numbers", "^$"),
-        ("for a projector", lambda: browser.run("document.activeElement.blur()") or browser.keys("p"), "html.present .outcome", "lost"),
+        ("for a projector", lambda: browser.run("document.activeElement.blur()") or browser.keys("p"),
+         "html.present .outcome", "lost"),
         ("... and back", lambda: browser.keys("p"), "html:not(.present) .outcome", "lost"),
-        ("the card", click("#to-card"), "#card", r"3,993 of 60,000.*acks=1 → acks=all.*see it again.*kafkasim run acks-and-a-leader-crash\.yaml"),
+        ("the card", click("#to-card"), "#card",
+         r"3,993 of 60,000.*acks=1 → acks=all.*see it again.*kafkasim run acks-and-a-leader-crash\.yaml"),
         ("... closes", lambda: browser.keys(Keys.ESCAPE), "body:not(:has(dialog[open])) #name", "acks"),
         ("the poster", click("#to-poster"), "#poster svg", "none lost.*2 leads"),
         ("... closes", lambda: browser.keys(Keys.ESCAPE), "body:not(:has(dialog[open])) #name", "acks"),
@@ -78,12 +89,17 @@ def steps(browser: Browser) -> list[tuple[str, object, str, str]]:
 # Everything that can be pressed, drawn or jumped to has a name.
 NAMELESS = """
 const roles = "button, input, select, a[href], svg[role=img], nav, [role=search]";
-return [...document.querySelectorAll(roles)].filter(n => n.getClientRects().length && !(n.getAttribute("aria-label") || n.textContent.trim() || n.title
-  || (n.labels && n.labels.length))).map(n => n.outerHTML.slice(0, 80));
+return [...document.querySelectorAll(roles)]
+  .filter(n => n.getClientRects().length
+    && !(n.getAttribute("aria-label") || n.textContent.trim() || n.title || (n.labels && n.labels.length)))
+  .map(n => n.outerHTML.slice(0, 80));
 """
 
 
-COVERED = """return ['#verdict', '#answer', '#player', '.tracks', '#slow'].filter(where => document.querySelector(where).getClientRects().length)"""
+COVERED = """
+return ['#verdict', '#answer', '#player', '.tracks', '#slow']
+  .filter(where => document.querySelector(where).getClientRects().length)
+"""
 
 
 def bet(browser: Browser, page: pathlib.Path) -> list[str]:
@@ -92,9 +108,11 @@ def bet(browser: Browser, page: pathlib.Path) -> list[str]:
     wrong = [f"before the bet {where} can be seen" for where in browser.run(COVERED)]
     if "acks=1 had confirmed" not in browser.text("#bet") or "are lost" in browser.find("#story").text:
         wrong.append(f"it asks {browser.text('#bet')!r}, and tells {browser.find('#story').text!r}")
-    browser.run("[...document.querySelectorAll('.offer')].find(offer => offer.textContent.startsWith('all are there')).click()")
+    browser.run("[...document.querySelectorAll('.offer')]"
+                ".find(offer => offer.textContent.startsWith('all are there')).click()")
     told = browser.text("#bet")
-    if not re.search(r"No: those of two seconds.*3993.*The leader alone.*And with acks=all", told) or len(browser.run(COVERED)) < 5:
+    wanted = r"No: those of two seconds.*3993.*The leader alone.*And with acks=all"
+    if not re.search(wanted, told) or len(browser.run(COVERED)) < 5:
         wrong.append(f"after the bet it says {told!r}, and one sees {browser.run(COVERED)}")
     return wrong
 
@@ -104,7 +122,7 @@ def try_out(browser: Browser, page: pathlib.Path) -> list[str]:
     wrong = bet(browser, page)
     browser.open(page)
     for name, act, where, wanted in steps(browser):
-        act()  # type: ignore[operator]
+        act()
         seen = browser.text(where)
         if not re.search(wanted, " ".join(seen.split())):
             wrong.append(f"{name}: {where} says {seen[:120]!r}, not {wanted!r}")
@@ -129,7 +147,8 @@ def on_a_phone(browser: Browser, page: pathlib.Path) -> list[str]:
     browser.size(400)
     browser.open(page, "2@13.6")
     press(browser, "#verdict td.bad:nth-child(3) .figure")
-    box = browser.run("const b = document.querySelector('#why').getBoundingClientRect(); return [b.left, b.top, b.right, b.bottom]")
+    box = browser.run("const b = document.querySelector('#why').getBoundingClientRect(); "
+                      "return [b.left, b.top, b.right, b.bottom]")
     caption = browser.run("return document.querySelector('.caption').getBoundingClientRect().bottom")
     if box[0] < 0 or box[2] > 400 or box[3] > 800 or not 0 < caption < box[1]:
         return [f"400 px: why it happened stands at {box}, the instant ends at {caption}"]

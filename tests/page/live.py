@@ -1,6 +1,8 @@
 #!/usr/bin/python3
-"""The engine inside pages, in a real browser: lessons of the playground have the program's fingerprints, a broken scenario
-gets the messages of `check`, and a changed one stands beside the old.
+"""Tests the simulator that is embedded in pages, in a real browser.
+
+The playground's lessons must have the same fingerprints as the program. An invalid scenario must get the messages of
+`check`. The run of a changed scenario must appear beside the original run.
 
 Usage: live.py PROGRAM     left out (77) where preset `web` was not built
 """
@@ -14,7 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from typing import Callable
+from collections.abc import Callable
 
 from browser import Browser
 
@@ -22,8 +24,9 @@ SKIPPED = 77
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PLAYGROUND = ROOT / "build" / "web" / "live" / "kafkasim-playground.html"
 FLAGSHIP = "acks-and-a-leader-crash"
-LESSONS = [FLAGSHIP, "failed-yet-stored", "unclean-election-takes-the-first-replica", "frozen-follower", "two-racks-lost",
-           "autocommit-crash-mid-batch", "consumer-crash-and-eager-rebalance", "hot-key", "one-slow-follower", "rolling-restart"]
+LESSONS = [FLAGSHIP, "failed-yet-stored", "unclean-election-takes-the-first-replica", "frozen-follower",
+           "two-racks-lost", "autocommit-crash-mid-batch", "consumer-crash-and-eager-rebalance", "hot-key",
+           "one-slow-follower", "rolling-restart"]
 BROKEN = """name: broken
 topics: { orders: { partitoins: 3 } }
 producers: { checkout: { topic: order, rate: 5 apples, config: { acsk: all } } }
@@ -46,8 +49,9 @@ class Program:
         """As "line 3 message"."""
         with tempfile.TemporaryDirectory() as folder:
             (pathlib.Path(folder) / "broken.yaml").write_text(text)
-            said = subprocess.run([self.path, "check", "broken.yaml"], cwd=folder, capture_output=True, text=True).stderr
-        return [f"line {line} {message}" for line, message in re.findall(r"^broken\.yaml:(\d+):\d+: \w+: (.*)$", said, re.MULTILINE)]
+            ran = subprocess.run([self.path, "check", "broken.yaml"], cwd=folder, capture_output=True, text=True)
+        found = re.findall(r"^broken\.yaml:(\d+):\d+: \w+: (.*)$", ran.stderr, re.MULTILINE)
+        return [f"line {line} {message}" for line, message in found]
 
 
 def wait(browser: Browser, condition: str) -> bool:
@@ -67,7 +71,8 @@ def shown(browser: Browser) -> list[str]:
 
 
 def write(browser: Browser, text: str) -> None:
-    browser.run("const a = document.querySelector('#draft textarea'); a.value = arguments[0]; a.dispatchEvent(new Event('input'))", text)
+    browser.run("const a = document.querySelector('#draft textarea'); "
+                "a.value = arguments[0]; a.dispatchEvent(new Event('input'))", text)
 
 
 def lessons(browser: Browser, program: Program) -> list[str]:
@@ -102,15 +107,18 @@ def hands(browser: Browser, program: Program, page: pathlib.Path) -> list[str]:
     changed = again(lambda: press(browser, f"[data-path='{path}'] button:last-child"))
     expect("acks=all in the run acks-1", changed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all")[1])
     expect("it is called", browser.text("#verdict th:last-of-type"), "acks-1, acks=all")
-    expect("it stands beside the old one", browser.run("return [...document.querySelectorAll('#runs h2')].map(h => h.textContent)"),
+    expect("it stands beside the old one",
+           browser.run("return [...document.querySelectorAll('#runs h2')].map(h => h.textContent)"),
            ["acks-1", "acks-1, acks=all"])
     time.sleep(0.5)
     link = browser.run("return location.hash").lstrip("#")
-    seed = again(lambda: browser.run("const s = document.querySelector('#again label input'); s.value = 7; s.onchange()"))
+    seed = again(lambda: browser.run("const s = document.querySelector('#again label input'); "
+                                     "s.value = 7; s.onchange()"))
     expect("seed 7", seed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all", "--seed", "7")[1])
     write(browser, BROKEN)
     wait(browser, "document.querySelector('#mistakes li')")
-    expect("mistakes", browser.run("return [...document.querySelectorAll('#mistakes li')].map(l => l.textContent)"), program.mistakes(BROKEN))
+    expect("mistakes", browser.run("return [...document.querySelectorAll('#mistakes li')].map(l => l.textContent)"),
+           program.mistakes(BROKEN))
     before = shown(browser)
     again(lambda: None)
     expect("runs after a broken one", shown(browser), before)
@@ -130,13 +138,14 @@ def main() -> int:
         print("left out: Chromium does not start where address space is limited (ulimit -v)")
         return SKIPPED
     if not PLAYGROUND.is_file():
-        print("left out: there is no playground. tests/web/run makes one and tries it (Debian's emscripten, some minutes);",
-              "cmake --preset web && cmake --build --preset web makes it alone")
+        print("left out: the playground is not built. tests/web/run builds and tests it in a few minutes with Debian's",
+              "emscripten. To build it only, run: cmake --preset web && cmake --build --preset web")
         return SKIPPED
     program = Program(str(pathlib.Path(sys.argv[1]).absolute()))
     with tempfile.TemporaryDirectory() as folder, Browser() as browser:
         result = pathlib.Path(folder) / "result"
-        subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)], check=True, capture_output=True)
+        subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)],
+                       check=True, capture_output=True)
         subprocess.run([program.path, "report", str(result), "--live"], check=True, capture_output=True)
         wrong = lessons(browser, program) + hands(browser, program, result / "report.html")
     print(*wrong, f"{len(LESSONS)} lessons run in the page, {len(wrong)} mistakes", sep="\n")

@@ -7,7 +7,6 @@ Usage: pages.py PROGRAM SCENARIOS               all of them
 """
 from __future__ import annotations
 
-import concurrent.futures
 import json
 import pathlib
 import re
@@ -17,6 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from browser import Browser
@@ -29,7 +29,8 @@ FLAGSHIP = "acks-and-a-leader-crash"
 # What a page must say of a lesson, where it opens.
 SAYS = {
     FLAGSHIP: (".outcome", r"acks-1: 3,993 of 60,000 acknowledged records are lost"),
-    "T04-dead-producer-blocks-readers": (".caption", r"\d+ records of t.0 are there and cannot be read.*dead began a transaction"),
+    "T04-dead-producer-blocks-readers": (".caption",
+                                         r"\d+ records of t.0 are there and cannot be read.*dead began a transaction"),
     "frozen-producer-and-its-readers": (".saved", r"transaction.timeout.ms 60000 → 10000"),
     "close-commits-a-batch-nobody-processed": (".outcome", r"closed never works through 12,000 records"),
     "a-member-crashes": (".outcome", r"billing reads 750 records twice.*leaves a partition unread for 43"),
@@ -67,7 +68,8 @@ def some_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]
 
 def build(program: str, scenario: pathlib.Path, page: pathlib.Path) -> list[dict[str, Any]]:
     """Runs it, writes its page, and gives the result documents."""
-    ran = subprocess.run([program, "run", str(scenario), "--json", "--report", str(page)], capture_output=True, text=True)
+    ran = subprocess.run([program, "run", str(scenario), "--json", "--report", str(page)],
+                         capture_output=True, text=True)
     if ran.returncode > 1:
         raise RuntimeError(f"{scenario}: {ran.stderr}")
     results = json.loads(ran.stdout)
@@ -89,7 +91,8 @@ def compare(told: dict[str, Any], result: dict[str, Any]) -> list[str]:
         for harm in ("lost", "duplicated", "reordered"):
             if harm == "reordered" and counts[harm] <= counts["duplicated"]:
                 continue  # copies alone are no disorder
-            if who != "total" and counts[harm] and len(told["causes"]) < MOST_CAUSES and [harm, who.split("/")[0]] not in told["causes"]:
+            explained = [harm, who.split("/")[0]] in told["causes"]
+            if who != "total" and counts[harm] and len(told["causes"]) < MOST_CAUSES and not explained:
                 wrong.append(f"{counts[harm]} records of {who} are {harm}, and nothing says why")
     if told["lost"] != result["records"]["total"]["lost"]:
         wrong.append(f"lost pieces: the page says {told['lost']}, the result {result['records']['total']['lost']}")
@@ -97,7 +100,7 @@ def compare(told: dict[str, Any], result: dict[str, Any]) -> list[str]:
         for broker, end in ends.items():
             replica = result["partitions"][name]["replicas"].get(broker)  # none: its directory is offline
             if replica is not None and end != replica["log_end"]:
-                wrong.append(f"{name} on {broker} ends at {end}, not at {result['partitions'][name]['replicas'][broker]['log_end']}")
+                wrong.append(f"{name} on {broker} ends at {end}, not at {replica['log_end']}")
     return wrong
 
 
@@ -105,10 +108,12 @@ def compare(told: dict[str, Any], result: dict[str, Any]) -> list[str]:
 TOLD = """
 const last = c => c.length ? c[c.length - 1] : 0;
 return JSON.parse(document.getElementById("data").textContent).runs.map(({run}) => ({
-  producers: Object.fromEntries(Object.entries(run.producers).map(([n, p]) => [n, {acked: last(p.acknowledged), lost: last(p.lost), sent: last(p.handed)}])),
+  producers: Object.fromEntries(Object.entries(run.producers).map(([n, p]) =>
+    [n, {acked: last(p.acknowledged), lost: last(p.lost), sent: last(p.handed)}])),
   causes: run.causes.map(c => [c.harm, c.of]),
   lost: run.lost.reduce((sum, l) => sum + l.records, 0),
-  ends: Object.fromEntries(Object.entries(run.partitions).map(([n, p]) => [n, Object.fromEntries(Object.entries(p.end).map(([b, c]) => [b, last(c)]))]))}));
+  ends: Object.fromEntries(Object.entries(run.partitions).map(([n, p]) =>
+    [n, Object.fromEntries(Object.entries(p.end).map(([b, c]) => [b, last(c)]))]))}));
 """
 
 
@@ -122,7 +127,7 @@ def look(browser: Browser, page: pathlib.Path, results: list[dict[str, Any]]) ->
             wrong.append(f"{width} px: the page is {wide} px wide")
         if browser.run("return document.body.dataset.ready") != "yes":
             wrong.append(f"{width} px: it never got ready")
-    for told, result in zip(browser.run(TOLD), results):
+    for told, result in zip(browser.run(TOLD), results, strict=False):  # a page holds a limited number of runs
         wrong += compare(told, result)
     if browser.text("#name") != results[0]["scenario"]:
         wrong.append(f"it is called {browser.text('#name')!r}")
@@ -146,7 +151,7 @@ def main() -> int:
         words = []
     failures = 0
     opened: dict[str, float] = {}
-    with tempfile.TemporaryDirectory() as folder, Browser() as browser, concurrent.futures.ThreadPoolExecutor(2) as pool:
+    with tempfile.TemporaryDirectory() as folder, Browser() as browser, ThreadPoolExecutor(2) as pool:
         hour = pathlib.Path(folder) / "hour.yaml"
         hour.write_text(HOUR)
         lessons = pages_of(root, words)
@@ -154,7 +159,7 @@ def main() -> int:
         began = time.monotonic()
         built = [(file, pathlib.Path(folder) / f"{i}.html") for i, file in enumerate(files)]
         waiting = [pool.submit(build, program, file, page) for file, page in built]
-        for (file, page), results in zip(built, waiting):
+        for (file, page), results in zip(built, waiting, strict=True):
             wrong, took = look(browser, page, results.result())
             if file.stem == FLAGSHIP:
                 wrong += try_out(browser, page)

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Pictures of pages, one a line on standard input: PAGE.html[#PLACE] OUT.png WIDTH HEIGHT [dark] [whole] [SELECTOR]
 
-PLACE: 2@13.6 (run 2 at 13.6 s), all@13, poster, card. whole: as high as it is. SELECTOR: that element alone, twice as fine.
+PLACE is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
+SELECTOR captures only that element, at twice the resolution.
 plots/readme.png: echo 'PAGE.html#poster plots/readme.png 1500 900 #poster svg' | tests/page/picture.py
 """
 from __future__ import annotations
