@@ -1,0 +1,28 @@
+# The conda-forge packages for scenarios/run and tests/run. See docs/install.md.
+name: kafkasim
+channels:
+  - conda-forge
+dependencies:
+  # The program
+  - cxx-compiler
+  - cmake>=3.25
+  - ninja
+  - pkg-config
+  - libboost-headers>=1.74
+  - spdlog>=1.12  # older builds contain their own copy of fmt
+  - fmt
+  - yaml-cpp
+  - cli11
+  - nlohmann_json
+  - xxhash
+  - zstd
+  - gperftools
+  # Plots and reports. The d3 package of conda-forge lacks d3.min.js, so run `npm install -g d3@5` in the environment.
+  - gnuplot
+  - nodejs
+  # Tests
+  - catch2
+  - git
+  - python
+  - jsonschema
+  - pyyaml
