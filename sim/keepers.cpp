@@ -5,10 +5,10 @@
 #include "core/log/held_batches.hpp"
 #include "sim/catalogue_of.hpp"
 #include "sim/check/history.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/measure/names.hpp"
 #include "sim/measure/questions.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/verdict/verdict.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -265,14 +265,4 @@ void retire_verified(World& world) {
   world.history.forget_removed(gone, removed ? under_way(world) : std::set<PayloadId>{});
 }
 
-bool needs_more(const Plan& other, const Plan& plan) {
-  if (!plan.may_retire) return false;
-  if (!other.may_retire || (plan.brokers_stay && !other.brokers_stay)) return true;
-  const auto no_farther = [&](const GroupSpec& its, const GroupSpec& ours) {
-    return may_begin(*other.scenario, its) <= may_begin(*plan.scenario, ours);
-  };
-  const auto &theirs = other.scenario->consumers, &own = plan.scenario->consumers;
-  return !std::equal(theirs.begin(), theirs.end(), own.begin(), own.end(), no_farther);
-}
-
 }  // namespace kafkasim::sim

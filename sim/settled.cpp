@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "core/group/coordinator.hpp"
-#include "sim/check/positions.hpp"
+#include "sim/verdict/positions.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/queue_steps.hpp"
 #include "sim/world.hpp"

@@ -28,9 +28,6 @@ class Simulation {
   void strike(std::shared_ptr<const Scenario> scenario, std::size_t entry);
   /// The entry has not struck yet, and when it does is the same in both: what it does then is for `scenario` to say.
   void change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry);
-  /// Goes on with other settings: what differs between `was` and `shall`, this run and another at time 0, differs from
-  /// now on here. False when that cannot be told apart from what the run has done since; then it is of no use any more.
-  bool change_settings(const Simulation& was, const Simulation& shall);
 
   bool over() const { return world_.phase == Phase::over; }
   Instant now() const { return world_.now(); }
@@ -42,14 +39,6 @@ class Simulation {
   const World& world() const { return world_; }
   /// For the trace; not part of the value.
   void observe(EventObserver* observer) { world_.observer = observer; }
-
-  /// Of the whole state: equal states have equal hashes.
-  std::string state_hash() const;
-  /// The whole state as an indented table.
-  std::string print() const;
-  /// The first place where two states differ, with both values; empty when they are equal.
-  static std::string first_difference(const Simulation& a, const Simulation& b);
-  friend bool operator==(const Simulation& a, const Simulation& b);
 
  private:
   const Plan& go_on_with(std::shared_ptr<const Scenario> scenario);

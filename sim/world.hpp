@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/special_members.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/check/domains.hpp"
 #include "sim/check/history.hpp"
@@ -67,13 +68,8 @@ struct Plan {
 class EventObserver;
 
 struct World {
-  // Compiled once, in world.cpp: they are those of every process and of all that these hold.
   World();
-  World(const World&);
-  World(World&&) noexcept;
-  World& operator=(const World&);
-  World& operator=(World&&) noexcept;
-  ~World();
+  SPECIAL_MEMBERS(World);
 
   std::shared_ptr<const Plan> plan;
   Scheduler scheduler;

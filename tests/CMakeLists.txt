@@ -1,79 +1,96 @@
 find_package(Catch2 REQUIRED)
-add_compile_definitions(CATCH_CONFIG_FAST_COMPILE)  # an exception ends the test case instead of the assertion
+add_compile_definitions(KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KAFKASIM_BINARY_DIR="${PROJECT_BINARY_DIR}")
+add_subdirectory(bench EXCLUDE_FROM_ALL)
+add_compile_options(${KAFKASIM_COLD_OPTIONS})  # tests spend their time in the code that they test
 
-add_compile_options($<$<CONFIG:Release>:-O1>)  # their time goes into what they test
+kafkasim_executable(kafkasim_tests)
 
-set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-kafkasim_sources(TEST_SOURCES tests)
-if(KAFKASIM_PARTS)
-  file(GLOB SUPPORT CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} support/*.cpp)
-  list(APPEND TEST_SOURCES tests/support/main.cpp)
-endif()
-list(REMOVE_DUPLICATES TEST_SOURCES)
-list(FILTER TEST_SOURCES EXCLUDE REGEX "^tests/(bench|chaos|fuzz|golden|same_bytes)/")
-list(TRANSFORM TEST_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/)
-
-# Batches of neighbours; files whose local names repeat go to different ones.
-file(GLOB TESTS_APART CONFIGURE_DEPENDS core/replication/*.cpp core/client/*.cpp
-     core/client/producer/accumulator_test.cpp core/client/producer/later_test.cpp core/broker/settings_test.cpp core/*/later_test.cpp
-     sim/cli/drill_test.cpp sim/scenarios/answers_test.cpp sim/fault/alter_brokers_test.cpp sim/kernel/random_test.cpp
-     sim/kernel/state_test.cpp sim/scenario/*.cpp)
-set(apart 0)
-set(together 0)
-foreach(source IN LISTS TEST_SOURCES)
-  if(source MATCHES "/core/client/consumer/")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP consumer)
-  elseif(source IN_LIST TESTS_APART)
-    math(EXPR batch "${apart} % 6")
-    math(EXPR apart "${apart} + 1")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP apart_${batch})
-  else()
-    math(EXPR batch "${together} / 24")
-    math(EXPR together "${together} + 1")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP together_${batch})
+# Adds the sources of one folder to kafkasim_tests. It takes the SOURCES and ALONE arguments of kafkasim_sources.
+# Files whose local names collide must be in different units.
+function(kafkasim_unit_tests name)
+  set(arguments "")
+  set(empty TRUE)
+  foreach(word IN LISTS ARGN)
+    if(NOT word STREQUAL "SOURCES" AND NOT word STREQUAL "ALONE")
+      kafkasim_is_selected(selected ${CMAKE_CURRENT_SOURCE_DIR}/${word})
+      if(NOT selected)
+        continue()
+      endif()
+      set(empty FALSE)
+    endif()
+    list(APPEND arguments ${word})
+  endforeach()
+  if(empty)
+    return()
   endif()
-endforeach()
-# The one is not optimized.
-set_source_files_properties(support/main.cpp sim/state_whole_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# It asks Catch2's header for the main function, so it must be the first to read it.
-set_source_files_properties(support/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+  add_library(kafkasim_${name}_tests OBJECT)
+  kafkasim_sources(kafkasim_${name}_tests PCH world ${arguments})
+  target_link_libraries(kafkasim_${name}_tests PRIVATE kafkasim_headers Catch2::Catch2 nlohmann_json::nlohmann_json)
+  # An exception then ends the test case instead of the assertion.
+  target_compile_definitions(kafkasim_${name}_tests PRIVATE CATCH_CONFIG_FAST_COMPILE)
+  target_link_libraries(kafkasim_tests PRIVATE kafkasim_${name}_tests)
+endfunction()
 
-add_executable(kafkasim_tests ${TEST_SOURCES})
-set_target_properties(kafkasim_tests PROPERTIES UNITY_BUILD_MODE GROUP)
-target_link_libraries(kafkasim_tests PRIVATE kafkasim_all Catch2::Catch2)
-target_compile_definitions(kafkasim_tests PRIVATE KAFKASIM_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
-                           KAFKASIM_BINARY_DIR="${CMAKE_BINARY_DIR}")
+# Sets `out` to whether KAFKASIM_PARTS includes a test source.
+function(kafkasim_is_selected out file)
+  set(${out} TRUE PARENT_SCOPE)
+  if(NOT KAFKASIM_PARTS)
+    return()
+  endif()
+  foreach(part support ${KAFKASIM_PARTS})
+    string(FIND ${file} ${PROJECT_SOURCE_DIR}/tests/${part} position)
+    if(position EQUAL 0)
+      return()
+    endif()
+  endforeach()
+  set(${out} FALSE PARENT_SCOPE)
+endfunction()
 
-target_precompile_headers(kafkasim_tests PRIVATE <spdlog/spdlog.h> <fmt/format.h> [["sim/world.hpp"]] [["sim/view.hpp"]]
-                          [["tests/support/catch.hpp"]])
-# Two processes of much the same length: tests that run whole scenarios, and the others.
-set(WHOLE_RUNS scenarios released reality asking why closed-forms)
-list(TRANSFORM WHOLE_RUNS REPLACE "(.+)" "[\\1]~[.]" OUTPUT_VARIABLE these)
-list(TRANSFORM WHOLE_RUNS REPLACE "(.+)" "~[\\1]" OUTPUT_VARIABLE others)
-list(JOIN these "," these)
-list(JOIN others "" others)
-add_test(NAME whole_runs COMMAND kafkasim_tests ${these})
-add_test(NAME kafkasim_tests COMMAND kafkasim_tests "${others}~[.]")
+add_subdirectory(support)
+add_subdirectory(core)
+add_subdirectory(interaction)
+add_subdirectory(sim)
+add_subdirectory(released)
+add_subdirectory(tidy)
 
-if(NOT KAFKASIM_PARTS)
-  add_test(NAME schema COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/schema_check.py $<TARGET_FILE:kafkasim>
-                               ${CMAKE_SOURCE_DIR}/scenarios)
-  add_test(NAME reality COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/reality/compare.py --check --program
-                                $<TARGET_FILE:kafkasim>)
-  add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
-  add_test(NAME page_sources COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/check)
-  add_test(NAME pages COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page/pages.py $<TARGET_FILE:kafkasim>
-                              ${CMAKE_SOURCE_DIR}/scenarios --some)
-  add_test(NAME live_pages COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/page/live.py $<TARGET_FILE:kafkasim>)
-  set_tests_properties(pages live_pages PROPERTIES SKIP_RETURN_CODE 77)
-  add_executable(kafkasim_half_way same_bytes/half_way.cpp)
-  target_link_libraries(kafkasim_half_way PRIVATE kafkasim_all)
-  add_test(NAME determinism COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism release)
-  add_test(NAME mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/determinism mutants)
-  set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date
-  add_test(NAME install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install_check ${CMAKE_BINARY_DIR})
-  add_subdirectory(golden)
-  add_subdirectory(chaos)
-  add_subdirectory(fuzz)
-  add_subdirectory(bench EXCLUDE_FROM_ALL)
+# Two processes share the unit tests: one runs whole scenarios, the other runs the rest.
+add_test(NAME whole_runs COMMAND kafkasim_tests
+         "[scenarios]~[.],[released]~[.],[reality]~[.],[asking]~[.],[why]~[.],[closed-forms]~[.]")
+add_test(NAME kafkasim_tests COMMAND kafkasim_tests
+         "~[scenarios]~[released]~[reality]~[asking]~[why]~[closed-forms]~[.]")
+if(KAFKASIM_PARTS)
+  return()
 endif()
+
+add_subdirectory(golden)
+add_subdirectory(chaos)
+add_subdirectory(fuzz)
+add_subdirectory(same_bytes)
+
+# Debian installs its Python packages for /usr/bin/python3, which need not be the first one on the PATH.
+find_program(KAFKASIM_PYTHON python3 HINTS ENV CONDA_PREFIX /usr PATH_SUFFIXES bin REQUIRED)
+set(here ${CMAKE_CURRENT_SOURCE_DIR})
+set(program $<TARGET_FILE:kafkasim>)
+set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
+add_test(NAME schema COMMAND ${KAFKASIM_PYTHON} ${here}/schema_check.py ${program} ${scenarios})
+add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --program ${program})
+add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} ${scenarios} --some)
+add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
+add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release)
+add_test(NAME packages COMMAND ${here}/packages/check ${PROJECT_BINARY_DIR})
+add_test(NAME setup COMMAND ${here}/packages/setup_check)
+
+get_property(modules GLOBAL PROPERTY KAFKASIM_MODULES)
+file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/modules.txt CONTENT "${modules}")
+add_test(NAME libraries COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/libraries ${PROJECT_BINARY_DIR}/modules.txt)
+
+# Only `tests/run --long` runs these.
+add_test(NAME page_sources COMMAND ${here}/page/check)  # .ci/run calls it with the other linters
+add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
+add_test(NAME mutants COMMAND ${KAFKASIM_PYTHON} ${here}/determinism mutants)
+add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
+set_tests_properties(page_sources answers mutants install_from_git PROPERTIES LABELS long)
+
+set_tests_properties(page_sources pages live_pages install_from_git PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first
+set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

@@ -20,10 +20,6 @@
   template <class Visitor>                                  \
   void each_field([[maybe_unused]] Visitor&& visit) const { \
     __VA_OPT__(KAFKASIM_EXPAND(KAFKASIM_EACH(__VA_ARGS__))) \
-  }                                                         \
-  template <class Visitor>                                  \
-  void edit_fields([[maybe_unused]] Visitor&& visit) {      \
-    __VA_OPT__(KAFKASIM_EXPAND(KAFKASIM_EACH(__VA_ARGS__))) \
   }
 
 /// The other members: what follows from the state, what never changes and means nothing by itself (names), what only

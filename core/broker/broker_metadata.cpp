@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
-#include "core/broker.hpp"
+#include "core/broker/broker.hpp"
 
 namespace kafkasim::core {
 

@@ -1,7 +1,7 @@
 // A broker and the transactions of its clients: what has to be verified before it enters a partition (KIP-890).
 #include <utility>
 
-#include "core/broker.hpp"
+#include "core/broker/broker.hpp"
 
 namespace kafkasim::core {
 

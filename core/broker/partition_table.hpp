@@ -3,6 +3,7 @@
 
 #include <boost/container/flat_map.hpp>
 #include <boost/container/vector.hpp>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <utility>
@@ -35,19 +36,8 @@ class PartitionTable {
     return *found;
   }
 
-  Partition& add(TopicPartition tp, Partition partition) {
-    INVARIANT(tp.topic.known() && tp.partition >= 0, "a hosted partition has a topic and a number");
-    const auto [at, fresh] = partitions_.emplace(tp, std::move(partition));
-    INVARIANT(fresh, "a partition is hosted once");
-    renumber(partitions_.index_of(at));
-    return at->second;
-  }
-  void erase(TopicPartition tp) {
-    const auto at = partitions_.find(tp);
-    if (at == partitions_.end()) return;
-    place(tp) = kNowhere;
-    renumber(partitions_.index_of(partitions_.erase(at)));
-  }
+  Partition& add(TopicPartition tp, Partition partition);
+  void erase(TopicPartition tp);
   void clear() {
     partitions_.clear();
     places_.clear();
@@ -61,23 +51,17 @@ class PartitionTable {
 
   FIELDS(partitions_)
   NOT_STATE(places_)  // an index of partitions_
-  friend bool operator==(const PartitionTable& a, const PartitionTable& b) { return a.partitions_ == b.partitions_; }
+  template <std::same_as<PartitionTable> Self>  // a template, so that only the tests that compare compile it
+  friend bool operator==(const Self& a, const Self& b) {
+    return a.partitions_ == b.partitions_;
+  }
 
  private:
   static constexpr std::uint32_t kNowhere = 0xffff'ffff;
 
-  std::uint32_t& place(TopicPartition tp) {
-    const auto topic = static_cast<std::size_t>(tp.topic.value());
-    const auto number = static_cast<std::size_t>(tp.partition);
-    if (topic >= places_.size()) places_.resize(topic + 1);
-    if (number >= places_[topic].size()) places_[topic].resize(number + 1, kNowhere);
-    return places_[topic][number];
-  }
+  std::uint32_t& place(TopicPartition tp);
   // Those from `first` on have moved.
-  void renumber(std::size_t first) {
-    for (std::size_t i = first; i < partitions_.size(); ++i)
-      place(partitions_.nth(i)->first) = static_cast<std::uint32_t>(i);
-  }
+  void renumber(std::size_t first);
 
   Map partitions_;
   boost::container::vector<boost::container::vector<std::uint32_t>>

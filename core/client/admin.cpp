@@ -182,4 +182,6 @@ void Admin::finish(ErrorCode error, Turn& turn) {
   turn.out.add(CallReturned{number, error, {}});
 }
 
+DEFINE_SPECIAL_MEMBERS(Admin)
+
 }  // namespace kafkasim::core

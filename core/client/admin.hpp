@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/special_members.hpp"
 #include "core/network/network_client.hpp"
 #include "core/protocol/effects.hpp"
 
@@ -16,6 +17,8 @@ namespace kafkasim::core {
 /// tried again after retry.backoff.ms and longer waits (KIP-580), until default.api.timeout.ms (60 s) is over.
 class Admin {
  public:
+  SPECIAL_MEMBERS(Admin);
+
   Admin(NodeId self, std::vector<NodeId> bootstrap);
 
   /// Ends with CallReturned{call, error}: the first error of the answer; ELECTION_NOT_NEEDED only when nothing else.

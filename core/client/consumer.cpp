@@ -239,4 +239,6 @@ bool Consumer::idle() const {
                      [this](TopicPartition tp) { return fetcher_.pending(subscriptions_.find(tp)->reads_from()); });
 }
 
+DEFINE_SPECIAL_MEMBERS(Consumer)
+
 }  // namespace kafkasim::core

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/special_members.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/application_call.hpp"
 #include "core/client/consumer/fetcher.hpp"
@@ -25,6 +26,8 @@ namespace kafkasim::core {
 /// application: it makes one call at a time and waits for the effect that ends it.
 class Consumer {
  public:
+  SPECIAL_MEMBERS(Consumer);
+
   /// subscribe(): `group` must be known. `client_id` is "billing/1". `by_pattern`: to those of the topics that are
   /// there, now and later.
   Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,

@@ -103,4 +103,6 @@ void Producer::finish_closing(Turn& turn) {
   arm(turn);
 }
 
+DEFINE_SPECIAL_MEMBERS(Producer)
+
 }  // namespace kafkasim::core

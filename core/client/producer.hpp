@@ -8,6 +8,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/ring.hpp"
+#include "core/base/special_members.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/accumulator.hpp"
 #include "core/client/producer/partition_choice.hpp"
@@ -25,6 +26,8 @@ namespace kafkasim::core {
 /// RecordsRejected). Value.
 class Producer {
  public:
+  SPECIAL_MEMBERS(Producer);
+
   /// Tag of the requests of its transactions; those of produce requests count from 1.
   static constexpr std::int64_t kCoordinatorTag = -3;
   /// `self` is the node id: PayloadId.client of its batches. `bootstrap` is not empty. A process started again under

@@ -89,4 +89,6 @@ std::int64_t BrokerRegistry::lowest_active_offset() const {
   return lowest;
 }
 
+void SessionTracker::contact(SessionKey who, Instant now) { contacts_[who] = now; }
+
 }  // namespace kafkasim::core

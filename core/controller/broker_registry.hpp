@@ -29,7 +29,7 @@ class SessionTracker {
   explicit SessionTracker(Duration session_timeout) : timeout_{session_timeout} {}
 
   /// At the arrival of a heartbeat, before it is processed (4.0+); (id, epoch) may be a stale one.
-  void contact(SessionKey who, Instant now) { contacts_[who] = now; }
+  void contact(SessionKey who, Instant now);
   /// Heard of at most one session timeout ago (R3.12).
   bool valid(SessionKey who, Instant now) const;
   /// Forgets one session that has ended, if any. Which one, when several have, is open (README-crash 2).

@@ -207,4 +207,6 @@ void Controller::sweep_unclean(Turn& turn) {
   turn.out.timer(kUncleanSweep, turn.now + (more ? kImmediate : config_.unclean_leader_election_interval));
 }
 
+DEFINE_SPECIAL_MEMBERS(Controller)
+
 }  // namespace kafkasim::core

@@ -6,6 +6,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "core/controller/broker_registry.hpp"
 #include "core/controller/election.hpp"
@@ -26,6 +27,8 @@ namespace kafkasim::core {
 /// DUPLICATE_BROKER_REGISTRATION) do not wait.
 class Controller {
  public:
+  SPECIAL_MEMBERS(Controller);
+
   /// A controller that never ran: call form() before on_start(). `elr_enabled`: eligible.leader.replicas.version >= 1
   /// (R3.28). `commit_delay` > 0: from append to commit.
   Controller(NodeId id, const BrokerConfig& config, CataloguePtr catalogue, bool elr_enabled, Duration commit_delay);

@@ -47,4 +47,6 @@ std::int64_t MetadataLog::registration_offset(BrokerId broker, std::int64_t othe
   return otherwise;
 }
 
+void MetadataLog::drop_pending(std::int64_t count) { pending_.erase(pending_.begin(), pending_.begin() + count); }
+
 }  // namespace kafkasim::core

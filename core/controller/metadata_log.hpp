@@ -52,7 +52,7 @@ class MetadataLog {
       replay(next.record, next.clean);
       commit(next.record);
     }
-    pending_.erase(pending_.begin(), pending_.begin() + count);
+    drop_pending(count);
   }
 
   /// Offset of the first record kept; who asks for earlier ones is sent a snapshot.
@@ -69,6 +69,8 @@ class MetadataLog {
   friend bool operator==(const MetadataLog&, const MetadataLog&) = default;
 
  private:
+  void drop_pending(std::int64_t count);
+
   struct Pending {
     MetadataRecord record;
     Clean clean = Clean::yes;

@@ -55,4 +55,15 @@ Instant CoordinatorLog::next_deadline() const {
   return next;
 }
 
+void CoordinatorLog::begin_load(std::int32_t partition, LeaderEpoch epoch, Instant done) {
+  loads_[partition] = {epoch, done};
+}
+
+void CoordinatorLog::wait(std::int32_t partition, const Waiting& write) { waiting_[partition].push_back(write); }
+
+void CoordinatorLog::resign(std::int32_t partition) {
+  waiting_.erase(partition);
+  loads_.erase(partition);
+}
+
 }  // namespace kafkasim::core

@@ -33,7 +33,7 @@ class CoordinatorLog {
     FIELDS(epoch, done)
   };
   /// The broker leads the partition in `epoch`; reading its log takes until `done`.
-  void begin_load(std::int32_t partition, LeaderEpoch epoch, Instant done) { loads_[partition] = {epoch, done}; }
+  void begin_load(std::int32_t partition, LeaderEpoch epoch, Instant done);
   /// Takes out those that are done, by partition.
   std::vector<std::pair<std::int32_t, LeaderEpoch>> take_loaded(Instant now);
   /// When the next one is done; kNever: none is under way.
@@ -49,7 +49,7 @@ class CoordinatorLog {
     FIELDS(required_offset, token, deadline)
   };
   /// A write is in the leader's log and ends below `required_offset`.
-  void wait(std::int32_t partition, const Waiting& write) { waiting_[partition].push_back(write); }
+  void wait(std::int32_t partition, const Waiting& write);
   /// Takes out the tokens of writes that are committed, oldest first.
   std::vector<std::uint64_t> take_committed(std::int32_t partition, Offset high_watermark);
   /// Takes out the tokens of writes whose time is over; by partition, oldest first.
@@ -57,10 +57,7 @@ class CoordinatorLog {
   Instant next_deadline() const;
 
   /// The leadership is gone: nobody asks for its loads and tokens any more.
-  void resign(std::int32_t partition) {
-    waiting_.erase(partition);
-    loads_.erase(partition);
-  }
+  void resign(std::int32_t partition);
 
   friend bool operator==(const CoordinatorLog&, const CoordinatorLog&) = default;
   FIELDS(topic_, loads_, waiting_)

@@ -98,4 +98,8 @@ const CommittedOffsets& GroupCoordinator::committed(GroupId id) const {
   return shard == nullptr ? kNone : shard->offsets.committed(id);
 }
 
+bool GroupCoordinator::leads(std::int32_t partition) const { return shards_.leads(partition); }
+
+bool GroupCoordinator::loading(std::int32_t partition) const { return shards_.loading(partition); }
+
 }  // namespace kafkasim::core

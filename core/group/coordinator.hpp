@@ -44,8 +44,8 @@ class GroupCoordinator {
             bool long_ago = false);
   /// No longer the leader: everything parked is answered NOT_COORDINATOR, the groups are forgotten.
   void on_resigned(std::int32_t partition, Turn& turn);
-  bool leads(std::int32_t partition) const { return shards_.leads(partition); }
-  bool loading(std::int32_t partition) const { return shards_.loading(partition); }
+  bool leads(std::int32_t partition) const;
+  bool loading(std::int32_t partition) const;
   /// See Shards::opened().
   std::uint64_t opened() const { return shards_.opened(); }
 

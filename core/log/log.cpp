@@ -335,4 +335,6 @@ void Log::forget_first(std::size_t count) {
   retired_producers_.on_high_watermark(first_held_);
 }
 
+DEFINE_SPECIAL_MEMBERS(Log)
+
 }  // namespace kafkasim::core

@@ -12,6 +12,7 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "core/log/epoch_cache.hpp"
 #include "core/log/held_batches.hpp"
@@ -75,6 +76,8 @@ struct ReadResult {
 /// there is always a segment, the last one is active.
 class Log {
  public:
+  SPECIAL_MEMBERS(Log);
+
   /// An empty log that begins at `start`.
   explicit Log(const TopicConfig& config = {}, Offset start = Offset{0});
   /// A changed topic configuration holds from the next append on.

@@ -86,4 +86,8 @@ std::int32_t LogDir::next_dir() const {
 
 void LogDir::lose_after(TopicPartition tp, Offset durable_end) { replicas[tp].log.lose_after(durable_end); }
 
+void LogDir::remove(TopicPartition tp) { replicas.edit().erase(tp); }
+
+void LogDir::checkpoint_cleaned(TopicPartition tp, Offset end) { replicas[tp].cleaned = end; }
+
 }  // namespace kafkasim::core

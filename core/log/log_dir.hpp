@@ -61,13 +61,13 @@ struct LogDir {
   /// Puts a log back as the process leaves it; the checkpoints stay what was last written.
   void store(TopicPartition tp, Log log);
   /// The partition has other replicas now.
-  void remove(TopicPartition tp) { replicas.edit().erase(tp); }
+  void remove(TopicPartition tp);
   /// replica.high.watermark.checkpoint.interval.ms has passed, or shutdown (R1.35).
   void checkpoint_high_watermark(TopicPartition tp, Offset high_watermark);
   /// log.flush.offset.checkpoint.interval.ms (60 s) has passed (R1.35); `flushed_end` of the running log.
   void checkpoint_recovery_point(TopicPartition tp, Offset flushed_end);
   /// A pass of the cleaner is over, or its log was cut (R1.24).
-  void checkpoint_cleaned(TopicPartition tp, Offset end) { replicas[tp].cleaned = end; }
+  void checkpoint_cleaned(TopicPartition tp, Offset end);
   /// Last act of a clean stop, after every log was stored and every high watermark checkpointed: logs are flushed,
   /// recovery points written, then the marker (R1.33).
   void write_clean_shutdown(BrokerEpoch epoch);

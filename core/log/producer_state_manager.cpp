@@ -32,4 +32,6 @@ void ProducerStateManager::restart() {
   end_ = snapshot_end_ = Offset{0};
 }
 
+void ProducerStateManager::delete_snapshot(Offset base) { snapshots_.erase(base); }
+
 }  // namespace kafkasim::core

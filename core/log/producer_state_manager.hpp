@@ -42,7 +42,7 @@ class ProducerStateManager {
   /// Writes a file at end(), unless the newest one goes as far.
   void take_snapshot();
   /// The segment that begins at `base` is deleted, its file with it.
-  void delete_snapshot(Offset base) { snapshots_.erase(base); }
+  void delete_snapshot(Offset base);
   void log_start_moved(Offset log_start);
   /// The log is cut to [log_start, log_end): what the newest file that fits says; end() tells how far that goes.
   void truncate_and_reload(Offset log_start, Offset log_end);

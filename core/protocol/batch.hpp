@@ -154,17 +154,7 @@ inline Instant Batch::oldest_timestamp() const {
 
 /// The control batch that ends a transaction in a partition: one record at an offset of its own (R4.14).
 inline constexpr std::int32_t kMarkerBytes = kBatchHeaderBytes + 17;
-inline Batch marker_batch(const TransactionMarker& marker, ProducerEpoch epoch) {
-  Batch batch;
-  batch.set_records(1);
-  batch.size_bytes = kMarkerBytes;
-  batch.producer_id = marker.producer_id;
-  batch.producer_epoch = epoch;
-  batch.kind = Batch::Kind::control;
-  batch.transactional = true;
-  batch.contents = RecordContentsPtr{marker};
-  return batch;
-}
+Batch marker_batch(const TransactionMarker& marker, ProducerEpoch epoch);
 
 /// Once a leader has appended a batch nobody changes it: replicas, answers and readers hold the same one.
 using SharedBatch = SharedValue<Batch>;

@@ -1,45 +1,55 @@
 #include "core/protocol/effects.hpp"
 
+#include <new>
 #include <tuple>
 
 namespace kafkasim {
 
+namespace {
+
+// Does what emplace_back does, without compiling the growth of the vector again for each of a hundred argument types.
+template <class Kind, class... Arguments>
+void append_effect(std::vector<Effect>& effects, Arguments&&... arguments) {
+  // The placeholder has a trivial destructor, so it may be overwritten.
+  ::new (&effects.emplace_back()) Effect{std::in_place_type<Kind>, std::forward<Arguments>(arguments)...};
+}
+static_assert(std::is_trivially_destructible_v<std::variant_alternative_t<0, Effect>>);
+
+}  // namespace
+
 CLOSED_VARIANT_MEMBERS(Note)
 
 Outbox::Outbox() = default;
-Outbox::Outbox(const Outbox&) = default;
-Outbox::Outbox(Outbox&&) noexcept = default;
-Outbox& Outbox::operator=(const Outbox&) = default;
-Outbox& Outbox::operator=(Outbox&&) noexcept = default;
-Outbox::~Outbox() = default;
+DEFINE_SPECIAL_MEMBERS(Outbox)
 
-void Outbox::open(ChannelId channel, NodeId peer) { effects_.emplace_back(OpenChannel{channel, peer}); }
-void Outbox::close(ChannelId channel) { effects_.emplace_back(CloseChannel{channel}); }
+void Outbox::open(ChannelId channel, NodeId peer) { append_effect<OpenChannel>(effects_, OpenChannel{channel, peer}); }
+void Outbox::close(ChannelId channel) { append_effect<CloseChannel>(effects_, CloseChannel{channel}); }
 template <Given Message>
 void Outbox::request(ChannelId channel, Correlation correlation, Message&& request, std::int64_t bytes,
                      std::int64_t send_buffer) {
-  effects_.emplace_back(std::in_place_type<SendRequest>, channel, correlation, std::forward<Message>(request), bytes,
-                        send_buffer);
+  append_effect<SendRequest>(effects_, channel, correlation, std::forward<Message>(request), bytes, send_buffer);
 }
-void Outbox::no_reply(RequestToken to) { effects_.emplace_back(NoReply{to}); }
-void Outbox::drop(RequestToken of) { effects_.emplace_back(DropConnection{of}); }
-void Outbox::timer(TimerKey key, Instant at) { effects_.emplace_back(SetTimer{key, at}); }
-void Outbox::flush(TopicPartition tp, Offset end, bool waits) { effects_.emplace_back(FlushLog{tp, end, waits}); }
+void Outbox::no_reply(RequestToken to) { append_effect<NoReply>(effects_, NoReply{to}); }
+void Outbox::drop(RequestToken of) { append_effect<DropConnection>(effects_, DropConnection{of}); }
+void Outbox::timer(TimerKey key, Instant at) { append_effect<SetTimer>(effects_, SetTimer{key, at}); }
+void Outbox::flush(TopicPartition tp, Offset end, bool waits) {
+  append_effect<FlushLog>(effects_, FlushLog{tp, end, waits});
+}
 void Outbox::clear() { effects_.clear(); }
 
 template <Given Answer>
 void Outbox::reply(RequestToken to, Answer&& response) {
-  effects_.emplace_back(std::in_place_type<SendReply>, to, std::forward<Answer>(response));
+  append_effect<SendReply>(effects_, to, std::forward<Answer>(response));
 }
 
 template <Given What>
 void Outbox::note(What&& what) {
-  effects_.emplace_back(std::in_place_type<Note>, std::forward<What>(what));
+  append_effect<Note>(effects_, std::forward<What>(what));
 }
 
 template <class What>
 void Outbox::add(What effect) {
-  effects_.emplace_back(std::move(effect));
+  append_effect<What>(effects_, std::move(effect));
 }
 
 // Naming a member function of each alternative makes the compiler emit it here.

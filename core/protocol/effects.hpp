@@ -12,6 +12,7 @@
 #include "core/base/choices.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/message.hpp"
 #include "core/protocol/notes.hpp"
@@ -178,11 +179,7 @@ concept Given = !std::is_reference_v<T> && !std::is_const_v<T>;
 class Outbox {
  public:
   Outbox();
-  Outbox(const Outbox&);
-  Outbox(Outbox&&) noexcept;
-  Outbox& operator=(const Outbox&);
-  Outbox& operator=(Outbox&&) noexcept;
-  ~Outbox();
+  SPECIAL_MEMBERS(Outbox);
 
   void open(ChannelId channel, NodeId peer);
   void close(ChannelId channel);

@@ -117,4 +117,8 @@ const TransactionMetadata* TransactionCoordinator::transaction(TransactionalId i
   return found == shard->transactions.end() ? nullptr : &found->second;
 }
 
+bool TransactionCoordinator::leads(std::int32_t partition) const { return shards_.leads(partition); }
+
+bool TransactionCoordinator::loading(std::int32_t partition) const { return shards_.loading(partition); }
+
 }  // namespace kafkasim::core

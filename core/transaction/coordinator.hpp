@@ -88,8 +88,8 @@ class TransactionCoordinator {
   void load(std::int32_t partition, LeaderEpoch epoch, const std::vector<RecordContentsPtr>& log, Turn& turn,
             bool long_ago = false);
   void on_resigned(std::int32_t partition, Turn& turn);
-  bool leads(std::int32_t partition) const { return shards_.leads(partition); }
-  bool loading(std::int32_t partition) const { return shards_.loading(partition); }
+  bool leads(std::int32_t partition) const;
+  bool loading(std::int32_t partition) const;
   /// See Shards::opened().
   std::uint64_t opened() const { return shards_.opened(); }
 

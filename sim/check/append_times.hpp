@@ -17,11 +17,8 @@ namespace kafkasim::sim {
 /// Told apart by epoch: a leader that has missed its end appends beside its successor.
 class AppendTimes {
  public:
-  void leads(HostIndex who, LeaderEpoch epoch) { epochs_[who] = epoch; }
-  void add(HostIndex leader, Offset first, Instant at) {
-    const auto epoch = epochs_.find(leader);
-    times_[epoch == epochs_.end() ? LeaderEpoch{0} : epoch->second].emplace_back(first, at);
-  }
+  void leads(HostIndex who, LeaderEpoch epoch);
+  void add(HostIndex leader, Offset first, Instant at);
   /// kNever: no leader of the run appended it.
   Instant of(const Batch& batch) const {
     const auto epoch = times_.find(batch.leader_epoch);

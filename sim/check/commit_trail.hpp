@@ -19,14 +19,7 @@ inline constexpr std::size_t kBurrowKeeps = 10;
 class EndTrail {
  public:
   /// The log has ended at `end` since the latest call, up to now.
-  void follow(std::int64_t end, Instant now) {
-    if (now < next_) return;
-    const std::int64_t due = (now - next_) / kEvery + 1;
-    next_ += due * kEvery;
-    const auto fresh = static_cast<std::size_t>(std::min<std::int64_t>(due, kBurrowKeeps));
-    ends_.insert(ends_.end(), fresh, end);
-    if (ends_.size() > kBurrowKeeps) ends_.erase(ends_.begin(), ends_.end() - kBurrowKeeps);
-  }
+  void follow(std::int64_t end, Instant now);
   /// Oldest first.
   const std::vector<std::int64_t>& ends() const { return ends_; }
 
@@ -51,9 +44,6 @@ struct TrackedCommit {
 /// Oldest first.
 using CommitTrail = std::vector<TrackedCommit>;
 
-inline void keep_commit(CommitTrail& trail, const TrackedCommit& commit) {
-  if (trail.size() == kBurrowKeeps) trail.erase(trail.begin());
-  trail.push_back(commit);
-}
+void keep_commit(CommitTrail& trail, const TrackedCommit& commit);
 
 }  // namespace kafkasim::sim

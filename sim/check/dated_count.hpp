@@ -18,39 +18,13 @@ class DatedCount {
   using Dates = boost::container::flat_map<Instant, std::int64_t>;
 
   /// Mostly they come in much the order of time: few lie behind `at`.
-  void add(Instant at, std::int64_t count) {
-    if (count == 0) return;
-    total_ += count;
-    const auto begin = dates_.begin();
-    auto here = dates_.end();  // the first one that is not before `at`
-    for (int near = 8; near > 0 && here != begin && std::prev(here)->first >= at; --near) --here;
-    if (here != begin && std::prev(here)->first >= at) here = dates_.lower_bound(at);
-    if (here != dates_.end() && here->first == at)
-      here->second += count;
-    else
-      dates_.emplace_hint(here, at, count);
-  }
+  void add(Instant at, std::int64_t count);
   /// The sum of what `each(visit)` shows, in any order.
   template <class Each>
   static DatedCount sum(Each&& each) {
     Dates::sequence_type all;
-    DatedCount result;
-    each([&](const DatedCount& one) {
-      result.total_ += one.total_;
-      all.insert(all.end(), one.dates_.begin(), one.dates_.end());
-    });
-    std::sort(all.begin(), all.end());
-    auto last = all.begin();
-    for (auto next = all.begin(); next != all.end(); ++next) {
-      if (next == last) continue;
-      if (next->first == last->first)
-        last->second += next->second;
-      else
-        *++last = *next;
-    }
-    if (!all.empty()) all.erase(last + 1, all.end());
-    result.dates_.adopt_sequence(boost::container::ordered_unique_range, std::move(all));
-    return result;
+    each([&](const DatedCount& part) { part.append_to(all); });
+    return merged(std::move(all));
   }
   std::int64_t total() const { return total_; }
   const Dates& dates() const { return dates_; }
@@ -59,6 +33,9 @@ class DatedCount {
   FIELDS(total_, dates_)
 
  private:
+  void append_to(Dates::sequence_type& all) const;
+  static DatedCount merged(Dates::sequence_type all);
+
   std::int64_t total_ = 0;
   Dates dates_;
 };

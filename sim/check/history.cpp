@@ -140,4 +140,8 @@ std::pair<std::int64_t, Instant> History::record(const Payload& payload, std::in
   return {};
 }
 
+DEFINE_SPECIAL_MEMBERS(History)
+
+void History::call_threw(HostIndex producer, ErrorCode error) { ++producers_.at(producer).exceptions[error]; }
+
 }  // namespace kafkasim::sim

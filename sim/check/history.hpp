@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/special_members.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/effects.hpp"
@@ -251,6 +252,8 @@ concept Told = requires(StoryEvent event, What what) {
 
 class History {
  public:
+  SPECIAL_MEMBERS(History);
+
   /// Both are known from the beginning: none moves while the run lasts.
   using Producers = DenseMap<HostIndex, ProducerHistory>;
   using Groups = boost::container::flat_map<std::string, GroupHistory, std::less<>>;
@@ -283,7 +286,7 @@ class History {
   /// A call of a member's application, other than poll(), threw.
   void threw(HostIndex member, std::string_view exception);
   /// The same of a producer's, other than send().
-  void call_threw(HostIndex producer, ErrorCode error) { ++producers_.at(producer).exceptions[error]; }
+  void call_threw(HostIndex producer, ErrorCode error);
   /// Another process than before is the active controller.
   void controller_changed() { ++controller_changes_; }
   /// `what`: a note, by its own type. The records of a BatchClosed are taken over.

@@ -186,4 +186,6 @@ void Invariants::on(const World& world, HostIndex who, const LogTruncated& note)
   }
 }
 
+void Invariants::excuse(TopicPartition tp, Excuse why) { excused_.try_emplace(tp, why); }
+
 }  // namespace kafkasim::sim

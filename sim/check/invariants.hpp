@@ -78,7 +78,7 @@ class Invariants {
     FIELDS(offset, epoch)
   };
   bool is_excused(TopicPartition tp) const { return !excused_.empty() && excused_.contains(tp); }
-  void excuse(TopicPartition tp, Excuse why) { excused_.try_emplace(tp, why); }
+  void excuse(TopicPartition tp, Excuse why);
   /// `truly`: the partition as the controller knows it; null: it does not.
   void committed_on(const World& world, TopicPartition tp, const PartitionRegistration* truly,
                     const std::vector<BrokerId>& isr, Committed last, const char* rule) const;

@@ -4,7 +4,7 @@
 #include "sim/cli/load.hpp"
 #include "sim/cli/shipped.hpp"
 #include "sim/keepers.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

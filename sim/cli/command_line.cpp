@@ -15,10 +15,10 @@
 
 #include "sim/kernel/trace.hpp"
 #include "sim/measure/names.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/version.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/option_table.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -279,7 +279,7 @@ constexpr const char* kGreeting =
 int run_command_line(int argc, const char* const* argv, std::ostream& out, std::ostream& err, std::istream* in) {
   CLI::App app{"Simulates an Apache Kafka cluster: what was lost, duplicated, delayed or unavailable, and why.",
                "kafkasim"};
-  app.set_version_flag("--version", "kafkasim " + std::string{program_version()});
+  app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
   app.require_subcommand(1);
   app.footer(
       "Exit: 0 all expectations hold (compare: the same; drill: all bets were right; explore: no crash does harm), 1 "

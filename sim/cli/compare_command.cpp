@@ -1,7 +1,6 @@
 // Where two runs part: their traces side by side.
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <ostream>
 #include <vector>
@@ -9,11 +8,12 @@
 #include "sim/cli/command_line.hpp"
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/run_folders.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/trace_compare.hpp"
 #include "sim/report/version.hpp"
+#include "sim/scenario/json_value.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -58,17 +58,11 @@ struct Written {
 
 Written written(const fs::path& folder) {
   if (!fs::is_regular_file(folder / "result.json")) return {};
-  const auto document = nlohmann::ordered_json::parse(read_file(folder / "result.json"), nullptr, false);
-  if (!document.is_object() || !document.contains("scenario"))
-    throw OutputError{(folder / "result.json").string() + ": no result of one run"};
-  const auto text = [&document](const char* key) -> std::optional<std::string> {
-    const auto found = document.find(key);
-    if (found == document.end()) return std::nullopt;
-    return found->is_string() ? found->get<std::string>() : found->dump();
-  };
-  Written all{.facts = {}, .version = text("version").value_or("")};
+  const JsonValue document = JsonValue::parse(read_file(folder / "result.json"));
+  if (!document["scenario"]) throw OutputError{(folder / "result.json").string() + ": no result of one run"};
+  Written all{.facts = {}, .version = document["version"].text()};
   for (const char* key : {"scenario", "variant", "seed", "kafka", "fingerprint"})
-    if (const auto value = text(key)) all.facts.emplace_back(key, *value);
+    if (document[key]) all.facts.emplace_back(key, document[key].text());
   return all;
 }
 

@@ -8,11 +8,17 @@
 #include <vector>
 
 #include "sim/kernel/event.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/trace_log.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
+
+#ifdef __APPLE__
+constexpr long kResidentUnitsPerMegabyte = 1024 * 1024;  // ru_maxrss counts bytes
+#else
+constexpr long kResidentUnitsPerMegabyte = 1024;
+#endif
 
 std::int64_t cpu_ns() {
   std::timespec now{};
@@ -37,7 +43,8 @@ std::string CostMeter::text() const {
   getrusage(RUSAGE_SELF, &usage);
   std::string text = grouped(static_cast<std::int64_t>(events)) + " events in " + short_duration(Duration{spent}) +
                      " of CPU time, " + grouped(events == 0 ? 0 : spent / static_cast<std::int64_t>(events)) +
-                     " ns an event; at most " + grouped(usage.ru_maxrss / 1024) + " MB of memory\n";
+                     " ns an event; at most " + grouped(usage.ru_maxrss / kResidentUnitsPerMegabyte) +
+                     " MB of memory\n";
   for (const std::uint16_t kind : kinds)
     text += "  " + pad_right(std::string{event_name(kind)}, 14) +
             pad_left(grouped(static_cast<std::int64_t>(by_kind_[kind])), 14) + "\n";

@@ -21,12 +21,12 @@
 #include "sim/cli/shell_text.hpp"
 #include "sim/cli/shipped.hpp"
 #include "sim/kernel/trace.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/ordered_work.hpp"
 #include "sim/report/recorded_run.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "sim/cli/situation.hpp"
 #include "sim/report/command_text.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/story.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -18,12 +18,12 @@
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
 #include "sim/report/file_list.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/ordered_work.hpp"
 #include "sim/report/result_directory.hpp"
 #include "sim/report/style.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/kept_scenario.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

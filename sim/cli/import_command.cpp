@@ -7,7 +7,7 @@
 #include "sim/cli/command_line.hpp"
 #include "sim/import/foreign.hpp"
 #include "sim/kernel/trace.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,21 +1,20 @@
 #include "sim/cli/kept_run.hpp"
 
-#include <nlohmann/json.hpp>
 #include <ostream>
 #include <utility>
 
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
 #include "sim/report/json_writer.hpp"
+#include "sim/report/version.hpp"
+#include "sim/scenario/json_value.hpp"
 #include "sim/scenario/kept_scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 
-constexpr const char* kProgram = "kafkasim " KAFKASIM_VERSION;
 constexpr const char* kRunFile = "run.json";
 
 void write_strings(JsonWriter& json, const char* key, const std::vector<std::string>& all) {
@@ -24,30 +23,13 @@ void write_strings(JsonWriter& json, const char* key, const std::vector<std::str
   json.end_array();
 }
 
-// Nobody promises that the document is still as it was written: what has another form counts as absent.
-std::vector<std::string> strings(const Json& document, const char* key) {
-  std::vector<std::string> all;
-  if (const auto found = document.find(key); found != document.end() && found->is_array())
-    for (const Json& one : *found)
-      if (one.is_string()) all.push_back(one.get<std::string>());
-  return all;
-}
-
-Json run_document(const fs::path& directory) {
-  std::error_code error;
-  if (!fs::is_regular_file(directory / kRunFile, error)) return Json::object();
-  Json document = Json::parse(read_file(directory / kRunFile), nullptr, false);
-  return document.is_object() ? document : Json::object();
-}
-
-void take_seeds(const Json& document, RunOptions& options) {
+void take_seeds(const JsonValue& document, RunOptions& options) {
   if (options.seed || options.seeds) return;
-  if (const auto seed = document.find("seed"); seed != document.end() && seed->is_number_unsigned())
-    options.seed = seed->get<std::uint64_t>();
-  const auto seeds = document.find("seeds");
-  if (seeds == document.end() || !seeds->is_array() || seeds->size() != 2) return;
-  if (seeds->at(0).is_number_unsigned() && seeds->at(1).is_number_unsigned() && seeds->at(0) <= seeds->at(1))
-    options.seeds = {seeds->at(0).get<std::uint64_t>(), seeds->at(1).get<std::uint64_t>()};
+  options.seed = document["seed"].unsigned_integer();
+  const std::vector<JsonValue> seeds = document["seeds"].elements();
+  if (seeds.size() != 2) return;
+  const auto first = seeds[0].unsigned_integer(), last = seeds[1].unsigned_integer();
+  if (first && last && *first <= *last) options.seeds = {*first, *last};
 }
 
 }  // namespace
@@ -76,7 +58,7 @@ void keep_run(const RunOptions& options, const KeptRun& kept, const std::vector<
               const fs::path& folder) {
   JsonWriter json;
   json.begin_object();
-  json.key("program").string(kProgram);
+  json.key("program").string(program_name());
   write_strings(json, "files", kept.files);
   write_strings(json, "set", kept.sets);
   if (options.seed) json.key("seed").raw(std::to_string(*options.seed));
@@ -94,8 +76,8 @@ RunOptions with_kept_runs(RunOptions options, const Terminal& terminal) {
                                       [&](const std::string& file) { return fs::is_directory(file, error); });
   if (directory == options.files.end()) return options;
   const std::string from = *directory;
-  const Json document = run_document(from);
-  const std::vector<std::string> names = strings(document, "files");
+  const JsonValue document = read_json(fs::path{from} / kRunFile);
+  const std::vector<std::string> names = document["files"].strings();
   if (names.empty())
     throw OutputError{from +
                       ": is a directory without a kept run (kafkasim run FILE --out DIR keeps one); scenarios are "
@@ -104,14 +86,12 @@ RunOptions with_kept_runs(RunOptions options, const Terminal& terminal) {
   if (options.files.size() > 1) throw OutputError{from + ": a kept run is run again by itself, without other files"};
   options.files.clear();
   for (const std::string& name : names) options.files.push_back((fs::path{from} / name).string());
-  std::vector<std::string> sets = strings(document, "set");
+  std::vector<std::string> sets = document["set"].strings();
   sets.insert(sets.end(), options.sets.begin(), options.sets.end());
   options.sets = std::move(sets);
   take_seeds(document, options);
-  const auto program = document.find("program");
-  if (program != document.end() && program->is_string() && *program != kProgram)
-    terminal.err << from << " was written by " << program->get<std::string>() << ", this is " << kProgram
-                 << ": figures may differ\n";
+  if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
+    terminal.err << from << " was written by " << program << ", this is " << program_name() << ": figures may differ\n";
   return options;
 }
 

@@ -6,8 +6,8 @@
 #include "sim/cli/lessons.hpp"
 #include "sim/cli/load.hpp"
 #include "sim/cli/shipped.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -6,10 +6,10 @@
 #include <tuple>
 
 #include "sim/measure/condition.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/shown_findings.hpp"
 #include "sim/scenario/utf8.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

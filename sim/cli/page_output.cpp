@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 namespace fs = std::filesystem;
 
 PageOutput::PageOutput(fs::path file) : file_{std::move(file)} {
+  require_d3();
   std::error_code error;
   if (fs::is_directory(file_, error)) throw OutputError{file_.string() + ": is a folder; --report wants a file"};
   const fs::path folder = file_.has_parent_path() ? file_.parent_path() : fs::path{"."};

@@ -7,17 +7,17 @@
 
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
-#include "sim/report/ordered_work.hpp"
 #include "sim/cli/progress.hpp"
 #include "sim/cli/shipped.hpp"
 #include "sim/kernel/trace.hpp"
 #include "sim/plot/damage.hpp"
 #include "sim/plot/gnuplot.hpp"
 #include "sim/plot/pictures.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/report/ordered_work.hpp"
 #include "sim/report/result_directory.hpp"
 #include "sim/report/run_folders.hpp"
 #include "sim/report/version.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <ostream>
 
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <ostream>
 
 #include "sim/cli/command_line.hpp"
@@ -17,6 +16,7 @@
 #include "sim/report/page/recorder.hpp"
 #include "sim/report/result_directory.hpp"
 #include "sim/report/run_folders.hpp"
+#include "sim/scenario/json_value.hpp"
 #include "sim/scenario/kept_scenario.hpp"
 #include "sim/why/page_cures.hpp"
 
@@ -24,34 +24,20 @@ namespace kafkasim::sim {
 namespace {
 
 namespace fs = std::filesystem;
-using PageJson = nlohmann::json;
 
 constexpr const char* kPageFile = "report.html";
-constexpr int kPageFormat = 1;
-
-std::string text_of(const PageJson& document, const char* key) {
-  const auto found = document.is_object() ? document.find(key) : document.end();
-  return document.is_object() && found != document.end() && found->is_string() ? found->get<std::string>() : "";
-}
-
-std::vector<std::string> texts_of(const PageJson& document, const char* key) {
-  std::vector<std::string> all;
-  if (document.is_object() && document.contains(key) && document[key].is_array())
-    for (const PageJson& one : document[key])
-      if (one.is_string()) all.push_back(one.get<std::string>());
-  return all;
-}
+constexpr std::uint64_t kPageFormat = 1;
 
 // Whoever reads the file later must find in it what this program wrote.
-PageJson checked(const fs::path& file, const std::string& directory) {
+JsonValue checked(const fs::path& file, const std::string& directory) {
   std::error_code error;
   if (!fs::is_regular_file(file, error))
     throw OutputError{directory + ": an earlier release wrote it, without what a page needs; `kafkasim run " +
                       shell_word(directory) + " --out DIR` does the same runs again"};
-  PageJson data = PageJson::parse(read_file(file), nullptr, false);
-  if (!data.is_object() || !data.contains("format")) throw OutputError{file.string() + ": is damaged"};
-  if (data["format"] != kPageFormat)
-    throw OutputError{file.string() + ": was written by version " + text_of(data, "version") +
+  JsonValue data = read_json(file);
+  if (!data["format"]) throw OutputError{file.string() + ": is damaged"};
+  if (data["format"].unsigned_integer() != kPageFormat)
+    throw OutputError{file.string() + ": was written by version " + data["version"].string() +
                       ", whose pages have another form"};
   return data;
 }
@@ -67,28 +53,24 @@ void add_data(const fs::path& directory, const std::string& name, const std::str
 // The scenarios that were kept beside the runs, and the command that runs them again.
 void add_sources(const fs::path& directory, const std::string& seed, PageContents& contents) {
   std::error_code error;
-  if (!fs::is_regular_file(directory / "run.json", error)) return;
-  const PageJson run = PageJson::parse(read_file(directory / "run.json"), nullptr, false);
-  if (contents.engine) contents.engine->sets = texts_of(run, "set");
+  const JsonValue run = read_json(directory / "run.json");
+  if (contents.engine) contents.engine->sets = run["set"].strings();
   std::string words;
-  for (const std::string& name : texts_of(run, "files")) {
+  for (const std::string& name : run["files"].strings()) {
     if (!fs::is_regular_file(directory / name, error)) continue;
     const std::string file = fs::path{name}.filename().string();
     contents.sources.push_back({file, read_file(directory / name)});
     words += " " + shell_word(file);
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
-  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_words(texts_of(run, "set"));
+  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_words(run["set"].strings());
 }
 
 // What single changes would have saved in a run, whose scenario is run again for each.
-std::string cures_of(const fs::path& directory, const std::string& run, const PageJson& data,
+std::string cures_of(const fs::path& directory, const std::string& run, const JsonValue& data,
                      const Terminal& terminal) {
-  std::error_code error;
-  const fs::path document = directory / "run.json";
-  const PageJson kept =
-      fs::is_regular_file(document, error) ? PageJson::parse(read_file(document), nullptr, false) : PageJson::object();
-  const std::vector<std::string> names = texts_of(kept, "files");
+  const JsonValue kept = read_json(directory / "run.json");
+  const std::vector<std::string> names = kept["files"].strings();
   std::string chosen;  // of several the one after which the run is called
   for (const std::string& name : names) {
     const std::string stem = fs::path{name}.stem().string();
@@ -98,9 +80,9 @@ std::string cures_of(const fs::path& directory, const std::string& run, const Pa
   if (chosen.empty()) throw OutputError{directory.string() + ": its scenario was not kept, so nothing can be tried"};
   TrialPlan plan;
   plan.file = (directory / chosen).string();
-  plan.sets = texts_of(kept, "set");
-  plan.variant = text_of(data, "variant");
-  const std::string seed = text_of(data, "seed");
+  plan.sets = kept["set"].strings();
+  plan.variant = data["variant"].string();
+  const std::string seed = data["seed"].string();
   std::from_chars(seed.data(), seed.data() + seed.size(), plan.seed);
   plan.jobs = all_cores();
   plan.go_on = [] { return !interrupted(); };
@@ -126,8 +108,8 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   std::string title, seed;
   for (std::size_t i = 0; i < std::min(runs.size(), kMostPageRuns); ++i) {
     const fs::path file = fs::path{directory} / runs[i] / kPageData;
-    const PageJson data = checked(file, directory);
-    if (i == 0) title = text_of(data, "scenario"), seed = text_of(data, "seed");
+    const JsonValue data = checked(file, directory);
+    if (i == 0) title = data["scenario"].string(), seed = data["seed"].string();
     contents.runs.push_back({runs[i], read_file(file), tries ? cures_of(directory, runs[i], data, terminal) : ""});
     if (interrupted()) {
       terminal.err << "kafkasim: interrupted\n";

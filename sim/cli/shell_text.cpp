@@ -1,25 +1,24 @@
 #include "sim/cli/shell_text.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/utf8.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // A word that holds what a terminal would obey, in the form that shells have for it: $'a\x1bb'.
 std::string escaped_word(std::string_view word) {
+  constexpr std::string_view kHexDigits = "0123456789abcdef";
   std::string text = "$'";
   while (!word.empty()) {
     const std::string_view piece = word.substr(0, std::max<std::size_t>(first_character(word).bytes, 1));
     if (printable_line(piece) == piece)
       text.append(piece == "'" || piece == "\\" ? "\\" : "").append(piece);
     else
-      for (const char c : piece) text += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
+      for (const unsigned char byte : piece) text += {'\\', 'x', kHexDigits[byte / 16], kHexDigits[byte % 16]};
     word.remove_prefix(piece.size());
   }
   return text + "'";

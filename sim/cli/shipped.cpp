@@ -1,12 +1,18 @@
 #include "sim/cli/shipped.hpp"
 
-#include <nlohmann/json.hpp>
+#ifdef __APPLE__
+#include <mach-o/dyld.h>
+#endif
+
+#include <array>
+#include <cstdint>
 #include <vector>
 
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
 #include "sim/report/version.hpp"
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/json_value.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -21,18 +27,27 @@ bool is_home(const fs::path& path) {
   return fs::exists(path / "plots" / "lag.gp", error) && fs::is_directory(path / "scenarios", error);
 }
 
+fs::path executable_path(std::error_code& error) {
+#ifdef __APPLE__
+  std::array<char, 4096> path{};
+  auto size = static_cast<std::uint32_t>(path.size());
+  return fs::canonical(_NSGetExecutablePath(path.data(), &size) == 0 ? path.data() : "", error);
+#else
+  return fs::read_symlink("/proc/self/exe", error);
+#endif
+}
+
 std::vector<fs::path> candidates() {
   std::vector<fs::path> result;
   std::error_code error;
-  fs::path above = fs::read_symlink("/proc/self/exe", error);
+  fs::path above = executable_path(error);
   while (!error && above.has_relative_path()) {
     above = above.parent_path();
     result.push_back(above / "share" / "kafkasim");
     result.push_back(above);
   }
-#ifdef KAFKASIM_SOURCE_DIR
+  result.emplace_back(KAFKASIM_DATA_DIR);
   result.emplace_back(KAFKASIM_SOURCE_DIR);
-#endif
   return result;
 }
 
@@ -54,8 +69,7 @@ std::string page_engine() {
     for (const fs::path& file : {home / "live" / kEngine, home / "build" / "web" / "live" / kEngine}) {
       if (!is_home(home) || !fs::is_regular_file(file, error)) continue;
       std::string module = read_file(file);
-      const nlohmann::json document = nlohmann::json::parse(module, nullptr, false);
-      const std::string version = document.is_object() ? document.value("version", "") : "";
+      const std::string version = JsonValue::parse(module)["version"].string();
       if (version == program_version()) return module;
       throw OutputError{file.string() + ": is of " + version_text(version) + ", this program of " +
                         version_text(program_version()) + kMend};

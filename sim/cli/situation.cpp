@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
-#include "sim/report/number_text.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/kafka_settings.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/kept_run.hpp"
@@ -17,10 +16,11 @@
 #include "sim/cli/shipped.hpp"
 #include "sim/host/host.hpp"
 #include "sim/kernel/trace.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/ordered_work.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
+#include "sim/text/number_text.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/why/answer.hpp"
 #include "sim/why/beliefs.hpp"
 #include "sim/why/cures.hpp"
@@ -253,7 +253,7 @@ class Inquiry {
     answer.said = sentences(answer.cause);
     if (complaint.too_little) return answer;  // what there was of it has a cause; nobody wants it cured
     const TrialPlan plan = plan_of(answer);
-    Cures cures = find_cures(plan, before, examined->late(), complaint, *scenario_, answer.cause);
+    Cures cures = find_cures(plan, before, complaint, *scenario_, answer.cause);
     answer.trials = std::move(cures.trials);
     answer.needed = std::move(cures.needed);
     answer.said = sentences(answer.cause);

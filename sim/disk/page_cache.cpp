@@ -34,4 +34,6 @@ Offset PageCache::cached_from(TopicPartition tp) const {
   return found == from_.end() ? Offset{0} : found->second;
 }
 
+void PageCache::clear() { *this = PageCache{}; }
+
 }  // namespace kafkasim::sim

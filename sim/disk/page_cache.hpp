@@ -23,7 +23,7 @@ class PageCache {
   /// Offsets from here on are read from memory.
   Offset cached_from(TopicPartition tp) const;
   bool holds_all() const { return from_.empty(); }
-  void clear() { *this = PageCache{}; }
+  void clear();
   /// The log is gone.
   void deleted(TopicPartition tp);
 

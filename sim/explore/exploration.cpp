@@ -5,11 +5,11 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/check/verdict.hpp"
 #include "sim/measure/names.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/ordered_work.hpp"
 #include "sim/simulation.hpp"
+#include "sim/text/number_text.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/workload/consumer_driver.hpp"
 
 namespace kafkasim::sim {

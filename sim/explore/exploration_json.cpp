@@ -2,7 +2,7 @@
 
 #include "sim/explore/exploration.hpp"
 #include "sim/report/json_writer.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "sim/explore/exploration.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

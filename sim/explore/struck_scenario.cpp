@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/config_files.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

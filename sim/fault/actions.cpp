@@ -4,6 +4,7 @@
 
 #include "sim/fault/strikes.hpp"
 #include "sim/fault/timeline_runner.hpp"
+#include "sim/fault/verb_actions.hpp"
 #include "sim/host/life_cycle.hpp"
 #include "sim/kernel/event_kind.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -94,10 +95,11 @@ bool act(World& world, std::size_t index) {
   // Faults of links have several lists of targets, which know of each other.
   if (row.part != Part::links) {
     state.hosts = resolve(world, entry.targets, index);
-    if (row.undo != nullptr) take_hold(world, state);
+    if (row.undoable) take_hold(world, state);
   }
   state.active = true;
-  return row.strike == nullptr || row.strike(world, index);
+  const VerbAction action = action_of(entry.verb);
+  return action.apply == nullptr || action.apply(world, index);
 }
 
 void end_entry(World& world, std::size_t index) {
@@ -116,8 +118,8 @@ void undo(World& world, std::size_t index) {
   if (!state.active) return;
   const std::vector<FaultOn> over = std::exchange(state.in_force, {});
   end_entry(world, index);
-  const VerbRow& row = row_of(world.scenario().timeline[index].verb);
-  if (row.undo != nullptr) row.undo(world, index, over);
+  const VerbAction action = action_of(world.scenario().timeline[index].verb);
+  if (action.undo != nullptr) action.undo(world, index, over);
 }
 
 void last_until(World& world, std::size_t index, Instant end) {
@@ -137,7 +139,7 @@ void expire(World& world, std::size_t index) {
     over.push_back(one);
     return true;
   });
-  if (!over.empty()) row_of(world.scenario().timeline[index].verb).undo(world, index, over);
+  if (!over.empty()) action_of(world.scenario().timeline[index].verb).undo(world, index, over);
 }
 
 void note_undone(World& world, const std::vector<HostIndex>& hosts, Verb by) {

@@ -37,4 +37,7 @@ TimerSlot& Host::timer(TimerKey key, std::uint16_t& slot) {
   return timers.back();
 }
 
+Host::Host() = default;
+DEFINE_SPECIAL_MEMBERS(Host)
+
 }  // namespace kafkasim::sim

@@ -10,7 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/broker.hpp"
+#include "core/base/special_members.hpp"
+#include "core/broker/broker.hpp"
 #include "core/client/admin.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/producer.hpp"
@@ -63,6 +64,9 @@ struct ClockFault {
 };
 
 struct Host {
+  Host();
+  SPECIAL_MEMBERS(Host);
+
   NodeId node;       // brokers and controllers; a client's changes with each process it starts
   std::string name;  // "broker 1", "controller 101", "checkout", "billing/2"
   Role role = Role::broker;

@@ -4,6 +4,7 @@
 #include <array>
 #include <boost/container/flat_map.hpp>
 #include <boost/container/map.hpp>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -11,6 +12,7 @@
 
 #include "core/base/choices.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/special_members.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace kafkasim::sim {
@@ -24,14 +26,17 @@ std::string_view name_of(Choice what);
 /// and the kind's, so that neither other askers nor other kinds of question move an answer.
 class SeededChooser final : public Choices {
  public:
-  explicit SeededChooser(std::uint64_t seed = 0, std::string_view asker = "") : key_{hash_name(seed, asker)} {}
+  SPECIAL_MEMBERS(SeededChooser);
+
+  explicit SeededChooser(std::uint64_t seed = 0, std::string_view asker = "");
   std::uint64_t below(Choice what, std::uint64_t bound) override { return stream_of(what).below(bound); }
   std::uint64_t word(Choice what) override { return stream_of(what).below_greatest(); }
   Choices& about(std::string_view subject) override;
 
   FIELDS(key_, streams_, about_)
   NOT_STATE(places_)  // an index of streams_
-  friend bool operator==(const SeededChooser& a, const SeededChooser& b) {
+  template <std::same_as<SeededChooser> Self>  // a template, so that only the tests that compare compile it
+  friend bool operator==(const Self& a, const Self& b) {
     return a.key_ == b.key_ && a.streams_ == b.streams_ && a.about_ == b.about_;
   }
 

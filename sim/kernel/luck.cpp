@@ -8,4 +8,7 @@ Asker SeededLuck::asker(std::string_view name) {
   return found->second;
 }
 
+SeededLuck::SeededLuck(std::uint64_t seed) : seed_{seed} {}
+DEFINE_SPECIAL_MEMBERS(SeededLuck)
+
 }  // namespace kafkasim::sim

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <boost/container/stable_vector.hpp>
+#include <concepts>
 #include <cstdint>
 #include <map>
 #include <string_view>
 
 #include "core/base/choices.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/special_members.hpp"
 #include "sim/kernel/chooser.hpp"
 
 namespace kafkasim::sim {
@@ -27,13 +29,16 @@ class Luck {
 /// Runs.
 class SeededLuck final : public Luck {
  public:
-  explicit SeededLuck(std::uint64_t seed = 0) : seed_{seed} {}
+  SPECIAL_MEMBERS(SeededLuck);
+
+  explicit SeededLuck(std::uint64_t seed = 0);
   Asker asker(std::string_view name) override;
   /// Stays where it is while askers are added.
   SeededChooser& of(Asker asker) override { return choosers_[asker]; }
 
   FIELDS(seed_, numbers_, choosers_)
-  friend bool operator==(const SeededLuck& a, const SeededLuck& b) {
+  template <std::same_as<SeededLuck> Self>  // a template, so that only the tests that compare compile it
+  friend bool operator==(const Self& a, const Self& b) {
     return a.seed_ == b.seed_ && a.numbers_ == b.numbers_ && a.choosers_ == b.choosers_;
   }
 

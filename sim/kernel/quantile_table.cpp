@@ -239,4 +239,20 @@ QuantileTable QuantileTable::pareto(std::int64_t minimum, std::int64_t numerator
   return build([&](const Real& p) { return Both<Real>{at_complement(Precise{1} - Precise{p}), at_complement(Precise{p})}; });
 }
 
+std::vector<std::uint64_t> zipf_thresholds(std::int64_t values, std::int64_t numerator, std::int64_t denominator) {
+  using Precise = boost::multiprecision::cpp_bin_float_50;
+  const Precise exponent = Precise{numerator} / Precise{denominator};
+  std::vector<Precise> weights;
+  Precise total = 0;
+  for (std::int64_t k = 1; k <= values; ++k) weights.push_back(total += pow(Precise{k}, -exponent));
+  std::vector<std::uint64_t> thresholds;
+  const Precise scale = ldexp(Precise{1}, 64);
+  for (const Precise& weight : weights) {
+    const Precise threshold = floor(weight / total * scale);
+    thresholds.push_back(threshold >= scale ? ~std::uint64_t{0} : static_cast<std::uint64_t>(threshold));
+  }
+  thresholds.back() = ~std::uint64_t{0};
+  return thresholds;
+}
+
 }  // namespace kafkasim::sim

@@ -88,4 +88,8 @@ class QuantileTable {
   std::vector<std::int64_t> upper_;  // quantile at 1 - p, likewise
 };
 
+/// The cumulative probabilities, in units of 2^-64, of a Zipf distribution over `values` values: P(k) is proportional
+/// to 1 / (k + 1) ^ (numerator / denominator).
+std::vector<std::uint64_t> zipf_thresholds(std::int64_t values, std::int64_t numerator, std::int64_t denominator);
+
 }  // namespace kafkasim::sim

@@ -107,13 +107,7 @@ class Scheduler {
     }
   }
 
-  void sweep() {
-    queue_.erase_if([this](const Event& event) {
-      if ((event.cause & kTimer) == 0 || timers_.wanted(event.payload)) return false;
-      timers_.release(event.payload);
-      return true;
-    });
-  }
+  void sweep();
 
   Instant now_ = kStart;
   std::uint64_t executed_ = 0;

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict.hpp"
 #include "sim/measure/condition.hpp"
 #include "sim/measure/value.hpp"
+#include "sim/verdict/verdict.hpp"
 
 namespace kafkasim::sim {
 

@@ -8,26 +8,26 @@
 namespace kafkasim::sim {
 namespace {
 
-struct Unit {
+struct UnitSuffix {
   std::string_view name;
   std::int64_t factor;
   bool duration;
 };
-constexpr std::array<Unit, 15> kUnits = {{{"us", 1'000, true},
-                                          {"ms", 1'000'000, true},
-                                          {"s", 1'000'000'000, true},
-                                          {"min", 60'000'000'000, true},
-                                          {"h", 3'600'000'000'000, true},
-                                          {"d", 86'400'000'000'000, true},
-                                          {"B", 1, false},
-                                          {"KB", 1'000, false},
-                                          {"MB", 1'000'000, false},
-                                          {"GB", 1'000'000'000, false},
-                                          {"KiB", 1 << 10, false},
-                                          {"MiB", 1 << 20, false},
-                                          {"GiB", 1 << 30, false},
-                                          {"records", 1, false},
-                                          {"record", 1, false}}};
+constexpr std::array<UnitSuffix, 15> kUnits = {{{"us", 1'000, true},
+                                                {"ms", 1'000'000, true},
+                                                {"s", 1'000'000'000, true},
+                                                {"min", 60'000'000'000, true},
+                                                {"h", 3'600'000'000'000, true},
+                                                {"d", 86'400'000'000'000, true},
+                                                {"B", 1, false},
+                                                {"KB", 1'000, false},
+                                                {"MB", 1'000'000, false},
+                                                {"GB", 1'000'000'000, false},
+                                                {"KiB", 1 << 10, false},
+                                                {"MiB", 1 << 20, false},
+                                                {"GiB", 1 << 30, false},
+                                                {"records", 1, false},
+                                                {"record", 1, false}}};
 
 bool is_digit(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; }
 bool starts_word(char c) { return std::isalpha(static_cast<unsigned char>(c)) != 0 || c == '_'; }
@@ -135,15 +135,15 @@ class Lexer {
     return word;
   }
 
-  static const Unit* unit_named(std::string_view name) {
-    for (const Unit& known : kUnits)
+  static const UnitSuffix* unit_named(std::string_view name) {
+    for (const UnitSuffix& known : kUnits)
       if (known.name == name) return &known;
     return nullptr;
   }
 
   // `1/3` is a share, `2000/s` a rate.
   static Value quotient(std::int64_t numerator, std::int64_t denominator, std::string_view per) {
-    if (const Unit* unit = unit_named(per); unit != nullptr && unit->duration)
+    if (const UnitSuffix* unit = unit_named(per); unit != nullptr && unit->duration)
       return Value::ratio(numerator * (1'000'000'000 / std::min<std::int64_t>(unit->factor, 1'000'000'000)),
                           denominator * std::max<std::int64_t>(1, unit->factor / 1'000'000'000));
     std::int64_t whole = 0;
@@ -173,7 +173,7 @@ class Lexer {
       token.value = quotient(numerator, denominator, std::string_view{unit}.substr(1));
       if (!token.value.is_none()) return;
     }
-    if (const Unit* known = unit_named(unit); known != nullptr) {
+    if (const UnitSuffix* known = unit_named(unit); known != nullptr) {
       __extension__ using Wide = __int128;
       const Wide scaled = static_cast<Wide>(numerator) * known->factor;
       if (scaled % denominator == 0 && scaled <= (Wide{1} << 62) && scaled >= -(Wide{1} << 62)) {

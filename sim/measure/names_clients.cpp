@@ -4,9 +4,9 @@
 #include "sim/check/history.hpp"
 #include "sim/check/latency_split.hpp"
 #include "sim/check/outages.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/host/host.hpp"
 #include "sim/measure/names.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/workload/consumer_driver.hpp"
 #include "sim/workload/producer_driver.hpp"
 

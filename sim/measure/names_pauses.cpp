@@ -1,11 +1,11 @@
 // Pauses and monitoring of groups: what a partition without a reader waits for, and what Burrow says.
 #include <algorithm>
 
-#include "sim/check/burrow.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/pause_parts.hpp"
-#include "sim/check/positions.hpp"
 #include "sim/measure/names.hpp"
+#include "sim/verdict/burrow.hpp"
+#include "sim/verdict/positions.hpp"
 
 namespace kafkasim::sim {
 namespace {

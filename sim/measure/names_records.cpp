@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "sim/check/history.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/host/host.hpp"
 #include "sim/measure/names.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/workload/producer_driver.hpp"
 
 namespace kafkasim::sim {

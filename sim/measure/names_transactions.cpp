@@ -11,11 +11,11 @@
 #include "core/replication/partition.hpp"
 #include "core/transaction/coordinator.hpp"
 #include "sim/check/history.hpp"
-#include "sim/check/open_transactions.hpp"
-#include "sim/check/positions.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/host/host.hpp"
 #include "sim/measure/names.hpp"
+#include "sim/verdict/open_transactions.hpp"
+#include "sim/verdict/positions.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/workload/producer_driver.hpp"
 
 namespace kafkasim::sim {

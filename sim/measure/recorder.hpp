@@ -35,7 +35,8 @@ class Recorder {
   /// What that name was just before the entry acted; none when nobody asked for it.
   std::optional<Value> before_entry(const std::string& key, std::size_t entry, bool end) const;
 
-  friend bool operator==(const Recorder& a, const Recorder& b) {
+  template <std::same_as<Recorder> Self>  // a template, so that only the tests that compare compile it
+  friend bool operator==(const Self& a, const Self& b) {
     return a.series_ == b.series_ && a.parted_ == b.parted_ && a.grown_until_ == b.grown_until_;
   }
   FIELDS(series_, parted_, grown_until_)

@@ -1,13 +1,13 @@
 #include "sim/plot/columns.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 
 #include "core/base/invariant.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/utf8.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -28,9 +28,10 @@ const std::string& Csv::text(std::size_t row, std::size_t column) const {
 
 double Csv::number(std::size_t row, std::size_t column) const {
   const std::string& field = text(row, column);
-  double value = 0;
-  const auto [end, error] = std::from_chars(field.data(), field.data() + field.size(), value);
-  const bool whole = error == std::errc{} && end == field.data() + field.size() && !field.empty();
+  // libc++ has no std::from_chars for double. The program never leaves the "C" locale, so strtod is as reliable.
+  char* end = nullptr;
+  const double value = std::strtod(field.c_str(), &end);
+  const bool whole = !field.empty() && end == field.data() + field.size() && std::isfinite(value);
   return whole ? value : std::numeric_limits<double>::quiet_NaN();
 }
 

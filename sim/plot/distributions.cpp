@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "sim/plot/pictures.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

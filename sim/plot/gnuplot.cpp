@@ -9,7 +9,7 @@
 
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

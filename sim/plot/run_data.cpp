@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
+#include "sim/scenario/json_value.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -67,18 +67,11 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   const fs::path from = folder.empty() ? directory : directory / folder;
   RunData run;
   run.folder = folder;
-  std::error_code error;
-  if (fs::is_regular_file(from / "result.json", error)) {
-    const auto document = nlohmann::json::parse(read_file(from / "result.json"), nullptr, false);
-    const auto text = [&](const char* key) {
-      const auto found = document.is_object() ? document.find(key) : document.end();
-      return found != document.end() && found->is_string() ? found->get<std::string>() : "";
-    };
-    run.told = document.is_object() && document.contains("scenario");
-    run.scenario = text("scenario");
-    run.variant = text("variant");
-    run.version = text("version");
-  }
+  const JsonValue document = read_json(from / "result.json");
+  run.told = static_cast<bool>(document["scenario"]);
+  run.scenario = document["scenario"].string();
+  run.variant = document["variant"].string();
+  run.version = document["version"].string();
   run.lag = read_csv(from / "series" / "lag.csv");
   run.throughput = read_csv(from / "series" / "throughput.csv");
   run.latency = read_csv(from / "series" / "latency.csv");

@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "sim/plot/pictures.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -38,4 +38,9 @@ std::string read_file(const std::filesystem::path& path) {
   return text;
 }
 
+JsonValue read_json(const std::filesystem::path& file) {
+  std::error_code error;
+  return std::filesystem::is_regular_file(file, error) ? JsonValue::parse(read_file(file)) : JsonValue{};
+}
+
 }  // namespace kafkasim::sim

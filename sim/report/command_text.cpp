@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -7,7 +7,7 @@
 #include <numeric>
 #include <string_view>
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -5,17 +5,17 @@
 #include "core/base/invariant.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/pause_parts.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/artefacts.hpp"
-#include "sim/report/chronicle.hpp"
 #include "sim/report/hgrm.hpp"
 #include "sim/report/json_writer.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/observers.hpp"
 #include "sim/report/page/recorder.hpp"
 #include "sim/report/series.hpp"
 #include "sim/report/story_parts.hpp"
 #include "sim/report/trace_log.hpp"
 #include "sim/simulation.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -4,13 +4,13 @@
 
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
-#include "sim/check/aborted_reads.hpp"
 #include "sim/check/outages.hpp"
 #include "sim/check/pauses.hpp"
-#include "sim/check/positions.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/measure/names.hpp"
 #include "sim/simulation.hpp"
+#include "sim/verdict/aborted_reads.hpp"
+#include "sim/verdict/positions.hpp"
 #include "sim/workload/producer_driver.hpp"
 #include "sim/workload/queue_steps.hpp"
 
@@ -451,5 +451,8 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.simulated = simulation.now() - kStart;
   return result;
 }
+
+Result::Result() = default;
+DEFINE_SPECIAL_MEMBERS(Result)
 
 }  // namespace kafkasim::sim

@@ -9,14 +9,15 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "sim/check/latency_split.hpp"
 #include "sim/check/pause_parts.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/measure/evaluate.hpp"
-#include "sim/report/lag_meter.hpp"
+#include "sim/record/lag_meter.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/verdict/verdict.hpp"
 
 namespace kafkasim::sim {
 
@@ -202,6 +203,9 @@ struct PartitionFigures {
 };
 
 struct Result {
+  Result();
+  SPECIAL_MEMBERS(Result);
+
   std::string scenario, question, about, file, variant, kafka;  // question, about and file: not in the document
   std::vector<Trait> traits;                                    // the same
   std::uint64_t seed = 1;

@@ -251,7 +251,11 @@ void ResultDirectory::put_in_place(bool replace) {
   }
   write_file(staging_ / FileList::kName, next.text());
   // Before an earlier result goes the new one must be on the disk.
+#ifdef __linux__
   if (!old.files.empty()) syncfs(lock.file());
+#else
+  if (!old.files.empty()) sync();
+#endif
   fs::rename(staging_, directory_ / kReady);
   published_ = true;
   install(directory_);

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "sim/report/json_writer.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/result.hpp"
 #include "sim/report/version.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,9 +1,9 @@
 #include "sim/report/run_folders.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "sim/report/artefacts.hpp"
+#include "sim/scenario/json_value.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -20,13 +20,8 @@ bool is_run(const fs::path& folder) {
 // As run.json names them; releases before it are looked through.
 std::vector<std::string> named_runs(const fs::path& directory) {
   std::vector<std::string> names;
-  std::error_code error;
-  if (!fs::is_regular_file(directory / "run.json", error)) return names;
-  const auto document = nlohmann::json::parse(read_file(directory / "run.json"), nullptr, false);
-  const auto runs = document.is_object() ? document.find("runs") : document.end();
-  if (!document.is_object() || runs == document.end() || !runs->is_array()) return names;
-  for (const auto& run : *runs)
-    if (run.is_string() && is_run(directory / run.get<std::string>())) names.push_back(run.get<std::string>());
+  for (const std::string& run : read_json(directory / "run.json")["runs"].strings())
+    if (is_run(directory / run)) names.push_back(run);
   return names;
 }
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "sim/fault/timeline.hpp"
-#include "sim/report/number_text.hpp"
-#include "sim/report/serving.hpp"
+#include "sim/record/serving.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
 

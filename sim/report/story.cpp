@@ -6,11 +6,11 @@
 #include <tuple>
 
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/report/story_parts.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 
 namespace kafkasim::sim {

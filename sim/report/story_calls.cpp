@@ -2,11 +2,11 @@
 #include <algorithm>
 
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/report/story_parts.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/producer_driver.hpp"
 

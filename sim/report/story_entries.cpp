@@ -4,13 +4,13 @@
 
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/scenario/kafka_settings.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/drivers.hpp"
 

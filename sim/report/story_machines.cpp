@@ -3,13 +3,13 @@
 #include <map>
 #include <set>
 
-#include "sim/check/verdict.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/view.hpp"
 
 namespace kafkasim::sim {

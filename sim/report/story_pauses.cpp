@@ -5,10 +5,10 @@
 
 #include "sim/check/pause_parts.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_parts.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 
 namespace kafkasim::sim {

@@ -8,15 +8,15 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/check/history.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/result.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/report/story_parts.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/consumer_driver.hpp"
 

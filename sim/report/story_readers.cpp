@@ -4,15 +4,15 @@
 #include <set>
 
 #include "sim/check/history.hpp"
-#include "sim/check/verdict.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
 #include "sim/measure/names.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/consumer_driver.hpp"
 

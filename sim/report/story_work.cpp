@@ -4,10 +4,10 @@
 
 #include "sim/check/history.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/story.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 
 namespace kafkasim::sim {

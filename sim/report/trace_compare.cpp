@@ -2,17 +2,15 @@
 
 #include <charconv>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/base/time.hpp"
 #include "sim/kernel/trace.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/scenario/json_value.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 // The number behind a key of an event's line. Keys of ours hold no escaped character and stand before the notes, so
 // that the first hit is the right one.
@@ -93,23 +91,16 @@ void tell_causes(Parting& parting, const std::filesystem::path& path, const std:
   parting.right_causes = lines_of(right, wanted);
 }
 
-Json parsed(const std::string& line) {
-  Json event = Json::parse(line, nullptr, false);
+JsonValue parsed(const std::string& line) {
+  JsonValue event = JsonValue::parse(line);
   if (!event.is_object()) throw OutputError{"no event of a trace: " + line.substr(0, 80)};
   return event;
 }
 
-std::string word(const Json& event, const char* key) {
-  const auto found = event.find(key);
-  return found != event.end() && found->is_string() ? found->get<std::string>() : "";
-}
-
-std::string shown(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
-
 // Of two lists of notes: the first that differs, with its place.
-std::string first_note(const Json& left, const Json& right) {
+std::string first_note(const std::vector<JsonValue>& left, const std::vector<JsonValue>& right) {
   for (std::size_t i = 0; i < left.size() || i < right.size(); ++i) {
-    const std::string a = i < left.size() ? left[i].dump() : "-", b = i < right.size() ? right[i].dump() : "-";
+    const std::string a = i < left.size() ? left[i].text() : "-", b = i < right.size() ? right[i].text() : "-";
     if (a != b) return "note " + std::to_string(i + 1) + ": " + a + " | " + b;
   }
   return "";
@@ -135,37 +126,33 @@ TraceComparison compare_traces(const std::filesystem::path& left, const std::fil
 }
 
 std::string event_text(const std::string& line) {
-  const Json event = parsed(line);
+  const JsonValue event = parsed(line);
   std::string text;
-  if (const auto at = event.find("t"); at != event.end() && at->is_number_integer())
-    text = seconds_text(Duration{at->get<std::int64_t>()}) + " s";
-  if (const std::string where = word(event, "at"); !where.empty()) text += "  " + where;
-  text += "  " + word(event, "kind");
-  if (const std::string what = word(event, "what"); !what.empty()) text += "  " + what;
-  if (const std::string from = word(event, "from"); !from.empty()) text += " from " + from;
+  if (const auto at = event["t"].unsigned_integer()) text = seconds_text(Duration{*at}) + " s";
+  if (const std::string where = event["at"].string(); !where.empty()) text += "  " + where;
+  text += "  " + event["kind"].string();
+  if (const std::string what = event["what"].string(); !what.empty()) text += "  " + what;
+  if (const std::string from = event["from"].string(); !from.empty()) text += " from " + from;
   std::string notes;
-  if (const auto list = event.find("notes"); list != event.end())
-    for (const Json& note : *list) notes += (notes.empty() ? "" : ", ") + word(note, "note");
+  for (const JsonValue& note : event["notes"].elements()) notes += (notes.empty() ? "" : ", ") + note["note"].string();
   return notes.empty() ? text : text + "  [" + notes + "]";
 }
 
 std::vector<std::string> event_differences(const std::string& left, const std::string& right) {
-  const Json a = parsed(left), b = parsed(right);
+  const JsonValue a = parsed(left), b = parsed(right);
   std::vector<std::string> all;
   const auto add = [&](const std::string& key) {
-    const auto x = a.find(key), y = b.find(key);
+    const JsonValue x = a[key], y = b[key];
     if (key == "notes") {
-      const Json none = Json::array();
-      if (const std::string note = first_note(x == a.end() ? none : *x, y == b.end() ? none : *y); !note.empty())
-        all.push_back(note);
+      if (const std::string note = first_note(x.elements(), y.elements()); !note.empty()) all.push_back(note);
       return;
     }
-    const std::string p = x == a.end() ? "-" : shown(*x), q = y == b.end() ? "-" : shown(*y);
+    const std::string p = x ? x.text() : "-", q = y ? y.text() : "-";
     if (p != q) all.push_back(key + ": " + p + " | " + q);
   };
-  for (const auto& [key, value] : a.items()) add(key);
-  for (const auto& [key, value] : b.items())
-    if (!a.contains(key)) add(key);
+  for (const std::string& key : a.keys()) add(key);
+  for (const std::string& key : b.keys())
+    if (!a[key]) add(key);
   return all;
 }
 

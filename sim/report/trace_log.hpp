@@ -10,6 +10,7 @@
 
 #include "sim/kernel/trace.hpp"
 #include "sim/observer.hpp"
+#include "sim/report/log_sink.hpp"
 
 namespace kafkasim::sim {
 
@@ -51,15 +52,13 @@ class TraceLog : public EventObserver {
 class RunLog : public EventObserver {
  public:
   RunLog(std::ostream& stream, const std::string& level);
-  ~RunLog() override;
   bool watches_events() const override;
   bool watches(std::size_t note_kind) const override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World& world, HostIndex who, const Note& note) override;
 
  private:
-  struct Logger;
-  std::unique_ptr<Logger> logger_;
+  LogSink sink_;
 };
 
 }  // namespace kafkasim::sim

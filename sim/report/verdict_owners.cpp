@@ -1,9 +1,9 @@
 // Who reads what at the end: a small table, where groups are the subject.
 #include <algorithm>
 
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/verdict_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/verdict_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -4,9 +4,9 @@
 #include <set>
 
 #include "sim/report/figure_rows.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/verdict_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

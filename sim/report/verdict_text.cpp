@@ -5,8 +5,8 @@
 #include <map>
 
 #include "sim/report/command_text.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/style.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

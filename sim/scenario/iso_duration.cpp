@@ -6,7 +6,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::int64_t kLongest = 100LL * 365 * 24 * 3600;  // seconds
+constexpr std::int64_t kLongestSeconds = 100LL * 365 * 24 * 3600;  // seconds
 
 struct IsoUnit {
   char letter;
@@ -23,7 +23,7 @@ std::int64_t take_number(std::string_view& text) {
   std::int64_t number = 0;
   for (; digits < text.size() && is_digit(text[digits]); ++digits) {
     number = number * 10 + (text[digits] - '0');
-    if (number > kLongest) return -1;
+    if (number > kLongestSeconds) return -1;
   }
   text.remove_prefix(digits);
   return digits == 0 ? -1 : number;
@@ -59,7 +59,7 @@ std::optional<Duration> read_iso_duration(std::string_view text) {
     const std::int64_t number = take_number(rest);
     const std::int64_t fraction = unit.letter == 'S' ? take_fraction(rest) : 0;
     if (number < 0 || rest.empty() || std::toupper(static_cast<unsigned char>(rest.front())) != unit.letter) continue;
-    if (number > kLongest / unit.seconds) return std::nullopt;
+    if (number > kLongestSeconds / unit.seconds) return std::nullopt;
     span += std::chrono::seconds{number * unit.seconds} + Duration{fraction};
     text = rest.substr(1);
     any = true;

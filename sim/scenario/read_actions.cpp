@@ -47,7 +47,7 @@ void other_entry(ActionReader& in) {
     context.error(node.place, in_quotes(node.text) + " is no 'hold'; only what was kept back can be released");
   else if (in.entry.verb == Verb::heal && other.part != Part::links)
     context.error(node.place, in_quotes(node.text) + " is no fault of links; 'undo' undoes it");
-  else if (other.undo == nullptr)
+  else if (!other.undoable)
     context.error(node.place, in_quotes(node.text) + " is nothing that can be undone");
 }
 

@@ -30,7 +30,7 @@ bool read_sink_topic(Context& context, const Node& node, const MemberSpec& membe
 void read_then(Context& context, const SectionReader& section, const MemberSpec& member, FailureSpec& failure) {
   const Node* node = section.text("then");
   if (node == nullptr) return;
-  static const std::vector<std::pair<std::string, OnRecordFailure>> kWords{
+  static const std::vector<std::pair<std::string, OnRecordFailure>> kFailureWords{
       {"retry", OnRecordFailure::retry},
       {"skip", OnRecordFailure::skip},
       {"crash", OnRecordFailure::crash},
@@ -41,7 +41,7 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   const std::size_t bracket = text.find('(');
   const std::string word{trimmed(text.substr(0, bracket))};
   std::vector<std::string> words;
-  for (const auto& [name, then] : kWords) words.push_back(name);
+  for (const auto& [name, then] : kFailureWords) words.push_back(name);
   const auto found = std::find(words.begin(), words.end(), word);
   const bool names_topic = bracket != std::string_view::npos;
   if (found == words.end() || (names_topic && (word != "dead_letter" || text.back() != ')'))) {
@@ -52,7 +52,7 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
             (meant.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics" : meant));
     return;
   }
-  failure.then = kWords[static_cast<std::size_t>(found - words.begin())].second;
+  failure.then = kFailureWords[static_cast<std::size_t>(found - words.begin())].second;
   if (!names_topic) return;
   Node topic = *node;
   topic.text = trimmed(text.substr(bracket + 1, text.size() - bracket - 2));

@@ -26,7 +26,8 @@ Json words(std::string_view text) {
     const std::size_t blank = text.find(' ');
     const std::string word{text.substr(0, blank)};
     all.push_back(word);
-    if (word.find_first_not_of("0123456789.") == std::string::npos) all.push_back(Json::parse(word));  // kafka: 4.3
+    if (word.find_first_not_of("0123456789.") == std::string::npos)
+      all.push_back(Json::parse(word.data(), word.data() + word.size()));  // kafka: 4.3
     text.remove_prefix(blank == std::string_view::npos ? text.size() : blank + 1);
   }
   return {{"enum", all}};

@@ -1,5 +1,4 @@
-// The verbs of the timeline, one row each: what reads an entry, does it, undoes it and tells of it. The rows stand in
-// sim/verbs.cpp, above the rooms that they name.
+// The verbs of the timeline, one row each: how an entry is read and described. sim/fault/verb_actions.hpp applies it.
 #pragma once
 
 #include <cstddef>
@@ -14,9 +13,7 @@
 namespace kafkasim::sim {
 
 struct Context;
-struct FaultOn;
 struct Field;
-struct World;
 class SectionReader;
 
 /// An entry that is being read: `head` is its verb, `section` what stands beside it.
@@ -41,11 +38,9 @@ struct VerbWords {
 
 struct VerbRow {
   Verb verb;
-  std::string_view name;                      // in scenario files
-  void (*read)(ActionReader&);                // null: there is nothing but targets and `for`
-  bool (*strike)(World&, std::size_t entry);  // null: nothing happens. False: it is not done yet
-  /// `over`: what it had put on machines. Null: it cannot be undone.
-  void (*undo)(World&, std::size_t entry, const std::vector<FaultOn>& over);
+  std::string_view name;        // in scenario files
+  void (*read)(ActionReader&);  // null: there is nothing but targets and `for`
+  bool undoable;
   /// Why the run must keep records that everybody has passed (see sim/keepers.hpp). Null: it need not.
   std::string (*keeps)(const Entry&, const Scenario&);
   int weight;  // in the story: what is heavier stays when there is no room for all

@@ -1,5 +1,5 @@
 #include "sim/report/json_writer.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/answer.hpp"
 
 namespace kafkasim::sim {

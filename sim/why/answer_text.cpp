@@ -1,8 +1,8 @@
 // The answer on the terminal.
 #include <algorithm>
 
-#include "sim/report/number_text.hpp"
 #include "sim/report/story_causes.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/answer.hpp"
 
 namespace kafkasim::sim {

@@ -9,7 +9,7 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "sim/report/chronicle.hpp"
+#include "sim/record/chronicle.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/why/complaint.hpp"
 #include "sim/why/silences.hpp"

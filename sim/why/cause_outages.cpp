@@ -7,7 +7,7 @@
 #include "sim/check/history.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/cause.hpp"
 #include "sim/why/examined.hpp"
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/cause.hpp"
 #include "sim/why/examined.hpp"
 #include "sim/workload/queue_room.hpp"

@@ -6,7 +6,7 @@
 #include "sim/check/pause_parts.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/cause.hpp"
 #include "sim/why/examined.hpp"
 #include "sim/why/failing_records.hpp"

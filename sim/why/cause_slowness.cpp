@@ -10,8 +10,8 @@
 #include "sim/check/latency_split.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/awaited.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/record/awaited.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/cause.hpp"
 #include "sim/why/examined.hpp"
 

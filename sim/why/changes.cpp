@@ -441,10 +441,4 @@ std::vector<Change> changes_for(const Cause& cause, const Complaint& complaint, 
   return all;
 }
 
-std::vector<std::string_view> changeable() {
-  std::vector<std::string_view> all;
-  for (const Row& row : kRows) all.push_back(row.set.substr(0, row.set.find_first_of("=<>")));
-  return all;
-}
-
 }  // namespace kafkasim::sim

@@ -20,7 +20,5 @@ struct Change {
 
 /// Those that fit the cause, the most promising first. None of them is more than a guess before it was tried.
 std::vector<Change> changes_for(const Cause& cause, const Complaint& complaint, const Scenario& scenario);
-/// What any cause may propose to change: "topics.{t}.config.retention.ms".
-std::vector<std::string_view> changeable();
 
 }  // namespace kafkasim::sim

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "core/base/time.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -14,10 +14,10 @@ bool helps(const Trial& trial) { return trial.outcome <= Trial::Outcome::sometim
 
 }  // namespace
 
-Cures find_cures(const TrialPlan& plan, const Result& before, const LateSettings& late, const Complaint& complaint,
-                 const Scenario& scenario, Cause& cause) {
+Cures find_cures(const TrialPlan& plan, const Result& before, const Complaint& complaint, const Scenario& scenario,
+                 Cause& cause) {
   Cures found;
-  found.trials = try_changes(plan, before, late, complaint, changes_for(cause, complaint, scenario));
+  found.trials = try_changes(plan, before, complaint, changes_for(cause, complaint, scenario));
   found.needed = needed_for(plan, before, complaint, cause.to);
   if (std::any_of(found.trials.begin(), found.trials.end(), helps)) return found;
   const bool confirmed = !found.needed.empty() || was_seen(cause) ||
@@ -29,7 +29,7 @@ Cures find_cures(const TrialPlan& plan, const Result& before, const LateSettings
     return std::any_of(found.trials.begin(), found.trials.end(),
                        [&](const Trial& tried) { return tried.change.set == one.set; });
   });
-  std::vector<Trial> tried = try_changes(plan, before, late, complaint, own);
+  std::vector<Trial> tried = try_changes(plan, before, complaint, own);
   std::erase_if(tried, [](const Trial& one) { return !helps(one); });  // nobody had thought of the others
   if (!tried.empty() && !confirmed)
     if (Cause setting = cause_of_setting(tried.front(), scenario)) {

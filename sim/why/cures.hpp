@@ -14,7 +14,7 @@ struct Cures {
 };
 
 /// `cause` becomes the setting that was found to blame where nothing confirms the one that was supposed.
-Cures find_cures(const TrialPlan& plan, const Result& before, const LateSettings& late, const Complaint& complaint,
-                 const Scenario& scenario, Cause& cause);
+Cures find_cures(const TrialPlan& plan, const Result& before, const Complaint& complaint, const Scenario& scenario,
+                 Cause& cause);
 
 }  // namespace kafkasim::sim

@@ -5,11 +5,11 @@
 
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/check/burrow.hpp"
 #include "sim/check/history.hpp"
 #include "sim/host/host.hpp"
 #include "sim/observer.hpp"
 #include "sim/simulation.hpp"
+#include "sim/verdict/burrow.hpp"
 #include "sim/view.hpp"
 #include "sim/why/beliefs.hpp"
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/report/json_writer.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/described_group.hpp"
 
 namespace kafkasim::sim {

@@ -5,8 +5,8 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/measure/evaluate.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/observers.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 
@@ -15,18 +15,15 @@ ExaminedRun::ExaminedRun(std::shared_ptr<const Scenario> scenario)
   ObserverList observers;
   observers.add(lag_);
   observers.add(chronicle_);
-  Waits waits;
-  observers.add(waits);
   simulation_.observe(&observers);
   try {
-    waits.run(simulation_);
+    simulation_.run();
   } catch (const InvariantViolation& broken) {
     throw InvariantViolation{std::string{broken.what()} + "\n  seed " +
                              std::to_string(simulation_.view().scenario().seed) + ", simulated time " +
                              clock_text(simulation_.now()) + ", event " + std::to_string(simulation_.events())};
   }
   simulation_.observe(nullptr);
-  late_ = LateSettings{simulation_, std::move(waits)};
   const View view = simulation_.view();
   verdict_ = judge(view);
   result_ = make_result(simulation_, verdict_, evaluate_expectations(view, verdict_), lag_);

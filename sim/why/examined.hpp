@@ -4,13 +4,12 @@
 #include <memory>
 #include <optional>
 
-#include "sim/check/verdict.hpp"
-#include "sim/report/chronicle.hpp"
-#include "sim/report/lag_meter.hpp"
+#include "sim/record/chronicle.hpp"
+#include "sim/record/lag_meter.hpp"
 #include "sim/report/result.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/simulation.hpp"
-#include "sim/why/late_settings.hpp"
+#include "sim/verdict/verdict.hpp"
 
 namespace kafkasim::sim {
 
@@ -43,7 +42,6 @@ class ExaminedRun {
   explicit ExaminedRun(std::shared_ptr<const Scenario> scenario);
   const Examined& operator*() const { return *examined_; }
   const Examined* operator->() const { return &*examined_; }
-  const LateSettings& late() const { return late_; }
 
  private:
   Simulation simulation_;
@@ -51,7 +49,6 @@ class ExaminedRun {
   Chronicle chronicle_;
   Verdict verdict_;
   Result result_;
-  LateSettings late_;
   std::optional<Examined> examined_;  // when it is over
 };
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

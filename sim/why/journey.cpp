@@ -6,7 +6,7 @@
 #include "core/log/log.hpp"
 #include "sim/check/history.hpp"
 #include "sim/host/host.hpp"
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 #include "sim/workload/producer_driver.hpp"
 #include "sim/world.hpp"

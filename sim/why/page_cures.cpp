@@ -18,7 +18,7 @@ std::string page_cures(std::shared_ptr<const Scenario> scenario, const TrialPlan
     const Harm harm = one.complaint.harm;
     if (one.complaint.number > 0) continue;  // the longest one speaks for it
     Cause cause = one.cause;
-    const auto& [trials, needed] = find_cures(plan, run->result(), run.late(), one.complaint, run->scenario(), cause);
+    const auto& [trials, needed] = find_cures(plan, run->result(), one.complaint, run->scenario(), cause);
     json.begin_object();
     json.key("harm").string(name(harm == Harm::passed ? Harm::skipped : harm));  // as the page's causes have it
     json.key("of").string(one.complaint.of);

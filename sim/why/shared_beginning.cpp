@@ -61,12 +61,4 @@ TriedRun SharedBeginning::struck(std::size_t entry, Instant at, const Complaint&
   return finish_run(stage.run, stage.lag, complaint);
 }
 
-TriedRun SharedBeginning::changed(std::shared_ptr<const Scenario> changed, Instant from, const Complaint& complaint) {
-  Simulation anew{changed};
-  anew.leave_out_latency_parts();
-  Stage stage = before(from);
-  if (!stage.run.change_settings(stages_.at(kStart).run, anew)) return try_run(std::move(changed), complaint);
-  return finish_run(stage.run, stage.lag, complaint);
-}
-
 }  // namespace kafkasim::sim

@@ -1,12 +1,11 @@
-// Runs that differ in one entry of the timeline, or in a setting that nobody asks for at first, are the same until its
-// time comes: what lies before that is run once.
+// Runs that differ in one timeline entry are the same until that entry fires. Their common prefix is simulated once.
 #pragma once
 
 #include <cstddef>
 #include <map>
 #include <memory>
 
-#include "sim/report/lag_meter.hpp"
+#include "sim/record/lag_meter.hpp"
 #include "sim/simulation.hpp"
 #include "sim/why/tried_run.hpp"
 
@@ -23,8 +22,6 @@ class SharedBeginning {
   TriedRun without(std::size_t entry, Instant at, const Complaint& complaint);
   /// Of waiting_for(): the entry strikes at `at`.
   TriedRun struck(std::size_t entry, Instant at, const Complaint& complaint);
-  /// `changed`: the same scenario with another value of a setting that does nothing before `from`.
-  TriedRun changed(std::shared_ptr<const Scenario> changed, Instant from, const Complaint& complaint);
 
  private:
   struct Stage {

@@ -1,14 +1,12 @@
 #include "sim/why/trials.hpp"
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
 
-#include "core/base/invariant.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/ordered_work.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/entries.hpp"
 #include "sim/why/shared_beginning.hpp"
 #include "sim/why/tried_run.hpp"
@@ -78,11 +76,10 @@ class Trials {
         complaint_{complaint},
         had_{complaint.from == kNever ? amount(before, complaint) : (complaint.to - complaint.from).count()} {}
 
-  std::vector<Trial> run(const std::vector<Change>& changes, const LateSettings& late) {
-    const TriedRun unchanged{before_, had_, late};
+  std::vector<Trial> run(const std::vector<Change>& changes) {
     std::vector<Wanted> wanted;
     for (const Change& change : changes)
-      if (!change.in_force) wanted.push_back({&change.set, plan_.seed, &unchanged});
+      if (!change.in_force) wanted.push_back({&change.set, plan_.seed});
     std::vector<std::optional<TriedRun>> first;
     if (!results(wanted, first)) return {};
     std::vector<Trial> trials;
@@ -115,51 +112,16 @@ class Trials {
     return run_ordered(count, plan_.jobs, {work, [](std::size_t) { return true; }, plan_.go_on});
   }
 
-  // A run with a change; `before`: the one with that seed and without it.
+  // A run with one changed setting.
   struct Wanted {
     const std::string* set;
     std::uint64_t seed;
-    const TriedRun* before;
-    Instant from() const { return before->late.from(*set); }
   };
 
-  // All of them, in their order. Who does nothing at all has the result that is there.
+  // Fills `out` in the order of `wanted`. Returns false if the user interrupted the runs.
   bool results(const std::vector<Wanted>& wanted, std::vector<std::optional<TriedRun>>& out) const {
     out.resize(wanted.size());
-    std::vector<std::vector<std::size_t>> pieces;
-    std::map<std::uint64_t, std::vector<std::size_t>> late;  // by seed
-    for (std::size_t i = 0; i < wanted.size(); ++i) {
-      const Instant from = wanted[i].from();
-      if (from == kStart)
-        pieces.push_back({i});
-      else if (from < kNever)
-        late[wanted[i].seed].push_back(i);
-      else if (planned(plan_, *wanted[i].set, wanted[i].seed))
-        out[i] = *wanted[i].before;
-    }
-    // Those that share their beginning are done by one thread, unless others had nothing to do then.
-    const std::size_t lanes = std::max<std::size_t>(1, plan_.jobs / std::max<std::size_t>(1, late.size()));
-    for (const auto& [seed, all] : late)
-      for (std::size_t lane = 0; lane < std::min(lanes, all.size()); ++lane) {
-        pieces.emplace_back();
-        for (std::size_t i = lane; i < all.size(); i += lanes) pieces.back().push_back(all[i]);
-      }
-    return each(pieces.size(), [&](std::size_t piece) { run_piece(wanted, pieces[piece], out); });
-  }
-
-  void run_piece(const std::vector<Wanted>& wanted, const std::vector<std::size_t>& piece,
-                 std::vector<std::optional<TriedRun>>& out) const {
-    const std::uint64_t seed = wanted[piece.front()].seed;
-    if (piece.size() == 1) {
-      out[piece.front()] = result(*wanted[piece.front()].set, seed);
-      return;
-    }
-    std::optional<Scenario> unchanged = planned(plan_, "", seed);
-    INVARIANT(unchanged.has_value(), "a scenario that was run is there");
-    SharedBeginning beginning{std::make_shared<const Scenario>(std::move(*unchanged))};
-    for (const std::size_t i : piece)
-      if (std::optional<Scenario> changed = planned(plan_, *wanted[i].set, seed))
-        out[i] = beginning.changed(std::make_shared<const Scenario>(std::move(*changed)), wanted[i].from(), complaint_);
+    return each(wanted.size(), [&](std::size_t i) { out[i] = result(*wanted[i].set, wanted[i].seed); });
   }
 
   // Nothing when the scenario does not take the change.
@@ -267,7 +229,7 @@ class Trials {
     for (Trial& trial : trials)
       for (std::size_t i = 0; helped(trial) && i < harmed.size(); ++i) {
         pairs.emplace_back(&trial, i);
-        wanted.push_back({&trial.change.set, harmed[i].first, &harmed[i].second});
+        wanted.push_back({&trial.change.set, harmed[i].first});
       }
     std::vector<std::optional<TriedRun>> after;
     if (!results(wanted, after)) return false;
@@ -333,9 +295,9 @@ std::vector<std::string> needed_for(const TrialPlan& plan, const Result& before,
   return names;
 }
 
-std::vector<Trial> try_changes(const TrialPlan& plan, const Result& before, const LateSettings& late,
-                               const Complaint& complaint, const std::vector<Change>& changes) {
-  return Trials{plan, before, complaint}.run(changes, late);
+std::vector<Trial> try_changes(const TrialPlan& plan, const Result& before, const Complaint& complaint,
+                               const std::vector<Change>& changes) {
+  return Trials{plan, before, complaint}.run(changes);
 }
 
 }  // namespace kafkasim::sim

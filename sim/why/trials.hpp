@@ -8,7 +8,6 @@
 
 #include "sim/report/result.hpp"
 #include "sim/why/changes.hpp"
-#include "sim/why/late_settings.hpp"
 
 namespace kafkasim::sim {
 
@@ -58,8 +57,8 @@ bool spared(const Complaint& complaint, std::int64_t had, std::int64_t left);
 std::vector<std::string> needed_for(const TrialPlan& plan, const Result& before, const Complaint& complaint,
                                     Instant harmed);
 
-/// In the order of the changes. Empty when it was stopped. `late`: of the run `before`.
-std::vector<Trial> try_changes(const TrialPlan& plan, const Result& before, const LateSettings& late,
-                               const Complaint& complaint, const std::vector<Change>& changes);
+/// In the order of the changes. Empty when it was stopped.
+std::vector<Trial> try_changes(const TrialPlan& plan, const Result& before, const Complaint& complaint,
+                               const std::vector<Change>& changes);
 
 }  // namespace kafkasim::sim

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "sim/measure/evaluate.hpp"
-#include "sim/report/lag_meter.hpp"
+#include "sim/record/lag_meter.hpp"
 #include "sim/report/observers.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/simulation.hpp"
@@ -12,32 +12,11 @@
 
 namespace kafkasim::sim {
 
-namespace {
-
-TriedRun judged(const Simulation& over, const LagMeter& lag, const Complaint& complaint) {
-  const View view = over.view();
-  const Verdict verdict = judge(view);
-  TriedRun run{make_result(over, verdict, evaluate_expectations(view, verdict), lag)};
-  run.left = amount(view, run.result, complaint);
-  return run;
-}
-
-}  // namespace
-
 TriedRun try_run(std::shared_ptr<const Scenario> scenario, const Complaint& complaint) {
   Simulation simulation{std::move(scenario)};
   simulation.leave_out_latency_parts();
   LagMeter lag{simulation.world()};
-  Waits waits;
-  ObserverList observers;
-  observers.add(lag);
-  observers.add(waits);
-  simulation.observe(&observers);
-  waits.run(simulation);
-  simulation.observe(nullptr);
-  TriedRun run = judged(simulation, lag, complaint);
-  run.late = LateSettings{simulation, std::move(waits)};
-  return run;
+  return finish_run(simulation, lag, complaint);
 }
 
 TriedRun finish_run(Simulation& simulation, LagMeter& lag, const Complaint& complaint) {
@@ -46,7 +25,11 @@ TriedRun finish_run(Simulation& simulation, LagMeter& lag, const Complaint& comp
   simulation.observe(&observers);
   simulation.run();
   simulation.observe(nullptr);
-  return judged(simulation, lag, complaint);
+  const View view = simulation.view();
+  const Verdict verdict = judge(view);
+  TriedRun run{make_result(simulation, verdict, evaluate_expectations(view, verdict), lag)};
+  run.left = amount(view, run.result, complaint);
+  return run;
 }
 
 std::optional<Scenario> planned(const TrialPlan& plan, const std::string& set, std::uint64_t seed) {

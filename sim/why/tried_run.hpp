@@ -9,7 +9,6 @@
 
 #include "sim/report/result.hpp"
 #include "sim/why/complaint.hpp"
-#include "sim/why/late_settings.hpp"
 
 namespace kafkasim::sim {
 
@@ -20,7 +19,6 @@ struct TrialPlan;
 struct TriedRun {
   Result result;
   std::int64_t left = 0;  // of the harm that is asked about
-  LateSettings late{};    // of a run from the start
 };
 TriedRun try_run(std::shared_ptr<const Scenario> scenario, const Complaint& complaint);
 /// The same of a run that is under way; `lag` has watched it so far.

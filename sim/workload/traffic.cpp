@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/multiprecision/cpp_bin_float.hpp>
 #include <charconv>
 
 #include "core/base/invariant.hpp"
+#include "sim/kernel/quantile_table.hpp"
 #include "sim/kernel/wide.hpp"
 
 namespace kafkasim::sim {
@@ -143,20 +143,8 @@ std::uint64_t index_word(std::uint64_t seed, std::int64_t index) {
 
 KeyModel::KeyModel(const KeySpec& spec, std::uint64_t seed) : spec_{spec}, seed_{seed} {
   if (spec_.kind != KeySpec::Kind::zipf) return;
-  // P(k) is proportional to 1 / (k+1)^s; thresholds are exact to 2^-64, computed once with 50 digits.
-  using Real = boost::multiprecision::cpp_bin_float_50;
-  const Real exponent = Real{spec_.shape.numerator} / Real{spec_.shape.denominator};
-  std::vector<Real> weights;
-  Real total = 0;
-  for (std::int64_t k = 1; k <= spec_.keys; ++k) weights.push_back(total += pow(Real{k}, -exponent));
-  auto thresholds = std::make_shared<std::vector<std::uint64_t>>();
-  const Real scale = ldexp(Real{1}, 64);
-  for (const Real& weight : weights) {
-    const Real threshold = floor(weight / total * scale);
-    thresholds->push_back(threshold >= scale ? ~std::uint64_t{0} : static_cast<std::uint64_t>(threshold));
-  }
-  thresholds->back() = ~std::uint64_t{0};
-  cumulative_ = std::move(thresholds);
+  cumulative_ = std::make_shared<std::vector<std::uint64_t>>(
+      zipf_thresholds(spec_.keys, spec_.shape.numerator, spec_.shape.denominator));
 }
 
 std::int64_t KeyModel::number(std::int64_t index) const {

@@ -1,10 +1,6 @@
 # Speed, not correctness: built on request (add_subdirectory from the tests), never run by the test programs.
-file(GLOB_RECURSE BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-add_executable(kafkasim_bench ${BENCH_SOURCES})
-target_link_libraries(kafkasim_bench PRIVATE kafkasim_all ${ALLOCATOR})
-target_compile_options(kafkasim_bench PRIVATE $<$<CONFIG:Release>:-O2>)
-target_precompile_headers(kafkasim_bench REUSE_FROM kafkasim_sim)
-target_compile_definitions(kafkasim_bench PRIVATE KAFKASIM_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+kafkasim_executable(kafkasim_bench)
+target_sources(kafkasim_bench PRIVATE lane.cpp main.cpp phold.cpp pieces.cpp workloads.cpp)
 # Where Debian's libns3-dev is installed: ns-3's best scheduler on the same events. (Its .pc file wants more than is there.)
 find_path(NS3_INCLUDE ns3/priority-queue-scheduler.h)
 find_library(NS3_CORE ns3-core)

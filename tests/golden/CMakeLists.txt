@@ -1,18 +1,12 @@
-# Recorded cases of Kafka's own classes, judged case by case: kafkasim_golden [FILE...] [--skipped].
-find_package(nlohmann_json REQUIRED)
-file(GLOB GOLDEN_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-add_executable(kafkasim_golden ${GOLDEN_SOURCES})
-target_link_libraries(kafkasim_golden PRIVATE kafkasim_system nlohmann_json::nlohmann_json)
-target_precompile_headers(kafkasim_golden REUSE_FROM kafkasim_core)
-target_compile_definitions(kafkasim_golden PRIVATE KAFKASIM_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-set_target_properties(kafkasim_golden PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
+# Recorded answers of Kafka's own classes, checked case by case: kafkasim_golden [FILE...] [--skipped].
+kafkasim_executable(kafkasim_golden)
+target_link_libraries(kafkasim_golden PRIVATE nlohmann_json::nlohmann_json)
+kafkasim_sources(kafkasim_golden PCH world
+  SOURCES adapters.cpp assignor_sequences.cpp assignors.cpp compaction.cpp consumer.cpp controller.cpp
+    controller_cases.cpp delayed.cpp election.cpp epoch_cache.cpp group_script.cpp isr_hw.cpp list_offsets.cpp main.cpp
+    member_words.cpp placement.cpp producer_sender_cases.cpp replicas.cpp truncation.cpp
+  SOURCES classic_group.cpp member_script.cpp offsets.cpp producer_sender.cpp producer_state.cpp retention.cpp
+  SOURCES producer.cpp
+  SOURCES producer_transactions.cpp
+  SOURCES txn_coordinator.cpp)
 add_test(NAME kafkasim_golden COMMAND kafkasim_golden)
-# Two batches; files whose local names repeat go to different ones, or to none.
-set_target_properties(kafkasim_golden PROPERTIES UNITY_BUILD_MODE GROUP)
-foreach(source IN LISTS GOLDEN_SOURCES)
-  if(source MATCHES "/(classic_group|member_script|offsets|producer_sender|producer_state|retention)\\.cpp$")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP apart)
-  elseif(NOT source MATCHES "/(producer|producer_transactions|txn_coordinator)\\.cpp$")
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP together)
-  endif()
-endforeach()

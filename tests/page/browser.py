@@ -1,23 +1,37 @@
 """One Chromium for all pages."""
 from __future__ import annotations
 
+import importlib.util
+import os
 import pathlib
+import shutil
+import sys
 import time
 from typing import Any
 
-from selenium import webdriver
-from selenium.webdriver.chrome.service import Service
-from selenium.webdriver.common.action_chains import ActionChains
+CHROMIUM, DRIVER = shutil.which("chromium"), shutil.which("chromedriver")
+if not (CHROMIUM and DRIVER and importlib.util.find_spec("selenium")):
+    print("Skipped: this test needs chromium, chromedriver and Selenium.")
+    sys.exit(77)
+else:
+    from selenium import webdriver
+    from selenium.webdriver.chrome.service import Service
+    from selenium.webdriver.common.action_chains import ActionChains
+
+FLAGS = ("--headless=new", "--disable-gpu", "--hide-scrollbars", "--disable-dev-shm-usage", "--disable-quic",
+         "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync")
 
 
 class Browser:
     def __init__(self) -> None:
         options = webdriver.ChromeOptions()
-        for flag in ("--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--disable-dev-shm-usage"):
+        for flag in FLAGS:
             options.add_argument(flag)
-        options.binary_location = "/usr/bin/chromium"
+        if os.geteuid() == 0:  # Chromium's sandbox refuses to run as root
+            options.add_argument("--no-sandbox")
+        options.binary_location = CHROMIUM
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-        self.driver = webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
+        self.driver = webdriver.Chrome(service=Service(DRIVER), options=options)
         self.driver.set_page_load_timeout(60)
 
     def __enter__(self) -> Browser:

@@ -2,12 +2,13 @@
 """Pages in a real browser: every lesson and one recording of each kind opens, fits and says what the result says.
 
 Usage: pages.py PROGRAM SCENARIOS               all of them
-       pages.py PROGRAM SCENARIOS --some        a third, another one for each commit, and those of which more is known
+       pages.py PROGRAM SCENARIOS --some        those in SAYS, and a sample that changes with the commit
        pages.py PROGRAM SCENARIOS WORD...       only files with one of these words; prints how long each page took
 """
 from __future__ import annotations
 
 import json
+import os
 import pathlib
 import re
 import resource
@@ -63,7 +64,8 @@ def pages_of(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
 def some_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]:
     head = subprocess.run(["git", "-C", str(root), "rev-parse", "HEAD"], capture_output=True, text=True)
     turn = int(head.stdout[:8] or "0", 16)
-    return [file for i, file in enumerate(files) if (i + turn) % 3 == 0 or file.stem in SAYS]
+    stride = 3 if "KAFKASIM_LONG" in os.environ else 24
+    return [file for i, file in enumerate(files) if (i + turn) % stride == 0 or file.stem in SAYS]
 
 
 def build(program: str, scenario: pathlib.Path, page: pathlib.Path) -> list[dict[str, Any]]:

@@ -14,8 +14,11 @@ struct Unpacked {
     std::string name = (fs::temp_directory_path() / "kafkasim-released-XXXXXX").string();
     REQUIRE(mkdtemp(name.data()) != nullptr);
     folder = name;
-    const std::string packed = KAFKASIM_SOURCE_DIR "/tests/released/0.1.0.tar.xz";
-    REQUIRE(std::system(("tar -xJf '" + packed + "' -C '" + name + "'").c_str()) == 0);
+    for (const char* file : {"0.1.0.tar.xz", "881f1ef.tar.xz"}) {
+      const std::string command =
+          "tar -xJf '" KAFKASIM_SOURCE_DIR "/tests/released/" + (file + ("' -C '" + name + "'"));
+      REQUIRE(std::system(command.c_str()) == 0);
+    }
   }
   ~Unpacked() {
     std::error_code ignored;

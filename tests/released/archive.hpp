@@ -1,4 +1,4 @@
-// What the first released version shipped, accepted and wrote, unpacked for as long as the tests run.
+// The files that the released commits shipped and wrote, unpacked while the tests run.
 #pragma once
 
 #include <filesystem>
@@ -8,7 +8,8 @@
 
 namespace kafkasim::sim::released {
 
-/// scenarios/: its scenario files. result/: a directory that it wrote, of the scenario in tests/released/result.yaml.
+/// Holds scenarios/ and result/ of commit 742b939, and the same two folders of commit 881f1ef below 881f1ef/. A result
+/// directory is the output of that commit for tests/released/result.yaml.
 const std::filesystem::path& archive();
 
 inline std::string text_of(const std::filesystem::path& path) {

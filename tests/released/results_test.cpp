@@ -53,6 +53,7 @@ std::set<std::string> columns(const fs::path& file) {
 }
 
 std::string result() { return (archive() / "result").string(); }
+std::string later_result() { return (archive() / "881f1ef" / "result").string(); }
 const std::string kScenario = KAFKASIM_SOURCE_DIR "/tests/released/result.yaml";
 
 // A directory of today's program, of the same scenario.
@@ -88,7 +89,8 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 }
 
 TEST_CASE("released: every field of result.json is there, of the same kind", "[released]") {
-  const auto released = nlohmann::json::parse(text_of(result() + "/acks-all/result.json"));
+  const std::string directory = GENERATE(result(), later_result());
+  const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
   std::set<std::string> wanted, there;
   fields(released, "", wanted);
@@ -103,9 +105,10 @@ TEST_CASE("released: every field of result.json is there, of the same kind", "[r
 }
 
 TEST_CASE("released: every file and column of a result directory is there", "[released]") {
+  const std::string directory = GENERATE(result(), later_result());
   std::size_t tables = 0;
-  for (const auto& entry : fs::recursive_directory_iterator(result())) {
-    const std::string name = fs::relative(entry.path(), result()).string();
+  for (const auto& entry : fs::recursive_directory_iterator(directory)) {
+    const std::string name = fs::relative(entry.path(), directory).string();
     if (entry.path().extension() == ".svg" || entry.path().extension() == ".png") continue;
     INFO(name);
     CHECK(fs::exists(fs::path{fresh()} / name));
@@ -113,7 +116,20 @@ TEST_CASE("released: every file and column of a result directory is there", "[re
     ++tables;
     CHECK(missing(columns(entry.path()), columns(fs::path{fresh()} / name)) == "");
   }
-  CHECK(tables == 6);
+  CHECK(tables >= 6);
+}
+
+TEST_CASE("released: every command opens a result directory of 881f1ef", "[released]") {
+  const std::string copy = (archive() / "opened").string(), again = (archive() / "again").string();
+  fs::copy(later_result(), copy, fs::copy_options::recursive);
+  CHECK(testing::type({"plot", copy}).code == exit_code::holds);
+  CHECK(fs::exists(copy + "/acks-all/lag.svg"));
+  CHECK(testing::type({"report", copy, "--cures"}).code == exit_code::holds);
+  CHECK_THAT(text_of(copy + "/report.html"), Catch::Contains("checkout"));
+  // One expectation of the scenario fails on purpose.
+  CHECK(testing::type({"run", copy, "--quiet", "--out", again}).code == exit_code::fails);
+  CHECK(testing::type({"compare", copy, again}).code != exit_code::usage);
+  CHECK(testing::type({"run", kScenario, "--quiet", "--out", copy}).code == exit_code::fails);
 }
 
 TEST_CASE("released: commands, flags and exit statuses", "[released]") {
@@ -156,6 +172,17 @@ TEST_CASE("released: commands, flags and exit statuses", "[released]") {
            Row{0, "names"},
            Row{0, "assign range --topic t:3 --topic u:2 --member a --member b:t+u"},
            Row{0, "assign roundrobin --topic t:3 --member a"},
+           // These came with 881f1ef.
+           Row{0, "run @holds.yaml --story all --figures all --report @page.html --cures"},
+           Row{0, "run @written"},
+           Row{0, "report @written"},
+           Row{0, "why acks-and-a-leader-crash lost --variant acks-1 --of checkout --seed 1 --seeds 0 --jobs 1 --json"},
+           Row{0, "state a-member-crashes --at 5s --group billing --seed 2 --set duration=60s --json"},
+           Row{1, "explore one-crash-three-promises --crash biller --variant at-least-once --seed 1 --jobs 2 --json"},
+           Row{0, "drill --list"},
+           Row{0, "list acks"},
+           Row{0, "assign sticky --topic t:3 --member a --join b"},
+           Row{2, "import @nothing.properties"},
            Row{2, "assign nobody --topic t:3 --member a"},
        }) {
     INFO(row.typed);

@@ -67,7 +67,8 @@ std::string broken_lines(const std::string& file, std::uint64_t seed) {
 TEST_CASE("released: every scenario file is read without a word", "[released]") {
   std::vector<std::string> arguments{"check"};
   for (const std::string& file : files_in("scenarios")) arguments.push_back((archive() / file).string());
-  CHECK(arguments.size() > 100);
+  for (const std::string& file : files_in("881f1ef/scenarios")) arguments.push_back((archive() / file).string());
+  CHECK(arguments.size() > 400);
   for (const char* file : {"everything.yaml", "measures.yaml", "verbs.yaml"})
     arguments.push_back(std::string{KAFKASIM_SOURCE_DIR "/tests/released/"} + file);
   const testing::Typed checked = testing::type(arguments);
@@ -85,10 +86,19 @@ TEST_CASE("released: every measured name answers in each of its forms", "[releas
 TEST_CASE("released: what the scenarios expect holds", "[released]") {
   std::string broken;
   for (const std::string& file : files_in("scenarios")) {
+    if (!testing::in_sample(file, 8)) continue;
     if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file)) broken += broken_lines(file, 0);
     Stream draw = stream(1, "released/" + file);
     if (draw.below(8) == 0) broken += broken_lines(file, 1 + draw.below(20));
   }
+  CHECK(broken == "");
+}
+
+// A long run checks all files. Other runs check a sample that changes with the commit.
+TEST_CASE("released: the expectations in the scenarios of 881f1ef hold", "[released]") {
+  std::string broken;
+  for (const std::string& file : files_in("881f1ef/scenarios"))
+    if (testing::in_sample(file, 32)) broken += broken_lines(file, 0);
   CHECK(broken == "");
 }
 

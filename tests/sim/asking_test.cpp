@@ -28,12 +28,9 @@ std::string fingerprint_of(std::shared_ptr<const Scenario> scenario) {
   return run.fingerprint().hex();
 }
 
-/// A quarter of the lessons, another one for each commit, which tests/run tells.
 std::vector<std::string> some_lessons() {
-  const char* const commit = std::getenv("KAFKASIM_COMMIT");
-  const std::string salt = commit == nullptr ? "" : commit;
   std::vector<std::string> files = testing::shipped_scenarios();
-  std::erase_if(files, [&](const std::string& file) { return std::hash<std::string>{}(salt + file) % 4 != 0; });
+  std::erase_if(files, [&](const std::string& file) { return !testing::in_sample(file, 8); });
   return files;
 }
 

@@ -1,19 +1,12 @@
 // Each member of a running state shows in its hash, in its print and in every comparison above it.
 #include <boost/core/demangle.hpp>
-#include <functional>
 #include <set>
 #include <typeinfo>
 
 #include "sim/kernel/state_kinds.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
-
-// One function for each class of the whole state, all run once: optimizing them takes minutes.
-#ifdef __clang__
-#pragma clang optimize off
-#else
-#pragma GCC optimize("O0")
-#endif
+#include "tests/support/simulation_state.hpp"
 
 namespace kafkasim::sim::state_whole_test {
 namespace {
@@ -41,16 +34,23 @@ class Probe {
   Probe(Simulation& changed, const Simulation& twin) : changed_{changed}, twin_{twin} {}
 
   void look() {
-    REQUIRE(Simulation::first_difference(changed_, twin_) == "");
-    hash_ = changed_.state_hash();
-    REQUIRE(twin_.state_hash() == hash_);
+    REQUIRE(state_difference(changed_, twin_) == "");
+    hash_ = state_hash(changed_);
+    text_ = state_text(twin_);
+    REQUIRE(state_hash(twin_) == hash_);
     walk(changed_.world(), twin_.world(), "World");
-    CHECK(changed_.state_hash() == hash_);
+    CHECK(state_hash(changed_) == hash_);
   }
   std::size_t members() const { return seen_.size(); }
   const std::string& unnoticed() const { return unnoticed_; }
 
  private:
+  struct Compared {
+    const void* value;
+    const void* twin;
+    bool (*equal)(const void*, const void*);  // null if the class has no operator==
+  };
+
   template <class T>
   void walk(const T& value, const T& twin, const std::string& name) {
     if constexpr (state::Fielded<T>) {
@@ -73,28 +73,29 @@ class Probe {
     } else if constexpr (state::Range<T>) {
       walk_elements(value, twin, name);
     } else if constexpr (requires { value.first; }) {
-      walk(value.first, twin.first, name + " first");
-      walk(value.second, twin.second, name + " second");
+      walk(value.first, twin.first, joined(name, " first"));
+      walk(value.second, twin.second, joined(name, " second"));
     }
   }
 
   template <class T>
   void walk_members(const T& value, const T& twin) {
     std::vector<const void*> others;
-    twin.each_field([&](std::string_view, const auto& part) { others.push_back(&part); });
-    const std::string name = boost::core::demangle(typeid(T).name());
-    if constexpr (std::equality_comparable<T>) {
-      if (classes_.insert(name).second && !(value == twin)) unnoticed_ += name + ": equal ones compare different\n";
-      above_.emplace_back([&value, &twin] { return value == twin; });
-    }
+    twin.each_field([&](std::string_view, const auto& part) { remember(others, &part); });
+    Compared compared{&value, &twin, nullptr};
+    if constexpr (std::equality_comparable<T>)
+      compared.equal = [](const void* a, const void* b) {
+        return *static_cast<const T*>(a) == *static_cast<const T*>(b);
+      };
+    const std::string name = enter(typeid(T), compared);
     std::size_t next = 0;
     value.each_field([&]<class Part>(std::string_view member, const Part& part) {
       const auto* other = static_cast<const Part*>(others[next++]);
       // What is only worked out for the visitor cannot be changed.
       const auto at = reinterpret_cast<std::uintptr_t>(&part), begin = reinterpret_cast<std::uintptr_t>(&value);
-      if (at >= begin && at < begin + sizeof(T)) walk(part, *other, name + "::" + std::string{member});
+      if (at >= begin && at < begin + sizeof(T)) walk(part, *other, joined(name, "::", member));
     });
-    if constexpr (std::equality_comparable<T>) above_.pop_back();
+    above_.pop_back();
   }
 
   template <class T>
@@ -104,9 +105,9 @@ class Probe {
       int left = 3;
       for (auto at = value.begin(); at != value.end() && left > 0; ++at, ++other, --left) {
         if constexpr (state::Map<T>)
-          walk(at->second, other->second, name + "[]");
+          walk(at->second, other->second, joined(name, "[]"));
         else
-          walk(*at, *other, name + "[]");
+          walk(*at, *other, joined(name, "[]"));
       }
     }
   }
@@ -117,17 +118,35 @@ class Probe {
     T& open = const_cast<T&>(value);
     const T before = value;
     open = to;
-    if (changed_.state_hash() == hash_) unnoticed_ += name + ": not in the hash\n";
-    if (Simulation::first_difference(changed_, twin_).empty()) unnoticed_ += name + ": not in the print\n";
-    for (const auto& equal : above_)
-      if (equal()) unnoticed_ += name + ": not compared\n";
+    expect_noticed(name);
     open = before;
+  }
+
+  // The templates above are compiled for hundreds of classes. The rest of the work is in these plain functions.
+  [[gnu::noinline]] static void remember(std::vector<const void*>& parts, const void* part) { parts.push_back(part); }
+  [[gnu::noinline]] static std::string joined(const std::string& name, std::string_view a, std::string_view b = {}) {
+    return name + std::string{a} + std::string{b};
+  }
+
+  [[gnu::noinline]] std::string enter(const std::type_info& type, const Compared& compared) {
+    std::string name = boost::core::demangle(type.name());
+    if (compared.equal != nullptr && classes_.insert(name).second && !compared.equal(compared.value, compared.twin))
+      unnoticed_ += name + ": equal ones compare different\n";
+    above_.push_back(compared);
+    return name;
+  }
+
+  [[gnu::noinline]] void expect_noticed(const std::string& name) {
+    if (state_hash(changed_) == hash_) unnoticed_ += name + ": not in the hash\n";
+    if (state_text(changed_) == text_) unnoticed_ += name + ": not in the print\n";
+    for (const Compared& outer : above_)
+      if (outer.equal != nullptr && outer.equal(outer.value, outer.twin)) unnoticed_ += name + ": not compared\n";
   }
 
   Simulation& changed_;
   const Simulation& twin_;
-  std::string hash_;
-  std::vector<std::function<bool()>> above_;  // whether the states around the member still equal their twins
+  std::string hash_, text_;
+  std::vector<Compared> above_;  // the states that contain the current member
   std::set<std::string> classes_, seen_;
   std::string unnoticed_;
 };

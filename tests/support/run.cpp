@@ -1,10 +1,12 @@
 #include "tests/support/run.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
+#include "sim/kernel/random.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/support/catch.hpp"
 
@@ -58,6 +60,14 @@ std::string failures(const Scenario&, Simulation& simulation) {
 std::string run_and_judge(std::shared_ptr<const Scenario> scenario) {
   Simulation simulation{scenario};
   return failures(*scenario, simulation);
+}
+
+bool long_run() { return std::getenv("KAFKASIM_LONG") != nullptr; }
+
+bool in_sample(const std::string& name, std::uint64_t one_in) {
+  if (long_run()) return true;
+  const char* const commit = std::getenv("KAFKASIM_COMMIT");
+  return stream(1, (commit == nullptr ? "" : commit) + name).below(one_in) == 0;
 }
 
 }  // namespace kafkasim::sim::testing

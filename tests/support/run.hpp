@@ -13,6 +13,11 @@ namespace kafkasim::sim::testing {
 /// Scenario files below scenarios/, relative, sorted.
 std::vector<std::string> shipped_scenarios(const std::string& below = "");
 
+/// True under `tests/run --long`.
+bool long_run();
+/// Selects about one name in `one_in`, and other names for each commit. `tests/run --long` selects all names.
+bool in_sample(const std::string& name, std::uint64_t one_in);
+
 /// One Scenario per variant of a shipped file. Any diagnostic fails the test.
 std::vector<std::shared_ptr<const Scenario>> load(const std::string& file, std::uint64_t seed = 0);
 /// The same of a text.

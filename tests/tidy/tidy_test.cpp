@@ -109,11 +109,13 @@ TEST_CASE("the rooms of the world look one way", "[tidy]") {
   // As drawn in sim/README.md; rooms of one floor do not know each other. World, View and observers belong to all who
   // act on them; the other files above the rooms put them together.
   const std::vector<std::set<std::string>> floors = {{"kernel", "scenario"},
-                                                     {"net", "disk", "import"},
+                                                     {"net", "disk", "import", "text"},
                                                      {"host"},
                                                      {"workload"},
                                                      {"fault", "check"},
+                                                     {"verdict"},
                                                      {"measure"},
+                                                     {"record"},
                                                      {"report"},
                                                      {"plot", "why", "explore"},
                                                      {"cli"},
@@ -137,7 +139,7 @@ TEST_CASE("the rooms of the world look one way", "[tidy]") {
       std::smatch parts;
       if (!std::regex_search(line, parts, include) || parts[1] == room + "/") continue;
       const std::string other = parts[1].str();
-      bool allowed = floor_of(room) >= floor_of("report") || (common(parts[2]) && floor_of(room) >= floor_of("host"));
+      bool allowed = floor_of(room) >= floor_of("record") || (common(parts[2]) && floor_of(room) >= floor_of("host"));
       if (!other.empty()) allowed = floor_of(other.substr(0, other.size() - 1)) < floor_of(room);
       if (!allowed) wrong += file.path + ": " + line + "\n";
     }
@@ -183,8 +185,9 @@ TEST_CASE("nothing is left half done", "[tidy]") {
 }
 
 TEST_CASE("the top of the tree holds what the house says", "[tidy]") {
-  const std::set<std::string> rooms = {
-      "core", "sim", "scenarios", "tests", "plots", "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md"};
+  const std::set<std::string> rooms = {"core",           "sim",     "scenarios", "tests",          "plots",
+                                       "docs",           "LICENSE", "README.md", "CMakeLists.txt", "CMakePresets.json",
+                                       "environment.yml"};
   const std::set<std::string> invisible = {"build", "out"};  // as in .gitignore
   for (const auto& entry : fs::directory_iterator(root())) {
     const std::string name = entry.path().filename().string();
@@ -245,6 +248,20 @@ TEST_CASE("no file is too long to be read at one sitting", "[tidy]") {
   for (const SourceFile& file : files_below({"core", "sim", "tests"}, {".cpp", ".hpp"}))  // tables (.inc) may be long
     if (file.lines.size() > 500) found += file.path + ": " + std::to_string(file.lines.size()) + " lines\n";
   CHECK(found == "");
+}
+
+TEST_CASE("every source file is listed in a CMakeLists.txt above it", "[tidy]") {
+  std::string unlisted;
+  for (const SourceFile& file : files_below({"core", "sim", "tests"}, {".cpp"})) {
+    bool listed = false;
+    for (fs::path folder = fs::path{file.path}.parent_path(); !folder.empty(); folder = folder.parent_path()) {
+      const std::string name = " " + fs::path{file.path}.lexically_relative(folder).string();
+      for (const std::string& line : lines_of(root() / folder / "CMakeLists.txt"))
+        listed = listed || line.find(name) != std::string::npos;
+    }
+    if (!listed) unlisted += file.path + "\n";
+  }
+  CHECK(unlisted == "");
 }
 
 TEST_CASE("headers begin with what they are for and are read once", "[tidy]") {

@@ -166,4 +166,6 @@ void Accumulator::release(std::int64_t pool_bytes) {
   INVARIANT(available_ <= config_.buffer_memory, "memory comes back once");
 }
 
+void Accumulator::mute(TopicPartition tp) { muted_.insert(tp); }
+
 }  // namespace kafkasim::core

@@ -3,6 +3,7 @@
 
 #include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -66,7 +67,7 @@ class Accumulator {
   }
   /// ready() says the same until then, as long as no batch joins or leaves a queue.
   Instant ready_until() const { return seen_.ready_until; }
-  void mute(TopicPartition tp) { muted_.insert(tp); }
+  void mute(TopicPartition tp);
   void unmute(TopicPartition tp) {
     if (!muted_.empty()) muted_.erase(tp);
   }
@@ -125,7 +126,10 @@ class Accumulator {
     /// None: null.
     ProducerBatch* last() { return batches.empty() ? nullptr : &batches.back(); }
     const ProducerBatch* last() const { return const_cast<Queue*>(this)->last(); }
-    friend bool operator==(const Queue& a, const Queue& b) { return a.batches == b.batches && a.load == b.load; }
+    template <std::same_as<Queue> Self>  // a template, so that only the tests that compare compile it
+    friend bool operator==(const Self& a, const Self& b) {
+      return a.batches == b.batches && a.load == b.load;
+    }
     FIELDS(batches, load)
     NOT_STATE(place, leader, led_at, led)
   };

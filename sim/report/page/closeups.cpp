@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "sim/kernel/event_kind.hpp"
-#include "sim/report/number_text.hpp"
 #include "sim/report/page/write.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/world.hpp"
 
 namespace kafkasim::sim::page {

@@ -28,15 +28,18 @@ foreach(sheet ${STYLES})
 endforeach()
 file(READ ${here}/page.html page)
 file(READ ${here}/d3.license license)
-file(READ ${D3} d3)
+if(D3)
+  file(READ ${D3} d3)
+  set(library "/*\n${license}*/\n${d3}")
+endif()
 
 if(TEMPLATE)
   string(REPLACE "{{STYLE}}" "${style}" page "${page}")
-  string(REPLACE "{{LIBRARY}}" "/*\n${license}*/\n${d3}" page "${page}")
+  string(REPLACE "{{LIBRARY}}" "${library}" page "${page}")
   string(REPLACE "{{PROGRAM}}" "${program}" page "${page}")
   file(WRITE ${TEMPLATE} "${page}")
   return()
 endif()
 file(WRITE ${OUT} "#include \"sim/report/page/assets.hpp\"\n\nnamespace kafkasim::sim::page {\nconst Assets kAssets{\n"
-  "R\"page(${page})page\",\nR\"page(${style})page\",\nR\"page(/*\n${license}*/\n${d3})page\",\nR\"page(${program})page\"};\n"
+  "R\"page(${page})page\",\nR\"page(${style})page\",\nR\"page(${library})page\",\nR\"page(${program})page\"};\n"
   "}  // namespace kafkasim::sim::page\n")

@@ -1,9 +1,9 @@
 #include "sim/report/page/held.hpp"
 
 #include "core/replication/partition.hpp"
-#include "sim/check/open_transactions.hpp"
 #include "sim/report/page/logs.hpp"
 #include "sim/report/page/write.hpp"
+#include "sim/verdict/open_transactions.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
 

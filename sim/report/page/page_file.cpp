@@ -1,4 +1,5 @@
 #include "sim/report/page/page_file.hpp"
+#include "sim/kernel/trace.hpp"
 
 #include <algorithm>
 
@@ -84,7 +85,15 @@ std::string page_document(const PageContents& contents) {
   return json.take();
 }
 
+void require_d3() {
+  if (page::kAssets.d3.empty())
+    throw OutputError{
+        "the HTML report needs d3 version 5, which was missing when kafkasim was built; install it (Debian: node-d3; "
+        "elsewhere: npm install -g d3@5) and build again"};
+}
+
 std::string page_html(const PageContents& contents, const std::string& title) {
+  require_d3();
   const page::Assets& assets = page::kAssets;
   std::string html;
   // In one pass: what a user wrote may look like a mark.

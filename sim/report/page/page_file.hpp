@@ -40,6 +40,9 @@ struct PageContents {
 
 /// The data of a page as one document: what README.md beside this file describes.
 std::string page_document(const PageContents& contents);
+/// Throws OutputError if the program was built without d3.
+void require_d3();
+
 /// Whatever a user wrote is text in it, never markup.
 std::string page_html(const PageContents& contents, const std::string& title);
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sim/check/verdict.hpp"
 #include "sim/report/page/logs.hpp"
 #include "sim/report/page/write.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
 

@@ -3,11 +3,11 @@
 #include <map>
 #include <set>
 
-#include "sim/report/number_text.hpp"
 #include "sim/report/page/switches.hpp"
 #include "sim/report/page/write.hpp"
 #include "sim/scenario/kafka_settings.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/world.hpp"
 
 namespace kafkasim::sim::page {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/broker.hpp"
+#include "core/broker/broker.hpp"
 
 namespace kafkasim::core::test {
 

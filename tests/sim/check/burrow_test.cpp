@@ -1,4 +1,4 @@
-#include "sim/check/burrow.hpp"
+#include "sim/verdict/burrow.hpp"
 
 #include <string>
 

@@ -1,5 +1,5 @@
 // What groups missed or saw twice, over small runs whose counts are known.
-#include "sim/check/verdict.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "tests/core/log/batches.hpp"
 #include "tests/sim/measure/ask.hpp"
 #include "tests/support/catch.hpp"

@@ -1,6 +1,7 @@
 // How long a group stands still after what usually happens to it, from the defaults: heartbeats every 3 s, a session of
 // 45 s, max.poll.interval.ms of 5 min, group.initial.rebalance.delay.ms of 3 s.
 #include "tests/sim/closed_forms/measured_run.hpp"
+#include "tests/support/run.hpp"
 
 namespace kafkasim::sim::closed_forms {
 namespace {
@@ -76,7 +77,7 @@ timeline:
 
 TEST_CASE("how long a group stands still, by what happened", "[closed-forms][timelines]") {
   for (const Timeline& row : kTimelines)
-    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    for (std::uint64_t seed = 1; seed <= (testing::long_run() ? 5U : 1U); ++seed) {
       INFO(row.name << ", seed " << seed);
       const std::string text =
           with(with(with(kGroupOfFour, "DURATION", row.duration), "ASSIGNOR", row.assignor), "ENTRY", row.entry);

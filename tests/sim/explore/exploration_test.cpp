@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/check/verdict.hpp"
 #include "sim/measure/evaluate.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/simulation.hpp"
+#include "sim/verdict/verdict.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::exploration_test {

@@ -1,4 +1,4 @@
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 
 #include "tests/support/catch.hpp"
 

@@ -1,6 +1,6 @@
 #include "sim/report/verdict_text.hpp"
 
-#include "sim/report/number_text.hpp"
+#include "sim/text/number_text.hpp"
 #include "tests/sim/report/result_sample.hpp"
 #include "tests/support/catch.hpp"
 

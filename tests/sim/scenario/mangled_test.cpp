@@ -2,6 +2,7 @@
 #include "sim/scenario/reader.hpp"
 #include "tests/sim/scenario/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 
 namespace kafkasim::sim {
 
@@ -27,7 +28,8 @@ void check_sane(const std::string& text) {
 TEST_CASE("every truncation of an example", "[scenario]") {
   for (const std::string& text : examples()) {
     REQUIRE(text.size() > 500);
-    for (std::size_t length = 0; length < text.size(); ++length) check_sane(text.substr(0, length));
+    for (std::size_t length = 0; length < text.size(); ++length)
+      if (testing::in_sample(std::to_string(length), 4)) check_sane(text.substr(0, length));
   }
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include "sim/fault/verb_actions.hpp"
 #include "sim/scenario/option_table.hpp"
 #include "tests/support/catch.hpp"
 
@@ -21,7 +22,8 @@ TEST_CASE("every modelled verb of the language has a row, and every row its keys
     CHECK(option->modelled);
     // What `for` ends is undone then; a sleep is over by itself.
     const bool lasts = find_option("timeline/*/" + std::string{row.name} + "/for") != nullptr;
-    CHECK(lasts == (row.undo != nullptr || row.verb == Verb::sleep));
+    CHECK(lasts == (row.undoable || row.verb == Verb::sleep));
+    CHECK(row.undoable == (action_of(row.verb).undo != nullptr));
   }
   for (const Option* option : options_below("timeline/*"))
     if (is_verb(*option) && option->modelled) {

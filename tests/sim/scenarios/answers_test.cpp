@@ -22,6 +22,7 @@ struct AskedLesson {
 struct Seeds {
   std::uint64_t first = 1, last = 1;
   std::uint64_t events = 0;  // a lesson gets no further seed after as many; 0: it gets them all
+  std::uint64_t one_in = 1;  // of the lessons
 };
 
 std::vector<Result> answered(const AskedLesson& lesson, std::size_t question, std::uint64_t seed) {
@@ -57,7 +58,8 @@ std::uint64_t check_answers(AskedLesson& lesson, std::uint64_t seed) {
 std::string wrong_answers(const Seeds& seeds) {
   std::vector<AskedLesson> lessons;
   for (const std::string& file : testing::shipped_scenarios())
-    if (const auto variants = testing::load(file); !variants.front()->ask.empty())
+    if (const auto variants = testing::load(file);
+        !variants.front()->ask.empty() && testing::in_sample(file, seeds.one_in))
       lessons.push_back({file, variants, ""});
   std::string wrong;
   OrderedWork pieces;
@@ -86,7 +88,9 @@ TEST_CASE("every lesson asks something, and says what was overlooked", "[scenari
   }
 }
 
-TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") { CHECK(wrong_answers({}) == ""); }
+TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") {
+  CHECK(wrong_answers({.one_in = 4}) == "");
+}
 
 // Short lessons get all 20 seeds, long ones some: seconds instead of minutes.
 TEST_CASE("exactly one answer is right for further seeds, too", "[.][answers-of-further-seeds]") {

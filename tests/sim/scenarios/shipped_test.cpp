@@ -5,6 +5,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
+#include "tests/support/simulation_state.hpp"
 
 using namespace kafkasim::sim;
 
@@ -70,15 +71,15 @@ TEST_CASE("a simulation is a value: copied half way, both go on alike", "[determ
   while (original.now() < kafkasim::kStart + kafkasim::Duration{12'000'000'000}) original.step();
   Simulation copy = original;
   CHECK(copy == original);
-  CHECK(copy.state_hash() == original.state_hash());
-  CHECK(Simulation::first_difference(copy, original) == "");
+  CHECK(state_hash(copy) == state_hash(original));
+  CHECK(state_difference(copy, original) == "");
   copy.step();
   CHECK_FALSE(copy == original);
-  CHECK(Simulation::first_difference(copy, original) != "");
+  CHECK(state_difference(copy, original) != "");
   original.step();
   CHECK(copy == original);
   original.run();
   copy.run();
   CHECK(copy.fingerprint().hex() == original.fingerprint().hex());
-  CHECK(original.print().find("hosts") != std::string::npos);
+  CHECK(state_text(original).find("hosts") != std::string::npos);
 }

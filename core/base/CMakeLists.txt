@@ -1,0 +1,2 @@
+kafkasim_module(base HOT PCH base
+  SOURCES error_code.cpp invariant.cpp)

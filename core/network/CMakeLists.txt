@@ -1,0 +1,3 @@
+kafkasim_module(network HOT PCH effects
+  DEPENDS protocol
+  SOURCES deadlines.cpp exponential_backoff.cpp least_loaded.cpp network_client.cpp)

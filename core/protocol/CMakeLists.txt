@@ -1,0 +1,3 @@
+kafkasim_module(protocol HOT PCH effects
+  DEPENDS base
+  SOURCES batch.cpp broker_settings.cpp effects.cpp message.cpp metadata_records.cpp topic_settings.cpp)

@@ -1,0 +1,3 @@
+kafkasim_module(queue WARM PCH base
+  DEPENDS base
+  SOURCES direct_call.cpp rabbit_queue.cpp redis_server.cpp redis_stream.cpp service.cpp sqs_queue.cpp)

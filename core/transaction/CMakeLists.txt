@@ -1,0 +1,3 @@
+kafkasim_module(transaction WARM PCH effects
+  DEPENDS protocol coordinator
+  SOURCES coordinator.cpp coordinator_requests.cpp coordinator_writes.cpp record_size.cpp transaction_metadata.cpp)

@@ -1,0 +1,28 @@
+# The simulation and the tools around it. A module may depend only on the modules above it.
+kafkasim_precompiled_header(world <filesystem> <sstream> [["sim/view.hpp"]] [["sim/world.hpp"]])
+
+add_subdirectory(kernel)
+add_subdirectory(scenario)
+add_subdirectory(text)
+add_subdirectory(net)
+add_subdirectory(disk)
+add_subdirectory(check)
+add_subdirectory(host)
+add_subdirectory(workload)
+add_subdirectory(verdict)
+add_subdirectory(measure)
+add_subdirectory(fault)
+kafkasim_module(simulation HOT PCH world
+  DEPENDS fault
+  SOURCES build_world.cpp catalogue_of.cpp keepers.cpp retire.cpp settled.cpp simulation.cpp world.cpp)
+add_subdirectory(record)
+add_subdirectory(report)
+add_subdirectory(why)
+if(EMSCRIPTEN)
+  add_subdirectory(web)
+  return()
+endif()
+add_subdirectory(explore)
+add_subdirectory(import)
+add_subdirectory(plot)
+add_subdirectory(cli)

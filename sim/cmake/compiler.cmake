@@ -1,0 +1,90 @@
+# Compiler options for all targets, ccache, and the limit on parallel jobs.
+set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release)
+endif()
+# -O3, CMake's default, compiles longer and does not run faster.
+if(CMAKE_CXX_FLAGS_RELEASE STREQUAL "-O3 -DNDEBUG")
+  set(CMAKE_CXX_FLAGS_RELEASE -O2)
+endif()
+
+# Results must not depend on the processor, so the compiler may not fuse or reorder floating-point operations.
+add_compile_options(-ffp-contract=off -fno-fast-math)
+
+if(KAFKASIM_WERROR)
+  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion -Werror)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  # g++ reports false positives in std::variant (GCC bug 105562), in string concatenation (105651) and in the inline
+  # buffers of small_vector and std::string (105329).
+  add_compile_options(-Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overread -Wno-stringop-overflow
+                      -Wno-array-bounds)
+  # g++ spends a tenth of its time on garbage collection by default. With this value it starts at 1.4 GB.
+  add_compile_options(--param=ggc-min-heapsize=700000)
+elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
+endif()
+
+if(KAFKASIM_SANITIZE)
+  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
+  add_link_options(-fsanitize=address,undefined)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    add_compile_options(-fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/sanitizer_ignorelist.txt)
+  endif()
+endif()
+if(KAFKASIM_COVERAGE)
+  add_link_options(--coverage)
+endif()
+if(KAFKASIM_FUZZ)
+  add_compile_options(-fsanitize=fuzzer-no-link)
+endif()
+if(EMSCRIPTEN)
+  add_compile_options(-fwasm-exceptions "SHELL:-include ${PROJECT_SOURCE_DIR}/sim/web/std.hpp")
+  add_link_options(-fwasm-exceptions)
+endif()
+
+find_program(CCACHE ccache)
+if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  # Without this setting ccache skips every source that uses a precompiled header.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros)
+  if(EMSCRIPTEN)  # ccache does not know em++, but it knows the compiler that em++ calls
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER EM_COMPILER_WRAPPER=${CCACHE})
+  else()
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+  endif()
+endif()
+
+# Sets `out` to the number of compilers that fit into memory, or the number of cores if that is smaller.
+function(kafkasim_default_jobs out)
+  set(megabytes_per_compiler 1800)
+  cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+  if(EXISTS /sys/fs/cgroup/memory.max)  # the limit of a container
+    file(STRINGS /sys/fs/cgroup/memory.max limit REGEX "^[0-9]+$")
+    if(limit)
+      math(EXPR limit "${limit} / 1048576")
+      if(limit LESS megabytes)
+        set(megabytes ${limit})
+      endif()
+    endif()
+  endif()
+  math(EXPR jobs "${megabytes} / ${megabytes_per_compiler}")
+  if(jobs GREATER cores)
+    set(jobs ${cores})
+  endif()
+  if(jobs LESS 1)
+    set(jobs 1)
+  endif()
+  set(${out} ${jobs} PARENT_SCOPE)
+endfunction()
+
+kafkasim_default_jobs(default_jobs)
+set(KAFKASIM_JOBS ${default_jobs} CACHE STRING "The most compilers that Ninja runs at the same time")
+set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${KAFKASIM_JOBS})
+set(CMAKE_JOB_POOL_COMPILE compilers)
+set(CMAKE_JOB_POOL_PRECOMPILE_HEADER compilers)

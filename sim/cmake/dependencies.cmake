@@ -1,0 +1,42 @@
+# Finds the third-party libraries. The program uses only header-only parts of Boost: Graph, Random, Container and more.
+
+# d3 draws the HTML report. Without it the program builds, and `kafkasim report` says what is missing.
+find_file(D3_JS d3.min.js DOC "d3.min.js of d3 version 5 (Debian: node-d3)" NO_CMAKE_FIND_ROOT_PATH
+          PATHS ${CMAKE_PREFIX_PATH} ENV CONDA_PREFIX /usr /usr/local /opt/homebrew
+          PATH_SUFFIXES share/nodejs/d3/dist lib/node_modules/d3/dist)
+if(D3_JS)
+  file(STRINGS ${D3_JS} d3_banner LIMIT_COUNT 1 LIMIT_INPUT 200)
+  if(NOT d3_banner MATCHES " v5\\.")
+    message(WARNING "${D3_JS} is not d3 version 5, so it is ignored. See docs/install.md.")
+    set(D3_JS D3_JS-NOTFOUND CACHE FILEPATH "d3.min.js of d3 version 5 (Debian: node-d3)" FORCE)
+  endif()
+endif()
+
+if(EMSCRIPTEN)
+  include(${PROJECT_SOURCE_DIR}/sim/web/dependencies.cmake)
+  return()
+endif()
+
+find_package(Threads REQUIRED)
+# Packages with only Boost's headers, such as conda-forge's, have no CMake files.
+find_path(Boost_INCLUDE_DIR boost/graph/adjacency_list.hpp HINTS ${BOOST_ROOT} ENV BOOST_ROOT PATH_SUFFIXES include
+          DOC "The headers of Boost 1.74 or later" REQUIRED)
+add_library(Boost::headers INTERFACE IMPORTED)
+target_include_directories(Boost::headers INTERFACE ${Boost_INCLUDE_DIR})
+find_package(spdlog REQUIRED)
+find_package(yaml-cpp REQUIRED)
+find_package(CLI11 REQUIRED)
+find_package(nlohmann_json REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
+pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
+if(NOT TARGET yaml-cpp::yaml-cpp)  # before version 0.8
+  add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
+endif()
+
+# tcmalloc makes runs faster and does not change results. The sanitizers have their own allocator.
+add_library(kafkasim_allocator INTERFACE)
+find_library(TCMALLOC tcmalloc_minimal DOC "libtcmalloc_minimal (Debian: libgoogle-perftools-dev)")
+if(TCMALLOC AND CMAKE_SYSTEM_NAME STREQUAL Linux AND NOT KAFKASIM_SANITIZE AND NOT KAFKASIM_FUZZ)
+  target_link_libraries(kafkasim_allocator INTERFACE -Wl,--push-state,--no-as-needed ${TCMALLOC} -Wl,--pop-state)
+endif()

@@ -1,0 +1,3 @@
+kafkasim_module(disk HOT PCH base
+  DEPENDS kernel
+  SOURCES disk.cpp page_cache.cpp)

@@ -1,0 +1,3 @@
+kafkasim_module(text WARM PCH base
+  DEPENDS scenario
+  SOURCES number_text.cpp)

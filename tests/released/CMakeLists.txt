@@ -1,0 +1,2 @@
+kafkasim_unit_tests(released
+  SOURCES archive.cpp results_test.cpp scenarios_test.cpp)
