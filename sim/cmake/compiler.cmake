@@ -26,11 +26,11 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
                       -Wno-array-bounds)
   # g++ spends a tenth of its time on garbage collection by default. With this value it starts at 1.4 GB.
   add_compile_options(--param=ggc-min-heapsize=700000)
-  # From g++ 13 on, -O2 sets this option on x86 and -O1 does not. A precompiled header is ignored if they differ.
+  # From g++ 13 on, -O2 sets these options on x86 and -O1 does not. A precompiled header is ignored if they differ.
   include(CheckCXXCompilerFlag)
   check_cxx_compiler_flag(-munroll-only-small-loops KAFKASIM_HAS_UNROLL_OPTION)
   if(KAFKASIM_HAS_UNROLL_OPTION)
-    add_compile_options(-munroll-only-small-loops)
+    add_compile_options(-munroll-only-small-loops -mvzeroupper)
   endif()
 elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
