@@ -1,4 +1,4 @@
-// A run as a value: build it from a scenario, advance it one event at a time, copy it half way, compare two.
+// A run as a value: build it from a scenario, advance it one event at a time, copy it half way.
 #pragma once
 
 #include <memory>

@@ -3,6 +3,11 @@ add_compile_definitions(KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KAFKASIM_BIN
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_compile_options(${KAFKASIM_COLD_OPTIONS})  # tests spend their time in the code that they test
 
+foreach(part IN LISTS KAFKASIM_PARTS)
+  if(NOT EXISTS ${PROJECT_SOURCE_DIR}/${part} AND NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part})
+    message(FATAL_ERROR "KAFKASIM_PARTS names '${part}', which is not a folder such as core/log")
+  endif()
+endforeach()
 kafkasim_executable(kafkasim_tests)
 
 # Adds the sources of one folder to kafkasim_tests. It takes the SOURCES and ALONE arguments of kafkasim_sources.

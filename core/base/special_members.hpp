@@ -15,7 +15,7 @@
   ~NAME()
 
 /// Defines them in one source file. The assignments reuse the constructors, so they need no code of the containers.
-/// The source of a move assignment must not be owned by its target.
+/// The source of a move assignment must not be owned by its target, and no class may derive from NAME.
 #define DEFINE_SPECIAL_MEMBERS(NAME)                                       \
   NAME::NAME(const NAME&) = default;                                       \
   NAME::NAME(NAME&&) noexcept = default;                                   \

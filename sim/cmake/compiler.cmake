@@ -36,6 +36,11 @@ elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
 endif()
 
+if(APPLE AND DEFINED ENV{CONDA_PREFIX})
+  # conda ships its own libc++, which has std::to_chars for double also on old versions of macOS.
+  add_compile_definitions(_LIBCPP_DISABLE_AVAILABILITY)
+endif()
+
 if(KAFKASIM_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=address,undefined)

@@ -4,7 +4,9 @@
 find_file(D3_JS d3.min.js DOC "d3.min.js of d3 version 5 (Debian: node-d3)" NO_CMAKE_FIND_ROOT_PATH
           PATHS ${CMAKE_PREFIX_PATH} ENV CONDA_PREFIX /usr /usr/local /opt/homebrew
           PATH_SUFFIXES share/nodejs/d3/dist lib/node_modules/d3/dist)
-if(D3_JS)
+if(D3_JS AND NOT EXISTS ${D3_JS})
+  message(FATAL_ERROR "D3_JS names ${D3_JS}, which does not exist. See docs/install.md.")
+elseif(D3_JS)
   file(STRINGS ${D3_JS} d3_banner LIMIT_COUNT 1 LIMIT_INPUT 200)
   if(NOT d3_banner MATCHES " v5\\.")
     message(WARNING "${D3_JS} is not d3 version 5, so it is ignored. See docs/install.md.")

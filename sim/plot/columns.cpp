@@ -31,7 +31,8 @@ double Csv::number(std::size_t row, std::size_t column) const {
   // libc++ has no std::from_chars for double. The program never leaves the "C" locale, so strtod is as reliable.
   char* end = nullptr;
   const double value = std::strtod(field.c_str(), &end);
-  const bool whole = !field.empty() && end == field.data() + field.size() && std::isfinite(value);
+  const bool decimal = !field.empty() && field.find_first_not_of("0123456789.eE+-") == std::string::npos;
+  const bool whole = decimal && end == field.data() + field.size() && std::isfinite(value);
   return whole ? value : std::numeric_limits<double>::quiet_NaN();
 }
 

@@ -3,10 +3,10 @@
 #include <set>
 #include <typeinfo>
 
-#include "sim/kernel/state_kinds.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 #include "tests/support/simulation_state.hpp"
+#include "tests/support/state_kinds.hpp"
 
 namespace kafkasim::sim::state_whole_test {
 namespace {

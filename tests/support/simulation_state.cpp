@@ -1,7 +1,7 @@
 #include "tests/support/simulation_state.hpp"
 
-#include "sim/kernel/state_hash.hpp"
-#include "sim/kernel/state_print.hpp"
+#include "tests/support/state_hash.hpp"
+#include "tests/support/state_print.hpp"
 
 namespace kafkasim::sim {
 

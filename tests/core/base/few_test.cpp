@@ -9,8 +9,8 @@
 
 #include "core/base/shared_value.hpp"
 #include "sim/kernel/random.hpp"
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 namespace kafkasim::few_test {
 

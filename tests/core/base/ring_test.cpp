@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "sim/kernel/random.hpp"
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 namespace kafkasim::ring_test {
 

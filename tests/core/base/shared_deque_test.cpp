@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 namespace kafkasim::shared_deque_test {
 namespace {

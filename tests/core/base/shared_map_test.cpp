@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 namespace kafkasim::shared_map_test {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/base/invariant.hpp"
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;

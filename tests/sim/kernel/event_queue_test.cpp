@@ -5,8 +5,8 @@
 
 #include "sim/kernel/random.hpp"
 #include "sim/kernel/sorted_queue.hpp"
-#include "sim/kernel/state_hash.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;

@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "sim/kernel/random.hpp"
-#include "sim/kernel/state_hash.hpp"
-#include "sim/kernel/state_print.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
+#include "tests/support/state_print.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;

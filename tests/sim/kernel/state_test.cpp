@@ -14,9 +14,9 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "sim/kernel/state_hash.hpp"
-#include "sim/kernel/state_print.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/state_hash.hpp"
+#include "tests/support/state_print.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;

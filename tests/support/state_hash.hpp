@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/kernel/fingerprint.hpp"
-#include "sim/kernel/state_kinds.hpp"
+#include "tests/support/state_kinds.hpp"
 
 namespace kafkasim::sim {
 

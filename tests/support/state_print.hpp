@@ -12,7 +12,7 @@
 #include <variant>
 #include <vector>
 
-#include "sim/kernel/state_kinds.hpp"
+#include "tests/support/state_kinds.hpp"
 
 namespace kafkasim::sim {
 
