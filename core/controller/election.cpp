@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 
 namespace kafkasim::core {
 
@@ -74,7 +75,7 @@ class Decision {
       return contains(targets_.isr, broker) || contains(question_.unclean_shutdown, broker);
     });
     // In the order of Kafka's hash set, which has 16 buckets: another order alone is a change, too.
-    std::stable_sort(elr_.begin(), elr_.end(), [](BrokerId a, BrokerId b) { return a.value() % 16 < b.value() % 16; });
+    stable_order(elr_, [](BrokerId a, BrokerId b) { return a.value() % 16 < b.value() % 16; });
   }
 
   std::optional<BrokerId> first_valid() const {

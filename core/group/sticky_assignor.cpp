@@ -1,6 +1,7 @@
 // `sticky` and `cooperative-sticky` (KIP-54, KIP-429): balanced first, then as few moves as possible.
 #include <algorithm>
 
+#include "core/base/stable_order.hpp"
 #include "core/group/assignor.hpp"
 #include "core/group/sticky_board.hpp"
 
@@ -15,8 +16,7 @@ GroupAssignment share_out(const std::vector<AssignorMember>& members, const std:
   if (board.partitions() == 0) return result;
   if (!hold_back)  // the eager one is told what members had topic by topic
     for (std::vector<std::size_t>& owned : board.owned)
-      std::stable_sort(owned.begin(), owned.end(),
-                       [&board](std::size_t a, std::size_t b) { return board.topic_of[a] < board.topic_of[b]; });
+      stable_order(owned, [&board](std::size_t a, std::size_t b) { return board.topic_of[a] < board.topic_of[b]; });
   StickyShares shares = board.alike ? share_equally(board) : share_by_subscription(board);
   if (hold_back)
     for (const auto& [partition, member] : shares.in_transit) std::erase(shares.of[member], partition);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "core/group/sticky_board.hpp"
 
 namespace kafkasim::core {
@@ -27,7 +28,7 @@ class EqualShares {
     for (std::size_t partition = 0; partition < board_.partitions(); ++partition)
       if (!kept_[partition]) rest.push_back(partition);
     if (board_.racks.count()) {
-      std::stable_sort(rest.begin(), rest.end(), [this](std::size_t a, std::size_t b) {
+      stable_order(rest, [this](std::size_t a, std::size_t b) {
         return board_.racks.readers_near(a) < board_.racks.readers_near(b);
       });
       std::erase_if(rest, [this](std::size_t partition) { return deal_nearby(partition); });

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "core/group/sticky_board.hpp"
 
 namespace kafkasim::core {
@@ -64,8 +65,7 @@ class UnequalShares {
   std::vector<std::size_t> keep() {
     std::vector<std::size_t> topics(board_.topics.size());
     std::iota(topics.begin(), topics.end(), std::size_t{0});
-    std::stable_sort(topics.begin(), topics.end(),
-                     [this](std::size_t a, std::size_t b) { return board_.readers[a] < board_.readers[b]; });
+    stable_order(topics, [this](std::size_t a, std::size_t b) { return board_.readers[a] < board_.readers[b]; });
     for (const std::size_t topic : topics)
       for (std::size_t i = 0; i < static_cast<std::size_t>(board_.topics[topic]->partitions); ++i)
         all_.push_back(board_.first[topic] + i);

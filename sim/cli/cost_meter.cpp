@@ -7,6 +7,7 @@
 #include <numeric>
 #include <vector>
 
+#include "core/base/stable_order.hpp"
 #include "sim/kernel/event.hpp"
 #include "sim/report/trace_log.hpp"
 #include "sim/text/number_text.hpp"
@@ -38,7 +39,7 @@ std::string CostMeter::text() const {
   std::vector<std::uint16_t> kinds;
   for (std::uint16_t kind = 0; kind < event_kind::count; ++kind)
     if (by_kind_[kind] > 0) kinds.push_back(kind);
-  std::stable_sort(kinds.begin(), kinds.end(), [&](auto a, auto b) { return by_kind_[a] > by_kind_[b]; });
+  stable_order(kinds, [&](auto a, auto b) { return by_kind_[a] > by_kind_[b]; });
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   std::string text = grouped(static_cast<std::int64_t>(events)) + " events in " + short_duration(Duration{spent}) +

@@ -5,6 +5,7 @@
 #include <ostream>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/measure/condition.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/shown_findings.hpp"
@@ -23,7 +24,7 @@ void add_source_lines(const std::string& file, std::vector<Diagnostic>& findings
     if (finding.source.empty() && finding.place.file == file && finding.place.line > 0 &&
         static_cast<std::size_t>(finding.place.line) <= lines.size())
       show_source(finding, lines[static_cast<std::size_t>(finding.place.line) - 1]);
-  std::stable_sort(findings.begin(), findings.end(), [](const Diagnostic& a, const Diagnostic& b) {
+  stable_order(findings, [](const Diagnostic& a, const Diagnostic& b) {
     return std::tie(a.place.line, a.place.column) < std::tie(b.place.line, b.place.column);
   });
 }

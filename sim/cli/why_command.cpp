@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/kept_run.hpp"
@@ -274,8 +275,7 @@ class Inquiry {
       if ((line.kind == StoryKind::fault || line.kind == StoryKind::action) && struck.contains(line.at) &&
           std::find(answer.story.begin(), answer.story.end(), line) == answer.story.end())
         answer.story.push_back(line);
-    std::stable_sort(answer.story.begin(), answer.story.end(),
-                     [](const StoryLine& a, const StoryLine& b) { return a.at < b.at; });
+    stable_order(answer.story, [](const StoryLine& a, const StoryLine& b) { return a.at < b.at; });
   }
 
   std::unique_ptr<ExaminedRun> examined_run() {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 
+#include "core/base/stable_order.hpp"
 #include "sim/plot/axis.hpp"
 
 namespace kafkasim::sim {
@@ -54,7 +55,7 @@ std::vector<Mark> read_marks(const Csv& faults, double last) {
     marks.push_back(
         {from, std::isnan(to) ? last : std::min(to, last), faults.text(row, fault) == "1", faults.text(row, label)});
   }
-  std::stable_sort(marks.begin(), marks.end(), [](const Mark& a, const Mark& b) { return a.begin < b.begin; });
+  stable_order(marks, [](const Mark& a, const Mark& b) { return a.begin < b.begin; });
   return marks;
 }
 

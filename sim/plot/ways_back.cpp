@@ -3,6 +3,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "core/base/stable_order.hpp"
 #include "sim/plot/pictures.hpp"
 #include "sim/text/number_text.hpp"
 
@@ -27,7 +28,7 @@ std::vector<std::size_t> longest_ways(const Csv& pauses) {
   std::iota(rows.begin(), rows.end(), std::size_t{0});
   const auto length = [&](std::size_t row) { return pauses.number(row, end) - pauses.number(row, begin); };
   std::erase_if(rows, [&](std::size_t row) { return !(length(row) > 0); });
-  std::stable_sort(rows.begin(), rows.end(), [&](std::size_t a, std::size_t b) { return length(a) > length(b); });
+  stable_order(rows, [&](std::size_t a, std::size_t b) { return length(a) > length(b); });
   if (rows.size() > kMostWays) rows.resize(kMostWays);
   return rows;
 }

@@ -321,4 +321,6 @@ void Chronicle::noted(const World& world, HostIndex who, const Note& note) {
   }
 }
 
+Chronicle::~Chronicle() = default;
+
 }  // namespace kafkasim::sim

@@ -266,6 +266,7 @@ class Chronicle : public EventObserver {
 
  public:
   explicit Chronicle(const World& world);
+  ~Chronicle() override;
 
   bool watches(std::size_t note_kind) const override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;

@@ -5,6 +5,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/host/host.hpp"
 #include "sim/record/chronicle.hpp"
 #include "sim/report/story_causes.hpp"
@@ -134,8 +135,7 @@ std::vector<StoryLine> tell(const View& view, const Verdict& verdict, const Chro
   tell_queues(tale, lines);
   tell_waits(tale, lines);
   name_instances(view, lines);
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const StoryLine& a, const StoryLine& b) { return moment(a) < moment(b); });
+  stable_order(lines, [](const StoryLine& a, const StoryLine& b) { return moment(a) < moment(b); });
   fold_repeats(lines);
   if (!view.scenario().variant.empty())
     for (StoryLine& line : lines) line.variants = {view.scenario().variant};
@@ -164,8 +164,7 @@ std::vector<bool> choose(const std::vector<Candidate>& all, std::size_t rows) {
     wanted += all[i].rows;
   }
   // Of equal weight the earlier ones stay: they explain the later ones.
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return all[a].weight > all[b].weight; });
+  stable_order(order, [&](std::size_t a, std::size_t b) { return all[a].weight > all[b].weight; });
   std::vector<bool> kept(all.size(), false);
   for (const std::size_t i : order) {
     if (wanted > rows && used >= rows && all[i].weight < kDecisive) break;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/check/history.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
@@ -255,7 +256,7 @@ class LagTeller {
                                               (stretch.read() > 0 || (!stretch.awaited && why_slow(stretch))))
         all.push_back(stretch);
     if (all.empty()) return;
-    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.growth() > b.growth(); });
+    stable_order(all, [](const auto& a, const auto& b) { return a.growth() > b.growth(); });
     const Stretch& first = all.front();
     const Duration span = first.end - first.begin;
     std::string text = tale_.view.host(first.who).name + " falls behind by " + rate(first.growth(), span);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/story.hpp"
 
 namespace kafkasim::sim {
@@ -118,8 +119,7 @@ void share(std::vector<std::vector<StoryLine>*> stories) {
       if (closest == nullptr) closest = &all.emplace_back(Shared{std::vector<StoryLine*>(stories.size(), nullptr)});
       closest->lines[s] = &line;
     }
-  std::stable_sort(all.begin(), all.end(),
-                   [](const Shared& a, const Shared& b) { return a.first().at < b.first().at; });
+  stable_order(all, [](const Shared& a, const Shared& b) { return a.first().at < b.first().at; });
   tell_apart(all);
   std::vector<Candidate> candidates;
   for (const Shared& one : all) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/verdict_text.hpp"
 #include "sim/text/number_text.hpp"
@@ -33,7 +34,7 @@ std::vector<Chapter> chapters(const std::vector<Result>& variants, bool everythi
       if (chapter == all.end()) chapter = all.insert(all.end(), {line.variants, line.after, {}});
       chapter->lines.push_back(&line);
     }
-  std::stable_sort(all.begin(), all.end(), [](const Chapter& a, const Chapter& b) {
+  stable_order(all, [](const Chapter& a, const Chapter& b) {
     return a.after == b.after ? a.variants.size() > b.variants.size() : b.after;
   });
   return all;

@@ -3,6 +3,7 @@
 #include <iterator>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/figure_rows.hpp"
 #include "sim/report/style.hpp"
 #include "sim/report/verdict_text.hpp"
@@ -21,8 +22,7 @@ std::vector<FigureRow> chosen(std::vector<FigureRow> rows, std::size_t& left_out
   std::vector<std::size_t> order;
   for (std::size_t i = 0; i < rows.size(); ++i)
     if (rows[i].weight >= kDetail) order.push_back(i);
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return rows[a].weight > rows[b].weight; });
+  stable_order(order, [&](std::size_t a, std::size_t b) { return rows[a].weight > rows[b].weight; });
   std::size_t most = order.size() <= kUsualRows + kFewMore ? order.size() : kUsualRows;
   while (most < order.size() && rows[order[most]].weight >= kAlwaysShown) ++most;
   order.resize(most);

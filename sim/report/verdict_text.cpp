@@ -4,6 +4,7 @@
 #include <initializer_list>
 #include <map>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/command_text.hpp"
 #include "sim/report/style.hpp"
 #include "sim/text/number_text.hpp"
@@ -70,8 +71,7 @@ std::vector<std::pair<std::string, Line>> lines_of(const std::vector<Result>& va
       at->second.by_variant[v] = &one;
     }
   }
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const auto& a, const auto& b) { return a.second.number < b.second.number; });
+  stable_order(lines, [](const auto& a, const auto& b) { return a.second.number < b.second.number; });
   return lines;
 }
 

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/shown_findings.hpp"
 
@@ -212,7 +213,7 @@ std::vector<Diagnostic> Diagnostics::sorted() const {
   const auto key = [](const Diagnostic& f) {
     return std::tuple(f.place.line == 0, f.place.file, f.place.line, f.place.column, f.severity);
   };
-  std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return key(a) < key(b); });
+  stable_order(all, [&](const auto& a, const auto& b) { return key(a) < key(b); });
   std::vector<Diagnostic> kept;
   for (Diagnostic& finding : all) {
     bool repeated = false;  // equal places stand together

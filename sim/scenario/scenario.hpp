@@ -41,6 +41,9 @@ struct TransactionSpec {
 };
 
 struct ProducerSpec {
+  ProducerSpec();
+  SPECIAL_MEMBERS(ProducerSpec);
+
   std::string name;  // "checkout", or "checkout/2" for instances
   std::vector<std::string> topics;
   RateSpec rate;
@@ -78,6 +81,9 @@ struct ListenerSpec {
 };
 
 struct MemberSpec {
+  MemberSpec();
+  SPECIAL_MEMBERS(MemberSpec);
+
   int number = 1;                      // billing/NUMBER
   std::optional<DurationRange> start;  // none: somewhen in the first heartbeat interval
   bool manual_start = false;
@@ -115,6 +121,9 @@ struct AssignedPartition {
 };
 
 struct GroupSpec {
+  GroupSpec();
+  SPECIAL_MEMBERS(GroupSpec);
+
   std::string name;
   std::vector<std::string> topics;        // of all its members
   std::vector<AssignedPartition> assign;  // fixed partitions without a group

@@ -6,6 +6,7 @@
 #include <set>
 #include <string_view>
 
+#include "core/base/stable_order.hpp"
 #include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
@@ -201,7 +202,7 @@ std::vector<std::size_t> way_to(const std::vector<StoryLine>& story, const Cause
   // Of a whole run one line speaks for all that are like it.
   const bool summed_up = std::any_of(kept.begin(), kept.end(), [&](std::size_t i) { return !story[i].plain.empty(); });
   if (complaint.number == 0 && summed_up) std::erase_if(kept, [&](std::size_t i) { return story[i].repeated; });
-  std::stable_sort(kept.begin(), kept.end(), heavier);
+  stable_order(kept, heavier);
   if (kept.size() > kMostLines) kept.resize(kMostLines);
   std::sort(kept.begin(), kept.end());
   return kept;

@@ -1,6 +1,7 @@
 // The answer on the terminal.
 #include <algorithm>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/story_causes.hpp"
 #include "sim/text/number_text.hpp"
 #include "sim/why/answer.hpp"
@@ -100,7 +101,7 @@ std::string trials_text(const Answer& answer, std::size_t columns) {
   for (const Trial& trial : answer.trials)
     if (trial.outcome != Trial::Outcome::refused) shown.push_back(&trial);
   if (shown.empty()) return "";
-  std::stable_sort(shown.begin(), shown.end(), [](const Trial* a, const Trial* b) { return a->outcome < b->outcome; });
+  stable_order(shown, [](const Trial* a, const Trial* b) { return a->outcome < b->outcome; });
   const bool any = shown.front()->outcome <= Trial::Outcome::sometimes;
   std::string text = any ? "\n  What would have saved " : "\n  None of these changes would have saved ";
   text += is_time(answer.complaint.harm) ? "the time, one change at a time\n" : "them, one change at a time\n";

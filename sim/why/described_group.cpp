@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/check/history.hpp"
@@ -68,8 +69,7 @@ class Describer {
     std::vector<std::pair<const core::GroupMember*, Assignment>> members;
     for (const auto& [member_id, member] : group.members()) members.emplace_back(&member, member.assignment);
     for (auto& [member, owned] : members) add_member(*member, owned);
-    std::stable_sort(members.begin(), members.end(),
-                     [](const auto& a, const auto& b) { return a.second.size() > b.second.size(); });
+    stable_order(members, [](const auto& a, const auto& b) { return a.second.size() > b.second.size(); });
     std::vector<TopicPartition> assigned;
     for (auto& [member, owned] : members) {
       by_name(owned);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/result.hpp"
 #include "sim/report/story.hpp"
 
@@ -49,7 +50,7 @@ std::vector<std::size_t> blows_before(const Scenario& scenario, const Result& re
   const auto distance = [&](std::size_t i) {
     return harmed == kNever ? Duration{} : std::chrono::abs(*result.timeline[i].at - harmed);
   };
-  std::stable_sort(all.begin(), all.end(), [&](std::size_t a, std::size_t b) { return distance(a) < distance(b); });
+  stable_order(all, [&](std::size_t a, std::size_t b) { return distance(a) < distance(b); });
   if (all.size() > kFew) all.resize(kFew);
   return all;
 }

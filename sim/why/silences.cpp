@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_order.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/outages.hpp"
 #include "sim/host/host.hpp"
@@ -19,7 +20,7 @@ std::vector<Silence> silences_of(const View& view, std::string_view of) {
   for (const auto& [host, history] : view.history().producers())
     if (belongs(view.host(host).name, of))
       for (const auto& [tp, meter] : history.gap_by_partition) add(host, tp, outages_of(view, host, tp));
-  std::stable_sort(all.begin(), all.end(), [](const Silence& a, const Silence& b) { return a.begin < b.begin; });
+  stable_order(all, [](const Silence& a, const Silence& b) { return a.begin < b.begin; });
   return all;
 }
 

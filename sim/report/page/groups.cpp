@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_order.hpp"
 #include "sim/check/pause_parts.hpp"
 #include "sim/report/page/logs.hpp"
 #include "sim/report/page/write.hpp"
@@ -19,8 +20,7 @@ void write_pauses(JsonWriter& json, const World& world, const std::string& group
   constexpr std::size_t kMostPauses = 200;
   const GroupHistory* history = world.history.group(group);
   std::vector<PauseSplit> all = history == nullptr ? std::vector<PauseSplit>{} : pause_splits(*history, world.now());
-  std::stable_sort(all.begin(), all.end(),
-                   [](const PauseSplit& a, const PauseSplit& b) { return a.end - a.begin > b.end - b.begin; });
+  stable_order(all, [](const PauseSplit& a, const PauseSplit& b) { return a.end - a.begin > b.end - b.begin; });
   if (all.size() > kMostPauses) all.resize(kMostPauses);
   json.key("pauses").begin_array();
   for (const PauseSplit& split : all) {

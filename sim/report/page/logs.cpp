@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/page/write.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
@@ -195,7 +196,7 @@ std::set<TopicPartition> Logs::most_telling() const {
   std::vector<std::pair<std::size_t, TopicPartition>> ranks;
   for (const auto& [tp, partition] : partitions_)
     ranks.emplace_back(10 * partition.cuts.size() + partition.registrations.size(), tp);
-  std::stable_sort(ranks.begin(), ranks.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
+  stable_order(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::set<TopicPartition> chosen;
   for (std::size_t i = 0; i < std::min(ranks.size(), kMostPartitions); ++i) chosen.insert(ranks[i].second);
   return chosen;

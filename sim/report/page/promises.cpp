@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/stable_order.hpp"
 #include "sim/report/page/logs.hpp"
 #include "sim/report/page/write.hpp"
 #include "sim/verdict/verdict.hpp"
@@ -196,7 +197,7 @@ void Promises::judge_lost(const View& view, HostIndex who, const Verdict& verdic
     pieces.push_back({who, payload.partition, placed->home, placed->offset, lost, payload.runs.front().first,
                       payload.done, payload.done, gone});
   });
-  std::stable_sort(pieces.begin(), pieces.end(), [](const Lost& a, const Lost& b) {
+  stable_order(pieces, [](const Lost& a, const Lost& b) {
     return std::tuple{a.tp, a.home, a.from} < std::tuple{b.tp, b.home, b.from};
   });
   for (const Lost& piece : pieces) {

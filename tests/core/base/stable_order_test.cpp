@@ -1,0 +1,24 @@
+#include "core/base/stable_order.hpp"
+
+#include <algorithm>
+
+#include "sim/kernel/random.hpp"
+#include "tests/support/catch.hpp"
+
+namespace kafkasim::stable_order_test {
+
+TEST_CASE("stable_order sorts as std::stable_sort does", "[base]") {
+  using Element = std::pair<std::uint64_t, int>;  // the key and the original position
+  const auto by_key = [](const Element& a, const Element& b) { return a.first < b.first; };
+  sim::Stream random = sim::stream(1, "stable_order");
+  for (int size = 0; size < 100; ++size) {
+    std::vector<Element> elements;
+    for (int i = 0; i < size; ++i) elements.emplace_back(random.below(10), i);
+    std::vector<Element> expected = elements;
+    std::stable_sort(expected.begin(), expected.end(), by_key);
+    stable_order(elements, by_key);
+    REQUIRE(elements == expected);
+  }
+}
+
+}  // namespace kafkasim::stable_order_test
