@@ -2,6 +2,9 @@ find_package(Catch2 REQUIRED)
 add_compile_definitions(KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KAFKASIM_BINARY_DIR="${PROJECT_BINARY_DIR}")
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_compile_options(${KAFKASIM_COLD_OPTIONS})  # tests spend their time in the code that they test
+if(KAFKASIM_WERROR AND KAFKASIM_UNITY)  # in one unit, a local name may shadow a constant of another test file
+  add_compile_options(-Wno-shadow)
+endif()
 
 foreach(part IN LISTS KAFKASIM_PARTS)
   if(NOT EXISTS ${PROJECT_SOURCE_DIR}/${part} AND NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part})
