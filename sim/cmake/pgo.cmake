@@ -26,8 +26,8 @@ elseif(KAFKASIM_TUNED)
   message(STATUS "KAFKASIM_TUNED has no effect: it needs a release build with g++, without sanitizers or coverage")
 endif()
 if(KAFKASIM_PGO_OPTIONS)
-  # Both builds must give a profile the same file name, and a function the same identifier.
-  list(APPEND KAFKASIM_PGO_OPTIONS -fprofile-prefix-path=${PROJECT_BINARY_DIR} --param=profile-func-internal-id=1 -fno-plt)
+  # Both builds must give a profile the same file name.
+  list(APPEND KAFKASIM_PGO_OPTIONS -fprofile-prefix-path=${PROJECT_BINARY_DIR} -fno-plt)
 endif()
 
 function(kafkasim_optimize_by_profile target)
