@@ -135,6 +135,9 @@ def linked(build, program, objects):
     words = shlex.split(command)
     made = build / "mutants" / program
     words[words.index("-o") + 1] = str(made)
+    # The engine's objects are on the command line themselves, so the changed ones must replace them.
+    replaced = {os.path.basename(changed).split(".dir.")[-1].removesuffix(".o") + ".cxx.o" for changed in objects}
+    words = [word for word in words if os.path.basename(word) not in replaced]
     words[words.index("-o"):words.index("-o")] = objects
     subprocess.run(words, check=True, cwd=build)
     return made
