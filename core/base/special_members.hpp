@@ -24,6 +24,7 @@
   NAME& NAME::operator=(NAME&& other) noexcept {                           \
     if (this == &other) return *this;                                      \
     std::destroy_at(this);                                                 \
-    return *std::construct_at(this, std::move(other));                     \
+    std::construct_at(this, std::move(other));                             \
+    return *this;                                                          \
   }
 // NOLINTEND(bugprone-macro-parentheses)
