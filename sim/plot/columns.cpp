@@ -1,6 +1,7 @@
 #include "sim/plot/columns.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <limits>
