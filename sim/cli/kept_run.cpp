@@ -1,5 +1,6 @@
 #include "sim/cli/kept_run.hpp"
 
+#include <algorithm>
 #include <ostream>
 #include <utility>
 
