@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Real beside simulated: recorded.csv (what a real 4.3.0 cluster did) against scenarios/reality.
+"""Compares the scenarios in scenarios/reality with the values recorded on real Kafka 4.3.0 brokers (recorded.csv).
 
-  compare.py            runs every file for seeds 1 to 20 and writes the table into scenarios/reality/README.md;
-                        fails if an expectation of a file does not hold for every seed
-  compare.py --check    runs seeds 1 and 2 only: their figures must lie within the ranges of that table
-  compare.py NAME...    only these experiments, to standard output
+  compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md.
+                        Fails if an expectation fails for any seed.
+  compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
+  compare.py NAME...    Runs only these experiments and prints their rows.
 
-Each figure is a measured name of the scenario language; it is put among the expectations of a copy of the file.
+To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
 import csv
@@ -68,7 +68,7 @@ class Figure:
     def row(self):
         median = self.number(statistics.median(self.known())) if self.known() else "never"
         return (f"| {self.experiment} | {self.name} | {self.span(self.recorded)} ({len(self.recorded)}) | "
-                f"{self.span(self.known())} | {median} | {'off' if self.is_off() else ''} |")
+                f"{self.span(self.known())} | {median} | {'differs' if self.is_off() else ''} |")
 
 
 def parse(value):
@@ -88,13 +88,13 @@ def run(options, experiment, figures, seeds):
         command = [options.program, "run", str(file), "--seeds", seeds, "--jobs", str(options.jobs), "--json"]
         done = subprocess.run(command, capture_output=True, text=True)
     if done.returncode not in (0, 1):
-        return [f"{experiment}: exit code {done.returncode}: {done.stderr}"]
+        return [f"{experiment}: kafkasim exited with status {done.returncode}: {done.stderr}"]
     failing = []
     for document in json.loads(done.stdout):
         lines = {line["text"]: line["value"] for line in document["expectations"]}
         for figure, probe in zip(figures, probes):
             figure.values.append(parse(lines[probe].split(" | ")[0]))
-        failing += [f"{experiment}, seed {document['seed']}: {line['text']}   {line['value']}"
+        failing += [f"{experiment}, seed {document['seed']}: expected {line['text']}, got {line['value']}"
                     for line in document["expectations"] if not line["holds"] and line["text"] not in probes]
     return failing
 
@@ -105,18 +105,19 @@ def outside_of_page(figures):
     ranges = {(row[0], row[1]): row[3] for row in cells if len(row) == 6}
     wrong = []
     for figure in figures:
-        on_page = ranges.get((figure.experiment, figure.name), "not there")
+        on_page = ranges.get((figure.experiment, figure.name), "no row")
         ends = [float(end) for end in on_page.split(" to ")] if re.fullmatch(r"[-\d.e+]+( to [-\d.e+]+)?", on_page) else []
         rounding = 0.006 if figure.is_time else 0
         if not ends or any(not ends[0] - rounding <= value <= ends[-1] + rounding for value in figure.known()):
-            wrong.append(f"{figure.experiment}, {figure.name}: {figure.span(figure.known())}, in the table {on_page}")
+            wrong.append(f"{figure.experiment}, {figure.name}: got {figure.span(figure.known())}, "
+                         f"but the table has {on_page}")
     return wrong
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
-    parser.add_argument("--check", action="store_true", help="seeds 1 and 2 against the table")
+    parser.add_argument("--check", action="store_true", help="check seeds 1 and 2 against the table")
     parser.add_argument("--program", default=str(ROOT / "build" / "release" / "bin" / "kafkasim"))
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     options = parser.parse_args()
@@ -130,7 +131,8 @@ def main():
     for experiment in experiments:
         wrong += run(options, experiment, [figure for figure in figures if figure.experiment == experiment], seeds)
 
-    table = "\n".join(["| experiment | figure | real (runs) | here | here, median | |", "|---|---|---|---|---|---|"] +
+    table = "\n".join(["| experiment | metric | real (runs) | simulated | simulated median | |",
+                       "|---|---|---|---|---|---|"] +
                       [figure.row() for figure in figures]) + "\n"
     if options.check:
         wrong += outside_of_page(figures)
@@ -139,7 +141,7 @@ def main():
     else:
         before, rest = PAGE.read_text().split(BEGIN)
         PAGE.write_text(before + BEGIN + table + END + rest.split(END)[1])
-    print("\n".join(wrong) or f"{len(experiments)} experiments hold for seeds {seeds}", file=sys.stderr)
+    print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)
     sys.exit(1 if wrong else 0)
 
 
