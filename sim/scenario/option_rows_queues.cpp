@@ -11,22 +11,47 @@ constexpr std::int64_t kSeconds = 1'000'000'000;
 constexpr std::int64_t kDays = 24 * 3600 * kSeconds;
 
 constexpr Option kQueuesRows[] = {
-    {"queues", K::named, "", "Queues of other systems by name, to be compared with topics; used by producers and consumers with 'queue'."},
-    {"queues/*", K::section, "", "One queue; {} is a classic one."},
-    {"queues/*/kind", K::words, "classic", "RabbitMQ's classic or quorum queue, an SQS queue, a Redis stream.", "classic quorum sqs redis"},
-    {"queues/*/single.active.consumer", K::boolean, "false", "RabbitMQ: one consumer gets everything; another takes over when it goes."},
-    {"queues/*/delivery.limit", K::count, "20", "Quorum: a message that was returned more often is a dead letter; -1: never.", "", -1, 1'000'000},
-    {"queues/*/fifo", K::boolean, "false", "SQS: keeps the order of each key (its message group), and drops what it was sent within the last 5 minutes."},
-    {"queues/*/visibility.timeout", K::duration, "30s", "SQS: how long a received message is hidden.", "", 0, kDays / 2},
-    {"queues/*/max.receive.count", K::count, "", "SQS: a message that was received so often is a dead letter; without it: never.", "", 1, 1000},
-    {"queues/*/retention", K::duration, "4d", "SQS: messages are deleted after that time, read or not.", "", 60 * kSeconds, 14 * kDays},
-    {"queues/*/saves", K::words, "snapshots", "Redis: what is on disk after a crash: the last snapshot, or the append-only file, flushed every second or always.", "snapshots every_second always"},
-    {"queues/*/last.save", K::duration, "0s", "Redis: how long ago its last snapshot was taken when the run begins; the next one comes 5 min after it, once there are 100 changes."},
+    {"queues", K::named, "",
+     "Queues of other messaging systems, for comparison with Kafka topics: a map from name to queue. Producers and "
+     "consumers use one with their key `queue`."},
+    {"queues/*", K::section, "", "One queue. Write `{}` for a classic RabbitMQ queue."},
+    {"queues/*/kind", K::words, "classic",
+     "The system: a RabbitMQ `classic` or `quorum` queue, an Amazon `sqs` queue, or a `redis` stream.",
+     "quorum", "classic quorum sqs redis"},
+    {"queues/*/single.active.consumer", K::boolean, "false",
+     "For `classic` and `quorum`. One consumer receives all messages. Another consumer takes over when that one "
+     "disconnects.", "true"},
+    {"queues/*/delivery.limit", K::count, "20",
+     "For `quorum`. A message is dead-lettered when it has been returned more often than this. Returns by `reject` "
+     "and by a lost consumer count, returns by `nack` do not. -1 means no limit.", "5", "", -1, 1'000'000},
+    {"queues/*/fifo", K::boolean, "false",
+     "For `sqs`. Makes it a FIFO queue, which keeps the order of the messages with the same key (the message group). "
+     "It also drops a duplicate of a message that was sent in the last 5 minutes.", "true"},
+    {"queues/*/visibility.timeout", K::duration, "30s",
+     "For `sqs`. How long a received message stays hidden. If the consumer has not deleted it by then, it is "
+     "redelivered.", "2min", "", 0, kDays / 2},
+    {"queues/*/max.receive.count", K::count, "",
+     "For `sqs`. A message is dead-lettered when it has been received this many times and not deleted. Without this "
+     "key there is no limit.", "5", "", 1, 1000},
+    {"queues/*/retention", K::duration, "4d",
+     "For `sqs`. The queue deletes messages of this age, even if they were never received.",
+     "1h", "", 60 * kSeconds, 14 * kDays},
+    {"queues/*/saves", K::words, "snapshots",
+     "For `redis`. The persistence mode. `snapshots` keeps only periodic snapshots. `every_second` and `always` keep "
+     "an append-only file, which is flushed once a second or at every change.",
+     "every_second", "snapshots every_second always"},
+    {"queues/*/last.save", K::duration, "0s",
+     "For `redis`. The age of the latest snapshot when the run starts. The next snapshot is taken 5 minutes after "
+     "it, provided that there are at least 100 changes.", "4min"},
 
-    {"direct", K::named, "", "Services by name that producers call directly; the consumers with 'queue: NAME' are their instances."},
-    {"direct/*", K::section, "", "One service; {} has the defaults."},
-    {"direct/*/attempts", K::count, "3", "How often a caller tries in all.", "", 1, 1000},
-    {"direct/*/timeout", K::duration, "60s", "How long it waits for an answer.", "", 1},
+    {"direct", K::named, "",
+     "Services that producers call directly, with no queue in between: a map from name to service. Producers with "
+     "`queue: NAME` are the callers. Consumers with `queue: NAME` are the instances of the service."},
+    {"direct/*", K::section, "", "One service. Write `{}` for the defaults."},
+    {"direct/*/attempts", K::count, "3",
+     "The number of attempts that a caller makes, including the first. The backoff between them is random. Its upper "
+     "limit starts at 1 s and doubles up to 20 s.", "5", "", 1, 1000},
+    {"direct/*/timeout", K::duration, "60s", "How long a caller waits for the response to one attempt.", "2s", "", 1},
 };
 
 }  // namespace
