@@ -1,10 +1,13 @@
-# A follower's process stands still for 20 s: how long does acks=all wait, and which clock ends it?
+# A follower pauses for 20 s. How long does acks=all block, and which timeout ends the wait?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a frozen follower stalls acks=all until its session ends, not until it lags
+# keywords: GC pause, frozen follower, ISR shrink, broker.session.timeout.ms, replica.lag.time.max.ms, acks=all stalls
+# keywords: follower failure, in-sync replicas, latency spike, broker fenced
+name: A paused follower blocks acks=all for 7 to 10 s, until the controller fences it
 about: |
-  acks=all waits for every member of the ISR. Two clocks can remove the silent one: the leader's replica.lag.time.max.ms (30 s, checked every half of
-  that) and the controller's broker.session.timeout.ms (9 s after the last heartbeat, 7 to 10 s after the freeze). The shorter one wins, so the
-  price is that of a leader crash. When it wakes it is unfenced, catches up and rejoins by itself; it never knew.
+  acks=all waits for every in-sync replica, and two timeouts can remove a paused follower from the ISR. The leader
+  applies replica.lag.time.max.ms (30 s, checked every 15 s). The controller applies broker.session.timeout.ms (9 s
+  after the last heartbeat, so 7 to 10 s after the pause begins). The session expires first, so writes stall about as
+  long as after a leader crash. When the follower resumes, it is unfenced, catches up and rejoins the ISR automatically.
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -20,18 +23,21 @@ expect:
   - gap(careful) between 6.9s and 10.4s
   - latency(careful, replication, max) > 6.8s
   - latency(hasty, max) < 60ms
-  - end_to_end(reader, max) between 6.9s and 10.5s     # readers wait with acks=all
+  - end_to_end(reader, max) between 6.9s and 10.5s     # consumers wait as long as acks=all does
   - leader(t-0) == 1 always
   - elapsed(nap.end, isr(t-0) == [1, 2, 3]) < 6s
   - lost() == 0
   - errors(careful) == 0
 ask:
-  - question: A follower stands still for 20 s. How long does a producer with acks=all wait, with a minimum of 2 and three replicas?
+  - question: >-
+      A topic has three replicas and min.insync.replicas=2. One follower pauses for 20 s. How long does a producer with
+      acks=all wait?
     until: nap
     answers:
-      - 30 s, as replica.lag.time.max.ms says: gap(careful) > 29s
-      - not at all, two replicas are enough: gap(careful) < 1s
-      - 7 to 10 s, until it is taken for dead: gap(careful) between 6.9s and 10.4s
-      - 20 s, until it wakes: gap(careful) between 15s and 25s
-    overlooked: acks=all waits for every replica in sync; min.insync.replicas only says how few there may be.
-    next: Do readers notice it?
+      - 30 s, until replica.lag.time.max.ms expires: gap(careful) > 29s
+      - not at all, because two replicas are enough: gap(careful) < 1s
+      - 7 to 10 s, until the follower is fenced: gap(careful) between 6.9s and 10.4s
+      - 20 s, until the follower resumes: gap(careful) between 15s and 25s
+    overlooked: >-
+      acks=all waits for all in-sync replicas. min.insync.replicas only sets the smallest ISR that accepts such writes.
+    next: Does the pause affect consumers?

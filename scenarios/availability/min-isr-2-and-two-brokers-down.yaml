@@ -1,10 +1,14 @@
-# Two of three brokers are down and min.insync.replicas is 2: who can still write and read?
+# Two of three brokers are down and min.insync.replicas is 2. Can clients still write and read?
 # yaml-language-server: $schema=../scenario.schema.json
-name: below min.insync.replicas acks=all is refused, acks=1 is taken but nobody can read it
+# keywords: min.insync.replicas, NotEnoughReplicasException, NOT_ENOUGH_REPLICAS, two brokers down, under min ISR
+# keywords: how many brokers can fail, fault tolerance, writes rejected, high watermark, availability
+name: Below min.insync.replicas, acks=all is rejected and acks=1 records are unreadable
 about: |
-  With one replica left the leader refuses acks=all (NOT_ENOUGH_REPLICAS) and keeps acks=1; but since Kafka 3.7 the high watermark stands still below the
-  minimum, so consumers see neither. Refused is not lost: the client tries again for delivery.timeout.ms (2 min) and succeeds when a second replica is back.
-  What it hears first is silence: the request that waited at the crash runs into its 30 s.
+  With one in-sync replica left, the leader rejects acks=all writes with NOT_ENOUGH_REPLICAS but accepts acks=1 writes.
+  Since Kafka 3.7 the high watermark does not advance below min.insync.replicas, so consumers see no new records from
+  either producer. Rejected records are not lost. The producer retries for up to delivery.timeout.ms (2 min) and
+  succeeds when a second replica is back. The first rejection comes after 30 s, because the request that was in flight
+  at the crash must first time out (request.timeout.ms).
 duration: 70s
 topics:
   safe: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -21,7 +25,7 @@ timeline:
   - { id: back, wait: count(isr(safe-0)) >= 2, within: 60s }
 expect:
   - elapsed(outage, count(isr(safe-0)) == 1) between 6.9s and 10.3s
-  - elapsed(outage, errors(careful, NOT_ENOUGH_REPLICAS) > 0) between 29s and 31s   # the request parked at the crash runs into request.timeout.ms first
+  - elapsed(outage, errors(careful, NOT_ENOUGH_REPLICAS) > 0) between 29s and 31s   # after request.timeout.ms
   - gap(careful) > 40s
   - gap(hasty) < 0.5s
   - delivered(reader) <= 10 from alone to back
@@ -30,13 +34,15 @@ expect:
   - failed(careful) == 0
   - under_min_isr() == 0
 ask:
-  - question: Two of three brokers die, and min.insync.replicas is 2. What becomes of records that are written with acks=1?
+  - question: >-
+      Two of three brokers crash, and min.insync.replicas is 2. What happens to records that are sent with acks=1?
     until: outage
     answers:
-      - they are taken, but nobody can read them:
+      - they are accepted, but consumers cannot read them:
           - gap(hasty) < 0.5s
           - delivered(reader) <= 10 from alone to back
-      - they are refused, like those with acks=all: gap(hasty) > 20s
-      - they are taken and read as before: delivered(reader) > 100 from alone to back
-    overlooked: Below the minimum the high watermark stands still, and nobody reads above it.
-    next: What does the producer with acks=all hear, and when?
+      - they are rejected, like those sent with acks=all: gap(hasty) > 20s
+      - they are accepted and consumed as before: delivered(reader) > 100 from alone to back
+    overlooked: >-
+      The high watermark does not advance while the ISR is below min.insync.replicas. Consumers cannot read past it.
+    next: Which error does the producer with acks=all get, and when?

@@ -1,10 +1,13 @@
-# One direction of the link between a leader and a follower is dead: who notices, and when?
+# The link between a leader and a follower fails in one direction. How is that detected, and when?
 # yaml-language-server: $schema=../scenario.schema.json
-name: half a link is as bad as none
+# keywords: asymmetric network partition, one-way link failure, replica.lag.time.max.ms, ISR shrink
+# keywords: follower cannot fetch, partial network partition, under-replicated partitions, gray failure, firewall
+name: A one-way link failure blocks acks=all until the leader shrinks the ISR
 about: |
-  Fetching needs both directions, so it does not matter which one is dead. The controller hears everybody and sees no fault; only the
-  leader's clock does: after replica.lag.time.max.ms without a fetch that kept up, at its next check (every half of that), it asks for a
-  smaller ISR. Until then acks=all waits; acks=1 does not, but nobody can read what it wrote.
+  The leader detects it. Fetching needs both directions, so it does not matter which one fails. The controller still
+  receives heartbeats from all brokers and fences none. The leader removes a follower from the ISR when it has not
+  caught up for replica.lag.time.max.ms (10 s here). It checks at intervals of half that time, so this takes 10 to 15 s.
+  Until then acks=all writes wait. acks=1 writes are acknowledged, but consumers cannot read them yet.
 duration: 60s
 cluster: { config: { replica.lag.time.max.ms: 10s } }
 topics:
@@ -24,22 +27,25 @@ expect:
   - elapsed(cut, isr(t-0) == [1, 2]) between 9.5s and 15.6s
   - fenced(broker 3) never
   - elections(t-0) == 0
-  - gap(careful) between 9s and 16s        # until the shrink
+  - gap(careful) between 9s and 16s        # until the ISR shrinks
   - gap(hasty) < 0.5s
-  - end_to_end(reader, max) between 9s and 16s     # the high watermark stood still for both
+  - end_to_end(reader, max) between 9s and 16s     # the high watermark stops for both producers' records
   - errors(careful) == 0
   - lost() == 0
-  - isr_expands(t-0) == 1                  # back in the ISR after the heal, at the next SYN
+  - isr_expands(t-0) == 1                  # rejoins after the heal, at the next TCP SYN retry
   - identical(t)
 ask:
-  - question: What broker 3 sends to the leader is lost; the other direction works. Who notices?
+  - question: >-
+      Packets from follower broker 3 to the leader are dropped. The other direction works. Which component detects the
+      failure?
     until: cut
     variant: requests-lost
     answers:
       - the controller, which fences broker 3: fenced(broker 3) ever
-      - the leader, by its own clock:
+      - the leader, which shrinks the ISR:
           - fenced(broker 3) never
           - isr_shrinks(t-0) >= 1
-      - nobody, half of the link works: isr_shrinks(t-0) == 0
-    overlooked: The controller hears from everybody; only the leader misses the fetches of its follower.
-    next: Does it matter which direction is dead?
+      - none, because one direction still works: isr_shrinks(t-0) == 0
+    overlooked: >-
+      The controller still receives heartbeats from all brokers. Only the leader sees that the follower's fetches stop.
+    next: Does it matter which direction fails?

@@ -1,10 +1,14 @@
-# RF 3, minimum 2, racks are set, but a tool wrote the assignment: what stops when one rack fails?
+# broker.rack is set, but the replicas were assigned manually. What happens when one rack fails?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an assignment made by hand ignores racks
+# keywords: rack awareness, broker.rack, replica placement, manual replica assignment, availability zone failure
+# keywords: rack failure, multi-AZ, kafka-reassign-partitions, replicas in the same rack
+name: A manual replica assignment ignores racks, so one rack failure can block writes
 about: |
-  An explicit assignment is taken as given: partition i on brokers i, i+1, i+2 has two copies in one rack. Losing rack b leaves exactly two of six
-  partitions below the minimum; before the fencing acks=all waits on all that had a copy there. Where the controller placed the replicas
-  every rack holds one copy and only the wait until the fencing remains. Nothing acknowledged is lost either way.
+  Kafka uses an explicit assignment as given and does not check it against broker.rack. Topic hand puts each partition
+  on three consecutive brokers, so two replicas share a rack. When rack b fails, two of its six partitions fall below
+  min.insync.replicas=2 and reject acks=all writes. Until the brokers are fenced, acks=all also waits on every partition
+  with a replica in that rack. For topic placed, the controller put one replica in each rack, so writes stall only until
+  the fencing. Neither topic loses an acknowledged record.
 duration: 90s
 cluster: { brokers: 6, racks: { a: [1, 2], b: [3, 4], c: [5, 6] } }
 topics:
@@ -28,12 +32,16 @@ expect:
   - gap(ph, hand-0) between 7s and 11.5s
   - gap(ph, hand-1) > 50s
   - lost() == 0
+  - gap(pp) between 6.9s and 11.5s
 ask:
-  - question: hand has six partitions with three replicas each, on brokers i, i+1 and i+2. Rack b fails. How many of them cannot be written with acks=all?
+  - question: >-
+      Racks a, b and c hold brokers 1-2, 3-4 and 5-6. Six partitions with min.insync.replicas=2 are assigned manually to
+      brokers 1-3, 2-4, 3-5 and so on. Rack b fails. How many partitions reject acks=all writes?
     until: lost_rack
     answers:
-      - two of six: under_min_isr(hand) == [false, true, true, false, false, false] at 25s
-      - all that had a copy there: under_min_isr(hand) == [true, true, true, true, false, false] at 25s
-      - none, there are three replicas and three racks: under_min_isr(hand) == [false, false, false, false, false, false] at 25s
-    overlooked: An assignment made by hand is taken as it is; two copies may stand in one rack.
-    next: How do you find such partitions before a rack fails?
+      - two of the six: under_min_isr(hand) == [false, true, true, false, false, false] at 25s
+      - all four that have a replica in rack b: under_min_isr(hand) == [true, true, true, true, false, false] at 25s
+      - none, because there are three replicas and three racks:
+          - under_min_isr(hand) == [false, false, false, false, false, false] at 25s
+    overlooked: Kafka uses a manual assignment as given, even if two replicas of a partition are in the same rack.
+    next: How can you find such partitions before a rack fails?

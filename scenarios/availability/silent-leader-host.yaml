@@ -1,10 +1,14 @@
-# The leader's network interface goes down; a new leader is elected in seconds, yet producers hang: how long, and what decides it?
+# The leader's host drops off the network. Why do producers hang for 30 s when failover takes only 10 s?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a silent host costs clients a request timeout, a killed process only the election
+# keywords: request.timeout.ms, producer hangs, slow failover, failover time, unreachable broker, no TCP reset
+# keywords: half-open connection, black hole, host failure vs process crash, REQUEST_TIMED_OUT
+name: If the leader's host is unreachable, clients wait for request.timeout.ms
 about: |
-  Two clocks run independently. The controller fences the broker 7 to 10 s after its last heartbeat. A client hears neither data nor a reset: it waits until its
-  oldest request is request.timeout.ms old, and only then asks another broker. TCP keep-alive and broker.session.timeout.ms do not help it; request.timeout.ms
-  does. When the process is killed instead, connections are reset at once and only the election (and up to a second of metadata polling) is waited for.
+  Two timeouts run independently. The controller fences the broker and elects a new leader 7 to 10 s after the failure
+  (broker.session.timeout.ms). A producer receives neither a response nor a TCP reset. It waits until its oldest request
+  reaches request.timeout.ms (30 s), and only then asks another broker for metadata. A lower request.timeout.ms shortens
+  the outage; TCP keepalive and broker.session.timeout.ms do not. If only the process is killed, its connections are
+  reset immediately. Clients then wait only for the election and up to 1 s for metadata.
 duration: 180s
 topics:
   t: { assignment: [[1, 2, 3]] }
@@ -12,7 +16,7 @@ producers:
   patient: { topic: t, rate: 40/s, config: { acks: all } }
   hasty: { topic: t, rate: 40/s, config: { acks: 1, enable.idempotence: false } }
   quick: { topic: t, rate: 40/s, config: { acks: all, request.timeout.ms: 10s } }
-  late: { topic: t, rate: 40/s, start: 140s, config: { acks: all } }     # sees the killed process only
+  late: { topic: t, rate: 40/s, start: 140s, config: { acks: all } }     # sees only the process crash
 consumers:
   reader: { assign: [t-0], config: { auto.offset.reset: latest } }
 timeline:
@@ -23,17 +27,20 @@ expect:
   - gap(patient) between 29.8s and 31.4s
   - gap(hasty) between 29.8s and 31.4s
   - gap(quick) between 9.8s and 11.7s
-  - gap(reader) between 18s and 31.5s      # from the first record of the new leader on
+  - gap(reader) between 18s and 31.5s      # measured from the new leader's first record
   - gap(late) between 7s and 11.4s
   - lost(patient) == 0
   - duplicated(patient) == 0
   - lost(hasty) < 20
 ask:
-  - question: The leader's network is dead, and another broker leads after 7 to 10 s. How long does a producer with default settings wait?
+  - question: >-
+      The leader's network interface fails, and a new leader is elected after 7 to 10 s. How long does a producer with
+      default settings wait?
     until: silence
     answers:
       - 30 s: gap(patient) between 29.8s and 31.4s
-      - a minute, until the machine is back: gap(patient) > 55s
-      - until there is a new leader, 10 s at most: gap(patient) < 12s
-    overlooked: Who hears neither data nor a reset waits for request.timeout.ms before it asks another broker.
-    next: And if the process had been killed instead?
+      - a minute, until the host is back: gap(patient) > 55s
+      - about 10 s, until the new leader is elected: gap(patient) < 12s
+    overlooked: >-
+      Without a response or a TCP reset, the producer waits for request.timeout.ms before it asks another broker.
+    next: What changes if the broker process is killed instead?

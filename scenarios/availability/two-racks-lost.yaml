@@ -1,9 +1,14 @@
-# Three racks, one replica in each, minimum 2: what is left when two racks fail, one after the other?
+# Each of three racks holds one replica, and min.insync.replicas is 2. What happens when two racks fail?
 # yaml-language-server: $schema=../scenario.schema.json
-name: one rack is a stall, two are an outage for writers, none is a loss
+# keywords: two availability zones down, rack failure, multi-AZ, zone outage, high availability, three data centers
+# keywords: stretch cluster, min.insync.replicas, NOT_ENOUGH_REPLICAS
+name: Losing one rack stalls writes briefly, losing two stops them, and no data is lost
 about: |
-  The first rack costs the wait until its brokers are fenced. The second leaves one replica: below the minimum acks=all is refused, and readers get no further
-  than the frozen high watermark, which every record promised so far lies below. When racks return, all goes on; nothing acknowledged was lost.
+  After the first rack fails, writes stall for 7 to 10 s, until the controller fences its brokers. After the second rack
+  fails, each partition has one replica left. That is below min.insync.replicas, so the leaders reject acks=all writes.
+  Consumers can read up to the high watermark, which stops advancing but covers every acknowledged record. Writes resume
+  when a second rack returns, and no acknowledged record is lost. The controller is in none of the racks here and stays
+  available.
 duration: 120s
 cluster: { brokers: 6, racks: { a: [1, 4], b: [2, 5], c: [3, 6] } }
 topics:
@@ -25,14 +30,19 @@ expect:
   - duplicated(p) == 0
   - unread(g) == 0
   - under_replicated() == 0
+  - gap(p) between 6.9s and 11s before second
+  - acked(p) > 0 from second.end to first.end
 ask:
-  - question: Three racks with a replica each, minimum 2, acks=all. A second rack fails. What is left?
+  - question: >-
+      Each of three racks holds one replica, min.insync.replicas is 2, and the producer uses acks=all. One rack is down,
+      and now a second one fails. What happens?
     until: second
     answers:
-      - no writes, and what was confirmed last is lost: lost(p) > 0
-      - no writes, and nothing is lost:
+      - writes stop, and the last acknowledged records are lost: lost(p) > 0
+      - writes stop, and no acknowledged record is lost:
           - acked(p) == 0 from settled to second.end
           - lost(p) == 0
-      - everything works, a replica is left: acked(p) > 0 from settled to second.end
-    overlooked: The minimum is a condition for new records; one replica keeps the old ones.
-    next: How far can consumers read?
+      - writes continue, because one replica is left: acked(p) > 0 from settled to second.end
+    overlooked: >-
+      min.insync.replicas applies only to new writes. The remaining replica still has all acknowledged records.
+    next: How far can consumers read during the outage?

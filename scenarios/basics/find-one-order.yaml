@@ -1,9 +1,13 @@
-# Can I ask Kafka for one order, as I would ask a database?
+# Can I look up one record in Kafka by its key, as I would in a database?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a log knows offsets and times, not contents
+# keywords: lookup by key, query a topic, Kafka as a database, find a message, random access, offset index, time index
+# keywords: seek, full scan
+name: Kafka finds records by offset or timestamp, not by key or value
 about: |
-  No: it has an index by offset and one by time, none by key or value. Who looks for an order reads from the beginning until it comes, here all million of them; who
-  knows its offset is there at once. For look-ups consumers build a table of their own, or write to a database.
+  No. A partition has an offset index and a time index, but no index by key or value. To find an order, a consumer must
+  scan the partition from the beginning. Here it reads all 1,000,000 records to find the last one. A consumer that knows
+  the offset calls seek() and reads one record. For lookups by key, let a consumer build its own table or write the
+  records to a database.
 duration: 60s
 settle: 0s
 topics: { orders: { preload: { records: 1000000, spacing: 1ms, batch: 500, value.size: 1KB } } }
@@ -18,14 +22,16 @@ expect:
   - delivered(search) == 1000000
   - time(delivered(search) == 1000000) > 1s
 show:
-  - records read to find the last order, by its offset: delivered(jump)
-  - and without it: delivered(search)
-  - which took until: time(delivered(search) == 1000000)
+  - records read to find the last order, with its offset: delivered(jump)
+  - records read without its offset: delivered(search)
+  - time at which the scan ends: time(delivered(search) == 1000000)
 ask:
-  - question: You look for one order among a million in a partition, and know its number, but not its offset. How many records do you read?
+  - question: >-
+      A partition holds a million orders. You know the ID of one order, but not its offset. How many records must you
+      read to find it?
     answers:
-      - one, its key leads there: delivered(search) == 1
-      - about twenty, as in a sorted file: delivered(search) between 2 and 100
+      - one, found by its key: delivered(search) == 1
+      - about twenty, with a binary search: delivered(search) between 2 and 100
       - up to a million: delivered(search) == 1000000
-    overlooked: There is no index by key or value.
-    next: Which two look-ups does a log know?
+    overlooked: Kafka has no index by key or value.
+    next: Which two kinds of lookup does a partition support?

@@ -1,9 +1,12 @@
 # Does Kafka push records to its consumers?
 # yaml-language-server: $schema=../scenario.schema.json
-name: consumers fetch when they are ready, and the log waits
+# keywords: push vs pull, pull model, poll, fetch request, poll loop, long polling, consumer polls rarely, prefetch
+name: Consumers pull records at their own pace, and brokers never push
 about: |
-  A record lies in the log until a consumer asks for it. One that polls all the time has each order after milliseconds; one that comes every ten seconds finds what
-  has gathered, and nobody hurries it. The shop notices nothing of either. (A poll hands out what the one before it has fetched, so an order can wait for two of them.)
+  No. Consumers pull: poll() sends fetch requests, and a record stays in the log whether or not a consumer fetches it.
+  Group busy polls continuously and receives each order within milliseconds. Group seldom polls every 10 s and receives
+  the orders that have accumulated. Neither group affects the producer. A poll() returns the records that the previous
+  poll() fetched, so an order can wait for up to two poll intervals (20 s).
 duration: 60s
 topics: { orders: {} }
 producers: { shop: { topic: orders, rate: 20/s, start: 8s } }
@@ -15,17 +18,18 @@ expect:
   - end_to_end(seldom, p50) > 4s
   - latency(shop, p99) < 100ms
   - unread(seldom) == 0
+  - end_to_end(seldom, max) between 15s and 20.5s
 show:
-  - until busy has an order, typically: end_to_end(busy, p50)
-  - until seldom has it, typically: end_to_end(seldom, p50)
-  - until the shop has its answer, typically: latency(shop, p50)
+  - median end-to-end latency, group busy: end_to_end(busy, p50)
+  - median end-to-end latency, group seldom: end_to_end(seldom, p50)
+  - median produce latency, producer shop: latency(shop, p50)
 ask:
-  - question: A consumer asks for records every ten seconds only. 20 orders/s come in. When does it get them?
+  - question: A producer writes 20 orders/s. A consumer calls poll() only every 10 s. When does it receive the orders?
     answers:
-      - at once, the broker sends them as they come: end_to_end(seldom, p50) < 1s
-      - seconds later, when it asks:
+      - immediately, because the broker pushes them: end_to_end(seldom, p50) < 1s
+      - seconds later, when it polls:
           - end_to_end(seldom, p50) > 4s
           - skipped(seldom) == 0
-      - only some, the others are gone by then: skipped(seldom) > 0
-    overlooked: Kafka sends nothing by itself; records wait in the log.
-    next: What happens to a consumer that does not ask for five minutes?
+      - only some of them, because the rest are gone by then: skipped(seldom) > 0
+    overlooked: A broker sends records only in response to a fetch request. Until then they stay in the log.
+    next: What happens to a consumer that does not call poll() for five minutes?

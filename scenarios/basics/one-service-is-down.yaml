@@ -1,9 +1,14 @@
-# The e-mail service is down for two minutes: does the shop notice, does anybody else?
+# A downstream service is down for two minutes. Does that affect the producer or the other services?
 # yaml-language-server: $schema=../scenario.schema.json
-name: with a log between them, a service that is down delays nobody but itself
+# keywords: decoupling, why use Kafka, asynchronous messaging, Kafka vs REST, synchronous calls, microservices
+# keywords: downstream outage, event-driven architecture, cascading failure, buffering
+name: "Kafka decouples services: a consumer outage delays only that consumer"
 about: |
-  The shop writes each order once, and each service reads it on its own. While e-mail is down the shop is answered as before, stock goes on, and e-mail finds its orders
-  when it is back. The till calls both services itself: for two minutes nearly every one of its sales fails, as one of the two does not answer.
+  No. Producer shop writes each order to a topic once, and each service reads the topic with its own consumer group.
+  While the email service is down, the brokers acknowledge the shop's records as before, and the stock service keeps
+  consuming. After its restart, the email service resumes from its committed offsets and receives every order. For
+  comparison, producer till calls both services directly. Nearly all of its sales fail during those two minutes, because
+  one of the two services does not respond.
 duration: 240s
 topics: { orders: { partitions: 3 } }
 direct: { call-email: {}, call-stock: {} }
@@ -25,19 +30,22 @@ expect:
   - redelivered(email) == 0
   - unread(email) == 0
   - failed(till) between 5000 and 6100
+  - failed(till) > 5600  # 6,000 sales fall into the outage
 show:
-  - sales that failed, with Kafka between: failed(shop)
-  - sales that failed, with direct calls: failed(till)
-  - orders that wait for e-mail, at most: max(lag(email))
-  - orders that e-mail never got: unread(email)
+  - failed sales, with Kafka: failed(shop)
+  - failed sales, with direct calls: failed(till)
+  - max consumer lag of the email service: max(lag(email))
+  - orders that the email service never received: unread(email)
 ask:
-  - question: The e-mail service is down for two minutes. It reads the orders from a topic. What does the shop notice, which writes them?
+  - question: >-
+      A shop writes orders to a topic, and an email service consumes them. The email service is down for two minutes.
+      What does the shop notice?
     until: down
     answers:
       - nothing:
           - failed(shop) == 0
           - latency(shop, max) < 500ms
       - its sends fail: failed(shop) > 0
-      - it waits until e-mail is back: latency(shop, max) > 60s
-    overlooked: The shop waits for the brokers and for nobody else.
-    next: And if the shop called the e-mail service itself?
+      - it blocks until the email service is back: latency(shop, max) > 60s
+    overlooked: A producer waits only for the brokers, never for a consumer.
+    next: What would happen if the shop called the email service directly?

@@ -1,9 +1,13 @@
-# Is a message gone once it was read? What does a service that is started a day late still get?
+# Is a message deleted once it has been read? What does a service that starts later receive?
 # yaml-language-server: $schema=../scenario.schema.json
-name: reading deletes nothing, every group gets everything, and yesterday can be read again
+# keywords: message deleted after reading, replay, multiple consumer groups, auto.offset.reset, earliest vs latest
+# keywords: new consumer group, read from beginning, publish-subscribe, fan-out, retention
+name: "Reading deletes nothing: every consumer group can read and replay the whole log"
 about: |
-  Kafka keeps the log, read or not, for seven days unless you say otherwise. email and audit are two groups, and each gets all 100 orders. analytics begins when all
-  were read, and gets them too, as it asks for the earliest; dashboard asks for the latest and gets what comes from then on: nothing. audit jumps back and reads all
+  No. Kafka keeps records until their retention ends (retention.ms, seven days by default), whether or not they were
+  read. Each consumer group has its own offsets, so groups email and audit each receive all 100 orders. Group analytics
+  starts after that and also receives all 100, because it sets auto.offset.reset=earliest. Group dashboard uses latest,
+  so it receives only new records, and here there are none. Group audit then seeks to the beginning and reads all orders
   again.
 duration: 60s
 topics: { orders: { partitions: 1 } }
@@ -26,16 +30,18 @@ expect:
   - log_start(orders-0) == 0
   - log_end(orders-0) == 100
 show:
-  - email, there from the start: delivered(email)
-  - analytics, late, from the earliest: delivered(analytics)
-  - dashboard, late, from the latest: delivered(dashboard)
-  - audit, which went back once: delivered(audit)
+  - records delivered to email (running from the start): delivered(email)
+  - to analytics (starts late, earliest): delivered(analytics)
+  - to dashboard (starts late, latest): delivered(dashboard)
+  - to audit (replays the log once): delivered(audit)
 ask:
-  - question: Two services have read all 100 orders when a third one is started, with auto.offset.reset=earliest. What does it get?
+  - question: >-
+      Two services have read all 100 orders. A third starts in a new consumer group with auto.offset.reset=earliest.
+      What does it receive?
     until: later
     answers:
-      - nothing, they were read: delivered(analytics) == 0
-      - all 100: delivered(analytics) == 100
-      - what comes from now on: delivered(analytics) between 1 and 99
-    overlooked: Reading deletes nothing; each group has its own place in the log.
-    next: And with the default, latest?
+      - nothing, because the orders were already read: delivered(analytics) == 0
+      - all 100 orders: delivered(analytics) == 100
+      - only orders that are written from now on: delivered(analytics) between 1 and 99
+    overlooked: Reading deletes nothing. Each consumer group has its own offsets.
+    next: What does it receive with the default, auto.offset.reset=latest?

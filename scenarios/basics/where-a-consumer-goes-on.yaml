@@ -1,16 +1,20 @@
-# My consumer had read up to 17 when it stopped, and the log goes to 20 now: what does it get when it is back?
+# My consumer stopped after offset 17, and the log now goes up to 20. Where does it resume after a restart?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a group goes on at the offset that it has committed, and that is the next one to read
+# keywords: committed offset, resume after restart, offset commit, __consumer_offsets, offset + 1, off by one
+# keywords: position vs committed offset, where are offsets stored, last message read again
+name: A group resumes at its committed offset, which is the next record to read
 about: |
-  It gets 18, 19 and 20 if it had committed 18: the offset of the next record, not of the last one. Who commits 17 gets 17 again. Where a consumer stands is its own business;
-  what it commits is a record in a topic of Kafka's, __consumer_offsets, and is all that its successor knows.
+  It resumes at the group's committed offset. That is the offset of the next record to read, not of the last record
+  processed. A consumer that commits 18 receives 18, 19 and 20 after the restart. A consumer that commits 17 also
+  receives record 17 again. The consumer's current position exists only in its memory. A commit is stored as a record in
+  the internal topic __consumer_offsets, and a restarted consumer has nothing else to resume from.
 topics: { orders: {}, __consumer_offsets: { partitions: 1 } }
 producers: { shop: { topic: orders } }
 consumers: { billing: { topics: [orders], process: manual, commit: none, config: { auto.offset.reset: earliest } } }
 timeline:
   - { send: shop, records: 18, gets: ok }
   - { poll: billing/1, timeout: 10s }
-  - { poll: billing/1, timeout: 100ms }                     # all 18 are worked through by now
+  - { poll: billing/1, timeout: 100ms }                     # all 18 records are now processed
   - { id: remember, commit: billing/1, offsets: { orders-0: 18 }, gets: ok }
   - { id: away, shutdown: billing/1 }
   - { send: shop, records: 3, gets: ok }
@@ -24,15 +28,17 @@ expect:
   - the-last-one: [redelivered(billing) == 1, delivered(billing) == 22]
   - skipped(billing) == 0
 show:
-  - handed out after the restart: delivered(billing) after away
-  - of these for the second time: redelivered(billing)
+  - records delivered after the restart: delivered(billing) after away
+  - of these, redelivered: redelivered(billing)
 ask:
-  - question: Records 0 to 17 are processed, and the consumer commits 17, the last one. It stops, three more come, it starts again. What does it get?
+  - question: >-
+      A consumer processes records 0 to 17, commits offset 17 and stops. Three more records arrive. What does it receive
+      after its restart?
     until: away
     variant: the-last-one
     answers:
-      - the three new ones: delivered(billing) == 21
-      - 17 again, then the three new ones: delivered(billing) == 22
-      - all of them again: delivered(billing) == 39
-    overlooked: A committed offset is that of the next record to read.
-    next: Where does Kafka keep it?
+      - the three new records: delivered(billing) == 21
+      - record 17 again, then the three new records: delivered(billing) == 22
+      - all records from the beginning: delivered(billing) == 39
+    overlooked: The committed offset is the offset of the next record to read.
+    next: Where does Kafka store committed offsets?

@@ -1,10 +1,13 @@
-# Topic, partition, offset, key, producer, consumer: who does what in Kafka?
+# What are topics, partitions, offsets, keys, producers and consumer groups in Kafka?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a topic is a few logs, and the key of a record says which of them it goes to
+# keywords: what is Kafka, basics, core concepts, topic, partition, offset, record key, producer, consumer group
+# keywords: partitioner, architecture, introduction
+name: A topic is split into partitions, and a record's key selects its partition
 about: |
-  A producer sends records to a topic. A topic is split into partitions, each a log: a record is written at its end, and its number there is its offset. Records with
-  the same key go to the same partition, so anna's three lie in one log in their order. A consumer group reads the topic: its members share the partitions out among
-  themselves. A record has a key, a value, a time, and headers if you like.
+  A producer sends records to a topic. A record has a key, a value, a timestamp and optional headers. A topic is split
+  into partitions. Each partition is an append-only log, and a record's position in that log is its offset. The producer
+  hashes the key to choose the partition, so the three records with key anna are stored in one partition, in order. A
+  consumer group reads the topic, and each partition is assigned to one of its members.
 topics: { orders: { partitions: 3 } }
 producers: { shop: { topic: orders, config: { linger.ms: 0 } } }
 consumers: { billing: { topics: [orders], members: 3, config: { auto.offset.reset: earliest } } }
@@ -15,16 +18,20 @@ timeline:
 expect:
   - values(orders-1) == [created, paid, shipped]
   - delivered(billing) == 6
+  - values(orders-0) == [created, paid]
+  - values(orders-2) == [created]
 show:
-  - partition 0, greta's: values(orders-0)
-  - partition 1, anna's: values(orders-1)
-  - partition 2, hans's: values(orders-2)
-  - who reads partition 0, 1, 2: owners(billing)
+  - partition 0 (key greta): values(orders-0)
+  - partition 1 (key anna): values(orders-1)
+  - partition 2 (key hans): values(orders-2)
+  - owners of partitions 0, 1 and 2: owners(billing)
 ask:
-  - question: anna's order is created, paid and shipped, three records with the key anna. The topic has three partitions. Where do they lie?
+  - question: >-
+      A producer sends three records with the key anna (created, paid, shipped) to a topic with three partitions. Where
+      are they stored?
     answers:
       - one in each partition: values(orders-1) == [created]
-      - all in one: values(orders-1) == [created, paid, shipped]
-      - all in each, partitions are copies: values(orders-2) == [created, paid, shipped]
-    overlooked: The key decides on the partition, and the same key always gives the same one.
-    next: And without a key?
+      - all in the same partition: values(orders-1) == [created, paid, shipped]
+      - all in every partition, because partitions are replicas: values(orders-2) == [created, paid, shipped]
+    overlooked: The hash of the key selects the partition, so records with the same key go to the same partition.
+    next: Which partition does a record without a key go to?

@@ -1,9 +1,14 @@
-# What do acks=0, 1 and all promise when the leader dies?
+# What do acks=0, acks=1 and acks=all guarantee when the leader crashes?
 # yaml-language-server: $schema=../scenario.schema.json
-name: what acks=0, 1 and all promised when the leader died
+# keywords: acks, acks=all, acks=1, acks=0, data loss, leader failover, durability, leader crash, lost messages
+# keywords: broker failure, leader election, in-sync replicas, producer acknowledgement, fire and forget
+name: A leader crash loses acknowledged records with acks=0 and acks=1, not with acks=all
 about: |
-  acks=0 believes the socket, acks=1 the leader alone, acks=all every replica in sync. What the followers had not fetched when the leader died is gone, whatever
-  the application was told; acks=all had promised none of it, and pays with silence instead.
+  With acks=0 a record counts as sent once it is written to the socket. acks=1 waits for the leader. acks=all waits for
+  all in-sync replicas. Here the followers stall, and the leader crashes 2 s later. The new leader lacks the records of
+  those 2 s, so acks=0 and acks=1 lose about 4,000 acknowledged records. With acks=all those records were never
+  acknowledged, so the producer retries them and nothing is lost. The cost is a longer write outage: writes stop when
+  the followers stall, and not only during the failover.
 duration: 30s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -12,36 +17,44 @@ producers:
 consumers:
   billing: { topics: [orders], members: 2, process: "lognormal(100us, p99 400us)", config: { auto.offset.reset: earliest } }
 timeline:
-  - { id: pause, at: 8s, freeze: followers of orders-0, for: 3s }   # a long garbage collection: they fetch nothing
+  - { id: pause, at: 8s, freeze: followers of orders-0, for: 3s }   # a long GC pause: no fetches
   - { id: kill, at: 10s, crash: leader of orders-0, for: 8s }
 variants:
   acks-0: { producers.checkout.config: { acks: 0, enable.idempotence: false } }
   acks-1: { producers.checkout.config: { acks: 1, enable.idempotence: false } }
   acks-all: {}
 expect:
-  - elapsed(kill, leader(orders-0) == 2) between 6.9s and 10.2s   # 9 s after the last heartbeat, checked every 1.125 s
+  - elapsed(kill, leader(orders-0) == 2) between 6.9s and 10.2s   # 9 s session, checked every 1.125 s
   - identical(orders)
-  - acks-0: lost(checkout) > 3900                                 # 2 s of records, and those written to the dead connection
-  - acks-1: lost(checkout) between 3900 and 4300                  # 2 s of records that nobody else had
+  - acks-0: lost(checkout) > 3900                                 # 2 s of records, plus writes after the crash
+  - acks-1: lost(checkout) between 3900 and 4300                  # 2 s of records that only the leader had
   - acks-all: [lost(checkout) == 0, duplicated(checkout) == 0, reordered(checkout) == 0]
   - gap(checkout) < 14s
   - unread(billing) == 0
+  - acks-0: lost(checkout) < 4400
+  - acks-1: gap(checkout) < elapsed(pause, leader(orders-0) == 2)
+  - acks-all: gap(checkout) > elapsed(pause, leader(orders-0) == 2)
 ask:
-  - question: The leader dies while its followers stand still. What has become of the records that acks=1 had confirmed?
+  - question: >-
+      The followers stall, and the leader crashes 2 s later. What happens to the records that were acknowledged with
+      acks=1?
     until: kill
     variant: acks-1
     answers:
-      - all are there, they were confirmed: lost(checkout) == 0
-      - a few that were on their way are gone: lost(checkout) between 1 and 100
-      - those of two seconds are gone: lost(checkout) between 3900 and 4300
-    overlooked: The leader alone had them; its followers had fetched nothing for two seconds.
-    next: And with acks=all?
-  - question: The leader dies while its followers stand still, and the producer uses acks=all. What does it cost the application that nothing is lost?
+      - all are kept, because they were acknowledged: lost(checkout) == 0
+      - a few records that were in flight are lost: lost(checkout) between 1 and 100
+      - the records of the last 2 s are lost: lost(checkout) between 3900 and 4300
+    overlooked: Only the leader had those records. The followers had fetched nothing for 2 s.
+    next: What happens with acks=all?
+  - question: >-
+      The followers stall, then the leader crashes. With acks=all no acknowledged record is lost. What is the trade-off?
     until: kill
     variant: acks-all
     answers:
-      - records that are stored twice: duplicated(checkout) > 0
-      - nothing, it is as quick as before: gap(checkout) < 1s
-      - seconds without an answer: gap(checkout) > 6s
-    overlooked: Nobody can confirm a record until another broker leads, and that takes as long as the controller waits for a heartbeat.
-    next: Which setting makes that time shorter, and what does it cost?
+      - some records are stored twice: duplicated(checkout) > 0
+      - none, writes are as fast as before: gap(checkout) < 1s
+      - a write outage of several seconds: gap(checkout) > 6s
+    overlooked: >-
+      No record can be acknowledged until a new leader is elected. The controller first waits broker.session.timeout.ms
+      for a heartbeat from the old leader.
+    next: Which setting shortens the failover, and what is the risk of lowering it?

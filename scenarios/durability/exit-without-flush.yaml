@@ -1,9 +1,13 @@
-# send() has returned for every record, and my program ends: are they stored?
+# send() has returned for every record, and my program exits. Are the records stored?
 # yaml-language-server: $schema=../scenario.schema.json
-name: send() puts a record into a buffer, flush() and close() wait until it is stored
+# keywords: flush, close, send is asynchronous, messages lost on exit, producer sends nothing, producer shutdown
+# keywords: record accumulator, unsent records, short-lived producer
+name: send() only buffers a record; flush() and close() wait until it is acknowledged
 about: |
-  Not yet. send() hands the record to the client, which sends it in a batch, here after 100 ms. A process that simply ends takes the buffer along, and no exception
-  tells anybody. flush() returns when everything sent so far has its answer; close() does the same.
+  Not necessarily. send() is asynchronous: it adds the record to the producer's buffer, and a background thread sends it
+  in a batch, here after linger.ms=100. If the process exits before that, the buffered records are lost (here 50), and
+  no exception is thrown. flush() blocks until every record sent so far is acknowledged or has failed. close() does the
+  same, so call it before the program exits.
 topics: { orders: {} }
 producers:
   exits: { topic: orders, config: { linger.ms: 100 } }
@@ -22,15 +26,17 @@ expect:
   - lost_unacked(flushes) == 0
   - lost_unacked(closes) == 0
 show:
-  - never stored, the program just ended: lost_unacked(exits)
-  - ... after flush(): lost_unacked(flushes)
-  - ... after close(): lost_unacked(closes)
+  - records never stored, exit without flush() or close(): lost_unacked(exits)
+  - ... exit after flush(): lost_unacked(flushes)
+  - ... exit after close(): lost_unacked(closes)
 ask:
-  - question: A program has sent 50 records, send() has returned for each, and it ends without close(). How many of them are stored?
+  - question: >-
+      A program calls send() for 50 records, and every call returns. It then exits immediately without close(). How many
+      of these records are stored?
     until: end
     answers:
       - all 50: lost_unacked(exits) == 0
       - none: lost_unacked(exits) == 50
       - all but the last one: lost_unacked(exits) == 1
-    overlooked: send() returns when the record is in the client's buffer.
-    next: Who could have told the program?
+    overlooked: send() returns as soon as the record is in the producer's buffer.
+    next: How can a program find out whether a record was stored?

@@ -1,10 +1,14 @@
-# The producer reports a timeout and the application sends the record again: can it be stored twice with enable.idempotence=true?
+# My application resends a record after a TimeoutException. Can it be stored twice despite idempotence?
 # yaml-language-server: $schema=../scenario.schema.json
-name: idempotence ends at the application
+# keywords: duplicates despite idempotence, TimeoutException, delivery.timeout.ms, application retry, resend
+# keywords: failed but stored, limits of the idempotent producer, unknown outcome, expiring records
+name: Idempotence covers the producer's own retries, not resends by the application
 about: |
-  After delivery.timeout.ms the client reports a failure, but the request may have been stored: a timeout is not a "no". Idempotence numbers the client's own
-  retries; a record that the application sends again is a new one. Here the answers are lost on a dead link for longer than delivery.timeout.ms: what was in
-  flight when it died is stored twice; what failed afterwards had never left the client.
+  Yes. After delivery.timeout.ms the producer reports a TimeoutException, but the broker may already have stored the
+  record. enable.idempotence=true deduplicates only the producer's internal retries. A record that the application
+  passes to send() again gets a new sequence number. Here the network drops the broker's responses for longer than
+  delivery.timeout.ms. The records that were in flight when the link failed are stored twice. Records that failed later
+  had never left the producer. With a delivery.timeout.ms longer than the outage, nothing fails or is duplicated.
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]] }
@@ -19,12 +23,17 @@ expect:
   - resend: ["exceptions(p, TimeoutException) > 0", duplicated(p) > 0]
   - longer-delivery-timeout: [duplicated(p) == 0, failed(p) == 0]
   - lost(p) == 0
+  - resend: duplicated(p) <= 10  # only the requests in flight
 ask:
-  - question: For 25 s no answer comes through, and the application sends again what was reported as failed. Idempotence is on. Is anything stored twice?
+  - question: >-
+      The broker's responses are dropped for 25 s. The application resends every record that is reported as failed.
+      Idempotence is on. Are any records stored twice?
     until: cut
     variant: resend
     answers:
-      - yes, whatever was stored before it was reported as failed: duplicated(p) > 0
-      - no, the broker knows it by its sequence number: duplicated(p) == 0
-    overlooked: Idempotence numbers the client's own retries; what the application sends again is a new record.
-    next: How could a reader tell the second copy from the first?
+      - yes, those that were stored but reported as failed: duplicated(p) > 0
+      - no, the broker recognizes their sequence numbers: duplicated(p) == 0
+    overlooked: >-
+      Idempotence deduplicates only the producer's internal retries. A record that the application resends is a new
+      record.
+    next: How could a consumer recognize the duplicate?

@@ -1,9 +1,14 @@
-# A leader is cut off from its cluster but clients still reach it: what becomes of what they write?
+# A network partition isolates the leader from the cluster but not from clients. What happens to their writes?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an isolated leader takes acks=1 writes that vanish at the heal
+# keywords: split brain, network partition, zombie leader, isolated leader, stale leader, two leaders, log truncation
+# keywords: leader epoch, acks=1 data loss, fencing, CAP theorem
+name: An isolated leader acknowledges acks=1 writes that are lost when the network heals
 about: |
-  No broker fences itself. The isolated leader acknowledges acks=1 records for as long as clients stay with it; after the heal it follows the new leader and
-  cuts its log back to where the new epoch began. acks=all was never acknowledged there, so nothing promised is lost.
+  No broker fences itself. The controller elects a new leader, but the isolated leader keeps acknowledging acks=1
+  records for as long as clients send to it (split brain). When the network heals, it becomes a follower and truncates
+  its log to the start of the new leader epoch. Here all acks=1 records of those 30 s are lost. With acks=all the
+  isolated leader acknowledges nothing. That producer retries at the new leader after request.timeout.ms (30 s), and no
+  acknowledged record is lost.
 duration: 60s
 topics:
   a: { assignment: [[1, 2, 3]] }
@@ -17,19 +22,22 @@ timeline:
   - expect: believes(hasty, leader(a-0)) == 1
 expect:
   - elapsed(cut, leader(a-0) == 2) between 6.9s and 10.2s
-  - lost(hasty) between 2900 and 4200      # all of 30 s, and what came until the old leader knew
+  - lost(hasty) between 2900 and 4200      # 30 s of records, plus those until the old leader finds out
   - lost(careful) == 0
-  - gap(hasty) < 3s                        # it noticed nothing
-  - gap(careful) between 28s and 36s       # its request timed out after 30 s; then it asked somebody else
+  - gap(hasty) < 3s                        # the acks=1 producer notices nothing
+  - gap(careful) between 28s and 36s       # the request times out after 30 s, then the producer finds the new leader
   - count(truncations(a-0 on broker 1)) == 1
   - identical(a)
   - identical(b)
 ask:
-  - question: The leader is cut off from the other brokers, not from its clients. What becomes of the records that it confirms with acks=1 meanwhile?
+  - question: >-
+      For 30 s the leader is isolated from the other brokers and the controller, but not from its clients. What happens
+      to the records that it acknowledges with acks=1 during that time?
     until: cut
     answers:
       - all of them are lost: lost(hasty) between 2900 and 4200
-      - all are kept, it is the leader: lost(hasty) == 0
-      - those of a second are lost, then it knows: lost(hasty) between 1 and 200
-    overlooked: No broker fences itself; when it is back it cuts its log to that of the new leader.
-    next: What did a producer with acks=all notice?
+      - all are kept, because it is the leader: lost(hasty) == 0
+      - about one second of records is lost, then it steps down: lost(hasty) between 1 and 200
+    overlooked: >-
+      No broker fences itself. When the network heals, the old leader truncates its log to match the new leader.
+    next: What does a producer with acks=all notice?

@@ -1,10 +1,13 @@
-# acks=all, three replicas, minimum 2, and the whole data centre loses power at once: is an acknowledged record safe?
+# The whole data center loses power. Are records safe with acks=all, 3 replicas and min.insync.replicas=2?
 # yaml-language-server: $schema=../scenario.schema.json
-name: acks=all is a promise of three page caches, not of a disk
+# keywords: fsync, page cache, data center power outage, flush.messages, correlated failure, all replicas fail
+# keywords: data loss with acks=all, flush to disk, durability
+name: "acks=all does not wait for a disk: a power loss on all replicas loses records"
 about: |
-  Kafka does not fsync before it acknowledges: a record counts as replicated when it is in the followers' page caches. While one of the replicas in sync keeps
-  its power nothing is lost; when all lose it in the same moment, what no disk had (up to 35 s of traffic; here all of it) is gone. flush.messages=1 closes the
-  hole and costs an fsync per append on every replica. A replica on another power supply closes it too, and costs none.
+  No. Kafka does not fsync before it acknowledges. A record counts as replicated once it is in the page cache of every
+  in-sync replica. If all replicas lose power at once, the records not yet written to disk are lost. With Linux defaults
+  that is up to 35 s of traffic, and here it is all 20 s. flush.messages=1 prevents the loss, at the cost of an fsync
+  per append on every replica. One in-sync replica on an independent power supply also prevents it, without any fsync.
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -21,13 +24,17 @@ expect:
   - one-survives: lost(p) == 0
   - flush-each: lost(p) == 0
   - identical(t)
+  - page-cache: lost(p) between 3900 and 4100  # 20 s at 200 records/s
 ask:
-  - question: acks=all, three replicas, minimum 2, and all machines lose power in the same moment. Are the confirmed records safe?
+  - question: >-
+      A topic has three replicas and min.insync.replicas=2, and the producer uses acks=all. All brokers lose power at
+      the same moment. Are the acknowledged records safe?
     until: blackout
     variant: page-cache
     answers:
-      - all but those of the last second: lost(p) between 1 and 400
-      - no, whatever was on no disk is gone: lost(p) > 1000
-      - yes, three brokers had written them: lost(p) == 0
-    overlooked: A record is confirmed when it is in the page caches of the replicas; nobody waits for a disk.
-    next: What does one replica with a power supply of its own change?
+      - all except those of the last second: lost(p) between 1 and 400
+      - no, records not yet written to disk are lost: lost(p) > 1000
+      - yes, three brokers have written them: lost(p) == 0
+    overlooked: >-
+      A record is acknowledged once it is in the page cache of the in-sync replicas. No broker waits for its disk.
+    next: What changes if one replica has an independent power supply?

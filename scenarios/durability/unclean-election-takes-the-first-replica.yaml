@@ -1,9 +1,13 @@
-# The leader dies and no replica is in sync: does the longest log win?
+# The leader crashes and no other replica is in sync. Does the replica with the longest log become leader?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an unclean election takes the first live replica, not the longest log
+# keywords: unclean leader election, unclean.leader.election.enable, eligible leader replicas, ELR, KIP-966, empty ISR
+# keywords: offline partition, availability vs consistency, out-of-sync replica, longest log
+name: An unclean leader election picks the first live replica, not the longest log
 about: |
-  With unclean elections allowed the first live replica of the assignment leads, however short its log; the longer one is cut to match. Without them the
-  partition waits for the last one in sync. With min.insync.replicas 2 the replica that left last is remembered (ELR) and elected cleanly, allowed or not.
+  No. With unclean.leader.election.enable=true, the first live replica in the assignment becomes leader, however short
+  its log is. A replica with a longer log truncates it, so even acks=all records can be lost. With false, the partition
+  stays offline until the last in-sync replica returns. With min.insync.replicas=2, a replica whose removal takes the
+  ISR below 2 becomes an eligible leader replica (ELR). The controller elects it cleanly with either setting.
 duration: 100s
 cluster: { brokers: 4, config: { replica.lag.time.max.ms: 10000 } }
 topics:
@@ -24,24 +28,28 @@ variants:
   remembered: {}
   forgotten: { cluster.features: { eligible.leader.replicas.version: 0 } }
 expect:
-  - elapsed(crash, leader(m1-0) == 2) between 6.9s and 10.3s      # with the fencing, not the first replica to ask
+  - elapsed(crash, leader(m1-0) == 2) between 6.9s and 10.3s      # elected when broker 1 is fenced
   - recovering(m1-0) ever
   - isr(m1-0) == [2, 3] at back
-  - truncations(m1-0 on broker 3) != []                           # it gives up the 20 s that it had and broker 2 had not
-  - lost(hasty, m1-0) between 780 and 830                         # all but the first 3 s
+  - truncations(m1-0 on broker 3) != []                           # it drops 20 s that broker 2 never had
+  - lost(hasty, m1-0) between 780 and 830                         # all records after the first 3 s
   - leader(m1f-0) == none at back
   - remembered: ["isr(m1f-0) == [] at back", "elr(m1f-0) == [1] at back", "last_known_leader(m1f-0) == 1 at back"]
   - remembered: [leader(m2-0) == 3 at back, leader(m2f-0) == 3 at back, unclean_elections(m2) == 0, lost(safe) == 0]
-  - remembered: ["lost(hasty, m2-0) between 380 and 430"]         # written while the ISR was [1]
+  - remembered: ["lost(hasty, m2-0) between 380 and 430"]         # written while only broker 1 had them
   - forgotten: ["leader(m2-0) == 2 at back", "unclean_elections(m2) == 1", "lost(hasty, m2-0) between 780 and 830"]
-  - forgotten: [lost(safe) between 370 and 430]                   # acks=all is no help against an unclean election
+  - forgotten: [lost(safe) between 370 and 430]                   # acks=all records are lost too
+  - log_end(m1-0 on broker 2) between 50 and 70 at crash          # 3 s at 20 records/s
+  - log_end(m1-0 on broker 3) between 450 and 470 at crash        # 23 s
 ask:
-  - question: "m1-0 may be led by a replica that is not in sync. Broker 2 has 3 s of it, broker 3 has 23 s. Broker 1 dies: who leads?"
+  - question: >-
+      Partition m1-0 allows unclean leader election, and only its leader, broker 1, is in sync. Broker 2 has the first
+      3 s of the log, and broker 3 has the first 23 s. Broker 1 crashes. Which broker becomes leader?
     until: crash
     variant: remembered
     answers:
-      - broker 2, it comes first in the assignment: leader(m1-0) == 2 at back
-      - broker 3, its log is longer: leader(m1-0) == 3 at back
-      - nobody, they wait for broker 1: leader(m1-0) == none at back
-    overlooked: An unclean election takes the first replica that lives, and does not ask how long its log is.
-    next: What does min.insync.replicas=2 change?
+      - broker 2, because it comes first in the assignment: leader(m1-0) == 2 at back
+      - broker 3, because its log is longer: leader(m1-0) == 3 at back
+      - neither, the partition waits for broker 1: leader(m1-0) == none at back
+    overlooked: An unclean election picks the first live replica in the assignment. It does not compare log lengths.
+    next: What changes with min.insync.replicas=2?

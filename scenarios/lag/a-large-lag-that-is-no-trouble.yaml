@@ -1,9 +1,13 @@
-# My alarm rings when a group is 1,000 records behind: is that a good alarm?
+# My alert fires when consumer lag exceeds 1,000 records. Is that a good alert?
 # yaml-language-server: $schema=../scenario.schema.json
-name: whether lag grows says more than how large it is
+# keywords: lag alert, monitoring consumer lag, Burrow, alert threshold, stuck consumer, false alarm, lag trend
+# keywords: time lag, monitoring, batch consumer
+name: The trend of consumer lag says more than its size
 about: |
-  bulk reads once in ten seconds and is thousands behind each time, by design. stuck stands still in the middle of the night, when little comes: it will not be
-  1,000 behind for hours. Burrow looks at the commits instead: is the group moving, and does its lag ever fall? It says OK of the first and ERR of the second.
+  No. Group bulk polls every 10 s by design and is thousands of records behind each time, so the alert fires for a
+  healthy group. Group stuck stops consuming a quiet topic that receives 1 record/s. After four minutes its lag is only
+  about 240, and it would take about 17 minutes to reach 1,000. Burrow evaluates the commit history instead: do the
+  committed offsets advance, and does the lag ever fall? It reports OK for bulk and ERR for stuck.
 duration: 5min
 settle: 0s
 topics: { clicks: { assignment: [[1, 2, 3]] }, nights: { assignment: [[2, 3, 1]] } }
@@ -20,15 +24,19 @@ expect:
   - burrow(bulk) == OK
   - max(lag(stuck)) < 1000
   - burrow(stuck) == ERR
+  - lag(stuck) between 230 and 250
+  - max(lag(bulk)) > 5000
 show:
-  - bulk, furthest behind: max(lag(bulk))
-  - bulk, says Burrow: burrow(bulk)
-  - stuck, furthest behind: max(lag(stuck))
-  - stuck, says Burrow: burrow(stuck)
+  - max consumer lag, group bulk: max(lag(bulk))
+  - Burrow status, group bulk: burrow(bulk)
+  - max consumer lag, group stuck: max(lag(stuck))
+  - Burrow status, group stuck: burrow(stuck)
 ask:
-  - question: A consumer has stood still for four minutes. One order comes each second, and the alarm rings at a lag of 1,000. Has it rung?
+  - question: >-
+      A consumer has been stuck for four minutes. Its topic receives one order per second, and the alert fires at a lag
+      of 1,000. Has the alert fired?
     answers:
-      - it has rung: max(lag(stuck)) > 1000
+      - yes: max(lag(stuck)) > 1000
       - not yet: max(lag(stuck)) < 1000
-    overlooked: A lag in records depends on the traffic, not on how long nobody works.
-    next: Which alarm would you set?
+    overlooked: Lag in records depends on the traffic. It does not show how long the consumer has been stuck.
+    next: What would you alert on instead?

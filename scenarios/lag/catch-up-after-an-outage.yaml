@@ -1,10 +1,14 @@
-# A consumer is down for a minute: how long until it has caught up, and what does its lag look like on the way?
+# A consumer was down for a minute. How long does it take to catch up?
 # yaml-language-server: $schema=../scenario.schema.json
-name: catching up takes the outage times traffic over spare capacity
+# keywords: catch-up time, recovery after an outage, backlog, spare capacity, headroom, consumer downtime, consumer lag
+# keywords: drain time, capacity planning
+name: Catch-up time is the backlog divided by the consumer's spare capacity
 about: |
-  1,000 records/s arrive, the consumer does 3,000/s. After 60 s without it 60,000 records wait; it gains 2,000/s, so it needs 30 s (and the 3 s for which an
-  empty group waits for more members), and the age of what it reads falls along a straight line. At 1,100/s capacity the same outage would take 10 minutes:
-  spare capacity, not capacity, decides.
+  Catch-up time is outage x incoming rate / (consumer capacity - incoming rate). Here 1,000 records/s arrive, and the
+  consumer can process 3,000/s. After 60 s the backlog is 60,000 records. The consumer gains 2,000 records/s, so it
+  needs about 30 s, plus the 3 s that an empty group waits for members (group.initial.rebalance.delay.ms). The lag and
+  the age of the records it reads fall linearly. By the same formula, a capacity of 1,100/s would need at least 10
+  minutes. Spare capacity determines the time, not total capacity.
 duration: 130s
 topics:
   t: { partitions: 2 }
@@ -18,14 +22,18 @@ timeline:
 expect:
   - max(lag(g)) between 62000 and 70000
   - elapsed(back, position_lag(g) < 1000) between 30s and 36s
-  - redelivered(g) == 0                    # it was closed: it committed and left
+  - redelivered(g) == 0                    # a graceful shutdown commits the offsets and leaves the group
   - unread(g) == 0
+  - lag(g) between 59000 and 61000 at back
+  - position_lag(g) between 29000 and 35000 at 93.5s  # half of the backlog after half of the time
 ask:
-  - question: 1,000 records/s come in, a consumer does 3,000/s, and it was away for a minute. How long does it take to catch up?
+  - question: >-
+      A topic receives 1,000 records/s. Its consumer can process 3,000/s and was down for a minute. How long does it
+      take to catch up?
     until: back
     answers:
-      - a minute, as long as it was away: elapsed(back, position_lag(g) < 1000) > 50s
-      - 20 s, 60,000 records at 3,000/s: elapsed(back, position_lag(g) < 1000) < 25s
-      - 30 s and a little: elapsed(back, position_lag(g) < 1000) between 30s and 36s
-    overlooked: New records come in meanwhile; only what it does more than that works off the backlog.
-    next: And if it did 1,100/s?
+      - a minute, as long as the outage: elapsed(back, position_lag(g) < 1000) > 50s
+      - 20 s, for 60,000 records at 3,000/s: elapsed(back, position_lag(g) < 1000) < 25s
+      - a little over 30 s: elapsed(back, position_lag(g) < 1000) between 30s and 36s
+    overlooked: New records keep arriving. Only the capacity above the incoming rate reduces the backlog.
+    next: How long would it take with a capacity of 1,100 records/s?

@@ -1,9 +1,13 @@
-# commitSync after every record looks safest: what does it cost, and what does it buy?
+# Should I call commitSync() after every record? What does it cost, and what does it prevent?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a synchronous commit per record is a round trip per record
+# keywords: commitSync, commit after every message, commit frequency, commit strategy, manual commit vs auto-commit
+# keywords: commit overhead, consumer throughput, per-record commit, AckMode.RECORD
+name: Calling commitSync() after every record adds a round trip per record
 about: |
-  Each commitSync is a write to __consumer_offsets that waits for its replicas (acks=-1), so a consumer that needs 0.4 ms a record waits for several times that
-  on the network. After a crash it saves at most one poll's records from being processed twice: at-least-once stays at-least-once.
+  Each commitSync() is a write to __consumer_offsets that waits for all in-sync replicas, like acks=all. A consumer that
+  needs 0.4 ms per record waits several times as long for each commit. Here it processes less than a quarter of the
+  records that it does with one commit per poll. In return, at most one record is reprocessed after a crash, instead of
+  up to one poll (max.poll.records, 500). The guarantee is still at-least-once.
 duration: 60s
 settle: 0s
 topics:
@@ -26,12 +30,16 @@ expect:
   - per-record: ["processed(g) < 30000", redelivered(g) <= 500]
   - per-poll: ["processed(g) > 90000", redelivered(g) <= 500]
   - auto: ["processed(g) > 90000", "redelivered(g) between 500 and 13000"]
+  - per-record: [processed(g) < 22500, processed_again(g) <= 1]
+  - per-poll: processed_again(g) <= 500
 ask:
-  - question: A consumer needs 0.4 ms a record and is made to commitSync() after each. Without that it does more than 90,000 in this minute. How many now?
+  - question: >-
+      A consumer needs 0.4 ms per record. With one commit per poll it processes more than 90,000 records in this
+      one-minute run. How many does it process with commitSync() after every record?
     variant: per-record
     answers:
       - about as many: processed(g) > 90000
-      - half of it: processed(g) between 40000 and 60000
-      - less than a third: processed(g) < 30000
-    overlooked: Each commit is a write that waits for its replicas, and the consumer waits with it.
-    next: What does it buy after a crash?
+      - about half as many: processed(g) between 40000 and 60000
+      - less than a third as many: processed(g) < 30000
+    overlooked: Each commit is a replicated write, and commitSync() blocks until it is acknowledged.
+    next: What does a commit per record prevent after a crash?

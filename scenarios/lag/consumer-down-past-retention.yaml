@@ -1,9 +1,14 @@
-# A consumer is down for longer than its topic keeps records: what does it miss, and who says so?
+# A consumer is down for longer than the topic's retention. What does it miss, and how would I notice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a consumer that is down past retention skips what expired, and the lag does not say so
+# keywords: retention.ms, OFFSET_OUT_OF_RANGE, OffsetOutOfRangeException, messages deleted before they were consumed
+# keywords: long consumer outage, silent data loss, auto.offset.reset, log start offset, missed messages
+name: A consumer that is down longer than retention.ms silently skips deleted records
 about: |
-  Retention does not ask who has read what. The committed offset of the group lies below the log start when it returns: the broker answers
-  OFFSET_OUT_OF_RANGE, auto.offset.reset=earliest goes on at the log start, and what lay between was never handed out. Lag counted it until then.
+  It misses the records that retention deleted in the meantime. Retention ignores consumer offsets. When the consumer
+  returns, its committed offset is below the log start offset, and the broker responds with OFFSET_OUT_OF_RANGE. With
+  auto.offset.reset=earliest the consumer resumes at the log start offset, and the application gets no exception. The
+  records in between are never delivered. Consumer lag includes them until the reset and then falls to 0, so it does not
+  reveal the loss.
 duration: 100s
 cluster: { config: { log.retention.check.interval.ms: 1000 } }
 topics:
@@ -23,12 +28,13 @@ expect:
   - skipped(billing) between 3000 and 4500
   - lag(billing) == 0 at settled
   - lost(checkout) == 0
+  - exceptions(billing) == 0
 ask:
-  - question: A topic keeps 20 s, and its consumer was away for a minute. What does it miss?
+  - question: A topic has a retention of 20 s, and its consumer was down for a minute. What does the consumer miss?
     until: back
     answers:
-      - what was deleted meanwhile: skipped(billing) between 3000 and 4500
-      - nothing, but it reads all the rest twice: redelivered(billing) > 5000
-      - nothing, Kafka keeps what a group has not read: skipped(billing) == 0
-    overlooked: Retention does not ask who has read what.
-    next: Who tells you that something was missed?
+      - the records that were deleted in the meantime: skipped(billing) between 3000 and 4500
+      - nothing, but it reads the remaining records twice: redelivered(billing) > 5000
+      - nothing, because Kafka keeps unread records: skipped(billing) == 0
+    overlooked: Retention deletes records whether or not a group has read them.
+    next: How can you detect that records were skipped?

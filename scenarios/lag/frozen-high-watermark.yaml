@@ -1,10 +1,14 @@
-# After an upgrade to 3.7 or later the consumers of a topic with min.insync.replicas=2 are several times slower: what limits them?
+# Why are consumers of a topic with min.insync.replicas=2 much slower after an upgrade to Kafka 3.7 or later?
 # yaml-language-server: $schema=../scenario.schema.json
-name: below the minimum the high watermark stands still, so readers go at the slow follower's speed
+# keywords: high watermark not advancing, ISR flapping, ISR shrink and expand, slow consumers after upgrade, Kafka 3.7
+# keywords: strict min ISR, replication factor 2, slow replication, KAFKA-15583
+name: Below min.insync.replicas, consumers read only as fast as the slow follower fetches
 about: |
-  A follower copies a third of what is written and is dropped from the ISR. With minimum 1 the leader alone moves the high watermark and readers
-  keep up. With minimum 2 it stands still while one replica is in sync: the follower rejoins at its next fetch (it need only reach the frozen
-  high watermark, not the log's end), lets readers see what it has, and is thrown out at the next check, every half of replica.lag.time.max.ms.
+  Since Kafka 3.7 the high watermark does not advance while the ISR is below min.insync.replicas. Here the only follower
+  can replicate a third of the traffic and is removed from the ISR. With min.insync.replicas=1 the leader advances the
+  high watermark alone, and consumers keep up. With 2 the high watermark stops. The follower rejoins at its next fetch,
+  because it only has to reach the high watermark, not the log end offset. Consumers can then read what it has
+  replicated. The leader removes it again at the next check (every half replica.lag.time.max.ms), so the ISR flaps.
 duration: 83s
 settle: 0s
 cluster: { brokers: 2, config: { replica.lag.time.max.ms: 10s } }
@@ -24,14 +28,16 @@ expect:
   - min-1: [isr_shrinks(t-0) == 1, isr_expands(t-0) == 0, delivered(reader) > 44000, position_lag(reader) < 700]
   - min-2: [isr_shrinks(t-0) >= 9, isr_expands(t-0) >= 8, delivered(reader) between 11000 and 16000]
   - failed(p) == 0
-  - latency(p, p99) < 30ms                 # the producer notices nothing
+  - latency(p, p99) < 30ms                 # the acks=1 producer notices nothing
 ask:
-  - question: Two replicas, min.insync.replicas=2, acks=1; the follower copies a third of what is written. How fast do consumers read?
+  - question: >-
+      A topic has two replicas and min.insync.replicas=2, and the producer uses acks=1. The follower can replicate only
+      a third of the traffic. How fast can consumers read?
     until: slow
     variant: min-2
     answers:
-      - as fast as it is written, the leader has it all: delivered(reader) > 44000
-      - as fast as the follower copies: delivered(reader) between 11000 and 16000
+      - as fast as the producer writes: delivered(reader) > 44000
+      - as fast as the follower replicates: delivered(reader) between 11000 and 16000
       - not at all: delivered(reader) < 6000
-    overlooked: Below the minimum the high watermark moves only when the follower has joined again.
-    next: And with a minimum of 1?
+    overlooked: Below min.insync.replicas the high watermark stops. It advances only after the follower rejoins the ISR.
+    next: What changes with min.insync.replicas=1?

@@ -1,10 +1,13 @@
-# One customer sends 40 % of all records: what does a keyed topic do to the consumer of that partition?
+# One customer sends 40% of all records. What does that hot key do to the consumer group?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a hot key is as fast as one consumer, however many there are
+# keywords: hot key, hot partition, data skew, key skew, lag on one partition, uneven load, noisy tenant
+# keywords: celebrity problem, hotspot, salting
+name: A hot key is limited to the speed of one consumer, however many consumers there are
 about: |
-  A key lives on one partition and a partition is read by one member. With 40 % of 1,000 records/s on one key its partition gets 400/s and its share of the
-  rest, 550/s; a member that does 400/s falls behind by 150/s for ever, while the others have time to spare. More members change nothing; keyless records spread
-  evenly.
+  All records of a key go to one partition, and only one group member reads that partition. Here one key has 40% of
+  1,000 records/s. Its partition receives those 400/s plus a quarter of the rest, about 550/s in total. Its consumer can
+  process 400/s, so the lag grows by about 150 records/s without limit, while the other consumers have spare capacity.
+  More consumers do not help. Records without a key spread evenly, but they have no order per key.
 duration: 60s
 settle: 0s
 topics:
@@ -18,16 +21,19 @@ variants:
   eight-members: { consumers.g.members: 8 }
   no-key: { producers.p.key: none }
 expect:
-  - keyed: position_lag(g) between 6500 and 9000           # 150/s
-  - eight-members: position_lag(g) between 6500 and 9000   # four of them own nothing
-  - no-key: position_lag(g) < 1000                          # less than comes in a second
+  - keyed: position_lag(g) between 6500 and 9000           # grows by about 150/s
+  - eight-members: position_lag(g) between 6500 and 9000   # four members have no partition
+  - no-key: position_lag(g) < 1000                          # less than one second of traffic
   - skipped(g) == 0
+  - keyed: ["partition_share(p, t-1) between 52 and 57", "position_lag(g, t-1) > 6500"]
 ask:
-  - question: One key has 40 % of 1,000 records/s, and four consumers of 400/s each fall behind. There are four partitions. What do four more consumers change?
+  - question: >-
+      A topic with four partitions receives 1,000 records/s, and 40% have the same key. Four consumers of 400 records/s
+      each fall behind. What changes if you add four more consumers?
     variant: eight-members
     answers:
-      - half of the lag: position_lag(g) between 3000 and 5000
+      - the lag is halved: position_lag(g) between 3000 and 5000
       - nothing: position_lag(g) between 6500 and 9000
-      - the lag is gone: position_lag(g) < 1000
-    overlooked: A partition is read by one member, and the others own nothing.
-    next: What would help?
+      - the lag disappears: position_lag(g) < 1000
+    overlooked: Only one member of a group reads a partition. The four new consumers are assigned no partitions.
+    next: What would reduce the lag?

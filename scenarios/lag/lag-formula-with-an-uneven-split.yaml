@@ -1,9 +1,14 @@
-# 12 partitions, 8 consumers of 100 records/s each, 720 records/s come in: does the group keep up, as min(consumers, partitions) x rate says?
+# Can 8 consumers of 100 records/s each keep up with 720 records/s on 12 partitions?
 # yaml-language-server: $schema=../scenario.schema.json
-name: idle members do not help loaded ones
+# keywords: uneven partition assignment, partitions per consumer, how many consumers, consumer sizing
+# keywords: unbalanced consumers, lag on some partitions, partition count not divisible, consumer group capacity
+name: With an uneven assignment, the busiest consumer limits the group's throughput
 about: |
-  Four members own two partitions (120 records/s, more than they can do), four own one (60/s, idle for 40 %). Lag grows by 4 x 20 = 80/s, all of it on
-  eight partitions: 48,000 after 10 minutes, 288,000 after an hour. The limit is not 800 but 600 records/s: stable if rate x ceil(P / C) / P < what one member does.
+  No, although min(consumers, partitions) x 100 suggests a capacity of 800 records/s. Four consumers own two partitions
+  each and receive 120 records/s, more than they can process. The other four own one each, receive 60/s and are idle 40%
+  of the time. The lag grows by 4 x 20 = 80 records/s, all on eight partitions. That is about 48,000 after 10 minutes
+  and, at the same rate, 288,000 after an hour. The real limit is 600 records/s. A group keeps up if incoming rate x
+  ceil(partitions / consumers) / partitions is below one consumer's capacity.
 duration: 10min
 settle: 0s
 topics:
@@ -19,16 +24,18 @@ variants:
   slower-traffic: { producers.p.rate: 590/s }
 expect:
   - eight: [count(assignment(g/1)) == 2, count(assignment(g/5)) == 1]
-  - eight: position_lag(g) between 46800 and 50600     # 80/s, and all that came in the 3 to 6 s until the group had formed
+  - eight: position_lag(g) between 46800 and 50600     # 80/s, plus the 3 to 6 s before the group forms
   - eight: position_lag(g, t-8) < 200
-  - six: position_lag(g) between 70000 and 76000       # 120/s
+  - six: position_lag(g) between 70000 and 76000       # grows by 120/s
   - twelve: position_lag(g) < 2000
-  - slower-traffic: position_lag(g) < 3000              # 98 % busy: it grows no more
+  - slower-traffic: position_lag(g) < 3000              # 98% utilization: the lag does not grow
 ask:
-  - question: 12 partitions, 8 consumers of 100 records/s each, 720 records/s come in. Where is the lag after ten minutes?
+  - question: >-
+      A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag
+      after ten minutes?
     variant: eight
     answers:
-      - near 0, they can do 800: position_lag(g) < 5000
-      - near 50,000, and it grows: position_lag(g) between 46800 and 50600
-    overlooked: Four consumers own two partitions, which is more than they can do; the other four cannot help them.
+      - near 0, because the group can process 800 records/s: position_lag(g) < 5000
+      - near 50,000 and growing: position_lag(g) between 46800 and 50600
+    overlooked: Four consumers own two partitions each and are overloaded. The other four cannot take any of that load.
     next: How many consumers would be enough?

@@ -1,9 +1,14 @@
-# 1,000 records/s, one consumer does 100/s: do max(T/P, T/C) = 10 partitions and 10 consumers keep up with 1,000 equally active users?
+# How many partitions do I need? Are 10 enough for 1,000 records/s if a consumer processes 100 records/s?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the fullest partition decides, and the formula leaves nothing for it
+# keywords: how many partitions, partition count, partition sizing, sizing formula, headroom, capacity planning
+# keywords: uneven key distribution, murmur2, target throughput
+name: The partition count needs headroom, because keys do not hash evenly
 about: |
-  murmur2 puts 1,000 keys as 102, 85, 112, 99, 111, 99, 97, 101, 117 and 77 on 10 partitions: five of them get more than 100 records/s and their lag grows by
-  43/s in all, while the group seems to be no more than busy. With 12 partitions one still grows (105 keys); with 15 the fullest has 78 keys.
+  No. The usual formula, max(target rate / producer rate, target rate / consumer rate), gives 10 and leaves no headroom.
+  murmur2 spreads 1,000 equally active keys over 10 partitions as 102, 85, 112, 99, 111, 99, 97, 101, 117 and 77. Five
+  partitions receive more than 100 records/s, and their lag grows by 43 records/s in total, although the group as a
+  whole has enough capacity. With 12 partitions and consumers, one partition (105 keys) still falls behind. With 15 the
+  busiest partition has 78 keys, and the group keeps up.
 duration: 610s
 settle: 0s
 topics:
@@ -21,12 +26,21 @@ expect:
   - ten: ["partition_share(p, t-8) between 11 and 12"]
   - twelve: ["position_lag(g, t-10) between 2700 and 3700", position_lag(g) < 6000]
   - fifteen: position_lag(g) < 2500
+  - ten: ["partition_share(p, t-0) between 10.15 and 10.25", "partition_share(p, t-1) between 8.45 and 8.55"]
+  - ten: ["partition_share(p, t-2) between 11.15 and 11.25", "partition_share(p, t-3) between 9.85 and 9.95"]
+  - ten: ["partition_share(p, t-4) between 11.05 and 11.15", "partition_share(p, t-5) between 9.85 and 9.95"]
+  - ten: ["partition_share(p, t-6) between 9.65 and 9.75", "partition_share(p, t-7) between 10.05 and 10.15"]
+  - ten: ["partition_share(p, t-8) between 11.65 and 11.75", "partition_share(p, t-9) between 7.65 and 7.75"]
+  - twelve: partition_share(p, t-10) between 10.45 and 10.55
+  - fifteen: partition_share(p, t-2) between 7.75 and 7.85
 ask:
-  - question: 1,000 records/s of 1,000 equally active users; a consumer does 100/s, so there are 10 partitions and 10 consumers. Do they keep up?
+  - question: >-
+      1,000 equally active users send 1,000 records/s in total, keyed by user. A consumer can process 100 records/s, so
+      you use 10 partitions and 10 consumers. Does the group keep up?
     variant: ten
     answers:
-      - all but the fullest partition: position_lag(g) between 8000 and 12000
+      - on all partitions except the busiest one: position_lag(g) between 8000 and 12000
       - no, several partitions fall behind: position_lag(g) between 25600 and 27200
-      - yes, exactly: position_lag(g) < 3000
-    overlooked: Keys do not spread evenly, and the formula leaves no room for that.
-    next: How many partitions would you take?
+      - yes, the capacity is exactly enough: position_lag(g) < 3000
+    overlooked: Keys do not hash evenly over partitions, and the formula leaves no headroom for that.
+    next: How many partitions would you choose?

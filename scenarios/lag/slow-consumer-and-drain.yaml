@@ -1,9 +1,13 @@
-# A consumer becomes slow for a minute: how far does it fall behind, and how long does it take to catch up?
+# A consumer slows down for 20 s. How much lag builds up, and how long does it take to catch up?
 # yaml-language-server: $schema=../scenario.schema.json
-name: lag grows by the difference of the rates and drains by the difference of the rates
+# keywords: consumer lag, what is lag, lag growing, slow consumer, falling behind, lag formula
+# keywords: committed offset vs position, kafka-consumer-groups --describe, lag spike
+name: Consumer lag grows and shrinks by the difference between produce and consume rates
 about: |
-  1,000 records/s arrive; the consumer does 2,000/s, for 20 s only 500/s. Lag grows by 500/s to 10,000, then drains by 1,000/s in
-  10 s. A tool that looks at committed offsets shows more: what the consumer has read since its last auto-commit, up to 5 s ago.
+  The topic receives 1,000 records/s. The consumer can normally process 2,000/s, but for 20 s it manages only 500/s. The
+  lag grows by 500 records/s to 10,000. It then shrinks by 1,000 records/s and is gone after 10 s. These figures use the
+  consumer's position. Tools that use the committed offset, such as kafka-consumer-groups, show more lag. They also
+  count the records read since the last auto-commit, up to 5 s earlier (auto.commit.interval.ms).
 duration: 60s
 topics:
   orders: { partitions: 1 }
@@ -22,14 +26,18 @@ expect:
   - redelivered(billing) == 0
   - skipped(billing) == 0
   - rebalances(billing) == 0
+  - elapsed(slow.end, position_lag(billing) < 200) between 9s and 11s
+  - max(lag(billing)) > max(position_lag(billing))
 ask:
-  - question: 1,000 records/s come in. A consumer of 2,000/s does only 500/s for 20 s. When is it up to date again?
+  - question: >-
+      A topic receives 1,000 records/s. Its consumer can process 2,000/s, but slows to 500/s for 20 s. When has it
+      caught up?
     until: slow
     answers:
-      - never, without more consumers: lag(billing) > 0
+      - never, unless you add consumers: lag(billing) > 0
       - as soon as it is fast again: max(position_lag(billing)) < 2000
-      - about ten seconds later:
+      - about 10 s after it is fast again:
           - max(position_lag(billing)) > 9000
           - position_lag(billing) < 1000 at 50s
-    overlooked: Lag grows by the difference of the rates, and shrinks by the difference of the rates.
-    next: And if it did 1,100/s at its best?
+    overlooked: Lag grows and shrinks by the difference between the produce rate and the consume rate.
+    next: How long would it take if the consumer could process at most 1,100 records/s?

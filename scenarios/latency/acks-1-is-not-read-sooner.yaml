@@ -1,10 +1,14 @@
-# I need the lowest end-to-end latency: with acks=1, can consumers read a record before the followers have it?
+# Does acks=1 lower end-to-end latency? Can consumers read a record before the followers have it?
 # yaml-language-server: $schema=../scenario.schema.json
-name: acks=1 tells the producer earlier, not the reader
+# keywords: high watermark, end-to-end latency, acks=1 vs acks=all latency, when is a record visible, committed record
+# keywords: log end offset, low latency, acknowledged but not consumed
+name: acks=1 acknowledges a record sooner, but consumers cannot read it any sooner
 about: |
-  Nobody reads above the high watermark, whatever acks the producer used. When both followers fall silent, acks=1 is answered in milliseconds as before and
-  nothing is delivered: until the leader drops them after 30 s (and up to half as much until its next check) if the minimum is 1; until a follower is back if it
-  is 2.
+  No. Consumers read only up to the high watermark, which advances when all in-sync replicas have a record. The
+  producer's acks setting does not change that. Here both followers lose their connection to the leader. acks=1 writes
+  are still acknowledged within milliseconds, but consumers receive nothing. With min.insync.replicas=1, delivery
+  resumes after 30 to 45 s, when the leader shrinks the ISR (replica.lag.time.max.ms plus the time to the next check).
+  With min.insync.replicas=2, it resumes only when a follower is back.
 duration: 100s
 topics:
   a: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } }
@@ -25,17 +29,19 @@ expect:
   - latency(pb, max) < 60ms
   - end_to_end(ga, p50) > latency(pa, p50)
   - end_to_end(ga, max) between 29s and 46.5s
-  - gap(careful) between 29s and 46.5s      # answered at the moment at which readers see it
+  - gap(careful) between 29s and 46.5s      # acknowledged when consumers can read the record
   - end_to_end(gb, max) between 59s and 76s
   - delivered(gb) == 0 from quiet to cut.end
   - lost() == 0
   - skipped(ga) == 0
 ask:
-  - question: Both followers fall silent, the minimum is 1, and the producer uses acks=1. When do consumers get the next record?
+  - question: >-
+      Both followers lose their connection to the leader. min.insync.replicas is 1, and the producer uses acks=1. When
+      do consumers receive the next record?
     until: cut
     answers:
-      - at once, the leader has it: end_to_end(ga, max) < 1s
-      - after 10 s: end_to_end(ga, max) between 5s and 15s
-      - after half a minute or more: end_to_end(ga, max) between 29s and 46.5s
-    overlooked: Nobody reads above the high watermark, whatever acks the producer used.
-    next: What is acks=1 good for, then?
+      - immediately, because the leader has it: end_to_end(ga, max) < 1s
+      - after about 10 s: end_to_end(ga, max) between 5s and 15s
+      - after 30 s or more: end_to_end(ga, max) between 29s and 46.5s
+    overlooked: Consumers cannot read past the high watermark, whichever acks setting the producer uses.
+    next: What does acks=1 improve, then?

@@ -1,9 +1,14 @@
 # Why is Kafka fast?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a hundred records in one request cost hardly more than one
+# keywords: why is Kafka fast, batching, batch.size, producer throughput, throughput tuning, performance, sequential I/O
+# keywords: append-only log, request overhead
+name: "Batching makes Kafka fast: 100 records in a request cost little more than one"
 about: |
-  Mostly because of batches: a request costs about the same whatever it carries. The same 100,000 records, sent as fast as send() takes them: one in each batch, in
-  batches of 16 KB (the default), and of 128 KB. Several partitions add to it, as brokers work side by side, and so does a log that is written at its end only.
+  Mainly because of batching: a request with many small records costs about as much as a request with one. Here a
+  producer sends 100,000 records of 100 bytes as fast as it can. In this simulation it reaches about 1,300 records/s
+  with one record per batch, about 180,000/s with the default batch.size of 16 KiB, and about a million per second with
+  128 KiB. Partitions add throughput because brokers work in parallel. The append-only log helps too, because it is
+  written sequentially.
 duration: 300s
 topics: { clicks: { partitions: 1 } }
 producers: { bulk: { topic: clicks, rate: max, count: 100000, value.size: 100B } }
@@ -16,15 +21,20 @@ expect:
   - default: throughput(bulk) > 50000/s
   - large: throughput(bulk) > 100000/s
   - acked(bulk) == 100000
+  - no-batches: [throughput(bulk) between 1150/s and 1450/s, batches(bulk) == 100000]
+  - default: [throughput(bulk) between 160000/s and 200000/s, batches(bulk) < 1000]
+  - large: throughput(bulk) between 900000/s and 1150000/s
 show:
-  - throughput(bulk)
-  - batches: batches(bulk)
+  - throughput, records/s: throughput(bulk)
+  - batches sent: batches(bulk)
 ask:
-  - question: A producer sends 100,000 small records as fast as it can. Somebody sets batch.size to 0. How much longer does it take?
+  - question: >-
+      A producer sends 100,000 small records as fast as it can. How much longer does that take with batch.size=0 than
+      with the default?
     variant: no-batches
     answers:
       - hardly any longer: throughput(bulk) > 50000/s
       - about twice as long: throughput(bulk) between 20000/s and 50000/s
       - more than ten times as long: throughput(bulk) < 5000/s
-    overlooked: Each request costs a way to the broker and back, with one record or with a hundred.
-    next: What do larger batches cost?
+    overlooked: Each request costs a round trip to the broker, whether it carries one record or a hundred.
+    next: What is the cost of larger batches?

@@ -1,10 +1,14 @@
-# Traffic bursts to twice what the link carries, and the link stalls for 3 s: where do the records wait, and when does send() fail?
+# A traffic burst exceeds what the producer's network link can carry. When does send() block or fail?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a burst fills the producer's buffer, then blocks send(), then fails
+# keywords: backpressure, buffer.memory, max.block.ms, send() blocks, BufferExhaustedException, traffic spike, burst
+# keywords: producer buffer full, TimeoutException, failed to allocate memory
+name: A burst fills buffer.memory, then send() blocks, and after max.block.ms it fails
 about: |
-  Records that cannot be sent yet wait in the producer's buffer.memory. A buffer that holds the whole burst (5 MB here) turns it into latency and the
-  application notices nothing. A small one fills up: send() blocks, and the wait moves into the application, where the latency of a record does not
-  show it. send() waits for max.block.ms at most: then it throws, and that record was never sent.
+  Unsent records wait in the producer's buffer (buffer.memory). Here the producer sends twice the link's bandwidth for
+  5 s, and the link also stalls for 3 s. A 64 MiB buffer holds the whole backlog of about 8 MB, so latency rises but
+  send() does not block. A 2 MiB buffer fills up, and send() blocks (backpressure). The wait then moves into the
+  application, and the produce latency of later records does not include it. If send() blocks for max.block.ms, it fails
+  with BufferExhaustedException, a TimeoutException, and that record is never sent.
 duration: 40s
 topics:
   t: { partitions: 1 }
@@ -26,15 +30,18 @@ expect:
   - small-buffer: ["blocked(p, max) between 1s and 5s", "latency(p, max) < 6s", failed(p) == 0]
   - impatient: ["blocked(p, max) between 500ms and 510ms", "exceptions(p, TimeoutException) > 0"]
   - lost(p) == 0
+  - large-buffer: max(indeterminate(p)) between 7500 and 8700  # the backlog, in records of 1,000 bytes
 ask:
-  - question: A producer gets twice what its link carries, and its buffer.memory holds 2 MB. What does the application notice?
+  - question: >-
+      A producer sends twice as much as its link can carry, and then the link stalls for 3 s. buffer.memory is 2 MiB.
+      What does the application notice?
     until: stall
     variant: small-buffer
     answers:
-      - nothing, the client buffers: blocked(p, max) < 100ms
+      - nothing, because the producer buffers the records: blocked(p, max) < 100ms
       - send() blocks for seconds:
           - blocked(p, max) between 1s and 5s
           - failed(p) == 0
       - sends fail: failed(p) > 0
-    overlooked: send() returns at once only while there is room in the buffer.
-    next: Where does it wait with a buffer of 64 MB?
+    overlooked: send() returns immediately only while the buffer has free space.
+    next: Where do the records wait with a buffer of 64 MiB?

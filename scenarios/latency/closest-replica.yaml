@@ -1,10 +1,14 @@
-# My consumers sit in another data centre than the leaders: what does it save to read from the replica beside them, and what does it cost?
+# My consumers run in a different zone than the leaders. What does fetching from a follower save and cost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the closest replica saves the traffic, and is one record late
+# keywords: fetch from follower, client.rack, cross-AZ traffic cost, KIP-392, replica.selector.class
+# keywords: RackAwareReplicaSelector, closest replica, read from replica, network cost, replica.fetch.wait.max.ms
+name: Fetching from a follower saves cross-rack traffic but adds up to 500 ms of latency
 about: |
-  With client.rack and a rack-aware selector the leader sends a reader to an in-sync replica in its own rack: nothing but that first answer crosses the racks.
-  But a follower learns with its next fetch answer that a record may be read. That comes with the next record, or after replica.fetch.wait.max.ms (0.5 s) at the
-  latest: what a follower's reader waits is min(time between two records, 0.5 s), whatever the distance.
+  With client.rack and replica.selector.class=RackAwareReplicaSelector, the leader redirects a consumer to an in-sync
+  replica in the consumer's rack. Of the consumer's fetch responses, only that first one crosses racks. The cost is
+  latency, because a follower learns the new high watermark only from its next fetch response. That response comes with
+  the next record, or after replica.fetch.wait.max.ms (500 ms) at the latest. The added delay does not depend on
+  distance: it is about 20 ms at 50 records/s and 500 ms at 1 record/s.
 duration: 60s
 cluster: { racks: [a, b, c], network: { jitter: 0ms, between.racks: +0.5ms } }
 topics:
@@ -25,15 +29,19 @@ expect:
   - far: end_to_end(reader, p50) < 5ms
   - far: bytes_between_racks(reader) > 25MB
   - near: bytes_between_racks(reader) < 100KB
-  - near: end_to_end(reader, p50) between 20ms and 23ms     # 1 / 50 s
-  - near: end_to_end(watcher, p50) between 500ms and 506ms  # 1 s apart: the follower's fetch ends first
+  - near: end_to_end(reader, p50) between 20ms and 23ms     # the time between two records
+  - near: end_to_end(watcher, p50) between 500ms and 506ms  # replica.fetch.wait.max.ms expires first
   - unread(reader) == 0
+  - far: end_to_end(reader, p50) between 2.5ms and 4ms
 ask:
-  - question: 50 records/s. Consumers read from the replica beside them instead of the leader in another rack. What becomes of their latency?
+  - question: >-
+      A topic receives 50 records/s. Its consumers switch from the leader in another rack to a follower in their own
+      rack. What happens to their end-to-end latency of about 3 ms?
     variant: near
     answers:
       - it rises to about 20 ms: end_to_end(reader, p50) between 20ms and 23ms
-      - it rises to half a second: end_to_end(reader, p50) > 400ms
-      - it falls, the way is shorter: end_to_end(reader, p50) < 5ms
-    overlooked: A follower learns only with its next fetch that a record may be read, and that ends with the next record.
-    next: What is saved, then?
+      - it rises to about 500 ms: end_to_end(reader, p50) > 400ms
+      - it falls, because the follower is closer: end_to_end(reader, p50) < 5ms
+    overlooked: >-
+      A follower learns the new high watermark from its next fetch response, which arrives with the next record.
+    next: What does fetching from a follower save?

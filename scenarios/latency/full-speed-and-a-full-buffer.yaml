@@ -1,10 +1,14 @@
-# A benchmark at full speed reports a p99 of 72 s, though no broker held a request that long: where does the time come from?
+# Why does a full-speed benchmark report high latency although the brokers respond in milliseconds?
 # yaml-language-server: $schema=../scenario.schema.json
-name: at full speed latency is buffer.memory divided by throughput
+# keywords: benchmark latency, kafka-producer-perf-test, high p99 latency, Little's law, buffer.memory, queueing delay
+# keywords: load test, saturation, record-queue-time, latency vs throughput
+name: At full speed, produce latency equals buffer.memory divided by throughput
 about: |
-  A producer that sends as fast as send() returns keeps its own buffer full, so by Little's law a record waits buffer.memory / throughput in it,
-  whatever the brokers do. Four times the buffer: four times the latency at the same throughput. At half the speed it is milliseconds. One request
-  of a connection is served at a time, so more than two in flight hide nothing but the client's round trip.
+  The records wait in the producer. A producer that sends as fast as send() returns keeps its buffer full. By Little's
+  law, each record then waits buffer.memory / throughput, however quickly the brokers respond. Four times the buffer
+  gives four times the latency at the same throughput: here about 400 ms instead of 100 ms. At 2,000 records/s, a fifth
+  of the maximum, latency is a few milliseconds. A broker handles one request per connection at a time, so more requests
+  in flight hide only the client's round trip: two give over 75% of the throughput of five.
 duration: 60s
 topics:
   t: { partitions: 1 }
@@ -17,18 +21,23 @@ variants:
   half-speed: { producers.p.rate: 2000/s }
 expect:
   - acked(p) == 60000
-  - 2-MiB: latency(p, p50) between 0.0157 * last(acked(p)) and 0.0193 * last(acked(p))          # 1,049 of 60,000 records fit
+  - 2-MiB: latency(p, p50) between 0.0157 * last(acked(p)) and 0.0193 * last(acked(p))          # 1,049 of 60,000 fit
   - 8-MiB: latency(p, p50) between 0.063 * last(acked(p)) and 0.0772 * last(acked(p))
   - 8-MiB-2-in-flight: latency(p, p50) between 0.063 * last(acked(p)) and 0.0772 * last(acked(p))
   - half-speed: latency(p, p50) < 20ms
   - latency(p, append, p99) < 20ms
   - latency(p, replication, p99) < 20ms
+  - 2-MiB: ["latency(p, p50) between 90ms and 115ms", throughput(p) between 9500/s and 10500/s]
+  - 8-MiB: ["latency(p, p50) between 370ms and 450ms", throughput(p) between 9500/s and 10500/s]
+  - 8-MiB-2-in-flight: throughput(p) between 7900/s and 9500/s
 ask:
-  - question: A producer sends as fast as send() returns. It gets four times the buffer.memory. What happens to its latency?
+  - question: >-
+      A producer sends as fast as send() returns. You make buffer.memory four times as large. What happens to its
+      produce latency?
     variant: 8-MiB
     answers:
-      - it stays: latency(p, p50) between 0.0157 * last(acked(p)) and 0.03 * last(acked(p))
-      - it is four times as long: latency(p, p50) between 0.063 * last(acked(p)) and 0.0772 * last(acked(p))
-      - it falls, there is more room: latency(p, p50) < 0.0157 * last(acked(p))
-    overlooked: Such a producer keeps its buffer full, and each record waits until all before it have left.
+      - it stays the same: latency(p, p50) between 0.0157 * last(acked(p)) and 0.03 * last(acked(p))
+      - it is four times as high: latency(p, p50) between 0.063 * last(acked(p)) and 0.0772 * last(acked(p))
+      - it falls, because the buffer has more room: latency(p, p50) < 0.0157 * last(acked(p))
+    overlooked: Such a producer keeps its buffer full. Each record waits until all earlier records have been sent.
     next: How would you measure the latency of the brokers?

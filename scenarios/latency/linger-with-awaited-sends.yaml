@@ -1,9 +1,13 @@
-# linger.ms is 5 s and the application waits for each record's answer: why does one record leave every 5 s, and not a batch?
+# linger.ms is 5 s and my application waits for each send. Why does it send only one record every 5 s?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a send that is awaited waits for the whole linger, alone
+# keywords: linger.ms, synchronous send, send().get(), slow producer, no batching, sync vs async send
+# keywords: linger.ms vs batch.size, blocking on the future, await each send
+name: A synchronous send waits the full linger.ms and produces a batch of one record
 about: |
-  A batch leaves when it is full or its linger is over, and who awaits each answer never adds a second record to it: 1 / (linger + round trip) records a second.
-  Fifty such loops share a batch. Records sent without waiting fill batches, which leave at once; only the last one lingers.
+  The producer sends a batch when it is full (batch.size) or when linger.ms has passed. An application that waits for
+  each acknowledgement, as with send().get(), never adds a second record to the batch. It sends one record per linger.ms
+  plus one round trip, so ten records take 50 s. Fifty such threads on one producer share each batch. Asynchronous sends
+  fill batches, and full batches are sent immediately. Only the last, partial batch waits for linger.ms.
 cluster: { brokers: 1, controllers: 1 }
 topics:
   t: { partitions: 1, replication.factor: 1 }
@@ -28,10 +32,13 @@ expect:
   - elapsed(burst, acked(flood) == 1000) between 500ms and 600ms
   - batch_bytes(flood, max) between 16000 and 16384
 ask:
-  - question: linger.ms is 5 s, and an application sends ten records, each when the one before is answered. How long does that take?
+  - question: >-
+      linger.ms is 5 s. An application sends ten records and waits for each acknowledgement before the next send. How
+      long does that take?
     answers:
-      - milliseconds, nothing else is to be sent: last(acked(five)) < 1s
-      - 5 s, they share a batch: last(acked(five)) between 4s and 6s
-      - 50 s: last(acked(five)) between 50s and 50.2s
-    overlooked: A batch leaves when it is full or its linger is over, and nobody adds a second record.
-    next: And with fifty such loops in one producer?
+      - milliseconds, because there is nothing else to send: last(acked(five)) < 1s
+      - 5 s, because the records share a batch: last(acked(five)) between 4s and 6s
+      - 50 s, because each record has its own batch: last(acked(five)) between 50s and 50.2s
+    overlooked: >-
+      A batch is sent when it is full or when linger.ms has passed. The waiting application never adds a second record.
+    next: What changes if fifty such threads share one producer?

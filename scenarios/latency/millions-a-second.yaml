@@ -1,9 +1,13 @@
-# "Kafka takes millions of messages a second": on three machines?
+# Can three Kafka brokers really handle millions of messages per second?
 # yaml-language-server: $schema=../scenario.schema.json
-name: small records in large batches go by the million
+# keywords: millions of messages per second, maximum throughput, cluster throughput, messages per second
+# keywords: high throughput, benchmark, capacity planning, scalability, small messages
+name: Three brokers accept millions of small records per second in large batches
 about: |
-  It does if they are small and go in large batches: three producers send 100-byte records as fast as they can, each to a partition on another broker, copied three times.
-  With one record in each request the same machines take some thousands.
+  Yes, if the records are small and the batches are large. Three producers send 100-byte records as fast as they can,
+  with batch.size=131072 and acks=all. Each writes to a partition with three replicas and a different leader. In this
+  simulation each producer reaches about a million records/s; real throughput depends on the hardware. With one record
+  per request, a producer reaches only about 1,300 records/s (see the lesson batches-make-it-fast).
 duration: 20s
 settle: 0s
 topics:
@@ -19,15 +23,21 @@ expect:
   - throughput(pa) > 340000/s
   - throughput(pb) > 340000/s
   - throughput(pc) > 340000/s
+  - throughput(pa) between 900000/s and 1200000/s
+  - throughput(pb) between 900000/s and 1200000/s
+  - throughput(pc) between 900000/s and 1200000/s
+  - batch_records(pa, p50) > 1000
 show:
-  - throughput(pa)
-  - throughput(pb)
-  - throughput(pc)
+  - throughput of producer pa, records/s: throughput(pa)
+  - throughput of producer pb, records/s: throughput(pb)
+  - throughput of producer pc, records/s: throughput(pc)
 ask:
-  - question: Three producers send 100-byte records as fast as they can, each to another broker, with three copies and acks=all. What does one of them get through?
+  - question: >-
+      Three producers send 100-byte records in batches of 128 KiB as fast as they can. Each writes to a different
+      leader, with three replicas and acks=all. What throughput does one producer reach?
     answers:
-      - some thousands a second: throughput(pa) < 20000/s
-      - some ten thousands: throughput(pa) between 20000/s and 100000/s
-      - hundreds of thousands, or more: throughput(pa) > 100000/s
-    overlooked: A batch of 128 KB holds more than a thousand of them.
-    next: What is the limit with records of 10 KB?
+      - thousands of records per second: throughput(pa) < 20000/s
+      - tens of thousands per second: throughput(pa) between 20000/s and 100000/s
+      - hundreds of thousands per second, or more: throughput(pa) > 100000/s
+    overlooked: A batch of 128 KiB holds more than a thousand of these records.
+    next: What limits the throughput with records of 10 KB?

@@ -1,11 +1,14 @@
-# RF 3, acks=all, minimum 2, one follower stands still 5 s out of every 6: what latency does a producer see, and does the ISR drop the slow one?
+# One follower pauses for 5 s out of every 6 s. How does that affect acks=all, and does it leave the ISR?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a chronically slow follower costs its whole delay, for ever
+# keywords: slow follower, slow broker, high produce latency, tail latency, slowest in-sync replica, repeated GC pauses
+# keywords: straggler, acks=all latency, RemoteTimeMs, degraded broker
+name: A slow follower that stays in the ISR keeps delaying acks=all writes and consumers
 about: |
-  acks=all waits for every member of the ISR; min.insync.replicas only says how small the ISR may be. The follower never leaves: whenever it runs it
-  reaches the log's end, so it is never 30 s behind, and its heartbeats come within the session. Records wait 5 x 5 / (2 x 6) = 2.1 s on average, and
-  readers with them, also those of acks=1 records. One that stands still for 12 s is fenced after 7 to 10 s, and latency falls.
-  Topic r2 has no copy there, so its producer, pr, notices nothing.
+  acks=all waits for all in-sync replicas; min.insync.replicas only sets the smallest ISR allowed. This follower stays
+  in the ISR. It catches up whenever it runs, so it never exceeds replica.lag.time.max.ms (30 s), and its heartbeats
+  arrive within broker.session.timeout.ms. Records wait 5 x 5 / (2 x 6) = 2.1 s on average. Consumers wait just as long,
+  even for acks=1 records. A follower that pauses for 12 s is fenced after 7 to 10 s, and latency then returns to
+  normal. Topic r2 has no replica on the slow broker, so its producer, pr, is not affected.
 duration: 48s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -31,14 +34,19 @@ expect:
   - latency(ps, p50) < 50ms
   - latency(pr, p50) < 50ms
   - minimum-2: ["end_to_end(gt, mean) > 1.9s", "end_to_end(gs, mean) > 1.9s"]
+  - once-12s: latency(pt, p50) < 50ms
+  - latency(pr, p99) < 50ms
 ask:
-  - question: One of three replicas stands still for 5 s out of every 6. acks=all, minimum 2. What does a producer see?
+  - question: >-
+      One of three replicas pauses for 5 s out of every 6 s. min.insync.replicas is 2. What latency does a producer with
+      acks=all see?
     variant: minimum-2
     answers:
-      - seconds, until the slow one is dropped from the ISR: isr_shrinks(t-0) > 0
-      - two seconds on average, for ever:
+      - seconds, until the slow follower is removed from the ISR: isr_shrinks(t-0) > 0
+      - about 2 s on average, for as long as the pauses continue:
           - isr_shrinks(t-0) == 0
           - latency(pt, mean) between 1.9s and 2.3s
-      - milliseconds, two replicas are enough: latency(pt, mean) < 100ms
-    overlooked: The follower catches up each time it runs, so it never leaves, and acks=all waits for every replica in sync.
-    next: What would throw it out?
+      - milliseconds, because two replicas are enough: latency(pt, mean) < 100ms
+    overlooked: >-
+      The follower catches up whenever it runs, so it stays in the ISR. acks=all waits for all in-sync replicas.
+    next: What would remove the follower from the ISR?

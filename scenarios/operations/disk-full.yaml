@@ -1,10 +1,14 @@
-# A broker's only disk fills up: does it become read-only, and what do clients see?
+# What happens when a broker's disk is full? Does the broker become read-only?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a full disk stops the broker at its next append
+# keywords: disk full, no space left on device, offline log directory, KafkaStorageException, JBOD, log.dirs
+# keywords: disk failure, broker shuts down, out of disk space
+name: A broker halts at the next append when its only disk is full
 about: |
-  There is no read-only mode: the append that does not fit takes the log directory offline, and a broker without a directory halts like one
-  that was killed. Its partitions wait for the session to end, then others lead. With two directories only the replicas in the full one move,
-  within milliseconds, for the broker lives to report it.
+  There is no read-only mode. The append that fails takes the log directory offline, and a broker with no log directory
+  left halts as if it had been killed. Its partitions are unavailable for 7 to 10 s, until its session expires
+  (broker.session.timeout.ms) and other replicas become leaders. With two directories in log.dirs (JBOD), the broker
+  keeps running and reports the failure to the controller. Only the partitions in the full directory get a new leader,
+  and that takes milliseconds.
 duration: 40s
 topics:
   orders: { assignment: [[1, 2, 3], [1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -22,11 +26,11 @@ expect:
   - under_replicated() > 0 at later
   - lost() == 0
 ask:
-  - question: The only disk of a leader is full. What does that broker do?
+  - question: The only disk of a partition leader is full. What does that broker do?
     until: full
     variant: one-directory
     answers:
-      - it stops: not alive(broker 1) at later
-      - it goes on as a read-only broker: alive(broker 1) at later
-    overlooked: There is no read-only mode, and a broker without a log directory halts.
-    next: What changes with a second disk?
+      - it halts: not alive(broker 1) at later
+      - it keeps running in read-only mode: alive(broker 1) at later
+    overlooked: Kafka has no read-only mode. A broker halts when all of its log directories are offline.
+    next: What changes if the broker has a second disk?

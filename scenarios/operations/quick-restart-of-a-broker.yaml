@@ -1,10 +1,14 @@
-# A broker is stopped cleanly and started again within 3 seconds: why is it back only after about ten?
+# I restart a broker immediately after a clean shutdown. Why does it take about 10 s to rejoin the cluster?
 # yaml-language-server: $schema=../scenario.schema.json
-name: since 4.0 a broker that comes back quickly is refused until its old session is over
+# keywords: DUPLICATE_BROKER_REGISTRATION, DuplicateBrokerRegistrationException, broker restart, slow broker startup
+# keywords: broker registration, broker.session.timeout.ms, KRaft, pod restart
+name: Since Kafka 4.0, a restarted broker cannot register until its old session expires
 about: |
-  The controller keeps a session for every broker it has heard, stopped ones too, and refuses a new incarnation with DUPLICATE_BROKER_REGISTRATION
-  until broker.session.timeout.ms after the old one's last heartbeat; the broker tries again every 2 s. A clean stop, a kill in the middle of it and
-  a plain kill are alike. A controller that was itself restarted has forgotten sessions of fenced brokers: the first attempt is accepted.
+  The controller keeps a session for every broker that has sent a heartbeat, even after a clean shutdown. It rejects the
+  new process with DUPLICATE_BROKER_REGISTRATION until broker.session.timeout.ms (9 s) has passed since the old
+  process's last heartbeat. The broker retries every 2 s. The wait is the same after a clean shutdown, a kill during
+  shutdown and a plain kill. A controller that was itself restarted has no sessions for fenced brokers, so it accepts
+  the first attempt.
 duration: 130s
 cluster: { brokers: 4 }
 topics:
@@ -36,13 +40,15 @@ expect:
   - errors(broker 4, DUPLICATE_BROKER_REGISTRATION) between 2 and 4
   - errors(broker 2, DUPLICATE_BROKER_REGISTRATION) == 0 after stop
   - elapsed(first_try, not fenced(broker 2)) < 6s
-  - gap(p) < 1.5s                          # leaders had moved: clients do not notice
+  - gap(p) < 1.5s                          # leadership moved first, so the producer barely notices
 ask:
-  - question: Broker 2 was stopped cleanly and is started again at once. When does it take part again?
+  - question: Broker 2 is shut down cleanly and restarted immediately. When does it rejoin the cluster?
     until: clean_again
     answers:
-      - after about ten seconds: elapsed(clean_again, not fenced(broker 2)) between 8s and 11.5s
-      - after half a minute: elapsed(clean_again, not fenced(broker 2)) > 25s
-      - after 3 s, when its process has started: elapsed(clean_again, not fenced(broker 2)) < 5s
-    overlooked: The controller keeps the session of the old process for 9 s after its last heartbeat, and refuses another one until then.
-    next: Do clients notice?
+      - after about 10 s: elapsed(clean_again, not fenced(broker 2)) between 8s and 11.5s
+      - after about 30 s: elapsed(clean_again, not fenced(broker 2)) > 25s
+      - after 3 s, as soon as its process has started: elapsed(clean_again, not fenced(broker 2)) < 5s
+    overlooked: >-
+      The controller keeps the old process's session for 9 s after its last heartbeat. It rejects a new registration
+      until then.
+    next: Does the wait affect clients?

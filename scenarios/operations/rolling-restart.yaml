@@ -1,10 +1,14 @@
-# A rolling restart of all brokers under load: what do clients notice?
+# How do I do a rolling restart of the brokers without downtime, and what do clients notice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a rolling restart is a short gap per leader change, if each broker waits for the one before it
+# keywords: rolling restart of brokers, broker upgrade, zero downtime, controlled shutdown, under-replicated partitions
+# keywords: maintenance, preferred leader election, NOT_LEADER_OR_FOLLOWER, readiness probe
+name: A rolling restart is safe if each broker rejoins the ISR before the next one stops
 about: |
-  A broker that stops in order hands its leaderships over first: clients retry, no send fails, nothing is lost with acks=all. A restarted broker is refused
-  until 9 s after its last heartbeat, so it is out of every ISR for 10 s and more: the next one must wait for that. Whoever only waits for the process stops
-  writes below min ISR.
+  Restart one broker at a time, and wait until no partition is under-replicated. In a controlled shutdown, leadership
+  moves to other replicas first. Producers retry after NOT_LEADER_OR_FOLLOWER, no send fails, and acks=all loses
+  nothing. A restarted broker cannot register until 9 s after its last heartbeat, so it is out of every ISR for 10 s or
+  more. If you wait only until its process is running, partitions fall below min.insync.replicas and reject acks=all
+  writes. After the last restart, a preferred leader election restores the original leaders.
 duration: 120s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:
@@ -27,13 +31,17 @@ expect:
   - patient: [gap(checkout) < 2s, "errors(checkout, NOT_ENOUGH_REPLICAS) == 0", "errors(checkout, NOT_LEADER_OR_FOLLOWER) > 0"]
   - patient: ["leader(orders) == [1, 2, 1, 1, 1, 2] at done", "leader(orders) == [1, 2, 3, 1, 2, 3] at over"]
   - hasty: ["max(under_min_isr()) > 0"]
+  - patient: elapsed(roll, isr_expands(orders) > 0) between 10s and 15s
+  - hasty: errors(checkout, NOT_ENOUGH_REPLICAS) > 0
 ask:
-  - question: Brokers are restarted one by one, each as soon as the process of the one before runs again. Three replicas, minimum 2. What happens?
+  - question: >-
+      Brokers are restarted one by one, each as soon as the previous broker's process is running. The topic has three
+      replicas and min.insync.replicas=2. What happens?
     until: roll
     variant: hasty
     answers:
-      - some partitions take no acks=all for a while: max(under_min_isr()) > 0
-      - confirmed records are lost: lost(checkout) > 0
-      - nothing, two of three are always there: max(under_min_isr()) == 0
-    overlooked: A broker that runs is not in sync yet; it is out of every ISR for ten seconds and more.
-    next: What should the next restart wait for?
+      - some partitions reject acks=all writes for a while: max(under_min_isr()) > 0
+      - acknowledged records are lost: lost(checkout) > 0
+      - nothing, because two of three brokers are always running: max(under_min_isr()) == 0
+    overlooked: A running broker is not yet in sync. After a restart it is out of every ISR for 10 s or more.
+    next: Which condition should the next restart wait for?

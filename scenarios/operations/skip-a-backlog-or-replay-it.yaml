@@ -1,9 +1,14 @@
-# A group is an hour behind and only what is new matters: can it skip the rest? And can it read yesterday again?
+# My consumer group is an hour behind. How can it skip the backlog, or replay old records?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a group's place is a number that an operator can change while nobody is in it
+# keywords: reset offsets, kafka-consumer-groups --reset-offsets, skip backlog, replay, reprocess messages, rewind
+# keywords: --to-latest, --to-earliest, --to-datetime, seek to timestamp, backfill
+name: Resetting the offsets of an inactive group skips a backlog or replays records
 about: |
-  Both: stop its consumers, set the committed offsets (kafka-consumer-groups --reset-offsets), start them again. To the end skips the backlog, to the beginning or to a
-  time replays. The records stay where they are, so nothing is lost for other groups, and a wrong reset can be put right. While a member is there, Kafka refuses.
+  Stop the group's consumers, run kafka-consumer-groups --reset-offsets, and start them again. Kafka rejects the reset
+  while the group has members. A reset to the end skips the backlog, and a reset to the beginning replays the log. A
+  reset to a timestamp can do either: here, a reset to ten minutes ago skips most of the backlog. A reset changes only
+  the group's committed offsets and deletes no records. Other groups are not affected, and another reset can correct a
+  wrong one.
 duration: 4min
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 36000, spacing: 100ms, batch: 100 } } }
 consumers: { billing: { topics: [orders], process: 20ms, config: { auto.offset.reset: earliest, max.poll.records: 100 } } }
@@ -19,16 +24,20 @@ variants:
 expect:
   - to-the-end: [skipped(billing) > 30000, redelivered(billing) == 0]
   - to-the-beginning: [skipped(billing) == 0, redelivered(billing) > 1000]
+  - last-ten-minutes: [skipped(billing) between 28000 and 30000, redelivered(billing) == 0]
+  - log_start(orders-0) == 0
 show:
-  - records that it never reads: skipped(billing)
-  - records that it reads again: redelivered(billing)
+  - records skipped: skipped(billing)
+  - records redelivered: redelivered(billing)
 ask:
-  - question: A group is far behind. Its consumers are stopped, its offsets are set to the end, and they are started again. What of the backlog?
+  - question: >-
+      A group is far behind. You stop its consumers, reset its offsets to the end and start them again. What happens to
+      the backlog?
     until: reset
     variant: to-the-end
     answers:
       - it is deleted: log_start(orders-0) > 0
-      - it is passed over: skipped(billing) > 30000
-      - it is read later: skipped(billing) == 0
-    overlooked: A group reads on from its committed offsets, whoever wrote them.
-    next: Are the records lost?
+      - it is skipped: skipped(billing) > 30000
+      - it is consumed later: skipped(billing) == 0
+    overlooked: A group resumes from its committed offsets, whether a consumer or an operator wrote them.
+    next: Are the skipped records lost?

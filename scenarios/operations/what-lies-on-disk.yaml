@@ -1,10 +1,14 @@
-# What does a partition look like on a broker's disk, and how much of it does retention.bytes keep?
+# How is a partition stored on a broker's disk, and how much data does retention.bytes keep?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a partition is a folder of segments, and retention deletes whole ones
+# keywords: log segments, retention.bytes, segment.bytes, storage layout, size-based retention, disk usage
+# keywords: active segment, partition larger than retention.bytes, log.retention.check.interval.ms
+name: A partition is a directory of segment files, and retention deletes whole segments
 about: |
-  A folder orders-0 with a file for each segment, named by its first offset: here 1 MB each. Only the last one is written to. retention.bytes counts for each partition,
-  and a segment goes when what is left without it is still enough, at a check every five minutes (here 10 s): so up to a segment, and what comes between two checks,
-  lies there beyond the limit.
+  Partition orders-0 is a directory with one log file per segment (segment.bytes, here 1 MiB), named after its first
+  offset. The broker appends only to the last one, the active segment. retention.bytes applies to each partition. The
+  broker deletes the oldest segment only if at least retention.bytes remain without it. It checks every
+  log.retention.check.interval.ms (5 min by default, here 10 s). A partition can therefore exceed the limit by one
+  segment plus the data written between two checks.
 duration: 60s
 settle: 0s
 cluster: { config: { log.retention.check.interval.ms: 10000 } }
@@ -14,15 +18,18 @@ expect:
   - max(size(orders-0)) between 6MB and 9MB
   - size(orders-0) > 5242880B
   - log_start(orders-0) > 0
+  - max(size(orders-0)) < 8.4MB  # 5 MiB, one segment and 10 s of traffic
+  - acked(shop) between 11900 and 12000
 show:
-  - segments, by first offset and bytes: segments(orders-0)
-  - bytes on the disk at the end: size(orders-0)
-  - most bytes on the disk: max(size(orders-0))
+  - segments (first offset, bytes): segments(orders-0)
+  - bytes on disk at the end: size(orders-0)
+  - max bytes on disk: max(size(orders-0))
 ask:
-  - question: retention.bytes is 5 MiB, and 12 MB are written to a partition. How much of it lies on the disk at the end?
+  - question: >-
+      retention.bytes is 5 MiB, and a producer writes 12 MB to one partition. How much data is on the disk at the end?
     answers:
       - exactly 5 MiB: size(orders-0) == 5242880B
-      - less, a limit is a limit: size(orders-0) < 5242880B
-      - more: size(orders-0) > 5242880B
-    overlooked: Whole segments are deleted, and only if enough is left without them.
-    next: What does the same setting mean for a topic with 100 partitions?
+      - less than 5 MiB: size(orders-0) < 5242880B
+      - more than 5 MiB: size(orders-0) > 5242880B
+    overlooked: Retention deletes only whole segments, and only if at least retention.bytes remain afterwards.
+    next: How much disk space does the same setting allow for a topic with 100 partitions?

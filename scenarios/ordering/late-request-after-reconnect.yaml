@@ -1,10 +1,14 @@
-# A producer gives up on a connection and sends again; then the old request arrives after all: is the record stored twice?
+# A request times out and is retried, and then the original request arrives. Is the record stored twice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a request that was given up arrives late
+# keywords: delayed request, retry after timeout, duplicate out of order, enable.idempotence, sequence number
+# keywords: request.timeout.ms, reconnect, REQUEST_TIMED_OUT, max.in.flight.requests.per.connection=1
+name: Without idempotence, a delayed request writes a duplicate out of order
 about: |
-  Closing a connection does not call back what is on its way. The client waits request.timeout.ms, reconnects and sends `a` again, then `b`;
-  the first copy of `a` arrives last. Without idempotence the broker cannot know it and stores it behind `b`: a duplicate, out of order, of
-  records that were all acknowledged once. With idempotence the batch's sequence number is among the last five: recognised, not stored.
+  Yes, unless enable.idempotence=true. Closing a connection does not cancel a request in flight. After
+  request.timeout.ms the producer reconnects, retries record `a` and then sends `b`. The original request with `a`
+  arrives last. Without idempotence the broker cannot recognize it and appends it after `b`. The log then holds an
+  out-of-order duplicate, although each record was acknowledged once. With idempotence the broker finds the sequence
+  number among the producer's last five batches and drops the duplicate.
 duration: 20s
 topics:
   t: { assignment: [[1, 2, 3]] }
@@ -14,7 +18,7 @@ producers:
     config: { acks: all, request.timeout.ms: 4000, delivery.timeout.ms: 30000, max.in.flight.requests.per.connection: 1 }
 timeline:
   - { id: late, at: 2s, hold: Produce request, from: p, to: leader of t-0, count: 1 }
-  - { id: a, send: p, values: [a], gets: ok }      # its request is caught; 4 s later the client gives the connection up
+  - { id: a, send: p, values: [a], gets: ok }      # the request is held and times out after 4 s
   - { id: b, send: p, values: [b], gets: ok }
   - expect:
       - values(t-0) == [a, b]
@@ -33,13 +37,16 @@ expect:
   - idempotent: values(t-0) == [a, b]
   - idempotent: duplicated(p) == 0
   - idempotent: reordered(p) == 0
+  - latency(p, max) between 4s and 4.5s
 ask:
-  - question: "Without idempotence: a request is given up, its record a is sent again, then b. Now the old request arrives after all. What is in the log?"
+  - question: >-
+      Idempotence is off. A request with record a times out. The producer retries a and then sends b. Now the original
+      request arrives. What does the log contain?
     until: arrives
     variant: plain
     answers:
-      - a and b: values(t-0) == [a, b]
-      - a, b and a again: values(t-0) == [a, b, a]
-      - a twice, then b: values(t-0) == [a, a, b]
-    overlooked: Closing a connection does not call back what is on its way.
-    next: What does enable.idempotence=true change?
+      - a, b: values(t-0) == [a, b]
+      - a, b, a: values(t-0) == [a, b, a]
+      - a, a, b: values(t-0) == [a, a, b]
+    overlooked: Closing a connection does not cancel a request that is already in flight.
+    next: What changes with enable.idempotence=true?

@@ -1,9 +1,13 @@
-# An order is created, paid, shipped: can a reader see "shipped" first?
+# Does Kafka guarantee message order? Can a consumer see "shipped" before "created"?
 # yaml-language-server: $schema=../scenario.schema.json
-name: order is kept within a partition, and a key chooses what stays together
+# keywords: ordering guarantee, message order, out of order, order per partition, partition key, choosing a key
+# keywords: global order, total order, single partition, FIFO
+name: Kafka keeps order only within a partition, so related records need the same key
 about: |
-  It can if the three lie in different partitions. Mail begins when all is written, and reads one partition after the other. With one partition, or with the order's
-  number as key, each order comes as it was written. Dealt out to three partitions in turn, some are shipped before they are created.
+  Kafka guarantees order only within a partition. A consumer can see "shipped" first if the events of an order are in
+  different partitions. Here group mail starts after all events are written and reads one partition after another. With
+  a single partition, or with the order ID as the key, the events of each order arrive in sequence. With round-robin
+  partitioning over three partitions, some events arrive after a later event of the same order.
 duration: 40s
 topics: { orders: { partitions: 3 } }
 producers: { shop: { topic: orders, rate: 30/s, start: 8s, count: 30, key: sequence(10), config: { linger.ms: 0 } } }
@@ -17,13 +21,15 @@ expect:
   - keyed: out_of_order(mail, key) == 0
   - in-turn: out_of_order(mail, key) > 0
 show:
-  - events that come after a later one of their order: out_of_order(mail, key)
+  - events delivered after a later event of the same order: out_of_order(mail, key)
 ask:
-  - question: Ten orders have three events each. They are dealt out to three partitions in turn. Does a reader get the events of each order in their order?
+  - question: >-
+      Ten orders have three events each. The producer spreads the events round-robin over three partitions. Does a
+      consumer receive the events of each order in sequence?
     variant: in-turn
     answers:
-      - yes, Kafka keeps the order: out_of_order(mail, key) == 0
-      - no: out_of_order(mail, key) > 0
-      - yes, but some events come twice: redelivered(mail) > 0
-    overlooked: Partitions are read independently of each other.
+      - yes, Kafka keeps the order of a topic: out_of_order(mail, key) == 0
+      - no, some events arrive out of order: out_of_order(mail, key) > 0
+      - yes, but some events arrive twice: redelivered(mail) > 0
+    overlooked: A consumer reads each partition independently of the others.
     next: What would you use as the key?

@@ -1,9 +1,14 @@
-# A topic grows while producers run: when do they use the new partitions, and what becomes of the order per key?
+# I added partitions to a topic. When do running producers use them, and what happens to the order per key?
 # yaml-language-server: $schema=../scenario.schema.json
-name: after a topic grew, old and new producers write the same key to different partitions for up to five minutes
+# keywords: metadata.max.age.ms, add partitions, new partitions not used, metadata refresh, stale metadata
+# keywords: increase partition count, same key in different partitions, key ordering
+name: After partitions are added, producers can map a key differently for up to 5 minutes
 about: |
-  send() trusts the number of partitions it knows until metadata.max.age.ms (5 min) is over; brokers take both. A producer started later hashes by the new number:
-  half of the keys live in two partitions at once, and their order is lost though each producer behaves.
+  A running producer uses its cached partition count until it refreshes its metadata, at the latest after
+  metadata.max.age.ms (5 minutes by default). No error triggers an earlier refresh, because the old partitions still
+  accept its records. A producer that starts later hashes keys over the new partition count. When the topic grows from 3
+  to 6 partitions, about half of the keys are written to two partitions at the same time. Their order is lost, although
+  both producers work correctly.
 duration: 420s
 topics:
   t: { partitions: 3 }
@@ -19,7 +24,7 @@ variants:
   ten-seconds: { producers.old.config: { metadata.max.age.ms: 10000 } }
 expect:
   - time(sent(new, t-3) > 0) < 62s
-  - partition_of(new, k0) == 5                           # of 6 partitions; 2 of 3
+  - partition_of(new, k0) == 5                           # with 6 partitions; with 3 it is partition 2
   - errors() == 0
   - split_keys(new) == 0
   - split_keys(old) between 120 and 180                  # murmur2 mod 6 is 3 or more for half of the keys
@@ -28,12 +33,14 @@ expect:
   - default: ["elapsed(growth, sent(old, t-3) > 0) between 200s and 301s"]
   - ten-seconds: ["elapsed(growth, sent(old, t-3) > 0) < 11.5s"]
 ask:
-  - question: A topic grows from 3 to 6 partitions while a producer runs. When does it write to the new ones?
+  - question: >-
+      A topic grows from 3 to 6 partitions while a producer is running. When does the producer start to write to the new
+      partitions?
     until: growth
     variant: default
     answers:
       - within five minutes: elapsed(growth, sent(old, t-3) > 0) between 200s and 301s
-      - not before it is restarted: sent(old, t-3) == 0
-      - at once, brokers tell it: elapsed(growth, sent(old, t-3) > 0) < 2s
-    overlooked: It trusts the number of partitions that it knows until metadata.max.age.ms is over.
-    next: What becomes of the order of a key meanwhile?
+      - only after a restart: sent(old, t-3) == 0
+      - immediately, because the brokers notify it: elapsed(growth, sent(old, t-3) > 0) < 2s
+    overlooked: The producer uses its cached partition count until metadata.max.age.ms triggers a refresh.
+    next: What happens to the order of a key's records in the meantime?

@@ -1,9 +1,13 @@
-# All orders are worked through when a second application is written: who can still read them?
+# Can a new application read orders that were already processed in Kafka, RabbitMQ, SQS or Redis Streams?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a log can be read again, a queue cannot
+# keywords: Kafka vs RabbitMQ, Kafka vs SQS, log vs queue, message queue, replay, Redis Streams, late subscriber
+# keywords: message history, deleted after acknowledgement, SQS retention
+name: A log can be replayed, but a queue deletes acknowledged messages
 about: |
-  Reading takes nothing from a log: a new group gets everything if it asks for it (auto.offset.reset=earliest), and so does a new group of a Redis stream. A queue
-  deletes what was acknowledged, and gives a newcomer what nobody took. SQS does not keep even that for ever: here 60 s, by default 4 days.
+  In Kafka and Redis Streams it can, because reading deletes nothing. A new consumer group receives all 1,000 orders if
+  it starts from the beginning (in Kafka, auto.offset.reset=earliest). RabbitMQ and SQS queues delete a message once it
+  is acknowledged, so a new consumer receives only unconsumed messages. SQS deletes those too after its retention
+  period: 60 s here, and 4 days by default.
 duration: 120s
 topics: { orders: {} }
 queues: { rabbit: {}, untouched: {}, sqs: { kind: sqs }, forgotten: { kind: sqs, retention: 60s }, stream: { kind: redis } }
@@ -32,16 +36,18 @@ expect:
   - delivered(stream-audit) == 1000
   - delivered(stream-new) == 0
 show:
-  - a new group in Kafka, from the earliest: delivered(audit)
+  - orders delivered to a new Kafka group, earliest: delivered(audit)
   - ... with the default, latest: delivered(audit-by-default)
-  - one more consumer of a RabbitMQ queue: delivered(rabbit-audit)
-  - the first consumer of an SQS queue, after its retention: delivered(forgotten-audit)
-  - a new group of a Redis stream: delivered(stream-audit)
+  - to a second consumer of a RabbitMQ queue: delivered(rabbit-audit)
+  - to the first consumer of an SQS queue, after retention: delivered(forgotten-audit)
+  - to a new group of a Redis stream: delivered(stream-audit)
 ask:
-  - question: billing has worked through 1,000 orders from a RabbitMQ queue when audit is started as a second consumer of that queue. What does it get?
+  - question: >-
+      The billing service has processed 1,000 orders from a RabbitMQ queue. The audit service then starts as a second
+      consumer of that queue. How many orders does it receive?
     answers:
       - all 1,000: delivered(rabbit-audit) == 1000
       - half of them: delivered(rabbit-audit) == 500
       - none: delivered(rabbit-audit) == 0
-    overlooked: A queue deletes what was acknowledged.
-    next: And a new consumer group in Kafka?
+    overlooked: A queue deletes each message once it is acknowledged.
+    next: How many does a new consumer group receive in Kafka?

@@ -1,10 +1,14 @@
-# A worker is killed with ten orders in hand: when does somebody else do them, and which are done twice?
+# A worker crashes with unacknowledged messages. When do Kafka, RabbitMQ, SQS and Redis redeliver them?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a dead worker's orders come back at once, after a time-out, or never
+# keywords: visibility timeout, unacknowledged messages, redelivery, worker crash, Kafka vs SQS, Kafka vs RabbitMQ
+# keywords: Redis Streams, XAUTOCLAIM, pending entries list, requeue, task queue
+name: A crashed worker's messages are redelivered at once, after a timeout, or never
 about: |
-  Each worker takes ten orders, 20 ms each, and confirms them together; one is killed in its third ten, after 6 of them: those are done twice. RabbitMQ sees the closed
-  connection and hands the ten out next. SQS waits for the visibility time-out, Kafka for the session's (45 s), and there the other worker had been idle all the time:
-  one partition has one reader. Redis does nothing: the ten stay pending until somebody claims them.
+  Each worker takes ten orders, needs 20 ms for each, and acknowledges them together. One worker crashes after six
+  orders of its third batch, so a redelivery repeats those six. RabbitMQ detects the closed connection and requeues the
+  ten orders immediately. SQS waits for the visibility timeout (30 s). Kafka waits for session.timeout.ms (45 s), and
+  its second worker is idle until then, because a partition has only one consumer in a group. Redis Streams keeps the
+  orders pending until another consumer claims them (XAUTOCLAIM).
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 1000, spacing: 1ms } } }
 queues: { rabbit: {}, sqs: { kind: sqs }, stream: { kind: redis }, claimed: { kind: redis } }
@@ -31,18 +35,21 @@ expect:
   - processed(stream-work) == 996
   - processed(claimed-work) == 1006
   - elapsed(kill, redelivered(claimed-work) > 0) between 59s and 60s
+  - delivered(kafka) == 30 at kill-kafka
 show:
-  - until another worker has them, Kafka: elapsed(kill-kafka, redelivered(kafka) > 0)
+  - time until redelivery, Kafka: elapsed(kill-kafka, redelivered(kafka) > 0)
   - ... RabbitMQ: elapsed(kill, redelivered(rabbit-work) > 0)
   - ... SQS: elapsed(kill, redelivered(sqs-work) > 0)
-  - ... a Redis stream: elapsed(kill, redelivered(stream-work) > 0)
-  - ... and if somebody claims after a minute: elapsed(kill, redelivered(claimed-work) > 0)
+  - ... Redis stream: elapsed(kill, redelivered(stream-work) > 0)
+  - ... Redis stream, claimed after 60 s: elapsed(kill, redelivered(claimed-work) > 0)
 ask:
-  - question: A worker of a Redis stream is killed with ten orders in hand. When does the other worker get them?
+  - question: >-
+      A consumer of a Redis stream crashes with ten unacknowledged orders. The other consumer only reads new entries.
+      When does it receive those ten?
     until: kill
     answers:
-      - at once: elapsed(kill, redelivered(stream-work) > 0) < 0.3s
+      - immediately: elapsed(kill, redelivered(stream-work) > 0) < 0.3s
       - after 30 s: elapsed(kill, redelivered(stream-work) > 0) between 29s and 30s
       - never: redelivered(stream-work) == 0
-    overlooked: Redis notes who has them, and does nothing about it by itself.
-    next: Who gives them back, and when, in RabbitMQ, SQS and Kafka?
+    overlooked: Redis records which consumer has the pending entries, but it never reassigns them by itself.
+    next: What triggers the redelivery in RabbitMQ, SQS and Kafka, and when?

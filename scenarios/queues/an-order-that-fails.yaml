@@ -1,9 +1,14 @@
-# One order of a thousand cannot be processed: what becomes of it, and what of those behind it?
+# One message always fails. What happens to it and to later messages in Kafka, RabbitMQ, SQS and Redis?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a poison message stops a partition, and circles in a queue
+# keywords: poison message, Kafka vs RabbitMQ, Kafka vs SQS, head-of-line blocking, requeue loop, maxReceiveCount
+# keywords: delivery limit, quorum queue, SQS dead-letter queue, redrive policy, Redis Streams
+name: A poison message blocks a Kafka partition, while a queue keeps redelivering it
 about: |
-  In a partition all later orders wait until the application skips the bad one. A queue goes on, unless one worker takes one at a time: the bad one comes back first, for
-  ever. A quorum queue gives it up after 21 deliveries, SQS after maxReceiveCount, a caller after his last attempt. A stream keeps it pending until it is claimed.
+  In a Kafka partition, all later orders wait until the application skips the failing one. A classic RabbitMQ queue
+  redelivers it forever but also delivers the other orders. The exception is a single worker with a prefetch of 1, which
+  always receives the failing order first. A quorum queue dead-letters it after 21 deliveries (delivery limit 20), and
+  SQS after maxReceiveCount (10 here). A Redis stream keeps it pending until a consumer claims it. A direct call fails
+  after the caller's last attempt.
 duration: 30s
 settle: 0s
 topics: { orders: {} }
@@ -32,16 +37,19 @@ expect:
   - dead_lettered(sqs) == 1
   - deliveries(stream-work, k499) == 1
   - failed(caller) == 1
+  - dead_lettered(quorum) == 1
 show:
-  - done of 1,000, Kafka: processed(kafka)
-  - ... classic queue, one worker, one at a time: processed(alone-work)
-  - times the bad one was tried, classic queue: deliveries(classic-work, k499)
+  - orders processed out of 1,000, Kafka: processed(kafka)
+  - ... classic queue, one worker, prefetch 1: processed(alone-work)
+  - deliveries of the failing order, classic queue: deliveries(classic-work, k499)
   - ... quorum queue: deliveries(quorum-work, k499)
 ask:
-  - question: Order 500 of 1,000 fails each time. A worker takes one message at a time from a classic RabbitMQ queue, and rejects this one. How many orders are done?
+  - question: >-
+      Order 500 of 1,000 always fails. A single worker with a prefetch of 1 consumes a classic RabbitMQ queue. It
+      rejects and requeues that order each time. How many orders are processed?
     answers:
-      - 999, all others: processed(alone-work) == 999
+      - 999: processed(alone-work) == 999
       - 499: processed(alone-work) == 499
-      - 1,000, it works in the end: processed(alone-work) == 1000
-    overlooked: A rejected message goes back to its old place, and that is the first one.
+      - all 1,000: processed(alone-work) == 1000
+    overlooked: A requeued message returns to its original position, which is the head of the queue.
     next: What does a quorum queue do differently?

@@ -1,10 +1,14 @@
-# The machine loses power just after the last order was confirmed: who still has the orders?
+# A server loses power just after acknowledging a message. Do Kafka, RabbitMQ and Redis still have it?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a confirmation promises another machine, a flush, or nothing
+# keywords: Kafka vs RabbitMQ durability, Kafka vs Redis, Redis persistence, RDB vs AOF, appendfsync, publisher confirms
+# keywords: quorum queue vs classic queue, single broker, power loss
+name: An acknowledged message survives a power loss only if it was replicated or flushed
 about: |
-  Kafka flushes nothing by default: with three replicas the others have the orders, a broker alone has none left. A classic queue confirms what is written and not
-  flushed, and lives on one machine: the same. A quorum queue has other machines. Redis has what its last snapshot or its last flush took: none or some hundred orders,
-  or all but those of the last second.
+  Kafka does not fsync by default. With three replicas the other brokers still have all 1,000 orders, but a single
+  broker loses all of them here. A classic RabbitMQ queue runs on one node and confirms messages before it flushes them,
+  so it loses them too. A quorum queue has replicas on other nodes and loses none. Redis keeps what its last snapshot or
+  fsync covered. With snapshots that is 0 or about 100 orders here. With an append-only file it loses up to one second
+  of orders (appendfsync everysec) or none (always).
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -29,20 +33,22 @@ expect:
   - messages(every-second) between 900 and 1000
   - messages(always) == 1000
 show:
-  - left of 1,000, Kafka with three replicas: in_log(shop)
-  - ... a single broker: in_log(shop-alone)
-  - ... classic queue: messages(classic)
-  - ... quorum queue: messages(quorum)
-  - ... Redis, just after a snapshot: messages(just-saved)
-  - ... after a quiet time: messages(long-idle)
-  - ... append-only file, flushed every second: messages(every-second)
-  - ... always: messages(always)
+  - orders left out of 1,000, Kafka with three replicas: in_log(shop)
+  - ... Kafka with a single broker: in_log(shop-alone)
+  - ... RabbitMQ classic queue: messages(classic)
+  - ... RabbitMQ quorum queue: messages(quorum)
+  - ... Redis, snapshot just before the run: messages(just-saved)
+  - ... Redis, snapshot 10 min before the run: messages(long-idle)
+  - ... Redis, appendfsync everysec: messages(every-second)
+  - ... Redis, appendfsync always: messages(always)
 ask:
-  - question: A single Kafka broker has confirmed 1,000 orders, the last one just now, and its machine loses power. How many are left?
+  - question: >-
+      A single Kafka broker has acknowledged 1,000 orders in the last 10 s. Now its machine loses power. How many orders
+      are left?
     until: dark
     answers:
-      - all, they were written to the log: lost(shop-alone) == 0
-      - all but those of the last second: lost(shop-alone) between 1 and 200
+      - all, because they were written to the log: lost(shop-alone) == 0
+      - all except those of the last second: lost(shop-alone) between 1 and 200
       - none: lost(shop-alone) == 1000
-    overlooked: Kafka confirms what is in the page cache, and leaves the flushing to the system.
-    next: Why is that good enough with three replicas?
+    overlooked: Kafka acknowledges records that are in the page cache and leaves flushing to the operating system.
+    next: Why is that usually safe with three replicas?

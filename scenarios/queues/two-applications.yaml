@@ -1,9 +1,13 @@
-# Two applications want every order: what has to be set up, and what happens if they share one queue by mistake?
+# Two applications each need every order. How do I set that up in Kafka and in RabbitMQ?
 # yaml-language-server: $schema=../scenario.schema.json
-name: two groups read one log, two applications need two queues
+# keywords: fan-out, publish-subscribe vs point-to-point, Kafka vs RabbitMQ, competing consumers, topic vs queue
+# keywords: multiple subscribers, fanout exchange, shared queue, broadcast, Redis Streams
+name: For fan-out, Kafka needs a group per application and RabbitMQ a queue for each
 about: |
-  Two consumer groups read the same log, stored once. A queue hands each message to one of its consumers, so each application needs a queue of its own and every order
-  is stored twice. Who shares one gets a part: of a RabbitMQ queue each second order. A direct call has to be made twice, and fails with the one who is down.
+  In Kafka, give each application its own consumer group. Both groups read the same log, which stores each order once. A
+  queue delivers each message to only one of its consumers. Each application therefore needs its own queue, and each
+  order is stored in both. If two applications share one RabbitMQ queue, each receives every second order. With direct
+  calls the sender must call both services, and calls to a service that is down fail.
 duration: 60s
 topics: { orders: {} }
 queues: { for-billing: {}, for-audit: {}, shared: {}, stream: { kind: redis } }
@@ -33,15 +37,17 @@ expect:
   - acked(caller) == 1000
   - failed(caller-of-nobody) == 1000
 show:
-  - a group of its own in Kafka, billing: delivered(billing)
-  - one queue for both, billing: delivered(half-billing)
-  - ... audit: delivered(half-audit)
-  - calls of a service that is not there, failed: failed(caller-of-nobody)
+  - orders delivered to billing, own Kafka group: delivered(billing)
+  - to billing, shared queue: delivered(half-billing)
+  - to audit, shared queue: delivered(half-audit)
+  - failed direct calls to a service that is down: failed(caller-of-nobody)
 ask:
-  - question: Two applications want every order, and both consume the same RabbitMQ queue. 1,000 orders come. What does billing get?
+  - question: >-
+      Two applications each need every order, and both consume the same RabbitMQ queue. 1,000 orders arrive. How many
+      does the billing application receive?
     answers:
       - all 1,000: delivered(half-billing) == 1000
       - 500: delivered(half-billing) == 500
-      - none, the first one takes them all: delivered(half-billing) == 0
-    overlooked: A queue hands each message to one of its consumers.
-    next: What is the right way in RabbitMQ, and what in Kafka?
+      - none, because the other application takes them all: delivered(half-billing) == 0
+    overlooked: A queue delivers each message to only one of its consumers.
+    next: What is the correct setup in RabbitMQ, and what is it in Kafka?

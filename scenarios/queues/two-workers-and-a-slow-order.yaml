@@ -1,10 +1,15 @@
-# Two workers share the orders and one order takes a second: whose customers see theirs done in the wrong order?
+# Two workers share the messages, and one message is slow. Do Kafka, RabbitMQ and SQS keep the order?
 # yaml-language-server: $schema=../scenario.schema.json
-name: two workers keep the order of a partition, not that of a queue
+# keywords: ordering with competing consumers, Kafka vs RabbitMQ ordering, prefetch, SQS FIFO, single active consumer
+# keywords: message group ID, Kafka vs SQS, work queue, slow message, Redis Streams
+name: With two workers, a Kafka partition keeps the order but a plain queue does not
 about: |
-  Five customers order in turn; one order takes 995 ms, all others 1 ms. In Kafka a customer's orders lie in one partition, which has one reader: they wait. A queue
-  gives the next order to whoever is free, so the slow one is overtaken, and with it all that its worker was sent in advance: prefetch decides how many. A single active
-  consumer keeps the order and leaves the second worker idle; an SQS FIFO queue keeps it for each customer, a standard one promises nothing.
+  Five customers place orders in turn. One order takes 995 ms, and all others take 1 ms. In Kafka a customer's orders
+  are in one partition with one consumer, so later orders wait and stay in sequence. A RabbitMQ queue delivers the next
+  order to any worker with free capacity. Later orders overtake the slow one and all orders that its worker has
+  prefetched, so the prefetch limit determines how many are late. A single active consumer keeps the sequence but leaves
+  the second worker idle. An SQS FIFO queue keeps it per customer (message group); a standard queue does not guarantee
+  it.
 duration: 40s
 topics: { orders: { partitions: 2 } }
 queues: { one: {}, ten: {}, unlimited: {}, single: { single.active.consumer: true }, fifo: { kind: sqs, fifo: true }, stream: { kind: redis } }
@@ -32,16 +37,19 @@ expect:
   - processed_out_of_order(single-active) == 0
   - processed_out_of_order(by-customer) == 0
   - processed_out_of_order(redis-group) == 1
+  - end_to_end(kafka, max) > 900ms  # later orders wait for the slow one
 show:
-  - late orders, Kafka with the customer as key: processed_out_of_order(kafka)
-  - ... queue, one order in advance: processed_out_of_order(prefetch-1)
-  - ... without a limit: processed_out_of_order(no-limit)
-  - ... with a single active consumer: processed_out_of_order(single-active)
+  - orders processed out of sequence, Kafka keyed by customer: processed_out_of_order(kafka)
+  - ... RabbitMQ, prefetch 1: processed_out_of_order(prefetch-1)
+  - ... RabbitMQ, no prefetch limit: processed_out_of_order(no-limit)
+  - ... RabbitMQ, single active consumer: processed_out_of_order(single-active)
 ask:
-  - question: Two workers share a RabbitMQ queue without a prefetch limit. One order takes a second. How many are done after a later one of the same customer?
+  - question: >-
+      Two workers share a RabbitMQ queue with no prefetch limit. It receives 100 orders/s, and one order takes a second.
+      How many orders are processed after a later order of the same customer?
     answers:
-      - none, a queue keeps the order: processed_out_of_order(no-limit) == 0
+      - none, because a queue keeps the order: processed_out_of_order(no-limit) == 0
       - only the slow one: processed_out_of_order(no-limit) == 1
-      - some fifty: processed_out_of_order(no-limit) between 40 and 60
-    overlooked: The queue had sent that worker every second order in advance, and they wait behind the slow one.
-    next: Which two ways are there to keep the order, and what do they cost?
+      - about fifty: processed_out_of_order(no-limit) between 40 and 60
+    overlooked: The queue keeps sending every second order to the busy worker. Those orders wait behind the slow one.
+    next: Which two options keep the order, and what does each cost?
