@@ -332,73 +332,118 @@ Value paused_partition_seconds(const Asked& asked) { return paused_within(asked,
 constexpr Domains kReading = domain::consumers | domain::groups | domain::logs | domain::metadata;
 
 constexpr Name kGroupsNames[] = {
-    {"delivered", "G, tp?", Measure::counter, Dimension::count, domain::consumers, "records handed out by poll()",
-     delivered},
+    {"delivered", "G, tp?", Measure::counter, Dimension::count, domain::consumers,
+     "The number of records that poll() returned to the group's members, including redeliveries.", delivered},
     {"processed", "G, tp?", Measure::counter, Dimension::count, domain::consumers,
-     "records worked through; with 'process: manual' those of a poll when the next one begins", processed, nullptr,
-     Past::none, nullptr, processings},
+     "The number of records that the group's members finished processing, including reprocessed records. With "
+     "`process: manual`, the records of a poll count when the next poll begins.",
+     processed, nullptr, Past::none, nullptr, processings},
     {"redelivered", "G", Measure::counter, Dimension::count, domain::consumers,
-     "records handed out that the group had been handed before; a second copy in the log is another record",
+     "The number of records that poll() returned again after it had returned them to a member of the group. A "
+     "duplicate in the log has its own offset and is not a redelivery.",
      redelivered},
     {"bytes_between_racks", "G", Measure::counter, Dimension::size, domain::consumers | domain::brokers,
-     "bytes of answers to its members' fetches from brokers in another rack", bytes_between_racks},
+     "The bytes of fetch responses that the group's members received from brokers in another rack. A member without "
+     "a rack counts as being in broker 1's rack.",
+     bytes_between_racks},
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
-     "records below the final position that were never handed out: those before its first position left out, unless "
-     "the "
-     "partition was added while it read",
+     "The number of records below the group's final position that poll() never returned. Records below the offset "
+     "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
+     "it was consuming.",
      judged<&DeliveryVerdict::skipped>, dates<&DeliveryVerdict::skipped>},
     {"out_of_order", "G, tp?", Measure::final, Dimension::count, domain::consumers,
-     "records handed out after a later one of their partition, a second time too",
+     "The number of records that poll() returned after it had returned a higher offset of the same partition to the "
+     "group. Redeliveries count too.",
      judged<&DeliveryVerdict::out_of_order>, dates<&DeliveryVerdict::out_of_order>},
-    {"unread", "G, tp?", Measure::state, Dimension::count, kReading, "records that the group has not been handed yet",
+    {"unread", "G, tp?", Measure::state, Dimension::count, kReading,
+     "The number of records between the group's position and the log end offset, including records above the high "
+     "watermark. Before the group has a position, the whole log counts if auto.offset.reset is earliest, and "
+     "nothing otherwise. It is `none` if no replica has a log.",
      unread},
     {"lag", "G, tp?", Measure::state, Dimension::count, kReading,
-     "log end (as a client sees it) minus committed offset, 0 if that lies above; partitions without a commit left out",
+     "The consumer lag: the high watermark minus the committed offset, at least 0, summed over the partitions. "
+     "Partitions without a committed offset or a running leader are left out. It is `none` if that leaves no "
+     "partition.",
      lag<committed_at>},
     {"stable_lag", "G, tp?", Measure::state, Dimension::count, kReading,
-     "the part of `lag` that readers of committed records may read; the rest waits for open transactions",
+     "The same as `lag`, but measured from the last stable offset. It is the part of the consumer lag that a "
+     "read_committed consumer can fetch now.",
      lag<committed_at, stable_end>},
     {"position_lag", "G, tp?", Measure::state, Dimension::count, kReading,
-     "log end (as a client sees it) minus position", lag<position_at>},
+     "The high watermark minus the group's position, at least 0, summed over the partitions. Partitions without a "
+     "position or a running leader are left out. It is `none` if that leaves no partition.",
+     lag<position_at>},
     {"records_lag", "M, tp", Measure::state, Dimension::count, domain::consumers,
-     "the client's own metric: as of the last hand-out", records_lag},
+     "The consumer's records-lag metric: the high watermark in its latest fetch response minus its position, "
+     "updated only when poll() takes fetched data. With read_committed it uses the last stable offset. It is `none` "
+     "before the first update and if the member does not own the partition.",
+     records_lag},
     {"current_lag", "M, tp", Measure::state, Dimension::count, domain::consumers,
-     "end offset of the latest fetch reply minus position", current_lag},
+     "The result of the consumer's currentLag(): the high watermark in its latest fetch response minus its current "
+     "position. With read_committed it uses the last stable offset. It is `none` if the member does not know both "
+     "offsets.",
+     current_lag},
     {"committed", "G, tp", Measure::state, each(Dimension::count), domain::groups | domain::metadata,
-     "committed offset", committed},
+     "The group's committed offset at the group coordinator. While there is no coordinator, it is the last commit "
+     "that was acknowledged to a member. It is `none` if there is no committed offset.",
+     committed},
     {"position", "M, tp | G, tp", Measure::state, each(Dimension::count), domain::consumers,
-     "offset of the next record to be handed out", position},
-    {"first_offset", "M, tp", Measure::state, Dimension::count, domain::consumers, "first offset the member was handed",
+     "The offset of the next record that poll() will return. For a group, it is the position of the partition's "
+     "owner, or of the previous owner until the new one has a position. It is `none` if there is no position.",
+     position},
+    {"first_offset", "M, tp", Measure::state, Dimension::count, domain::consumers,
+     "The offset of the first record that poll() returned to the member from this partition. It is `none` if there "
+     "was no such record.",
      first_offset, nullptr, Past::deliveries},
     {"read", "G", Measure::state, Dimension::list, domain::consumers,
-     "values in the order in which poll() handed them out", read, nullptr, Past::deliveries},
+     "The values of the records that poll() returned to the group, in order of delivery. A tombstone is `none`, and "
+     "preloaded records are left out.",
+     read, nullptr, Past::deliveries},
     {"table", "G, word", Measure::state, Dimension::word, domain::consumers,
-     "the value of that key that poll() handed out last; none when it was deleted, or never there", table, nullptr,
-     Past::deliveries},
+     "The last value that poll() returned to the group for this key. It is `none` if that record was a tombstone or "
+     "the key was never delivered.",
+     table, nullptr, Past::deliveries},
     {"state", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
-     "the group's state at its coordinator", state},
+     "The state of the group at its coordinator: Empty, PreparingRebalance, CompletingRebalance, Stable or Dead. It "
+     "is `none` if there is no coordinator or the coordinator does not know the group.",
+     state},
     {"generation", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
-     "generation at the coordinator", generation},
-    {"protocol", "G", Measure::state, Dimension::word, domain::groups | domain::metadata, "chosen assignor", protocol},
+     "The generation of the group at its coordinator. It is `none` when `state` is `none`.", generation},
+    {"protocol", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
+     "The name of the assignor that the group selected, such as range. It is `none` if none is selected or `state` "
+     "is `none`.",
+     protocol},
     {"members", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
-     "number of members at the coordinator", members},
-    {"assignment", "M", Measure::state, Dimension::list, domain::consumers, "partitions the member owns",
+     "The number of members of the group at its coordinator. It is `none` when `state` is `none`.", members},
+    {"assignment", "M", Measure::state, Dimension::list, domain::consumers,
+     "The set of partitions that the member considers assigned to it. It is `none` while the member is not running.",
      assignment_of_member},
     {"assignment", "G", Measure::state, Dimension::list, domain::consumers,
-     "partitions of each member, in member order", assignment},
-    {"owner", "G, tp", Measure::state, Dimension::word, domain::consumers, "the member that owns the partition", owner},
+     "A list with the set of assigned partitions of each running member, ordered by member number.", assignment},
+    {"owner", "G, tp", Measure::state, Dimension::word, domain::consumers,
+     "The member that owns the partition, such as billing/2. If two members claim it, the one with the later "
+     "generation counts. It is `none` if no running member claims it.",
+     owner},
     {"owners", "G, tp?", Measure::state, Dimension::list, domain::consumers,
-     "the member that owns each partition, by topic and number; none", owners},
-    {"rebalances", "G", Measure::counter, Dimension::count, domain::groups, "rebalances after the first formation",
+     "A list with the `owner` of each partition that the group consumes, ordered by topic and partition number.",
+     owners},
+    {"rebalances", "G", Measure::counter, Dimension::count, domain::groups,
+     "The number of rebalances that have started, not counting the one that first formed the group. Each round of a "
+     "cooperative rebalance counts.",
      rebalances},
     {"reason", "G, number", Measure::state, Dimension::word, domain::groups,
-     "why the rebalance that led to this generation began", reason},
+     "The trigger of the rebalance that led to this generation: join, leave, expired, rejoin, subscription, "
+     "metadata or pending_sync. It is `none` if no rebalance led to this generation.",
+     reason},
     {"rebalance_pause", "G, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
-     "longest time in which no living member served a partition: to the next owner's assignment, its own owner's "
-     "return, or the end",
+     "The longest time in which a partition was not consumed because it was revoked or its owner was down, frozen "
+     "or unreachable. The pause ends when the partition is assigned again, its owner resumes, or the run ends. A "
+     "number selects the rebalance that led to that generation.",
      rebalance_pause, nullptr, Past::none, rebalance_pause_within},
     {"paused_partition_seconds", "G", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
-     "sum of all pauses of all partitions", paused_partition_seconds, nullptr, Past::none, paused_within},
+     "The sum of all pauses of all partitions of the group, as defined for `rebalance_pause`. Three partitions that "
+     "pause for 2 s each give 6 s.",
+     paused_partition_seconds, nullptr, Past::none, paused_within},
 };
 
 }  // namespace

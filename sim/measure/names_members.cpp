@@ -186,34 +186,48 @@ constexpr Domains kAtCoordinator = domain::groups | domain::metadata;
 
 constexpr Name kMembersNames[] = {
     {"errors", "M, error?", Measure::counter, Dimension::count, domain::consumers,
-     "error codes in replies that the member read", member_errors},
+     "The number of error codes in responses to the member. Each code counts once per response.", member_errors},
     {"exceptions", "M, exception?", Measure::counter, Dimension::count, domain::consumers,
-     "exceptions that the member's application saw", member_exceptions},
+     "The number of exceptions that poll() and other consumer calls threw in the member.", member_exceptions},
     {"callbacks", "M, callback", Measure::counter, Dimension::count, domain::consumers,
-     "calls of the member's rebalance listener: assigned, revoked or lost", callbacks},
+     "The number of calls of one method of the member's rebalance listener: onPartitionsAssigned (assigned), "
+     "onPartitionsRevoked (revoked) or onPartitionsLost (lost).",
+     callbacks},
     {"member_epoch", "M", Measure::state, Dimension::count, domain::consumers,
-     "the generation as the member has it; none before its first", member_epoch},
-    {"group_epoch", "G", Measure::state, Dimension::count, kAtCoordinator, "generation at the coordinator",
-     group_epoch},
+     "The generation that the member holds. It is `none` while the member has no generation or is not running.",
+     member_epoch},
+    {"group_epoch", "G", Measure::state, Dimension::count, kAtCoordinator, "The same as `generation`.", group_epoch},
     {"moved", "G, number", Measure::state, Dimension::count, domain::consumers | domain::groups,
-     "partitions that got another owner in the rebalance that led to this generation", moved},
+     "The number of partitions that were assigned to a different member than before in the rebalance that led to "
+     "this generation. It is `none` if no rebalance led to this generation.",
+     moved},
     {"reads_from", "M, tp", Measure::state, Dimension::broker, domain::consumers,
-     "the broker the member fetches the partition from", reads_from},
+     "The broker from which the member fetches the partition: its preferred read replica, or else the leader. It is "
+     "`none` if the member does not own the partition or knows no leader.",
+     reads_from},
     {"gap", "G, tp?", Measure::statistic, Dimension::duration, domain::consumers,
-     "longest time without a delivery while the log held records not handed out; of a part of the run to a second",
+     "The longest time in which poll() returned no record to the group although the leader's log had records beyond "
+     "the group's position. For a topic, the value is the maximum over its partitions. With a time scope, gaps "
+     "shorter than 1 s are ignored.",
      group_gap, nullptr, Past::none, group_gap_within},
     {"throughput", "G", Measure::statistic, Dimension::rate, domain::consumers,
-     "records handed out per second, from the group's first assignment to its last delivery", group_throughput, nullptr,
-     Past::polls, group_throughput_within},
+     "The number of records that poll() returned per second, from the group's first assignment to its last "
+     "delivery. It is `none` if no record was delivered.",
+     group_throughput, nullptr, Past::polls, group_throughput_within},
     {"time_lag", "G, tp?", Measure::state, Dimension::duration,
      domain::consumers | domain::groups | domain::logs | domain::metadata,
-     "age of the oldest record that is not committed", time_lag, nullptr, Past::none, nullptr, ages},
+     "The consumer lag as a time: the age, by its timestamp, of the first record between the committed offset and "
+     "the high watermark. The value is the maximum over the partitions, and 0 s without lag. It is `none` if no "
+     "partition has a running leader and an offset that a member committed outside a transaction.",
+     time_lag, nullptr, Past::none, nullptr, ages},
     {"out_of_order", "G, key", Measure::final, Dimension::count, domain::consumers,
-     "records handed out after a later one of the same producer and key", out_of_order, out_of_order_dates,
-     Past::deliveries},
+     "The number of records that poll() returned after a record with the same key that the same producer sent "
+     "later. Redeliveries count too.",
+     out_of_order, out_of_order_dates, Past::deliveries},
     {"out_of_order", "G, producer", Measure::final, Dimension::count, domain::consumers,
-     "records handed out after a later one of the same producer, across topics, partitions and keys", out_of_order,
-     out_of_order_dates, Past::deliveries},
+     "The number of records that poll() returned after any record that the same producer sent later, across topics, "
+     "partitions and keys. Redeliveries count too.",
+     out_of_order, out_of_order_dates, Past::deliveries},
 };
 
 }  // namespace

@@ -42,13 +42,14 @@ Value burrow(const Asked& asked) {
 
 constexpr Name kPausesNames[] = {
     {"pause_part", "G, step, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
-     "of the time from a partition's loss of its reader until the next one has caught up, the longest part spent in: "
-     "notice (the next one does not join yet), commit, listeners, join (it waits for all others), sync, first_fetch, "
-     "catch_up; a number: the generation that it led to",
+     "The longest time that one step took between a partition losing its owner and the new owner catching up. The "
+     "steps are notice, commit, listeners, join, sync, first_fetch and catch_up. A number selects the rebalance "
+     "that led to that generation.",
      pause_part, nullptr, Past::none, pause_part_within},
     {"burrow", "G, tp?", Measure::state, Dimension::word, domain::consumers | domain::logs | domain::groups,
-     "what Burrow says of its commits, with its defaults: OK, WARN or ERR; of a partition OK, WARN, STOP, STALL or "
-     "REWIND",
+     "The status that the lag monitor Burrow would report with its default settings. A group is OK, WARN or ERR, or "
+     "`none` before its first commit. A partition is OK, WARN, STOP, STALL or REWIND, and a topic has the status of "
+     "its worst partition.",
      burrow, nullptr, Past::none, nullptr, ages},
 };
 

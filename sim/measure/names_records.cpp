@@ -186,36 +186,55 @@ constexpr std::string_view kWhose = "R?, tp?";
 
 constexpr Name kRecordsNames[] = {
     {"sent", kWhose, Measure::counter, Dimension::count, domain::producers,
-     "records handed over to send(); per partition once their batch is fixed", sent, nullptr, Past::none, nullptr,
-     sends},
-    {"acked", kWhose, Measure::counter, Dimension::count, domain::producers, "records acknowledged to the application",
+     "The number of records passed to send(). For a topic or partition, a record counts when its batch is closed or "
+     "send() rejects it.",
+     sent, nullptr, Past::none, nullptr, sends},
+    {"acked", kWhose, Measure::counter, Dimension::count, domain::producers,
+     "The number of records that the producer reported to the application as acknowledged. With acks=0, a record "
+     "counts once it is written to the socket.",
      counted<&RecordCounts::acked>},
-    {"failed", kWhose, Measure::counter, Dimension::count, domain::producers, "records reported as failed",
+    {"failed", kWhose, Measure::counter, Dimension::count, domain::producers,
+     "The number of records that the producer reported to the application as failed, including records that send() "
+     "rejected.",
      counted<&RecordCounts::failed>},
     {"removed", kWhose, Measure::counter, Dimension::count, domain::producers | domain::logs,
-     "records that retention or compaction removed from the leader's log; of a topic or partition preloaded ones too",
+     "The number of records that retention or compaction removed from the leader's log. Preloaded records count "
+     "unless a producer is named.",
      removed},
-    {"indeterminate", kWhose, Measure::state, Dimension::count, domain::producers, "records without an answer",
+    {"indeterminate", kWhose, Measure::state, Dimension::count, domain::producers,
+     "The number of records that were passed to send() and have been neither acknowledged nor reported as failed.",
      indeterminate, nullptr, Past::none, nullptr, sends},
     {"in_log", kWhose, Measure::final, Dimension::count, domain::producers,
-     "distinct records in the partition's log at the end; of a topic or partition preloaded ones too", in_log,
-     in_log_dates, Past::dates},
-    {"failed_in_log", kWhose, Measure::final, Dimension::count, domain::producers, "reported as failed, yet stored",
+     "The number of distinct records in the leader's log at the end of the run, or in the longest log if there is "
+     "no leader. Preloaded records count unless a producer is named.",
+     in_log, in_log_dates, Past::dates},
+    {"failed_in_log", kWhose, Measure::final, Dimension::count, domain::producers,
+     "The number of records that were reported as failed but are in the log at the end of the run.",
      judged<&RecordVerdict::failed_in_log>, dates<&RecordVerdict::failed_in_log>},
     {"lost", kWhose, Measure::final, Dimension::count, domain::producers,
-     "acknowledged, and in the partition's log no more", judged<&RecordVerdict::lost>, dates<&RecordVerdict::lost>},
+     "The number of acknowledged records that are missing from the log at the end of the run. Records removed by "
+     "retention or compaction do not count.",
+     judged<&RecordVerdict::lost>, dates<&RecordVerdict::lost>},
     {"lost_unacked", kWhose, Measure::final, Dimension::count, domain::producers,
-     "failed or without an answer, and not stored; what lay in a dead producer's buffer too",
+     "The number of records that were sent, were never acknowledged, and are missing from the log at the end of the "
+     "run. It includes records left in a producer's buffer when the process or the run ended.",
      judged<&RecordVerdict::lost_unacked>, dates<&RecordVerdict::lost_unacked>},
-    {"duplicated", kWhose, Measure::final, Dimension::count, domain::producers, "further copies of a record in the log",
+    {"duplicated", kWhose, Measure::final, Dimension::count, domain::producers,
+     "The number of extra copies of records in the log at the end of the run. A record that is stored three times "
+     "counts twice.",
      judged<&RecordVerdict::duplicated>, dates<&RecordVerdict::duplicated>},
     {"reordered", kWhose, Measure::final, Dimension::count, domain::producers,
-     "stored after a later record of the same producer and partition", judged<&RecordVerdict::reordered>,
-     dates<&RecordVerdict::reordered>},
+     "The number of records written out of order: the partition's log has them after a record that the same "
+     "producer sent later.",
+     judged<&RecordVerdict::reordered>, dates<&RecordVerdict::reordered>},
     {"reordered", "P, key", Measure::final, Dimension::count, domain::producers,
-     "stored after a later record of the same producer, partition and key", reordered_by_key, reordered_by_key_dates},
+     "The number of records written out of order within a key: the partition's log has them after a record with the "
+     "same key that the producer sent later.",
+     reordered_by_key, reordered_by_key_dates},
     {"split_keys", "P", Measure::final, Dimension::count, domain::producers,
-     "keys with records in several partitions of a topic", split_keys, split_keys_dates},
+     "The number of the producer's keys that have records in more than one partition of a topic at the end of the "
+     "run.",
+     split_keys, split_keys_dates},
 };
 
 }  // namespace

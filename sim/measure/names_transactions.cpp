@@ -211,31 +211,45 @@ constexpr Domains kCoordinators = domain::groups | domain::metadata;
 
 constexpr Name kTransactionsNames[] = {
     {"transaction_state", "P", Measure::state, Dimension::word, kCoordinators,
-     "the last transaction of the producer's transactional id, as its coordinator has it; none", transaction_state},
+     "The state of the producer's transactional id at the transaction coordinator: Empty, Ongoing, PrepareCommit, "
+     "PrepareAbort, CompleteCommit, CompleteAbort, PrepareEpochFence or Dead. It is `none` if there is no "
+     "coordinator or the coordinator does not know the id.",
+     transaction_state},
     {"transaction_epoch", "P", Measure::state, Dimension::count, kCoordinators,
-     "the producer epoch there; a zombie's own is older", transaction_epoch},
+     "The producer epoch of the producer's transactional id at the transaction coordinator. A fenced producer has a "
+     "lower `producer_epoch`. It is `none` when `transaction_state` is `none`.",
+     transaction_epoch},
     {"client_state", "P", Measure::state, Dimension::word, domain::producers,
-     "the transactional producer's own state: READY, IN_TRANSACTION, ABORTABLE_ERROR, ...", client_state},
+     "The transaction state inside the producer: UNINITIALIZED, INITIALIZING, READY, IN_TRANSACTION, "
+     "COMMITTING_TRANSACTION, ABORTING_TRANSACTION, ABORTABLE_ERROR or FATAL_ERROR. It is `none` if the producer is "
+     "not running or not transactional.",
+     client_state},
     {"held_by", "tp", Measure::state, each(Dimension::word), kTheirLogs,
-     "the producer whose open transaction keeps readers of committed records from what lies behind; none", held_by},
+     "The producer whose open transaction keeps the last stable offset below the high watermark, and so blocks "
+     "read_committed consumers. It is `none` if there is no such transaction or no running leader.",
+     held_by},
     {"held_for", "tp", Measure::state, each(Dimension::duration), kTheirLogs,
-     "how long that transaction has been open in the partition; 0 s if there is none", held_for, nullptr, Past::none,
-     nullptr, ages},
+     "The time since the transaction of `held_by` wrote its first record to the partition. It is 0 s if there is no "
+     "such transaction.",
+     held_for, nullptr, Past::none, nullptr, ages},
     {"withheld", "tp", Measure::state, each(Dimension::count), kTheirLogs,
-     "records that are replicated and that readers of committed records may not read yet", withheld_records},
+     "The number of records between the last stable offset and the high watermark. They are replicated, but "
+     "read_committed consumers cannot fetch them yet. It is 0 without a running leader.",
+     withheld_records},
     {"commit_wait", "G, statistic", Measure::statistic, Dimension::duration, domain::logs,
-     "the part of `end_to_end` in which a record lay in the log and its transaction, or one before it, was open; of "
-     "the "
-     "whole run",
+     "The time from the append of a record until its transaction and all earlier ones in the partition had ended, "
+     "per record in the group's partitions. Aborted records do not count. It is 0 s for a read_uncommitted group.",
      commit_wait},
     {"aborted_reads", "G", Measure::state, Dimension::count, domain::consumers | domain::logs | domain::metadata,
-     "records handed out whose transaction was aborted", aborted_reads, nullptr, Past::deliveries},
+     "The number of records that poll() returned to the group and whose transaction has been aborted.", aborted_reads,
+     nullptr, Past::deliveries},
     {"torn_transactions", "P?", Measure::final, Dimension::count, domain::producers,
-     "transactions of which readers of committed records see some acknowledged records, and others not",
+     "The number of transactions that were not atomic: at the end of the run, a read_committed consumer sees some "
+     "of their acknowledged records, while others are aborted or missing.",
      torn_transactions, torn_dates},
     {"effects", "pipeline, effect", Measure::final, Dimension::count, domain::producers | domain::consumers,
-     "records of a pipeline's input that have one record of committed output (once), several (twice), or none although "
-     "the group has committed an offset behind them (missing)",
+     "The number of the pipeline's input records that have exactly one committed output record (once), more than "
+     "one (twice), or no output although the group's committed offset is past them (missing).",
      effects, effect_dates},
 };
 

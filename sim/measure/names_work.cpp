@@ -50,30 +50,40 @@ constexpr Domains kWork = domain::consumers;
 
 constexpr Name kWorkNames[] = {
     {"failures", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "attempts to work through a record that failed (on.failure)", counted<WorkAct::failed>},
+     "The number of failed attempts to process a record (see `on.failure`).", counted<WorkAct::failed>},
     {"retried", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "attempts after a failed one, in place or out of a retry topic", counted<WorkAct::retried>},
-    {"sent_on", "G, tp?", Measure::counter, Dimension::count, kWork, "records that were sent to a retry topic",
+     "The number of attempts to process a record that had failed before, in place or from a retry topic.",
+     counted<WorkAct::retried>},
+    {"sent_on", "G, tp?", Measure::counter, Dimension::count, kWork,
+     "The number of records that the application sent to a retry topic. A record counts once for each retry topic.",
      counted<WorkAct::sent_on>},
     {"dead_lettered", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "records that were sent to a dead letter topic, each time", counted<WorkAct::dead_lettered>},
+     "The number of records that the application sent to a dead letter topic, including records that it sent there "
+     "again.",
+     counted<WorkAct::dead_lettered>},
     {"dead_lettered_again", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "of these, records that lay there already", counted<WorkAct::buried_again>},
+     "The part of `dead_lettered` that the group had already sent to the dead letter topic.",
+     counted<WorkAct::buried_again>},
     {"given_up", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "records that the application left out because they failed", counted<WorkAct::given_up>},
+     "The number of records that the application skipped because processing failed.", counted<WorkAct::given_up>},
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "records worked through once more than needed; with on.failure, workers or deduplicate also further copies of "
-     "them",
+     "The number of times that the group processed a record that it had already processed. With `on.failure`, "
+     "`workers` or `deduplicate`, and in pipelines, processing a duplicate in the log counts too.",
      counted<WorkAct::again>},
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "records worked through after a later one of their key (without keys: of their partition)",
+     "The number of records that were first processed after a higher offset with the same key and partition; "
+     "records without a key count as one key. It is measured only with `on.failure`, `workers` or `deduplicate`, "
+     "and in pipelines. Otherwise it is 0.",
      counted<WorkAct::overtaken>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "records that the application knew already and left out (deduplicate)", counted<WorkAct::known>},
+     "The number of records that the application recognised as already processed and skipped (see `deduplicate`).",
+     counted<WorkAct::known>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
-     "records that are committed and that nobody will work through: their process ended first", never_processed},
+     "The number of records below the committed offset that were polled but not processed, because the member's "
+     "process ended first. A record stops counting if it is redelivered.",
+     never_processed},
     {"in_hand", "G", Measure::state, Dimension::count, kWork,
-     "records that poll() has returned and that are not worked through yet", in_hand},
+     "The number of records that poll() has returned and the group's members have not finished processing.", in_hand},
 };
 
 }  // namespace
