@@ -1,9 +1,12 @@
-# A consumer commits what it was handed and then works; it dies in between: who does the rest?
+# A consumer commits offsets before processing and then crashes. Are the remaining records processed?
 # yaml-language-server: $schema=../scenario.schema.json
-name: who commits before the work loses it with the process
+# keywords: at-most-once, commit before processing, consumer loses messages, silent message loss
+# keywords: zero lag but missing records, early commit, consumer crash
+name: "At-most-once: a crash after an early commit loses the unprocessed records"
 about: |
-  Nobody does. Ten records were handed out and committed, four were worked through when the process died; its successor begins at 10. Nothing reports the six as
-  lost: lag is 0, and no record was skipped by the group. That is "at most once".
+  No. The consumer polls ten records, commits offset 10, and crashes after it has processed four. The group resumes from
+  offset 10, so the other six are never processed. Nothing reports the loss: consumer lag is 0, and poll() returned
+  every record. This is at-most-once delivery.
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 10, spacing: 1s } }
 consumers:
@@ -17,12 +20,13 @@ expect:
   - processed(billing) == 4
   - lag(billing) == 0
   - skipped(billing) == 0
+  - never_processed(billing) == 6
 ask:
-  - question: Ten records were handed out and committed, four are processed when the consumer dies. Who does the other six?
+  - question: A consumer polls and commits ten records. It crashes after processing four. Who processes the other six?
     until: kill
     answers:
-      - nobody: processed(billing) == 4
-      - its successor, with the four once more: processed(billing) == 14
-      - its successor: processed(billing) == 10
-    overlooked: The successor begins at the committed offset, and that lies behind all ten.
-    next: Who tells you?
+      - no consumer: processed(billing) == 4
+      - the restarted consumer, which also repeats the first four: processed(billing) == 14
+      - the restarted consumer: processed(billing) == 10
+    overlooked: The restarted consumer resumes from the committed offset, which is after all ten records.
+    next: How would you detect this loss?

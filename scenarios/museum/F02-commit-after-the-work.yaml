@@ -1,9 +1,12 @@
-# A consumer works and commits later; it dies in between: what does its successor do?
+# A consumer processes records and crashes before it commits. What happens after the restart?
 # yaml-language-server: $schema=../scenario.schema.json
-name: who commits after the work does it twice
+# keywords: at-least-once, crash before commit, commit after processing, duplicate processing
+# keywords: reprocessing after restart, redelivery, uncommitted offsets, messages consumed twice
+name: "At-least-once: a crash before the commit makes the consumer reprocess records"
 about: |
-  All of it again. Ten records are worked through, and the next poll, which would have committed them, never comes: the successor begins where nothing is committed.
-  That is "at least once": the work must bear being done twice.
+  The records are redelivered and processed again. The consumer processes ten records and crashes before a later poll()
+  can auto-commit them. No offset is committed, so the restarted consumer reads all ten again. This is at-least-once
+  delivery, and it requires idempotent processing.
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 10, spacing: 1s } }
 consumers:
@@ -16,12 +19,14 @@ expect:
   - delivered(billing) == 20
   - redelivered(billing) == 10
   - committed(billing, orders-0) == 10
+  - processed_again(billing) == 10
 ask:
-  - question: Ten records are processed and none is committed when the consumer dies. What does its successor do?
+  - question: >-
+      A consumer has processed ten records and committed none when it crashes. What does it do after the restart?
     until: kill
     answers:
-      - it does the last one again: redelivered(billing) == 1
-      - it does all ten again: redelivered(billing) == 10
-      - it goes on behind them: redelivered(billing) == 0
-    overlooked: The next poll would have committed them, and it never came.
-    next: How must the work be made for that?
+      - it reprocesses the last record: redelivered(billing) == 1
+      - it reprocesses all ten: redelivered(billing) == 10
+      - it continues after them: redelivered(billing) == 0
+    overlooked: A later poll() would have committed the offsets, but the consumer crashed first.
+    next: How must you design the processing to tolerate this?

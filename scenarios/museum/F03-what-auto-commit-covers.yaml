@@ -1,9 +1,13 @@
-# enable.auto.commit is on, and a consumer ends in the middle of 500 records: are the others lost?
+# Can enable.auto.commit lose records if a consumer stops in the middle of a batch?
 # yaml-language-server: $schema=../scenario.schema.json
-name: auto-commit loses records only behind close() and behind threads
+# keywords: enable.auto.commit, auto-commit, is auto commit safe, when does auto commit happen, auto commit data loss
+# keywords: auto.commit.interval.ms, close() commits offsets, worker thread
+name: Auto-commit loses records with close() or worker threads, but not in a plain crash
 about: |
-  Killed, it repeats: the commit is made by poll() and covers what earlier polls returned. Two ways lose the rest: an exception that ends in close(), which commits
-  all 500 though 120 were done, and records handed to a thread, which poll() takes for done.
+  Not in a plain crash. Auto-commit runs inside poll() and covers only the records that earlier polls returned, so a
+  crash causes reprocessing. Two patterns do lose records. First, an exception leads to close(), which commits all 500
+  polled records although only 120 were processed. Second, the application passes records to a worker thread, and the
+  next poll() commits them before the thread has processed them.
 duration: 2min
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 1000, spacing: 10ms, batch: 100 } }
@@ -21,10 +25,12 @@ expect:
   - processed_again(killed) == 120
   - never_processed(threaded) > 400
 ask:
-  - question: "Auto-commit: a consumer got 500 records, fails at the 121st and closes itself. Which offset is committed for the group called closed?"
+  - question: >-
+      With auto-commit on, the consumer of group closed polls 500 records, fails on the 121st and calls close(). Which
+      offset is committed?
     answers:
       - none: committed(closed, orders-0) == none
-      - 120, as many as were done: committed(closed, orders-0) == 120
-      - 500, all that it was handed: committed(closed, orders-0) == 500
-    overlooked: close() commits the position, and that stands behind whatever poll() returned.
-    next: And if it is killed?
+      - 120, the number processed: committed(closed, orders-0) == 120
+      - 500, all that poll() returned: committed(closed, orders-0) == 500
+    overlooked: close() commits the consumer's position, which is after all records that poll() returned.
+    next: What happens if the consumer is killed instead?

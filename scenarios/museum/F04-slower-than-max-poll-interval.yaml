@@ -1,10 +1,14 @@
-# 500 records a poll at 0.7 s each take 350 s, and max.poll.interval.ms is 300 s: when is the work done?
+# What happens if processing one batch takes longer than max.poll.interval.ms?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a batch that takes longer than max.poll.interval.ms is never done
+# keywords: max.poll.interval.ms, CommitFailedException, rebalance loop, consumer poll timeout has expired
+# keywords: consumer kicked out of group, same batch reprocessed forever, max.poll.records too high
+name: A batch that takes longer than max.poll.interval.ms is reprocessed forever
 about: |
-  Never. After 300 s the heartbeat thread leaves the group, the other member gets the partition and begins at 0; the first one ends 50 s later, and its commit fails.
-  So it goes on, round and round. A static member does not leave: it is silent, and the coordinator drops it a session (45 s) later. The cure is max.poll.records
-  below 300 / 0.7 = 428.
+  The group never commits it. 500 records at 0.7 s each take 350 s, and max.poll.interval.ms is 300 s. After 300 s the
+  heartbeat thread leaves the group, and the other consumer takes over the partition at offset 0. The first consumer
+  finishes 50 s later, and its commit fails with CommitFailedException. This cycle repeats forever. A static member does
+  not leave. It stops sending heartbeats, and the coordinator removes it after session.timeout.ms (45 s). The fix is to
+  lower max.poll.records to at most 428 (300 s / 0.7 s), here to 400.
 duration: 30min
 settle: 0s
 topics:
@@ -21,13 +25,16 @@ expect:
   - as-it-comes: ["elapsed(begun, rebalances(billing) == 1) between 299s and 301s", "committed(billing, orders-0) == none", redelivered(billing) >= 1500]
   - static: ["elapsed(begun, rebalances(billing) == 1) between 340s and 346s", "committed(billing, orders-0) == none"]
   - smaller-polls: [delivered(billing) == 500, "committed(billing, orders-0) == 500", rebalances(billing) == 0]
+  - as-it-comes: elapsed(begun, exceptions(billing, CommitFailedException) >= 1) between 349s and 352s
 ask:
-  - question: 500 records a poll at 0.7 s each take 350 s, and max.poll.interval.ms is 300 s. When does the group have them done?
+  - question: >-
+      A poll returns 500 records that take 0.7 s each, 350 s in total. max.poll.interval.ms is 300 s. When does the
+      group commit them?
     until: begun
     variant: as-it-comes
     answers:
       - never: committed(billing, orders-0) == none
-      - after 350 s, a little late: committed(billing, orders-0) == 500
-      - after 700 s, the second consumer does them: committed(billing, orders-0) between 1 and 499
-    overlooked: Each consumer is out of the group before it commits, and the next one begins at the first record.
-    next: Which settings end it?
+      - after 350 s, slightly late: committed(billing, orders-0) == 500
+      - after 700 s, by the second consumer: committed(billing, orders-0) between 1 and 499
+    overlooked: Each consumer is removed from the group before it commits, and the next one starts at the first record.
+    next: Which settings break the loop?

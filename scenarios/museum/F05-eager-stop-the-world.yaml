@@ -1,9 +1,14 @@
-# One of ten consumers says goodbye: why do the other nine stop?
+# One of ten consumers leaves the group. Why do the other nine stop, and for how long?
 # yaml-language-server: $schema=../scenario.schema.json
-name: in an eager group one goodbye stops everybody until the last has heard of it
+# keywords: stop-the-world rebalance, eager rebalancing, eager protocol, all partitions revoked, RangeAssignor
+# keywords: heartbeat.interval.ms, rebalance duration, JoinGroup barrier, LeaveGroup
+name: An eager rebalance stops all consumers until the last one has rejoined
 about: |
-  The others learn of it with their next heartbeat, within 3 s, give up all they have and wait for the last one: 2.7 s on average. One that is busy with its records
-  hears nothing: it delays all of them until it polls again.
+  In an eager rebalance, each member revokes all its partitions and waits until every member has rejoined. A member
+  learns of the rebalance from its next heartbeat, within heartbeat.interval.ms (3 s). Here the members joined together
+  and heartbeat in phase, so the other nine pause for only milliseconds. The partitions of the leaving member wait for
+  that heartbeat: under 1 s in this run, up to 3 s in general. Members that are out of phase wait up to 3 s for each
+  other. A busy member rejoins only at its next poll(), and here it stalls the whole group for 14 s.
 duration: 60s
 topics:
   orders: { partitions: 20 }
@@ -23,13 +28,15 @@ expect:
   - all-poll: rebalance_pause(billing) < 3.2s
   - one-is-busy: rebalance_pause(billing) between 10s and 17s
   - unread(billing) == 0
+  - all-poll: [rebalance_pause(billing) < 1s, "rebalance_pause(billing, orders-8) < 50ms"]
+  - one-is-busy: [rebalance_pause(billing) between 13.5s and 14.5s, "rebalance_pause(billing, orders-8) > 12s"]
 ask:
-  - question: One of ten consumers leaves while another is busy for 15 s. How long do the rest stand still?
+  - question: One of ten consumers leaves while another is busy for 15 s. How long do the other consumers pause?
     until: bye
     variant: one-is-busy
     answers:
-      - up to 3 s, a heartbeat: rebalance_pause(billing) between 1s and 5s
-      - until the busy one polls: rebalance_pause(billing) between 10s and 17s
+      - up to 3 s, one heartbeat interval: rebalance_pause(billing) between 1s and 5s
+      - until the busy consumer polls again: rebalance_pause(billing) between 10s and 17s
       - not at all: rebalance_pause(billing) < 1s
-    overlooked: Eager members give up all they have and wait for the last one.
-    next: What does the cooperative protocol change?
+    overlooked: With the eager protocol, members revoke all their partitions and wait for the last member to rejoin.
+    next: What does cooperative rebalancing change?

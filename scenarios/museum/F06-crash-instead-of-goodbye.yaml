@@ -1,9 +1,13 @@
-# One of ten consumers is killed instead of closed: who waits, and for how long?
+# One of ten consumers crashes instead of shutting down. Which partitions pause, and for how long?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a killed consumer's partitions wait a whole session, then all others wait for each other
+# keywords: session.timeout.ms, crash vs graceful shutdown, kill -9, SIGKILL, no LeaveGroup, consumer failure detection
+# keywords: 45 seconds, missed heartbeats, OOMKilled
+name: A crashed consumer's partitions pause for the session timeout; the others briefly
 about: |
-  A dead process says no goodbye. Its two partitions stand still until session.timeout.ms (45 s) has passed since its last heartbeat; the others read on meanwhile.
-  Then comes the same short stop for everybody as after a goodbye.
+  A crashed consumer sends no LeaveGroup request. Its two partitions are not consumed until session.timeout.ms (45 s)
+  has passed since its last heartbeat. The other consumers keep consuming during that time. The coordinator then starts
+  an eager rebalance, which pauses all consumers for at most about 3 s (heartbeat.interval.ms), as after a graceful
+  shutdown.
 duration: 90s
 topics:
   orders: { partitions: 20 }
@@ -17,16 +21,16 @@ expect:
   - rebalances(billing) == 1
   - reason(billing, 2) == expired
   - elapsed(kill, state(billing) == PreparingRebalance) between 41.9s and 45.2s
-  - rebalance_pause(billing) between 41.9s and 48.3s        # of the dead one's two partitions
+  - rebalance_pause(billing) between 41.9s and 48.3s        # the crashed consumer's two partitions
   - rebalance_pause(billing, orders-0) < 3.2s
   - paused_partition_seconds(billing) between 85s and 150s
   - unread(billing) == 0
 ask:
-  - question: One of ten consumers is killed. How long do the partitions of the other nine stand still?
+  - question: One of ten consumers crashes. How long do the partitions of the other nine pause?
     until: kill
     answers:
-      - not at all, only its own are moved: rebalances(billing) == 0
-      - 45 s, until it is given up: rebalance_pause(billing, orders-0) > 40s
+      - not at all, only its own partitions move: rebalances(billing) == 0
+      - 45 s, until its session times out: rebalance_pause(billing, orders-0) > 40s
       - up to 3 s: rebalance_pause(billing, orders-0) < 3.2s
-    overlooked: They read on while the dead one is waited for, and stop for the rebalance that follows.
-    next: How long do its own partitions wait?
+    overlooked: The others keep consuming until the session times out. They pause only for the rebalance that follows.
+    next: How long do the partitions of the crashed consumer pause?

@@ -1,9 +1,14 @@
-# Four consumers are restarted one after the other: how often does the group rebalance?
+# How many rebalances does a rolling restart of four consumers cause?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a rolling deploy of N consumers costs 2N rebalances, 3N, none, or the worst of both
+# keywords: number of rebalances, rolling restart of consumers, rolling deployment, static membership, group.instance.id
+# keywords: rebalance storm, avoid rebalance on restart, eager vs cooperative vs static, Kubernetes
+name: Restarting N consumers causes 2N rebalances (eager), 3N (cooperative) or 0 (static)
 about: |
-  Eager: a goodbye and a newcomer each, 8. Cooperative: a second round for each newcomer, 12, but only what moves stands still. Static members that are back within
-  their session cost none. Away for longer, they cost the session first and a rebalance then. A static member that never comes back is missed as late.
+  With the eager protocol, each restart causes one rebalance for the leave and one for the join: 8 in total. The
+  cooperative protocol needs a second round for each join, 12 in total, but it pauses only the partitions that move.
+  Static members (group.instance.id) cause no rebalance if they return within session.timeout.ms. If they return later,
+  their partitions pause for the whole session timeout, and the group still rebalances 8 times. A static member that
+  never returns is also detected only after the session timeout.
 duration: 400s
 topics:
   orders: { partitions: 8 }
@@ -25,12 +30,14 @@ expect:
   - static-too-slow: [rebalances(billing) == 8, rebalance_pause(billing) > 42s]
   - unread(billing) == 0
 ask:
-  - question: Four consumers of an eager group are restarted one after the other. How often does it rebalance?
+  - question: >-
+      Four consumers of a group with the eager protocol are restarted one at a time. How many times does the group
+      rebalance?
     until: deploy
     variant: eager
     answers:
       - four times: rebalances(billing) == 4
       - eight times: rebalances(billing) == 8
       - once: rebalances(billing) == 1
-    overlooked: A restart is a goodbye and a newcomer.
-    next: How do you get down to none?
+    overlooked: Each restart is one leave and one join, and both trigger a rebalance.
+    next: How can you avoid these rebalances completely?

@@ -1,9 +1,13 @@
-# Five consumers of a new group start two seconds apart: how many rebalances is that?
+# Five consumers of a new group start two seconds apart. How many rebalances does that cause?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a new group waits for its members, once for all
+# keywords: group.initial.rebalance.delay.ms, initial rebalance delay, slow consumer startup, first poll returns nothing
+# keywords: new consumer group, 3 second delay, group generation, empty group
+name: A new group delays its first rebalance so that all members join at once
 about: |
-  One. The first join of an empty group waits for group.initial.rebalance.delay.ms (3 s), and as long as somebody has come in such a window, for another one: they
-  end at 3, 6, 9 and 12 s. Without that delay the group would form at once and rebalance for the newcomers again and again.
+  Only the initial one. When the first member joins an empty group, the coordinator waits for
+  group.initial.rebalance.delay.ms (3 s). If another member joins during that window, it waits for one more window. Here
+  the windows end at 3, 6, 9 and 12 s, and the group starts consuming at 12 s. Without the delay, the group forms
+  immediately and then rebalances several times as the other consumers join.
 duration: 30s
 topics:
   orders: { partitions: 5 }
@@ -21,11 +25,13 @@ expect:
   - without-delay: [rebalances(billing) between 2 and 4, time(state(billing) == Stable) < 1s]
   - members(billing) == 5
 ask:
-  - question: Five consumers of a new group start two seconds apart. In which generation is the group when all are there?
+  - question: >-
+      Five consumers of a new group start two seconds apart. What is the group's generation once all have joined?
     variant: as-it-is
     answers:
-      - in the fifth: generation(billing) == 5
-      - in the first: generation(billing) == 1
-      - in the second, the first had one member: generation(billing) == 2
-    overlooked: The first join of an empty group waits for more, for as long as somebody comes every 3 s.
-    next: What does that cost a service that starts?
+      - generation 5: generation(billing) == 5
+      - generation 1: generation(billing) == 1
+      - generation 2, the first had one member: generation(billing) == 2
+    overlooked: >-
+      The coordinator extends the first rebalance of an empty group as long as a new member joins in each 3 s window.
+    next: How does this delay affect the startup time of a service?

@@ -1,9 +1,13 @@
-# A consumer that was given up wakes and commits an old offset: does the group go back?
+# A consumer that was removed from its group wakes up and commits an old offset. Is the commit accepted?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a commit of an old generation is refused, one without a group is not
+# keywords: stale offset commit, generation id, commit fencing, assign vs subscribe, committed offset goes backwards
+# keywords: CommitFailedException, ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, manual assignment, zombie commit
+name: A commit from an old generation is rejected; with assign() the last commit wins
 about: |
-  The first member stood still for a minute, the second has its partition and has committed 200: the old one's 150 comes with a generation that is over and is
-  refused. Readers with fixed partitions (assign) have no generation: whoever commits last wins, and 150 it is.
+  Not if it uses subscribe(). The first consumer is paused for a minute, and the second takes over its partition and
+  commits offset 200. The first then commits 150 with an outdated generation and gets CommitFailedException. Consumers
+  that use assign() are not group members and have no generation, so they are not fenced. The last commit wins, and the
+  committed offset goes back to 150.
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 200, spacing: 1s } }
 consumers:
@@ -15,7 +19,7 @@ timeline:
   - { join: billing }
   - { poll: billing/2, timeout: 55s }
   - { commit: billing/2, offsets: { orders-0: 200 }, gets: ok }
-  - { wait: 20s }                                   # the first one has woken
+  - { wait: 20s }                                   # billing/1 has resumed by then
   - { commit: billing/1, offsets: { orders-0: 150 }, gets: CommitFailedException }
   - { poll: [loose/1, loose/2] }
   - { commit: loose/2, offsets: { orders-0: 200 }, gets: ok }
@@ -25,9 +29,11 @@ expect:
   - committed(loose, orders-0) == 150
   - redelivered(billing) == 200
 ask:
-  - question: A consumer stood still for a minute, and another one has its partition and committed 200. It wakes and commits 150. What is committed for billing?
+  - question: >-
+      A consumer of group billing is paused for a minute. Another takes over its partition and commits 200. The first
+      resumes and commits 150. What is the committed offset?
     answers:
-      - it is 150, the last one wins: committed(billing, orders-0) == 150
-      - it is still 200: committed(billing, orders-0) == 200
-    overlooked: Its commit names a generation of the group that is over.
-    next: And with assign() instead of subscribe()?
+      - 150, the last commit wins: committed(billing, orders-0) == 150
+      - still 200: committed(billing, orders-0) == 200
+    overlooked: The commit carries an outdated group generation.
+    next: What happens with assign() instead of subscribe()?

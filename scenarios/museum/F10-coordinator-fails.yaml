@@ -1,9 +1,13 @@
-# The broker that coordinates a group dies: do its consumers stop, and are commits lost?
+# The group coordinator's broker crashes. Do the consumers stop, and are committed offsets lost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a dead coordinator stops commits for seconds, not the readers
+# keywords: group coordinator, coordinator failover, __consumer_offsets, offsets.topic.replication.factor
+# keywords: COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, RetriableCommitFailedException, where are offsets stored
+name: A coordinator crash interrupts offset commits for seconds, but not consumption
 about: |
-  Neither. They fetch on from other brokers; commits fail until another broker leads the group's partition of __consumer_offsets and has read it. Sessions begin anew
-  there, so nobody is missed. With a single replica of that topic there is no other broker: no commit until it is back.
+  Neither happens here. The consumer commits asynchronously and keeps fetching from the partition leader on another
+  broker. Commits fail for about ten seconds, until another broker becomes leader of the group's __consumer_offsets
+  partition and loads it. The new coordinator restarts the session timers, so no member is removed and the group does
+  not rebalance. If __consumer_offsets has only one replica, commits fail until the crashed broker is back.
 duration: 60s
 cluster: { brokers: 4 }
 topics:
@@ -25,15 +29,20 @@ expect:
   - three-replicas: longest(lag(billing) > 400) < 15s
   - one-replica: longest(lag(billing) > 400) > 28s
   - lag(billing) == 0
+  - three-replicas: last(exceptions(billing)) between 26s and 32s
+  - one-replica: last(exceptions(billing)) > 50s
 ask:
-  - question: The broker that coordinates a group dies. It leads none of the partitions that are read. What do the consumers do?
+  - question: >-
+      The broker that coordinates a group crashes. It leads none of the partitions that the group consumes. What do the
+      consumers do?
     until: kill
     variant: three-replicas
     answers:
       - they rebalance: rebalances(billing) > 0
-      - they wait for another coordinator: gap(billing) > 3s after kill
-      - they read on:
+      - they wait for a new coordinator: gap(billing) > 3s after kill
+      - they keep consuming:
           - rebalances(billing) == 0
           - gap(billing) < 1s after kill
-    overlooked: Records come from the leaders of their partitions; the coordinator only keeps members and commits.
-    next: What does not work meanwhile?
+    overlooked: >-
+      Consumers fetch from the partition leaders. The coordinator manages only membership and committed offsets.
+    next: What does not work until there is a new coordinator?

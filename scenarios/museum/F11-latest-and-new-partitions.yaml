@@ -1,9 +1,13 @@
-# A topic gets a partition more, and its consumers use auto.offset.reset=latest: what do they miss?
+# A partition is added to a topic. Can consumers with auto.offset.reset=latest miss records?
 # yaml-language-server: $schema=../scenario.schema.json
-name: latest skips what a new partition held before its readers heard of it
+# keywords: auto.offset.reset=latest, messages lost after adding partitions, new partition not consumed
+# keywords: partition discovery, earliest vs latest, metadata.max.age.ms, skipped records
+name: auto.offset.reset=latest skips the first records of a newly added partition
 about: |
-  All that producers wrote there until the group had it: consumers look for new partitions every metadata.max.age.ms (5 min), then rebalance, and only then ask for
-  the end. With earliest nothing is missed. Use latest for a group's first start only, and earliest afterwards.
+  Yes. They miss everything that is written to the new partition before it is assigned. Consumers discover new
+  partitions only when they refresh their metadata, every metadata.max.age.ms (5 min). The group then rebalances, finds
+  no committed offset and resets to the log end. With earliest, nothing is skipped. Use latest only for the first start
+  of a group, and earliest after that.
 duration: 7min
 topics:
   orders: { assignment: [[1, 2, 3]] }
@@ -22,12 +26,14 @@ expect:
   - earliest: skipped(billing, orders-1) == 0
   - skipped(billing, orders-0) == 0
 ask:
-  - question: A topic gets a second partition, and its consumers use auto.offset.reset=latest. What do they miss there?
+  - question: >-
+      A topic gets a second partition, and its consumers use auto.offset.reset=latest. Which records of the new
+      partition do they miss?
     until: grow
     variant: latest
     answers:
-      - nothing, they read the topic: skipped(billing, orders-1) == 0
-      - what was written in the first second: skipped(billing, orders-1) between 1 and 50
-      - what was written in minutes: skipped(billing, orders-1) between 2000 and 3100
-    overlooked: Consumers look for new partitions every five minutes, and begin at their end.
-    next: And with earliest?
+      - none, they subscribe to the topic: skipped(billing, orders-1) == 0
+      - those of the first second: skipped(billing, orders-1) between 1 and 50
+      - those of several minutes: skipped(billing, orders-1) between 2000 and 3100
+    overlooked: Consumers refresh their metadata every five minutes and then start at the end of the new partition.
+    next: What changes with auto.offset.reset=earliest?

@@ -1,9 +1,13 @@
-# A group is away for longer than offsets.retention.minutes: where does it go on?
+# A consumer group is inactive for longer than offsets.retention.minutes. Where does it resume?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a group that is away for too long has never read anything
+# keywords: offsets.retention.minutes, committed offsets expired, offset retention, inactive consumer group
+# keywords: consumer group disappeared, consumer restarts from the beginning, found no committed offset, KIP-211
+name: An inactive group loses its committed offsets and falls back to auto.offset.reset
 about: |
-  Where auto.offset.reset says, as on its first day: earliest reads the whole log again, latest skips all that came since. The clock runs from the moment the group
-  is empty, since 2.1 (KIP-211); before, a quiet partition of a busy group could lose its offset too. The default is seven days; here it is a minute.
+  Its committed offsets have expired, so auto.offset.reset decides, as for a new group. With earliest, the group
+  reprocesses the whole log. With latest, it skips everything that was written while it was down. Since Kafka 2.1
+  (KIP-211), the retention period starts when the group becomes empty. Before that, an active group could also lose the
+  offset of an idle partition. The default is seven days; this lesson uses one minute.
 duration: 5min
 cluster: { config: { offsets.retention.minutes: 1, offsets.retention.check.interval.ms: 10000 } }
 topics:
@@ -24,14 +28,16 @@ expect:
   - latest: [redelivered(billing) == 0, skipped(billing) between 17900 and 18500]
   - back-in-time: [redelivered(billing) == 0, skipped(billing) == 0]
 ask:
-  - question: A group was away for longer than offsets.retention.minutes and uses auto.offset.reset=earliest. Where does it go on?
+  - question: >-
+      A group with auto.offset.reset=earliest was inactive for longer than offsets.retention.minutes. Where does it
+      resume?
     until: away
     variant: earliest
     answers:
-      - at the end: skipped(billing) > 0
+      - at the end of the log: skipped(billing) > 0
       - where it stopped:
           - redelivered(billing) == 0
           - skipped(billing) == 0
       - at the beginning of the log: redelivered(billing) between 5900 and 6000
-    overlooked: Its commits are deleted, so it is a group that has never read anything.
-    next: What is the default, and whom does it hit?
+    overlooked: The coordinator has deleted the committed offsets, so the group starts like a new one.
+    next: What is the default retention for offsets, and which applications does it affect?

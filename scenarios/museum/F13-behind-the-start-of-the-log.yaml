@@ -1,9 +1,14 @@
-# A consumer comes back, and the records it would read next are deleted: what does it do?
+# What does a consumer do if its committed offset is below the log start offset?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a committed offset below the log's start is out of range, and auto.offset.reset decides
+# keywords: offset out of range, OffsetOutOfRangeException, auto.offset.reset, earliest latest none, log start offset
+# keywords: OFFSET_OUT_OF_RANGE, resetting offset, deleteRecords, NoOffsetForPartitionException
+name: If the committed offset is out of range, auto.offset.reset decides where to resume
 about: |
-  It had committed 100, and the log begins at 5,000 now. earliest goes on there: 4,900 records were never read. latest passes over the other 1,000 as well. none
-  throws, so that somebody notices.
+  The fetch fails with OFFSET_OUT_OF_RANGE, and auto.offset.reset applies. The group committed offset 100, and the log
+  now starts at 5,000. With earliest, it resumes there and never reads 4,900 records. With latest, it would skip the
+  remaining 1,000 too. With none, poll() would throw OffsetOutOfRangeException, so the application notices. In the
+  variants latest and none, the setting already applies to the first poll, before any commit: latest starts at offset
+  6,000, and none throws NoOffsetForPartitionException.
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 6000, spacing: 10ms, batch: 100 } }
 consumers:
@@ -21,12 +26,16 @@ variants:
   none: { consumers.billing.config.auto.offset.reset: none }
 expect:
   - earliest: ["position(billing/1, orders-0) == 5100", skipped(billing) == 4900]
+  - latest: ["position(billing/1, orders-0) == 6000", delivered(billing) == 0]
+  - none: ["exceptions(billing, NoOffsetForPartitionException) > 0", delivered(billing) == 0]
 ask:
-  - question: A group had committed 100, and the log begins at 5,000 now. It polls 100 records with auto.offset.reset=earliest. Where does it stand?
+  - question: >-
+      A group committed offset 100, and the log now starts at 5,000. The consumer polls 100 records with
+      auto.offset.reset=earliest. What is its position?
     variant: earliest
     answers:
-      - at 200, it reads what it missed: position(billing/1, orders-0) == 200
-      - at 5,100: position(billing/1, orders-0) == 5100
-      - at 6,000, the end: position(billing/1, orders-0) == 6000
-    overlooked: A committed offset that is out of range counts as none.
-    next: How does anybody notice the 4,900 records between?
+      - 200, it reads what it missed: position(billing/1, orders-0) == 200
+      - "5,100": position(billing/1, orders-0) == 5100
+      - 6,000, the log end: position(billing/1, orders-0) == 6000
+    overlooked: A committed offset that is out of range triggers auto.offset.reset, like a missing offset.
+    next: How can you detect that 4,900 records were skipped?

@@ -1,9 +1,13 @@
-# 100 records/s come in, a consumer does 80/s, and the topic keeps five minutes: when does it miss the first record?
+# A consumer is 20% slower than the producer, and retention is 5 min. When does it start to lose records?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a consumer that is a fifth too slow falls out of the log after five times its retention
+# keywords: consumer slower than producer, lag exceeds retention, records deleted before consumed, growing lag
+# keywords: time until data loss, repeated offset reset, retention.ms, silent data loss
+name: A consumer that is 20% too slow starts losing records after five retention periods
 about: |
-  Its backlog grows by 0.2 s each second, so it reaches the five minutes after 25; segments go as a whole, which gives it a little more. From then on as many records
-  go unread as come in too many, 20/s, and no error tells of it: the consumer is set forward each time.
+  After about 25 minutes. The producer writes 100 records/s and the consumer processes 80/s, so the consumer falls
+  behind by 0.2 s every second. It is five minutes behind after 25 minutes. Retention deletes whole segments, which
+  gives it a little more time. From then on, about 20 records/s are deleted unread. The application gets no exception,
+  because auto.offset.reset moves the consumer forward each time.
 duration: 40min
 settle: 0s
 cluster: { config: { log.retention.check.interval.ms: 10000 } }
@@ -17,11 +21,15 @@ expect:
   - time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) between 24min and 28min
   - errors(billing, OFFSET_OUT_OF_RANGE) > 1
   - skipped(billing) > 5000
+  - skipped(billing) between 14000 and 19000
+  - exceptions(billing) == 0
 ask:
-  - question: 100 records/s come in, a consumer does 80/s, and the topic keeps five minutes. When does it miss the first record?
+  - question: >-
+      A producer writes 100 records/s, a consumer processes 80/s, and retention is five minutes. When does the consumer
+      first miss a record?
     answers:
-      - after some 25 minutes: time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) between 24min and 28min
+      - after about 25 minutes: time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) between 24min and 28min
       - never, it is only late: errors(billing, OFFSET_OUT_OF_RANGE) == 0
       - after five minutes: time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) < 10min
-    overlooked: Its backlog grows by a fifth of the time, so it takes five times the retention.
-    next: Which alarm would tell you before?
+    overlooked: The consumer falls behind by 0.2 s per second, so it takes five times the retention period.
+    next: Which alert would warn you in time?

@@ -1,9 +1,13 @@
-# Half of all records have one key, and its partition falls behind: do more partitions and consumers help?
+# Half of all records have the same key, and its partition lags. Do more partitions and consumers help?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a hot key stays with one consumer, whatever is added
+# keywords: hot key, hot partition, more partitions do not help, lag on one partition, key skew, per-partition lag
+# keywords: scaling limit, celebrity problem
+name: More partitions and consumers do not fix a hot key
 about: |
-  That key's partition gets half of the traffic and its share of the rest, 125/s of 200/s, and one consumer does 80/s. Twice the partitions take some of that
-  rest away, the key stays. The sum over the group hides it: three of four partitions have no lag at all.
+  Only a little. A key maps to one partition, and one consumer reads that partition. The hot partition gets half of the
+  traffic plus its share of the rest, about 125 of 200 records/s, but a consumer processes only 80/s. Doubling the
+  partitions moves some of the other keys away, but the hot key alone still exceeds that rate. The total lag of the
+  group hides the cause: three of the four partitions have almost no lag.
 duration: 2min
 settle: 0s
 topics:
@@ -18,11 +22,16 @@ variants:
 expect:
   - four: position_lag(billing) between 3500 and 6500
   - eight: position_lag(billing) between 2500 and 4500
+  - four: partition_share(checkout, orders-1) between 59% and 66%
+  - four: ["position_lag(billing, orders-0) < 50", "position_lag(billing, orders-2) < 50"]
+  - four: position_lag(billing, orders-3) < 50
 ask:
-  - question: Half of all records have one key, and its partition falls behind by thousands. There are twice as many partitions and consumers now. What of the lag?
+  - question: >-
+      Half of all records have the same key, and its partition lags by thousands of records. You double the partitions
+      and the consumers. What happens to the lag?
     variant: eight
     answers:
-      - it is gone: position_lag(billing) < 500
-      - thousands, still: position_lag(billing) between 2500 and 4500
-    overlooked: A key stays on one partition, and a partition with one consumer.
-    next: How do you split the work of one key?
+      - it disappears: position_lag(billing) < 500
+      - it is still in the thousands: position_lag(billing) between 2500 and 4500
+    overlooked: A key maps to one partition, and only one consumer in the group reads that partition.
+    next: How can you split the load of a single key?

@@ -1,9 +1,13 @@
-# Record 37 of a partition can never be processed: what becomes of the records behind it?
+# One record can never be processed (a poison pill). What happens to the records after it?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a poison pill stops its partition until somebody lets it go
+# keywords: poison pill, poison message, consumer stuck at one offset, infinite retry, crash loop, head-of-line blocking
+# keywords: skip bad record, deserialization error, dead letter topic
+name: A poison pill blocks its partition until it is skipped or dead-lettered
 about: |
-  Retried in place it holds all behind it: the committed offset stays at 37, and lag grows with the traffic. A crash or close() only hands it to the next member,
-  until none is left. Skipping it after some attempts, or sending it to a dead letter topic, costs those attempts and goes on.
+  If the consumer retries it in place, all later records of the partition wait. The committed offset stays at 37, and
+  consumer lag grows with the traffic. A crash or close() only passes the record to the next member, until no member is
+  left. The consumer can instead skip the record after a few attempts or send it to a dead letter topic. The partition
+  is then blocked only during those attempts.
 duration: 3min
 settle: 0s
 topics:
@@ -29,11 +33,13 @@ expect:
   - skip: [given_up(billing) == 1, failures(billing) == 4, position_lag(billing) < 25]
   - dead-letter: [dead_lettered(billing) == 1, failures(billing) == 1, position_lag(billing) < 25]
 ask:
-  - question: Record 37 of a partition can never be processed, and the consumer tries it again for ever. Which offset is committed after three minutes?
+  - question: >-
+      The record at offset 37 always fails, and the consumer retries it forever. Which offset is committed after three
+      minutes?
     variant: retry
     answers:
       - none: committed(billing, orders-0) == none
-      - 37, that of the bad record: committed(billing, orders-0) == 37
-      - the end, all others are done: committed(billing, orders-0) > 2500
-    overlooked: Records behind it wait for it, however good they are.
-    next: Does a restart help?
+      - 37, the offset of the bad record: committed(billing, orders-0) == 37
+      - the log end, all other records are processed: committed(billing, orders-0) > 2500
+    overlooked: A partition is processed in order, so valid records wait behind the failing one.
+    next: Does restarting the consumer help?

@@ -1,10 +1,14 @@
-# A consumer commits 1,100, then the log is cut to 1,000: where does it go on?
+# A consumer commits offset 1,100, and then the log is truncated to 1,000. Where does it resume?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an offset committed without its leader epoch can send a reader back to the start
+# keywords: leader epoch, log truncation, truncation detection, OffsetAndMetadata, KIP-320
+# keywords: consumer after unclean leader election, committed offset beyond log end, KAFKA-20507
+name: An offset committed without its leader epoch can reset a consumer to the log start
 about: |
-  Where it stood, if it let poll() and commitSync() do the work: they write the leader epoch down with the offset, and the new leader says where that epoch ends
-  (KIP-320, 2.3). An application that commits bare numbers (new OffsetAndMetadata(1100)) leaves it out. Then 1,100 is just out of range, and
-  auto.offset.reset=earliest reads all again. Kafka 4.3 still does so; later releases explain it in their documentation (KAFKA-20507).
+  At 1,000, if it committed with auto-commit or commitSync() without arguments. Both store the leader epoch with the
+  offset, and the new leader reports where that epoch ends (KIP-320, Kafka 2.3). An application that commits new
+  OffsetAndMetadata(1100) omits the epoch. Offset 1,100 is then simply out of range, and auto.offset.reset=earliest
+  rereads the whole log. Kafka 4.3 still behaves this way. Later releases explain it in their documentation
+  (KAFKA-20507).
 cluster: { config: { replica.lag.time.max.ms: 5000 }, features: { eligible.leader.replicas.version: 0 } }
 topics:
   __consumer_offsets: { assignment: [[3]] }
@@ -23,7 +27,7 @@ timeline:
   - { commit: whole/1, gets: ok }
   - { commit: bare/1, offsets: { orders-0: 1100 }, gets: ok }
   - { shutdown: [whole, bare] }
-  - { crash: broker 1 }                             # only it had the last 100
+  - { crash: broker 1 }                             # only broker 1 has the last 100 records
   - { thaw: broker 2 }
   - wait: leader(orders-0) == 2
   - { start: [whole, bare] }
@@ -35,9 +39,13 @@ expect:
   - redelivered(whole) == 0
   - redelivered(bare) == 1000
 ask:
-  - question: An application commits the bare number 1,100, then the log is cut to 1,000. Where does it go on (earliest)?
+  - question: >-
+      An application commits offset 1,100 without a leader epoch. The log is then truncated to 1,000. Where does the
+      consumer resume with auto.offset.reset=earliest?
     answers:
       - at the beginning of the log: redelivered(bare) == 1000
-      - at 1,000, where the log ends: redelivered(bare) == 0
-    overlooked: Without the leader epoch the offset is only out of range, and auto.offset.reset decides.
-    next: What do poll() and commitSync() do better?
+      - at 1,000, the log end: redelivered(bare) == 0
+    overlooked: >-
+      Without the leader epoch, the consumer cannot detect the truncation. The offset is out of range, so
+      auto.offset.reset applies.
+    next: What do auto-commit and commitSync() without arguments do differently?

@@ -1,9 +1,13 @@
-# A cooperative consumer sleeps through a rebalance and wakes with its old partitions: are they read twice from then on?
+# A paused cooperative consumer misses a rebalance. Do two consumers then keep reading the same partitions?
 # yaml-language-server: $schema=../scenario.schema.json
-name: whoever missed a generation brings no claim along
+# keywords: missed rebalance, two consumers own the same partition, CooperativeStickyAssignor, stale generation
+# keywords: onPartitionsLost, duplicate partition assignment, KAFKA-12984, KAFKA-14639
+name: A consumer that missed a rebalance reads duplicates briefly, then rejoins as new
 about: |
-  Not for long. It goes on where it stood until its next heartbeat or commit tells it that the group has moved on; then it joins as somebody who owns nothing. Before
-  3.1 (KAFKA-12984) and 3.6 (KAFKA-14639) the assignor believed its old claims, and a partition could have two owners in one generation, both reading it.
+  Only briefly. The consumer resumes from its old position until its next heartbeat or commit shows that the group has a
+  newer generation. It then drops its partitions and rejoins without owning any. Before the fixes in Kafka 3.1
+  (KAFKA-12984) and 3.6 (KAFKA-14639), the assignor could trust its outdated ownership claims. A partition could then
+  have two owners in one generation, and both consumed it.
 duration: 3min
 topics:
   orders: { partitions: 6 }
@@ -16,16 +20,20 @@ timeline:
   - { id: calm, at: 100s, note: "it is back, and has its share again" }
 expect:
   - rebalances(billing) >= 2
-  - redelivered(billing) unchanged after calm           # each partition has one reader
-  - redelivered(billing) between 1 and 5000             # what it read before it was told
+  - redelivered(billing) unchanged after calm           # each partition has one owner again
+  - redelivered(billing) between 1 and 5000             # includes reads before it noticed the rebalance
   - skipped(billing) == 0
   - unread(billing) == 0
 ask:
-  - question: A cooperative consumer slept through a rebalance and wakes with its old partitions. Are records read twice?
+  - question: >-
+      A cooperative consumer is paused during a rebalance and resumes with its old partitions. Are records consumed
+      twice?
     until: nap
     answers:
-      - all, from then on: redelivered(billing) > 5000
-      - no, it owns nothing any more: redelivered(billing) == 0
-      - some, until it is told: redelivered(billing) between 1 and 5000
-    overlooked: It goes on where it stood until its next heartbeat or commit tells it that the group has moved on.
-    next: What was different before 3.1?
+      - yes, all records from then on: redelivered(billing) > 5000
+      - no, it no longer owns any partition: redelivered(billing) == 0
+      - some, until it notices the rebalance: redelivered(billing) between 1 and 5000
+    overlooked: >-
+      The consumer continues from its old position until a heartbeat or commit shows that the group has a newer
+      generation.
+    next: What was different before Kafka 3.1?

@@ -1,9 +1,13 @@
-# One consumer of a topic is ten times too slow: do producers and other consumers notice?
+# Does a slow consumer slow down the broker, the producers or other consumers?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a slow consumer costs a broker nothing, one that reads old records costs disk
+# keywords: slow consumer impact on broker, page cache miss, cold reads, catch-up reads, noisy neighbor
+# keywords: backpressure from consumer to producer, historical reads, backfill raises produce latency, disk I/O
+name: A slow consumer barely affects the broker; reading old data from disk does
 about: |
-  No: consumers fetch, nobody pushes. A slow one only falls behind, and lag is all the back-pressure there is. That changes when what it reads is no longer in
-  memory: then each of its fetches takes time of a disk and of a network thread, and whoever shares them waits.
+  Hardly. Consumers pull records, and the broker pushes nothing. A slow consumer only builds up lag, and Kafka applies
+  no backpressure to producers. That changes when a consumer reads a lot of old data that is no longer in the page
+  cache. Each fetch then occupies the disk and a network thread, and other clients that share them must wait. Here the
+  producer's latency rises sharply when a new consumer reads the topic from the beginning.
 duration: 60s
 cluster: { host: { page.cache: 64MiB }, disk: { throughput: 100MB/s } }
 topics:
@@ -26,9 +30,9 @@ ask:
     variant: slow
     answers:
       - its sends fail when the queue is full: failed(checkout) > 0
-      - nothing:
+      - practically nothing:
           - latency(checkout, p99) < 20ms
           - failed(checkout) == 0
-      - it is slowed down until the consumer keeps up: latency(checkout, p99) > 100ms
-    overlooked: Consumers fetch, nobody pushes; a slow one only falls behind.
-    next: When does it cost others something after all?
+      - it is throttled until the consumer catches up: latency(checkout, p99) > 100ms
+    overlooked: Consumers pull records, so a slow consumer only falls behind.
+    next: When does a lagging consumer affect other clients?

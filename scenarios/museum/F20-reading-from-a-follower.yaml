@@ -1,9 +1,14 @@
-# Consumers read from the replica in their own rack: what do they see later, and can they be set back?
+# Consumers fetch from a follower in their rack. Do they see records later, and can they lose their position?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a follower is as good as the leader, one fetch later
+# keywords: fetch from follower, follower fetching consistency, KIP-392, stale reads, OFFSET_NOT_AVAILABLE, client.rack
+# keywords: RackAwareReplicaSelector, high watermark propagation, read replica failure
+name: Fetching from a follower adds a small delay but skips and repeats no records
 about: |
-  A follower learns how far records are committed with its next fetch, so its readers see them that much later. It comes back with less than they have read? Then it
-  answers OFFSET_NOT_AVAILABLE or OFFSET_OUT_OF_RANGE, and the client asks the leader before it believes that (KIP-392, 2.4): nobody is set back, nobody reads twice.
+  They see records slightly later, because a follower learns the high watermark only from its next fetch response.
+  Offsets are the same on all replicas, so if the follower crashes, the consumer continues on another broker. A follower
+  that is behind the consumer's position responds with OFFSET_NOT_AVAILABLE or OFFSET_OUT_OF_RANGE. The consumer then
+  retries or checks with the leader before it resets its position (KIP-392, Kafka 2.4). No record is skipped or read
+  twice.
 duration: 60s
 cluster: { racks: [a, b, c], config: { replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector } }
 topics:
@@ -25,14 +30,14 @@ expect:
   - redelivered(billing) == 0
   - unread(billing) == 0
 ask:
-  - question: A consumer reads from a follower, and that broker dies. What does it cost the consumer?
+  - question: A consumer fetches from a follower, and that broker crashes. What is the effect on the consumer?
     until: gone
     variant: near
     answers:
-      - no record, it asks another broker:
+      - no record is affected, it switches to another broker:
           - redelivered(billing) == 0
           - skipped(billing) == 0
       - it reads some records twice: redelivered(billing) > 0
       - it misses some records: skipped(billing) > 0
     overlooked: Offsets are the same on every replica.
-    next: What if the other replica has less than was read?
+    next: What happens if the other replica is behind the consumer's position?

@@ -1,9 +1,12 @@
-# The answer to a produce request gets lost and the producer sends again: is the record stored twice?
+# The acknowledgement of a write is lost and the producer retries. Is the record written twice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a lost acknowledgement makes a second copy, unless the producer is idempotent
+# keywords: idempotent producer, enable.idempotence, duplicates from producer retries, lost acknowledgement, lost ack
+# keywords: sequence number, producer id, broker deduplication, how idempotence works
+name: A lost acknowledgement causes a duplicate unless the producer is idempotent
 about: |
-  The broker has stored the record, the client cannot know it. Without idempotence the retry is stored as a new record. With idempotence it has the same sequence
-  number as before: the broker sees that and answers with the old offset.
+  Only without idempotence. The broker has written the record, but the producer cannot know that, so it retries. With
+  enable.idempotence=false, the broker appends the retry as a new record. With idempotence, the retry has the same
+  producer id and sequence number as the original. The broker detects the duplicate and returns the original offset.
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
@@ -20,11 +23,13 @@ expect:
   - plain: ["values(orders-0) == [r0, r0]", duplicated(checkout) == 1]
   - idempotent: ["values(orders-0) == [r0]", duplicated(checkout) == 0]
 ask:
-  - question: "Idempotence is off: a record is stored, and the answer to its request gets lost. The producer sends it again. What is in the log?"
+  - question: >-
+      Idempotence is off. The broker writes a record, but the response is lost, and the producer retries. What is in the
+      log?
     variant: plain
     answers:
-      - the record, the broker sees that it has it: "values(orders-0) == [r0]"
+      - one record, the broker detects the duplicate: "values(orders-0) == [r0]"
       - the record twice: "values(orders-0) == [r0, r0]"
       - nothing, the producer reports a failure: "values(orders-0) == []"
-    overlooked: Without a sequence number a retry is a new record to the broker.
+    overlooked: Without a sequence number, the broker cannot distinguish a retry from a new record.
     next: What does enable.idempotence=true change?

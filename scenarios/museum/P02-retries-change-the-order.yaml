@@ -1,10 +1,14 @@
-# Five requests are under way, and the brokers refuse them for a while: in which order are the records stored?
+# Can producer retries reorder records when several requests are in flight?
 # yaml-language-server: $schema=../scenario.schema.json
-name: requests that retry side by side change places
+# keywords: retries and ordering, max.in.flight.requests.per.connection, out-of-order messages
+# keywords: reordering within a partition, in-flight requests, max in flight 1, idempotence preserves order, KAFKA-14359
+name: Without idempotence, retries of in-flight requests can reorder records
 about: |
-  In any, without idempotence: each refused request goes back to the head of the queue by itself. With one request under way nobody can overtake, and idempotence
-  keeps the order with five, too: the broker takes only the sequence number that comes next. It knows that number from a record before the outage; a producer's
-  very first batches in a partition have no such record, and up to 4.4 one of them can be stored ahead of its turn (KAFKA-14359).
+  Yes, without idempotence. Each rejected batch is retried independently, so a later batch can be written first.
+  max.in.flight.requests.per.connection=1 prevents that. Idempotence keeps the order with up to five requests in flight,
+  because the broker accepts only the next sequence number. It knows that number from a record that was written before
+  the outage. For a producer's very first batches in a partition there is no such record, and up to Kafka 4.4 one of
+  them can be written out of order (KAFKA-14359).
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3], [1, 2, 3], [1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -32,11 +36,13 @@ expect:
   - one-under-way: reordered(checkout) == 0
   - idempotent: ["values(orders-0) == [first, a, b, c, d, e]", reordered(checkout) == 0]
 ask:
-  - question: "Idempotence is off: five requests for a partition are under way when the brokers begin to refuse them for a while. All are repeated until they are stored. In which order?"
+  - question: >-
+      Idempotence is off, and five requests for one partition are in flight. The broker rejects them for a while, and
+      the producer retries until all succeed. In which order are the records written?
     until: alone
     variant: five-under-way
     answers:
-      - in that in which they were sent, it is one connection: reordered(checkout) == 0
-      - in another one: reordered(checkout) > 0
-    overlooked: Each refused request goes back to the queue by itself, and another may get there first.
-    next: Is there a way to keep the order with five under way?
+      - in the order sent, as they share one connection: reordered(checkout) == 0
+      - in a different order: reordered(checkout) > 0
+    overlooked: Each rejected batch is retried independently, so a later batch can succeed first.
+    next: How can you keep the order with five requests in flight?

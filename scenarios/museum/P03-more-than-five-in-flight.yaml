@@ -1,10 +1,13 @@
-# Why does an idempotent producer allow five requests under way, and what does a sixth cost?
+# Why does an idempotent producer allow at most five in-flight requests?
 # yaml-language-server: $schema=../scenario.schema.json
-name: six requests under way cost idempotence
+# keywords: max.in.flight.requests.per.connection limit, why 5 in-flight requests, ConfigException, must be at most 5
+# keywords: idempotence requirements, last five batches, disable idempotence
+name: More than five in-flight requests require turning idempotence off
 about: |
-  A broker remembers the latest five batches of each producer. The retry of an older one could not be told from a gap, so the client refuses to start with
-  enable.idempotence and max.in.flight.requests.per.connection above 5. Whoever wants six has to switch idempotence off, and one lost answer is enough for
-  second copies.
+  The broker keeps the sequence numbers of only the last five batches per producer and partition. It could not
+  distinguish the retry of an older batch from an out-of-order batch. The producer therefore does not start if
+  enable.idempotence is true and max.in.flight.requests.per.connection is above 5. To use six, you must turn idempotence
+  off. One lost response is then enough to cause a duplicate.
 duration: 20s
 topics:
   orders: { assignment: [[1, 2, 3]] }
@@ -20,15 +23,17 @@ expect:
   - five: [duplicated(checkout) == 0, reordered(checkout) == 0]
   - six: duplicated(checkout) > 0
 ask:
-  - question: For six requests under way somebody has switched idempotence off. The answer to one request gets lost. What does that cost?
+  - question: >-
+      Idempotence was turned off to allow six in-flight requests. The response to one request is lost. What is the
+      result?
     variant: six
     answers:
-      - records are stored twice:
+      - records are duplicated:
           - duplicated(checkout) > 0
           - lost(checkout) == 0
       - records are lost: lost(checkout) > 0
-      - nothing, the request is repeated:
+      - no effect, the request is retried:
           - duplicated(checkout) == 0
           - lost(checkout) == 0
-    overlooked: The broker had stored them, and without sequence numbers it takes the repeated ones for new.
-    next: Why does idempotence end at five?
+    overlooked: The broker had already written the batch. Without sequence numbers, it treats the retry as new records.
+    next: Why is idempotence limited to five in-flight requests?

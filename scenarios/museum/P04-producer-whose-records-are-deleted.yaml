@@ -1,9 +1,12 @@
-# A producer rests until retention has deleted all its records, then sends the next one: does the broker still know it?
+# Does the broker still know an idle idempotent producer after retention has deleted all its records?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a broker remembers a producer for longer than its records
+# keywords: UNKNOWN_PRODUCER_ID, UnknownProducerIdException, producer.id.expiration.ms, producer state expiry
+# keywords: idle producer, low-traffic topic, KIP-360, KAFKA-7190
+name: The broker keeps a producer's state after retention has deleted its records
 about: |
-  It does, for producer.id.expiration.ms (a day) after the last record. Before 2.5 it forgot producers with their records and refused the next one with
-  UNKNOWN_PRODUCER_ID (KAFKA-7190); clients then began to count anew, which could store a record twice (KIP-360).
+  Yes. The broker keeps the producer state for producer.id.expiration.ms (one day) after the last write. Before Kafka
+  2.5, it deleted the state together with the records and rejected the next write with UNKNOWN_PRODUCER_ID (KAFKA-7190).
+  The client then reset its sequence numbers, which could cause a duplicate. KIP-360 fixed this.
 duration: 5min
 cluster: { config: { log.retention.check.interval.ms: 10000 } }
 topics:
@@ -22,13 +25,15 @@ expect:
   - producer_epoch(checkout) == 0
   - duplicated(checkout) == 0
 ask:
-  - question: A producer rests until retention has deleted all its records, and then sends the next one. What does it get?
+  - question: >-
+      An idempotent producer is idle until retention has deleted all its records. It then sends another record. What
+      does it get?
     until: gone
     answers:
-      - an error, as the broker has forgotten it: errors(checkout) > 0
-      - a new epoch, and then it goes on: producer_epoch(checkout) > 0
-      - an offset, as always:
+      - an error, the broker no longer knows it: errors(checkout) > 0
+      - a new producer epoch, and then it continues: producer_epoch(checkout) > 0
+      - a normal acknowledgement:
           - errors(checkout) == 0
           - producer_epoch(checkout) == 0
-    overlooked: A broker remembers producers for a day after their last record, whatever became of it.
-    next: What happened before 2.5?
+    overlooked: The broker keeps the producer state for one day after the last write, even if the records are deleted.
+    next: What happened before Kafka 2.5?

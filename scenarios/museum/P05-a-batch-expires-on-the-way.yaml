@@ -1,9 +1,13 @@
-# delivery.timeout.ms passes while batches are under way: what may an idempotent producer say of them, and how does it go on?
+# What happens when delivery.timeout.ms expires while an idempotent producer has batches in flight?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a time-out is not a no, and the producer begins a new epoch after it
+# keywords: delivery.timeout.ms, batch expired, Expiring records, producer epoch bump, TimeoutException, in-flight batch
+# keywords: sequence number reset, unknown outcome
+name: An expired batch may still be in the log; the producer continues with a new epoch
 about: |
-  The answers are lost, not the requests: some records are reported as failed and stored all the same. What the client does not know it cannot number on from, so
-  it raises its epoch and begins at 0 again. What follows is stored once and in order; what was reported as failed is nobody's promise.
+  The producer reports TimeoutException, but the outcome is unknown. Here the responses are lost and the requests
+  arrive, so some failed records are in the log. The producer no longer knows which sequence number the broker expects.
+  It bumps its epoch and restarts the sequence at 0. Later records are written once and in order. There is no guarantee
+  either way for the records that were reported as failed.
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3]] }
@@ -20,7 +24,9 @@ expect:
   - reordered(checkout) == 0
   - acked(checkout) > 1500
 ask:
-  - question: For 15 s no answer reaches an idempotent producer, and delivery.timeout.ms is 6 s. It reports records as failed. Which of them are in the log?
+  - question: >-
+      An idempotent producer receives no responses for 15 s, and delivery.timeout.ms is 6 s. It reports records as
+      failed. Which of them are in the log?
     until: deaf
     answers:
       - none, they were reported as failed: failed_in_log(checkout) == 0
@@ -28,5 +34,5 @@ ask:
           - failed_in_log(checkout) > 0
           - duplicated(checkout) == 0
       - some, and a few of them twice: duplicated(checkout) > 0
-    overlooked: A time-out says that there was no answer, not that nothing was stored.
-    next: What may the application do with a record that failed that way?
+    overlooked: A timeout means that no response arrived. It does not mean that the record was not written.
+    next: What can the application safely do with a record that failed this way?

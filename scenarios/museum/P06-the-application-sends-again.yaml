@@ -1,9 +1,13 @@
-# A producer dies before it hears that its record was stored, and sends it again after its restart: does idempotence help?
+# Does idempotence prevent a duplicate if the producer restarts and sends the same record again?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a restarted application is a new producer
+# keywords: duplicates after producer restart, limits of idempotence, producer session, new producer id, PID
+# keywords: producer crash, application-level resend, idempotence across restarts
+name: Idempotence does not prevent duplicates across a producer restart
 about: |
-  Each process gets a producer id of its own, and sequence numbers begin at 0 with it: for the broker the second copy is the first record of somebody else.
-  Idempotence covers what one process repeats by itself. Against this help a key that readers recognise, or a transaction that holds what was sent and why.
+  No. Each producer instance gets a new producer id, and its sequence numbers start at 0. The broker therefore sees the
+  resent record as the first record of a different producer. Idempotence covers only the internal retries of one
+  producer instance. To handle restarts, give each record a unique id that consumers use to deduplicate. Or use a
+  transaction that commits the records together with the progress through their source.
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
@@ -19,10 +23,12 @@ expect:
   - acked(checkout) == 1
   - retries(checkout) == 0
 ask:
-  - question: An idempotent producer is killed before it hears that its record was stored. It starts again and sends the record once more. What is in the log?
+  - question: >-
+      An idempotent producer crashes after its record is written but before the acknowledgement arrives. It restarts and
+      sends the record again. What is in the log?
     until: kill
     answers:
-      - the record once, idempotence is on: "values(orders-0) == [r0]"
+      - the record once, because idempotence is on: "values(orders-0) == [r0]"
       - the record twice: "values(orders-0) == [r0, r0]"
-    overlooked: Each process gets an id of its own and counts from 0, so the second copy comes from somebody else.
+    overlooked: The restarted producer has a new producer id, so the broker cannot recognize the record as a duplicate.
     next: What does a transactional.id change?

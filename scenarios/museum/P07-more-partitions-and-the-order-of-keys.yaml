@@ -1,9 +1,13 @@
-# A topic grows from four to six partitions while its readers are behind: does each key keep its order?
+# Is per-key ordering preserved if I add partitions while consumers are lagging?
 # yaml-language-server: $schema=../scenario.schema.json
-name: new partitions break the order of keys for readers that are behind
+# keywords: adding partitions breaks ordering, per-key ordering, increase partitions safely, key to partition mapping
+# keywords: key moves to another partition, repartitioning with lag, hash modulo, over-partitioning
+name: Adding partitions breaks per-key ordering for consumers that are lagging
 about: |
-  Two keys in three belong to another partition afterwards. What they wrote before waits in the old one, behind a backlog; what they write now is read from the
-  new one at once. Readers without a backlog hardly notice. Stop the producers and let readers catch up before a topic grows, or give it enough partitions at first.
+  No. When the topic grows from four to six partitions, about two thirds of the keys map to a different partition. The
+  older records of such a key wait behind the backlog in the old partition, while its new records are consumed from the
+  new partition first. Consumers without lag are barely affected. Stop the producers and let the consumers catch up
+  before you add partitions, or create the topic with enough partitions.
 duration: 2min
 topics:
   orders: { partitions: 4 }
@@ -24,12 +28,14 @@ expect:
   - with-a-backlog: ["out_of_order(billing, key) > 50"]
   - without: ["out_of_order(billing, key) <= 3"]
 ask:
-  - question: A topic grows from four to six partitions while its consumer is behind. Is each key still read in the order in which it was written?
+  - question: >-
+      A topic grows from four to six partitions while its consumer is lagging. Are the records of each key still
+      consumed in the order in which they were written?
     until: growth
     variant: with-a-backlog
     answers:
-      - no, dozens of records overtake older ones: "out_of_order(billing, key) > 50"
+      - no, many records overtake older ones: "out_of_order(billing, key) > 50"
       - yes, a key has one partition: "out_of_order(billing, key) == 0"
-      - all but a few that were on their way: "out_of_order(billing, key) between 1 and 5"
-    overlooked: A key may belong to another partition now, while its older records wait in the old one.
-    next: How do you let a topic grow, then?
+      - yes, except for a few in-flight records: "out_of_order(billing, key) between 1 and 5"
+    overlooked: A key can now map to a different partition while its older records still wait in the old one.
+    next: How do you add partitions safely?

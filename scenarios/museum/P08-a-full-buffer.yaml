@@ -1,9 +1,13 @@
-# The only leader is away for 100 s, and 1 MB/s comes in: for how long does the producer's buffer last, and what then?
+# How long does the producer's buffer last during a broker outage, and what happens when it is full?
 # yaml-language-server: $schema=../scenario.schema.json
-name: buffer.memory lasts for its size divided by the traffic, then send() blocks
+# keywords: buffer.memory, max.block.ms, BufferExhaustedException, send() blocks, producer buffer full
+# keywords: failed to allocate memory, buffer sizing, producer backpressure, record accumulator, broker outage
+name: buffer.memory lasts for its size divided by the send rate; then send() blocks
 about: |
-  For half a minute: 32 MiB at 1 MB/s. Then send() stands still, and with it the application; after max.block.ms (60 s) it throws, and that record was never sent.
-  A buffer for the whole outage needs rate times outage, here 100 MB, and a delivery.timeout.ms that outlasts it.
+  Here the only replica is down for 100 s. At 1 MB/s, the default buffer.memory of 32 MiB lasts about half a minute.
+  Then send() blocks the application thread. After max.block.ms (60 s), the call fails with BufferExhaustedException, a
+  kind of TimeoutException, and that record is never sent. To survive the whole outage, the buffer must hold the rate
+  times the duration, here a little over 100 MB. delivery.timeout.ms must also be longer than the outage.
 duration: 3min
 topics:
   orders: { assignment: [[1]] }
@@ -18,15 +22,18 @@ expect:
   - default: ["blocked(checkout, max) between 59.9s and 60.1s", "exceptions(checkout, TimeoutException) > 0"]
   - large-buffer: ["blocked(checkout, max) < 100ms", failed(checkout) == 0]
   - lost(checkout) == 0
+  - default: first(failed(checkout)) between 99s and 106s     # crash at 10 s + about 33 s of buffer + max.block.ms
 ask:
-  - question: The only leader is away for 100 s, and an application sends 1 MB/s with default settings. What does it notice?
+  - question: >-
+      The only replica of a partition is down for 100 s. An application sends 1 MB/s with default settings. What does it
+      notice?
     until: kill
     variant: default
     answers:
-      - nothing, the client buffers and sends later: "blocked(checkout, max) < 1s"
-      - send() stands still for 100 s, then all goes on: "blocked(checkout, max) > 90s"
-      - send() stands still for a minute and then fails:
+      - nothing, the producer buffers and sends later: "blocked(checkout, max) < 1s"
+      - send() blocks for 100 s and then continues: "blocked(checkout, max) > 90s"
+      - send() blocks for one minute and then fails:
           - "blocked(checkout, max) between 59s and 61s"
           - exceptions(checkout, TimeoutException) > 0
-    overlooked: The buffer holds 32 MB, and max.block.ms ends the wait for room in it.
-    next: How large a buffer outlasts the outage, and what else has to be raised?
+    overlooked: The buffer holds 32 MiB, and max.block.ms limits how long send() waits for free space.
+    next: How large must the buffer be for this outage, and which other setting must cover it?

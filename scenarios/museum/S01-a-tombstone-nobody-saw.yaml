@@ -1,10 +1,14 @@
-# A reader of a compacted topic stands still for longer than delete.retention.ms: does it hear of what was deleted meanwhile?
+# Can a consumer of a compacted topic miss a delete if it is paused for longer than delete.retention.ms?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a tombstone that is gone before a slow reader comes to it
+# keywords: tombstone, delete.retention.ms, null value, delete a key from a compacted topic, missed delete
+# keywords: tombstone removed, stale cache entry, KTable, materialized view
+name: A consumer that lags longer than delete.retention.ms can miss a tombstone
 about: |
-  A deletion is a record without a value. The cleaner keeps it for delete.retention.ms (24 h, here 10 s) after the pass that met it, then it goes. Whoever reads the topic as
-  a table has to get from the beginning to the end within that time. The slow reader has seen anna and was away while she was deleted: it keeps her for ever, and no error says
-  so. Who begins anew has the right table.
+  Yes. A delete is a tombstone: a record with a null value. The log cleaner keeps it for delete.retention.ms (24 h by
+  default, 10 s here) after the first cleaning pass that covers it, and then removes it. A consumer that builds a table
+  from the topic must read from the beginning to the end within that time. Consumer slow has read key anna and is paused
+  while anna is deleted. It keeps that key forever and gets no error. A consumer that starts from the beginning builds
+  the correct table.
 cluster: { brokers: 3, config: { log.cleaner.backoff.ms: 1000 } }
 topics:
   users: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 200, delete.retention.ms: 10000 } }
@@ -17,24 +21,26 @@ timeline:
   - { send: registry, batches: [[[anna, here]], [[bert, here]]] }
   - wait: delivered(slow) == 2
   - { id: away, freeze: slow, for: 60s }
-  - wait: 1s                                    # its last fetch has come back empty
+  - wait: 1s                                    # the consumer's last fetch returns empty
   - { send: registry, batches: [[[anna, null]], [[carl, here]], [[dora, here]], [[emil, here]]] }
-  - wait: 20s                                   # a pass has met the tombstone, and its time is over
+  - wait: 20s                                   # the cleaner sees the tombstone, and it expires
   - { send: registry, batches: [[[bert, moved]], [[carl, moved]], [[dora, moved]], [[emil, moved]]] }
-  - wait: 20s                                   # the next pass takes it away
+  - wait: 20s                                   # the next cleaning pass removes the tombstone
   - { start: fresh }
   - wait: position(slow/1, users-0) == 10
 expect:
   - table(fresh, anna) == none
-  - table(slow, anna) == here                   # for ever
+  - table(slow, anna) == here                   # the deleted key stays forever
   - table(slow, bert) == moved
-  - skipped(slow) == 0                          # it was handed all that is left
+  - skipped(slow) == 0                          # it read every record that is still in the log
   - lost(registry) == 0
 ask:
-  - question: A reader keeps a compacted topic as a table and is away for a minute. Meanwhile anna is deleted; delete.retention.ms is 10 s. Does it still have her in the end?
+  - question: >-
+      A consumer builds a table from a compacted topic and is paused for a minute. During that time, key anna is
+      deleted. delete.retention.ms is 10 s. Does the table still contain anna at the end?
     until: away
     answers:
-      - no, it reads on where it stopped and meets the deletion: table(slow, anna) == none
-      - yes, for good: table(slow, anna) == here
-    overlooked: A deletion is a record too, and the cleaner takes it away after delete.retention.ms.
-    next: How does such a reader get its table right again?
+      - no, the consumer resumes and reads the tombstone: table(slow, anna) == none
+      - yes, permanently: table(slow, anna) == here
+    overlooked: A tombstone is a record too, and the log cleaner removes it after delete.retention.ms.
+    next: How can such a consumer repair its table?

@@ -1,10 +1,14 @@
-# A record is delayed in the network and arrives after its transaction was aborted: who ends the transaction that it opens?
+# What is a hanging transaction, and how can a delayed produce request cause one?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a late record opens a transaction that nobody knows
+# keywords: hanging transaction, KIP-890, last stable offset stuck, LSO not advancing
+# keywords: read_committed consumer stuck forever, transaction.partition.verification.enable, find-hanging
+name: Without verification, a record that arrives after an abort hangs a transaction
 about: |
-  Before 3.6 the leader took the late record for the first of a new transaction. The coordinator knew of none, so nobody ended it: readers of committed
-  records stood still for good. Since 3.6 (KIP-890) the leader asks the coordinator first and refuses. Since 4.0 each transaction has an epoch of
-  its own, and the late record has an old one. `unverified` switches the question off: the old story on today's broker.
+  A hanging transaction is open in a partition but unknown to the transaction coordinator, so it never ends. Before
+  Kafka 3.6, the leader treated a record that arrived after the abort as the start of a new transaction. The last stable
+  offset stopped advancing, and read_committed consumers stalled forever. Since 3.6 (KIP-890), the leader checks with
+  the coordinator first and rejects the record. Since 4.0 (transaction.version 2), each transaction has its own epoch,
+  so the late record has an old one. Variant unverified turns the check off to reproduce the old behavior.
 cluster: { features: { transaction.version: 0 } }
 topics:
   t: { assignment: [[1, 2, 3]] }
@@ -22,26 +26,28 @@ timeline:
   - { wait: 1s }
   - { id: arrives, release: late }
   - { send: plain, values: [n], gets: ok }
-  - { wait: 100s }                              # longer than the time-out of a transaction
+  - { wait: 100s }                              # longer than transaction.timeout.ms
 variants:
   unverified: { cluster.config.transaction.partition.verification.enable: false }
   verified: {}
   own-epochs: { cluster.features.transaction.version: 2 }
 expect:
   - unverified: values(t-0) == [x, n]
-  - unverified: last_stable_offset(t-0) == 1    # behind the marker of the abort
+  - unverified: last_stable_offset(t-0) == 1    # just after the abort marker
   - unverified: read(careful) == []
   - verified: values(t-0) == [n]
   - verified: read(careful) == [n]
   - own-epochs: values(t-0) == [n]
   - own-epochs: read(careful) == [n]
 ask:
-  - question: A record arrives after its transaction was aborted, and the broker does not ask the coordinator (as before 3.6). What do readers of committed records get next?
+  - question: >-
+      A record arrives after its transaction was aborted, and the broker does not check with the coordinator (as before
+      Kafka 3.6). What do read_committed consumers receive next?
     until: arrives
     variant: unverified
     answers:
-      - the next record, the late one was aborted: read(careful) == [n]
-      - nothing, for good: read(careful) == []
-      - the late one too: read(careful) == [x, n]
-    overlooked: The late record opens a transaction that no coordinator knows, so nobody ends it.
-    next: What does a broker of 4.3 do?
+      - the next record, as the late one was aborted: read(careful) == [n]
+      - nothing, they stall forever: read(careful) == []
+      - the late record and the next one: read(careful) == [x, n]
+    overlooked: The late record opens a transaction that the coordinator does not know about, so it never ends.
+    next: What does a Kafka 4.3 broker do by default?

@@ -1,10 +1,14 @@
-# A commit request is delayed, repeated with success, and then arrives after all: which transaction does it commit?
+# Can a delayed commit request (EndTxn) commit the producer's next transaction?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an old commit decides the next transaction
+# keywords: delayed EndTxn, torn transaction, KAFKA-17754, transaction.version, transactions v2, Jepsen, aborted read
+# keywords: atomicity violation, epoch bump per transaction, KIP-890
+name: Before transaction.version 2, a delayed commit can commit the next transaction
 about: |
-  The request names producer id and epoch, which all transactions of a process shared: the late commit ends the second transaction in its middle.
-  What came before it is committed, though the application aborts; what came behind it is aborted (KAFKA-17754). Since 4.0 with
-  transaction.version 2 (KIP-890) each transaction has an epoch of its own, and the late request is known as a repetition.
+  Yes, before transaction.version 2. An EndTxn request carries only the producer id and epoch, and all transactions of a
+  producer instance shared them. Here a commit is delayed, its retry succeeds, and the original arrives in the middle of
+  the next transaction. The records sent so far are committed although the application aborts, and the later ones are
+  aborted (KAFKA-17754). With transaction.version 2 (Kafka 4.0, KIP-890), each transaction has its own epoch, and the
+  coordinator recognizes the late request as a duplicate.
 cluster: { features: { transaction.version: 1 } }
 topics:
   t: { assignment: [[1, 2, 3], [1, 2, 3]] }
@@ -17,7 +21,7 @@ timeline:
   - { begin: p }
   - { send: p, values: [a], partition: 0 }
   - { id: late, hold: EndTxn request, from: p, count: 1 }
-  - { commit: p, gets: ok }                     # the repetition, 4 s later
+  - { commit: p, gets: ok }                     # the retry succeeds 4 s later
   - wait: transaction_state(p) == CompleteCommit
   - { begin: p }
   - { send: p, values: [x], partition: 0 }
@@ -30,16 +34,18 @@ variants:
   shared-epoch: {}
   own-epochs: { cluster.features.transaction.version: 2 }
 expect:
-  - shared-epoch: read(careful) == [a, x]       # x of the aborted transaction, and not y
+  - shared-epoch: read(careful) == [a, x]       # x from the aborted transaction, but not y
   - own-epochs: read(careful) == [a]
   - open_transactions(t-0) == 0
 ask:
-  - question: A commit was delayed and repeated. It arrives in the middle of the next transaction, which the application aborts. What do readers of committed records get?
+  - question: >-
+      A commit request is delayed, and its retry succeeds. The original arrives during the next transaction, which the
+      application aborts. What do read_committed consumers receive?
     until: arrives
     variant: shared-epoch
     answers:
-      - a, and x of the aborted one: read(careful) == [a, x]
+      - a, and x from the aborted transaction: read(careful) == [a, x]
       - nothing: read(careful) == []
-      - a alone, from the first transaction: read(careful) == [a]
-    overlooked: All transactions of a process shared an epoch, so the late commit ended the wrong one.
+      - only a, from the first transaction: read(careful) == [a]
+    overlooked: All transactions of the producer share one epoch, so the late commit ends the wrong transaction.
     next: What does transaction.version 2 change?

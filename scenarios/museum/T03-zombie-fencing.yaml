@@ -1,9 +1,13 @@
-# Two processes use one transactional.id: which of them may write, and what becomes of the records of the other?
+# Two producers use the same transactional.id. Which one can write, and what happens to the other's records?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the second producer fences the first
+# keywords: zombie fencing, ProducerFencedException, producer epoch, transactional.id, initTransactions, zombie producer
+# keywords: fenced producer, open transaction aborted
+name: A new producer with the same transactional.id fences the old one
 about: |
-  initTransactions() of the second raises the epoch and aborts what the first had open. The first learns of it from its next request and can only
-  close. Its record stays in the log: who reads with the default isolation.level is handed it, who reads committed records is not.
+  Only the newer one can write. Its initTransactions() call bumps the producer epoch and aborts the open transaction of
+  the old producer. The old producer gets ProducerFencedException on its next request and can only close. Its aborted
+  record stays in the log. Consumers with the default isolation.level=read_uncommitted receive that record, and
+  read_committed consumers do not.
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
@@ -25,15 +29,17 @@ expect:
   - values(t-0) == [first, second]
   - read(careful) == [second]
   - read(hasty) == [first, second]
-  - log_end(t-0) == 4                           # two records, an abort marker, a commit marker
+  - log_end(t-0) == 4                           # two records, an abort marker and a commit marker
   - last_stable_offset(t-0) == 4
 ask:
-  - question: Two processes use one transactional.id. The first has a record in an open transaction when the second starts. Who reads that record?
+  - question: >-
+      Two producers use the same transactional.id. The first has a record in an open transaction when the second starts.
+      Which consumers receive that record?
     answers:
-      - nobody, it is taken back: read(hasty) == [second]
-      - everybody: read(careful) == [first, second]
-      - who reads uncommitted records:
+      - none, it is removed from the log: read(hasty) == [second]
+      - all consumers: read(careful) == [first, second]
+      - only read_uncommitted consumers:
           - read(hasty) == [first, second]
           - read(careful) == [second]
-    overlooked: The second aborts it, and an abort removes nothing from the log.
-    next: What becomes of the first process?
+    overlooked: The second producer aborts the transaction, but an abort removes nothing from the log.
+    next: What happens to the first producer?

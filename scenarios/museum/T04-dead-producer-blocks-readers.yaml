@@ -1,9 +1,13 @@
-# A transactional producer dies with a transaction open: how long do readers of committed records wait, and for what?
+# A producer crashes with an open transaction. How long are read_committed consumers blocked?
 # yaml-language-server: $schema=../scenario.schema.json
-name: one dead producer stops all who read committed records
+# keywords: transaction.timeout.ms, last stable offset, LSO, open transaction blocks consumers
+# keywords: read_committed consumer stalls, transactional producer crash, non-transactional records blocked
+name: An open transaction blocks read_committed consumers until it times out
 about: |
-  Nothing behind the open transaction's first record is handed out, not even plain records of others. The coordinator aborts it when
-  transaction.timeout.ms (a minute) is over and it looks, every ten seconds: 60 to 70 s. A quick way out is the same transactional.id again.
+  For 60 to 70 s by default. read_committed consumers cannot read past the last stable offset, which is the first record
+  of the oldest open transaction. That also blocks non-transactional records from other producers. The coordinator
+  aborts the transaction after transaction.timeout.ms (60 s), and it checks for timeouts every 10 s. Restarting the
+  producer with the same transactional.id aborts the transaction immediately.
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
@@ -27,13 +31,15 @@ expect:
   - elapsed(opens, transaction_state(dead) == CompleteAbort) between 60s and 70.1s
   - elapsed(opens, delivered(careful) >= 1) between 60s and 70.6s
   - delivered(careful) == 900
-  - log_end(t-0) == 902                         # with x and its marker
+  - log_end(t-0) == 902                         # includes x and its abort marker
 ask:
-  - question: A producer dies with a transaction open, and another one writes plain records. When do readers of committed records get the first of them?
+  - question: >-
+      A producer crashes with an open transaction, and another writes non-transactional records to the same partition.
+      When do read_committed consumers receive the first of them?
     until: opens
     answers:
-      - at once, they belong to no transaction: elapsed(opens, delivered(careful) >= 1) < 10s
-      - after a minute or a little more: elapsed(opens, delivered(careful) >= 1) between 60s and 70.6s
-      - not before somebody restarts the producer: delivered(careful) == 0
-    overlooked: Nothing behind the first record of an open transaction is handed out.
-    next: What is the quick way out?
+      - immediately, they are not transactional: elapsed(opens, delivered(careful) >= 1) < 10s
+      - after 60 to 70 s: elapsed(opens, delivered(careful) >= 1) between 60s and 70.6s
+      - only after the producer is restarted: delivered(careful) == 0
+    overlooked: read_committed consumers cannot read past the first record of an open transaction.
+    next: How can you unblock the consumers sooner?

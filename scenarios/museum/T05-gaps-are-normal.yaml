@@ -1,9 +1,13 @@
-# The offsets of a transactional topic have holes, and its lag never reaches what the records say: is something lost?
+# Why does a transactional topic have gaps in its offsets, and are records missing?
 # yaml-language-server: $schema=../scenario.schema.json
-name: markers take offsets
+# keywords: offset gaps, offsets not consecutive, missing offsets, transaction marker, control record, commit marker
+# keywords: offset increases by 2, message count differs from end offset, control batch
+name: "Offset gaps are normal: transaction markers and aborted records use offsets"
 about: |
-  Each commit and each abort writes a marker into every partition of its transaction, and a marker takes an offset. Aborted records keep theirs. So a
-  reader sees offsets 0, 1, 3, 7 and nothing is lost. Count records, not offsets: a check for "no gaps" raises false alarms.
+  No records are missing. Each commit or abort writes a marker (a control record) to every partition of the transaction,
+  and each marker uses one offset. Aborted records also keep their offsets. Here a read_committed consumer sees only
+  offsets 0, 1, 3 and 7, and the log ends at 9. Offset differences, including consumer lag, therefore overstate the
+  number of records. Count records instead of offsets, because a check for consecutive offsets raises false alarms.
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
@@ -16,19 +20,21 @@ timeline:
   - { send: p, values: [x], transaction: abort }
   - { send: p, values: [d], transaction: commit, gets: ok }
   - wait: delivered(careful) == 4
-  - { wait: 6s }                                # one automatic commit
+  - { wait: 6s }                                # wait for one auto-commit
 expect:
   - values(t-0) == [a, b, c, x, d]
-  - log_end(t-0) == 9                           # five records, four markers: 2, 4, 6 and 8
+  - log_end(t-0) == 9                           # five records, and four markers at offsets 2, 4, 6 and 8
   - read(careful) == [a, b, c, d]
-  - committed(careful, t-0) == 9                # the marker is passed over
+  - committed(careful, t-0) == 9                # the position moves past the last marker
   - lag(careful) == 0
   - lost() == 0
+  - offsets(t-0) == [0, 1, 2, 3, 4, 5, 6, 7, 8]   # a, b, c and d are at offsets 0, 1, 3 and 7
 ask:
-  - question: Five records are sent in four transactions, one of them aborted. Where does the log end?
+  - question: >-
+      A producer sends five records in four transactions and aborts one of the transactions. What is the log end offset?
     answers:
-      - at 4, the aborted one is gone: log_end(t-0) == 4
-      - at 5: log_end(t-0) == 5
-      - at 9: log_end(t-0) == 9
-    overlooked: Each commit and each abort writes a marker, and a marker takes an offset.
-    next: What does that mean for a check that counts offsets?
+      - 4, the aborted record is removed: log_end(t-0) == 4
+      - "5": log_end(t-0) == 5
+      - "9": log_end(t-0) == 9
+    overlooked: Each commit or abort writes a marker, and each marker uses one offset.
+    next: What does this mean for a check that counts records by their offsets?

@@ -1,9 +1,13 @@
-# Two transactions write to the same two partitions at the same time: does one of them come first everywhere?
+# Are concurrent Kafka transactions isolated from each other, as in a database?
 # yaml-language-server: $schema=../scenario.schema.json
-name: transactions interleave
+# keywords: transaction isolation, ACID, serializability, concurrent transactions, interleaved writes, dirty write, G0
+# keywords: Kafka vs database transactions, ordering across partitions
+name: Kafka transactions are atomic, but concurrent transactions can interleave
 about: |
-  Transactions are atomic: all of it becomes visible or nothing. They are not isolated from each other: here partition 0 has a before b and partition 1
-  has b before a, both committed. A database would call that cycle a dirty write (G0); Kafka allows it. Order between writers needs one writer, or keys.
+  No. A transaction is atomic: either all of its records become visible or none do. But the writes of concurrent
+  transactions can interleave. Here partition 0 has a before b, partition 1 has b before a, and both transactions
+  commit. A database would call this cycle a dirty write (G0), but Kafka allows it. For one consistent order, use a
+  single writer, or use keys to put related records in the same partition.
 topics:
   t: { assignment: [[1, 2, 3], [2, 3, 1]] }
 producers:
@@ -28,10 +32,12 @@ expect:
   - log_end(t-0) == 4
   - log_end(t-1) == 4
 ask:
-  - question: Transactions a and b write to the same two partitions at the same time; b is first in partition 1. Both are committed. What do readers find there?
+  - question: >-
+      Transactions a and b write to the same two partitions concurrently. a writes first to partition 0, and b writes
+      first to partition 1. Both commit. What do consumers find in partition 1?
     answers:
       - a before b, as in partition 0: values(t-1) == [a1, b1]
       - b before a: values(t-1) == [b1, a1]
-      - one of them alone, the other was refused: delivered(careful) == 2
-    overlooked: Transactions are atomic, not isolated from each other.
-    next: How do you get one order everywhere?
+      - only one of them, the other was rejected: delivered(careful) == 2
+    overlooked: Kafka transactions are atomic, but their writes are not isolated from each other.
+    next: How can you get the same order in all partitions?

@@ -1,9 +1,13 @@
-# An application aborts its transaction and polls on: does it see the records of that transaction again?
+# After abortTransaction(), does the consumer receive the input records of that transaction again?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an abort takes back the offsets, not the position
+# keywords: abortTransaction, consumer position after abort, seek to committed offset, rewind consumer, rollback
+# keywords: KAFKA-17582, sendOffsetsToTransaction, input skipped after abort
+name: Aborting a transaction discards its offsets but does not rewind the consumer
 about: |
-  The abort throws away the offsets that were to be committed, but the consumer of the same process stands behind the records that it was handed and
-  goes on there (KAFKA-17582, in every release). The next commit passes them over: a loss without an error. After an abort, seek to what is committed.
+  No. The abort discards the offsets that were added to the transaction, but it does not change the consumer's in-memory
+  position. The next poll() continues after the records that were already returned (KAFKA-17582, all releases). The next
+  committed transaction then moves the committed offset past them, so they are lost without an error. After an abort,
+  seek() the consumer back to its committed offsets.
 topics:
   in: { assignment: [[1, 2, 3]] }
   out: { assignment: [[1, 2, 3]] }
@@ -19,7 +23,7 @@ timeline:
   - { send: app, values: [of-a], gets: ok }
   - { send_offsets: app, group: biller/1, gets: ok }
   - { abort: app, gets: ok }
-  - { id: then, seek: biller/1, to: 1 }          # where it stands anyway
+  - { id: then, seek: biller/1, to: 1 }          # no effect: the position is already 1
   - { send: source, values: [b], gets: ok }
   - { poll: biller/1, timeout: 10s }
   - { begin: app }
@@ -31,15 +35,17 @@ variants:
   goes-on: {}
   seeks-back: { timeline.then.to: 0 }
 expect:
-  - goes-on: read(biller) == [a, b]              # a counted for nothing, and never comes again
+  - goes-on: read(biller) == [a, b]              # the output for a is aborted, and a is not redelivered
   - seeks-back: read(biller) == [a, a, b]
   - committed(biller, in-0) == 2
   - log_end(out-0) == 4
 ask:
-  - question: An application reads a, writes its result, aborts the transaction and polls on. Which records does it get in all?
+  - question: >-
+      An application reads record a, writes a result, aborts the transaction and polls again. Which records does it
+      receive in total?
     variant: goes-on
     answers:
       - a, then b: read(biller) == [a, b]
       - a, then a again, then b: read(biller) == [a, a, b]
-    overlooked: The abort throws away the offsets, not the position of the consumer.
-    next: What should it do after an abort?
+    overlooked: The abort discards the offsets in the transaction. It does not reset the consumer's position.
+    next: What should the application do after an abort?

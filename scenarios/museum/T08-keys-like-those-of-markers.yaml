@@ -1,10 +1,13 @@
-# The key of a record is the same as that of a transaction's marker, in a compacted topic: does the marker survive?
+# Can log compaction remove a transaction marker if a record has the same key as the marker?
 # yaml-language-server: $schema=../scenario.schema.json
-name: markers are no records with a key
+# keywords: KAFKA-14055, transaction marker compacted, compaction and transactions, control record key, log cleaner bug
+# keywords: key collision with marker, abort marker removed
+name: Compaction keeps transaction markers even if a record has the same key
 about: |
-  A marker has a key, too. Before 3.3.0 the cleaner compared it with those of records: one with the same key took the marker away while its transaction was still in
-  the log (KAFKA-14055). Its records then belonged to the next transaction of that producer, or to none that ever ends. Since 3.3.0 markers are kept
-  apart: the cleaner has been over this log, and the markers are there.
+  Not since Kafka 3.3.0. A transaction marker has a key too. Before 3.3.0, the log cleaner compared it with the keys of
+  ordinary records. A record with the same key could remove the marker while the transaction's records were still in the
+  log (KAFKA-14055). Those records then became part of the producer's next transaction, or of one that never ended. The
+  cleaner now handles markers separately. Here it has compacted the log, and all markers are still there.
 cluster: { config: { log.cleaner.backoff.ms: 500 } }
 topics:
   t: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 200, min.cleanable.dirty.ratio: 0.01 } }
@@ -25,11 +28,14 @@ expect:
   - last_stable_offset(t-0) == 9
   - open_transactions(t-0) == 0
   - aborted_reads(careful) == 0
+  - offsets(t-0) == [0, 1, 3, 4, 5, 6, 7, 8]      # markers at 1, 3, 6 and 8; only the aborted record is removed
 ask:
-  - question: Records are committed whose keys are the same as those of transaction markers. What do readers of committed records get?
+  - question: >-
+      A compacted topic has four committed records and one aborted record. Two of the committed records have the same
+      keys as transaction markers. What do read_committed consumers receive?
     answers:
-      - everything, the marker of the abort is lost: count(read(careful)) == 4
-      - all but these, they are taken for markers: read(careful) == [kept]
-      - these too, but not what was aborted: read(careful) == [kept, like-a-commit, like-an-abort]
-    overlooked: Markers stand in batches of their own kind, whatever their keys are.
-    next: What went wrong before 3.3.0?
+      - all four committed records: count(read(careful)) == 4
+      - only the first record: read(careful) == [kept]
+      - only the first three committed records: read(careful) == [kept, like-a-commit, like-an-abort]
+    overlooked: Markers are stored in control batches, and the log cleaner does not compare their keys with record keys.
+    next: What went wrong before Kafka 3.3.0?

@@ -1,10 +1,13 @@
-# A consumer loses its partitions while its transaction is open, and commits all the same: is the work counted twice?
+# A consumer loses its partitions during a transaction and still tries to commit. Is the output duplicated?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a consumer that was thrown out cannot commit in a transaction
+# keywords: KIP-447, sendOffsetsToTransaction, consumer group metadata, rebalance during a transaction
+# keywords: zombie consumer in a transaction, exactly_once_v2, transactional.id per partition, CommitFailedException
+name: A consumer that was removed from its group cannot commit offsets in a transaction
 about: |
-  sendOffsetsToTransaction() takes the member's id and generation along, and the group has moved on: CommitFailedException, and the transaction can only be
-  aborted. Before 2.5 (KIP-447) it named the group alone: both commits counted and the output was there twice, unless each partition had a
-  transactional.id of its own.
+  No. sendOffsetsToTransaction() includes the consumer's member id and generation. The group has a newer generation, so
+  the call fails with CommitFailedException, and the application can only abort the transaction. Before Kafka 2.5
+  (KIP-447), the call included only the group id. Both commits succeeded and the output was duplicated, unless each
+  input partition had its own transactional.id.
 topics:
   in: { assignment: [[1, 2, 3]] }
   out: { assignment: [[1, 2, 3]] }
@@ -27,7 +30,7 @@ timeline:
   - { send: new, values: [by-new], gets: ok }
   - { send_offsets: new, group: biller/2, gets: ok }
   - { commit: new, gets: ok }
-  - { wait: 10s }                                # the frozen one has woken
+  - { wait: 10s }                                # biller/1 has resumed by then
   - { send_offsets: old, group: biller/1, offsets: { in-0: 1 }, gets: CommitFailedException }
   - { abort: old, gets: ok }
   - { wait: 1s }
@@ -36,10 +39,12 @@ expect:
   - read(books) == [by-new]
   - committed(biller, in-0) == 1
 ask:
-  - question: A consumer loses its partition while its transaction is open, and then commits offsets in it all the same. How often does the work count?
+  - question: >-
+      A consumer loses its partition while its transaction is open. It then tries to commit offsets in that transaction.
+      How many times is the output committed?
     answers:
       - twice: count(read(books)) == 2
-      - once, that of the new owner: read(books) == [by-new]
-      - once, that of the old owner: read(books) == [by-old]
-    overlooked: The offsets come with the member's generation, and the group has moved on.
-    next: How was it before 2.5?
+      - once, by the new owner: read(books) == [by-new]
+      - once, by the old owner: read(books) == [by-old]
+    overlooked: The offsets carry the consumer's generation, and the group has a newer one.
+    next: What happened before Kafka 2.5?

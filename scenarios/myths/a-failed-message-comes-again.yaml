@@ -1,9 +1,13 @@
-# "Do not commit a message that failed, and Kafka delivers it again": does it?
+# If I do not commit a message that failed, does Kafka deliver it again?
 # yaml-language-server: $schema=../scenario.schema.json
-name: not committing is not a retry
+# keywords: uncommitted message, not committing offset, nack, negative acknowledgement, redelivery, seek
+# keywords: automatic retry, position vs committed offset, failed message skipped
+name: Not committing a failed record does not make Kafka redeliver it
 about: |
-  No, not while the consumer lives. `bad` fails and nothing is committed for it; the next poll returns `c` all the same, and committing `c` covers everything before it.
-  After a restart `bad` does not come either: it is lost, and nobody says so. Who wants it again seeks back to it, or sends it to a retry topic, before going on.
+  No, not while the consumer keeps running. poll() continues from the consumer's in-memory position, not from the
+  committed offset. Record `bad` fails and is not committed, but the next poll() still returns `c`. Committing `c` also
+  commits every offset before it, so `bad` is not redelivered after a restart either. It is lost without an error. To
+  retry a record, seek() back to its offset or send it to a retry topic before you continue.
 duration: 40s
 topics: { orders: { partitions: 1 } }
 producers: { shop: { topic: orders } }
@@ -27,14 +31,16 @@ expect:
   - committed(naive, orders-0) == 3
   - read(careful) == [a, bad, bad]
 show:
-  - what comes if you only do not commit: read(naive)
-  - and if you seek back: read(careful)
+  - records read without seek(): read(naive)
+  - records read with seek(): read(careful)
 ask:
-  - question: The message called bad fails, so naive does not commit it. It polls again, commits what it gets then, and is restarted. What has it read in all?
+  - question: >-
+      Record bad fails, so consumer naive does not commit it. The consumer polls again, commits the result and restarts.
+      Which records has it read in total?
     until: failed
     answers:
       - a, bad, c: read(naive) == [a, bad, c]
       - a, bad, bad, c: read(naive) == [a, bad, bad, c]
       - a, bad, c, bad: read(naive) == [a, bad, c, bad]
-    overlooked: poll() goes on from the consumer's position, and a commit covers everything below it.
-    next: Which three ways are there to get it again?
+    overlooked: poll() continues from the consumer's position, and a commit covers all earlier offsets.
+    next: What are three ways to process the failed record again?

@@ -1,9 +1,14 @@
-# "Offsets let another consumer take over without losing a message": always?
+# Do committed offsets guarantee that another consumer takes over without losing messages?
 # yaml-language-server: $schema=../scenario.schema.json
-name: commit first and a crash loses, commit last and a crash repeats
+# keywords: at-most-once vs at-least-once, delivery semantics, when to commit offsets, commit before or after processing
+# keywords: commit strategy, manual commit vs auto commit, consumer crash, message loss
+name: Committing before processing loses records; committing after it repeats them
 about: |
-  Only if they are committed after the work. The same consumer is killed in the middle of 100 records and started again. Who commits before the work never sees the rest
-  of them again, and no lag tells of it; who commits after it gets them a second time. Automatic commits come after it too: poll() commits what earlier polls returned.
+  Only if the consumer commits after processing. Here a consumer crashes in the middle of a batch of 100 records and
+  restarts. If it commits before processing (at-most-once), the rest of the batch is never processed, and consumer lag
+  does not show the loss. If it commits after processing (at-least-once), the batch is redelivered and part of it is
+  processed twice. Auto-commit is also at-least-once here, because poll() commits only the records that earlier polls
+  returned.
 duration: 120s
 topics: { orders: { partitions: 1, preload: { records: 2000, spacing: 10ms, batch: 100 } } }
 consumers: { billing: { topics: [orders], process: 20ms, config: { max.poll.records: 100, auto.offset.reset: earliest } } }
@@ -18,15 +23,17 @@ expect:
   - after-the-work: [never_processed(billing) == 0, processed_again(billing) between 1 and 99]
   - automatic: [never_processed(billing) == 0, processed_again(billing) between 1 and 400]
 show:
-  - never done: never_processed(billing)
-  - done twice: processed_again(billing)
+  - records never processed: never_processed(billing)
+  - records processed twice: processed_again(billing)
 ask:
-  - question: A consumer commits what it was handed, then works on it. It is killed in the middle of 100 records and started again. What becomes of the rest of them?
+  - question: >-
+      A consumer commits each batch before it processes it. It crashes in the middle of 100 records and restarts. What
+      happens to the rest of the batch?
     until: kill
     variant: before-the-work
     answers:
-      - they come again: processed_again(billing) > 0
-      - nobody ever does them: never_processed(billing) between 1 and 99
-      - they count as lag until somebody does them: lag(billing) > 0
-    overlooked: Its successor begins behind the committed offset.
-    next: And if it commits after the work?
+      - it is redelivered: processed_again(billing) > 0
+      - it is never processed: never_processed(billing) between 1 and 99
+      - it counts as consumer lag until it is processed: lag(billing) > 0
+    overlooked: The restarted consumer resumes from the committed offset, which is after the whole batch.
+    next: What changes if the consumer commits after processing?

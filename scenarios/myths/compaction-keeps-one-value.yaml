@@ -1,9 +1,13 @@
-# "A compacted topic holds only the latest value of each key": so a new reader gets one record a key?
+# Does a compacted topic contain only the latest value of each key?
 # yaml-language-server: $schema=../scenario.schema.json
-name: compaction cleans the old part of a log, now and then
+# keywords: log compaction, compacted topic, cleanup.policy=compact, duplicate keys after compaction
+# keywords: compaction not working, active segment, log cleaner, min.cleanable.dirty.ratio, latest value per key
+name: A compacted topic keeps the latest value of each key, and some older values too
 about: |
-  Ten articles have got 500 prices each. The segment that is written to is never cleaned, and the others only when enough of them is out of date. So a reader
-  meets older prices too, more than one of an article, and must take the last one it sees of each key. What it can rely on: the latest value of each key is always there.
+  No. Log compaction guarantees at least the latest value of each key, not exactly one record per key. The log cleaner
+  never compacts the active segment. It compacts older segments only when enough of the log is uncompacted
+  (min.cleanable.dirty.ratio). Here ten products get 500 prices each, and a new consumer reads more than ten records. A
+  consumer must therefore keep the last value that it reads for each key.
 duration: 60s
 cluster: { config: { log.cleaner.backoff.ms: 1000 } }
 topics: { prices: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 20000 } } }
@@ -14,13 +18,14 @@ expect:
   - delivered(table) < 2500
   - removed(shop) > 2500
 show:
-  - prices that were written: acked(shop)
-  - records that a new reader gets of ten articles: delivered(table)
+  - prices written: acked(shop)
+  - records that a new consumer reads for ten keys: delivered(table)
 ask:
-  - question: 5,000 prices of ten articles were written to a compacted topic. How many records does a new reader get?
+  - question: >-
+      A producer writes 5,000 prices for ten products to a compacted topic. How many records does a new consumer read?
     answers:
-      - 10, one for each article: delivered(table) == 10
-      - more than ten, but not all: delivered(table) between 11 and 2500
-      - 5,000: delivered(table) == 5000
-    overlooked: The segment that is written to is never cleaned.
-    next: And what becomes of an article that is deleted?
+      - 10, one per product: delivered(table) == 10
+      - more than 10, but not all: delivered(table) between 11 and 2500
+      - all 5,000: delivered(table) == 5000
+    overlooked: The log cleaner never compacts the active segment.
+    next: How is a key deleted from a compacted topic?

@@ -1,10 +1,14 @@
-# "retention.ms is one minute, so after a minute a record is gone": is it?
+# With retention.ms set to one minute, is a record deleted after one minute?
 # yaml-language-server: $schema=../scenario.schema.json
-name: retention deletes whole segments, and a busy one is never old enough
+# keywords: retention.ms, messages not deleted, retention not working, segment.ms, active segment, segment roll
+# keywords: time-based retention, TTL, message expiry, log.retention.check.interval.ms, segment.bytes, GDPR
+name: Retention deletes whole segments, so records can outlive retention.ms by days
 about: |
-  A segment is deleted when its newest record is older than retention.ms. While records keep coming the active one always has a new one, until segment.ms (7 days) or
-  segment.bytes (1 GB) ends it: so a busy topic keeps everything. With segments of 30 s records go a minute later, and up to five more, for that is how often the broker
-  looks.
+  No. The broker deletes a segment only when its newest record is older than retention.ms. While records keep arriving,
+  the active segment always has a recent record. It rolls only at segment.ms (7 days) or segment.bytes (1 GiB), so this
+  topic still has every record after 20 minutes. With segment.ms=30000, a segment expires one minute after its last
+  record. Deletion can take up to five more minutes, because the broker checks only every
+  log.retention.check.interval.ms.
 duration: 20min
 settle: 0s
 topics:
@@ -16,16 +20,20 @@ variants:
   short-segments: { topics.visits.config.segment.ms: 30000 }
 show:
   - records written: log_end(visits-0)
-  - the first one still there: log_start(visits-0)
+  - log start offset: log_start(visits-0)
 expect:
   - retention-alone: log_start(visits-0) == 0
   - short-segments: log_start(visits-0) between 8000 and 11400
+  - log_end(visits-0) == 12000
 ask:
-  - question: A topic gets ten records a second and has retention.ms=60000. How many of 12,000 are left after 20 minutes?
+  - question: >-
+      A topic receives ten records per second and has retention.ms=60000. How many of the 12,000 records are left after
+      20 minutes?
     variant: retention-alone
     answers:
-      - "about 600, those of the last minute": log_start(visits-0) > 11000
-      - "a few thousand, it looks every five minutes": log_start(visits-0) between 8000 and 11000
-      - "all of them": log_start(visits-0) == 0
-    overlooked: Only whole segments are deleted, and while records come the active one lasts for a week or a gigabyte.
-    next: Which setting makes them go in time?
+      - about 600, those of the last minute: log_start(visits-0) > 11000
+      - a few thousand, as the check runs every 5 min: log_start(visits-0) between 8000 and 11000
+      - all of them: log_start(visits-0) == 0
+    overlooked: >-
+      Retention deletes only whole segments. With steady traffic, the active segment rolls only after 7 days or 1 GiB.
+    next: Which setting makes the broker delete the records sooner?

@@ -1,9 +1,12 @@
-# "Kafka is publish and subscribe: every consumer gets every message": does it?
+# Does every consumer of a Kafka topic receive every message?
 # yaml-language-server: $schema=../scenario.schema.json
-name: every group gets everything; the members of a group share
+# keywords: consumer group, group.id, publish-subscribe, pub/sub vs queue, broadcast, fan-out, same group id
+# keywords: multiple consumer groups, competing consumers, consumer receives only some messages
+name: Every consumer group receives all records; the members of a group share them
 about: |
-  Two applications with group ids of their own read all 1,000 orders each. Two processes with the same group.id read 1,000 together: Kafka gives each partition to one
-  of them. So one topic is a queue for those who share an id, and a broadcast for the others.
+  No. Every consumer group receives every record, but Kafka assigns each partition to only one member of a group. Two
+  applications with different group.id values each read all 1,000 orders. Two consumers with the same group.id read
+  1,000 orders between them. A topic therefore works as a queue within a group and as publish-subscribe across groups.
 duration: 40s
 topics:
   orders: { partitions: 4 }
@@ -14,8 +17,8 @@ consumers:
   mail: { topics: [orders], config: { auto.offset.reset: earliest } }
   audit: { topics: [orders], config: { auto.offset.reset: earliest } }
 show:
-  - two processes with one group.id got together: delivered(billing)
-  - partitions of each of them: assignment(billing)
+  - records read by two consumers with one group.id: delivered(billing)
+  - partitions of each consumer: assignment(billing)
 expect:
   - delivered(billing) == 1000
   - delivered(mail) == 1000
@@ -23,10 +26,11 @@ expect:
   - count(assignment(billing/1)) == 2
   - count(assignment(billing/2)) == 2
 ask:
-  - question: A topic with 1,000 orders is read by two processes with the same group.id. How many records do they get together?
+  - question: >-
+      Two consumers with the same group.id read a topic with 1,000 orders. How many records do they receive in total?
     answers:
-      - "2,000, each gets all": delivered(billing) == 2000
-      - "1,000, they share": delivered(billing) == 1000
-      - "1,000 by the first, none by the second": [delivered(billing) == 1000, count(assignment(billing/2)) == 0]
-    overlooked: A partition is read by one member of a group, and by each group.
-    next: What does a fifth process get, with four partitions?
+      - 2,000, each receives all: delivered(billing) == 2000
+      - 1,000, they share them: delivered(billing) == 1000
+      - 1,000, all by the first: [delivered(billing) == 1000, count(assignment(billing/2)) == 0]
+    overlooked: Every group reads each partition, but only one member of the group does so.
+    next: The topic has four partitions. What does a fifth consumer in the group receive?

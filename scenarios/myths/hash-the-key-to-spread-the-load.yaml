@@ -1,10 +1,13 @@
-# "Some devices send much more than others, so use a hash of the id as key": does that spread the load?
+# Some devices send much more than others. Does hashing the device id as the key spread the load?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a key that is hashed by hand spreads nothing, and crowds the quiet ones
+# keywords: hash the key, key salting, composite key, choosing a partition key, key cardinality, uneven partitions
+# keywords: empty partitions, hash collision, data skew, murmur2, IoT devices
+name: Hashing the key yourself does not spread a hot key and can make the skew worse
 about: |
-  No: a device has one key, hashed or not, and a key has one partition. The producer hashes it anyway. With hash(device) % 12 as the key there are only twelve keys
-  left: some meet on one partition, others stay empty, and more consumers fall behind. What spreads a device is a key of several parts (device and minute), at the price
-  of its order.
+  No. A device still has one key, and a key maps to one partition. The producer already hashes every key. With
+  hash(device) % 12 as the key, only twelve distinct keys remain. Some of them collide on one partition, other
+  partitions stay empty, and more consumers fall behind. A composite key, such as device and minute, does spread the
+  load of one device. The cost is that the records of that device are no longer ordered.
 duration: 60s
 settle: 0s
 topics: { readings: { partitions: 12 } }
@@ -18,15 +21,18 @@ expect:
   - device: position_lag(alarm) between 500 and 5000
   - hash-of-device: [position_lag(alarm) > 5000, log_end(readings-3) == 0]
   - device-and-minute: position_lag(alarm) < 500
+  - device: position_lag(alarm) > 1000
 show:
-  - readings that wait after a minute: position_lag(alarm)
-  - readings in partition 3: log_end(readings-3)
+  - unread records after one minute: position_lag(alarm)
+  - records in partition 3: log_end(readings-3)
 ask:
-  - question: One of 1,000 devices sends a tenth of everything, and its partition is 2,000 behind. The key becomes hash(device) % 12, for 12 partitions. What of the lag?
+  - question: >-
+      One of 1,000 devices sends 10% of all records, and its consumer is more than 1,000 records behind. You change the
+      key to hash(device) % 12 for 12 partitions. What happens to the lag?
     variant: hash-of-device
     answers:
-      - it is gone: position_lag(alarm) < 500
-      - it stays as it was: position_lag(alarm) between 500 and 5000
+      - it disappears: position_lag(alarm) < 500
+      - it stays the same: position_lag(alarm) between 500 and 5000
       - it grows: position_lag(alarm) > 5000
-    overlooked: The producer hashes the key once more, and twelve keys do not fall into twelve partitions.
-    next: What does a key of several parts cost?
+    overlooked: The producer hashes the key again, and twelve keys do not map to twelve different partitions.
+    next: What is the drawback of a composite key?

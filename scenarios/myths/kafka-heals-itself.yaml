@@ -1,10 +1,13 @@
-# "Failed brokers are detected and their work goes to others": are their copies made anew, too?
+# When a broker fails, does Kafka automatically re-create its replicas on other brokers?
 # yaml-language-server: $schema=../scenario.schema.json
-name: leaders move by themselves, copies do not
+# keywords: self-healing, re-replication, partition reassignment, replace a dead broker, under-replicated partitions
+# keywords: kafka-reassign-partitions, new broker stays empty, add a broker, permanent broker failure, Cruise Control
+name: Kafka elects new leaders automatically but does not replace lost replicas
 about: |
-  Ten seconds after the crash the other replicas go on without the dead broker. But its copies are not made elsewhere, though broker 4 has room: a new broker stays
-  empty, too, until somebody reassigns partitions. So the next crash leaves one copy, and with a minimum of 2 writes stop. Who has reassigned meanwhile waits some ten
-  seconds and goes on.
+  No. About ten seconds after the crash, the controller fences the broker and the other replicas continue without it.
+  Kafka does not create a replacement replica, although broker 4 is free. A newly added broker also gets no existing
+  partitions until an operator reassigns them. The next crash therefore leaves one in-sync replica, and with
+  min.insync.replicas=2 writes stop. If the partition was reassigned in between, writes resume after about ten seconds.
 duration: 900s
 settle: 0s
 cluster: { brokers: 4 }
@@ -22,16 +25,21 @@ variants:
 expect:
   - nobody-acts: ["isr(orders-0) == [1, 3] at later", "acked(shop) == 0 from stuck to move"]
   - reassigned: ["isr(orders-0) == [1, 3, 4] at later", gap(shop) < 15s]
+  - elapsed(first, fenced(broker 2)) between 6s and 11s
+  - reassigned: gap(shop) > 6s
 show:
-  - replicas in sync after ten minutes: isr(orders-0) at later
-  - longest time without an answer: gap(shop)
+  - ISR at minute 10: isr(orders-0) at later
+  - longest write outage: gap(shop)
 ask:
-  - question: Broker 2 of four died ten minutes ago and stays away. It had one of three copies of a partition. On which brokers is a copy up to date now?
+  - question: >-
+      Broker 2 of four crashed almost ten minutes ago and is still down. It held one of the three replicas of a
+      partition. Which brokers have an in-sync replica now?
     until: first
     variant: nobody-acts
     answers:
       - brokers 1, 3 and 4: "isr(orders-0) == [1, 3, 4] at later"
       - brokers 1, 2 and 3, as before: "isr(orders-0) == [1, 2, 3] at later"
       - brokers 1 and 3: "isr(orders-0) == [1, 3] at later"
-    overlooked: Kafka elects new leaders by itself; new copies are made when somebody asks for them.
-    next: What happens at the next crash, with a minimum of 2?
+    overlooked: >-
+      Kafka elects new leaders automatically. It creates new replicas only when an operator reassigns the partition.
+    next: What happens at the next broker crash with min.insync.replicas=2?

@@ -1,9 +1,13 @@
-# "min.insync.replicas says how many replicas must confirm a write": so does 2 wait for two of three?
+# With min.insync.replicas=2 and three replicas, does acks=all wait for only two of them?
 # yaml-language-server: $schema=../scenario.schema.json
-name: acks=all waits for every replica in sync, whatever the minimum is
+# keywords: min.insync.replicas, min ISR, acks=all vs min.insync.replicas, quorum, majority
+# keywords: how many replicas acknowledge, in-sync replicas, wait for all replicas
+name: acks=all waits for all in-sync replicas, regardless of min.insync.replicas
 about: |
-  min.insync.replicas says how many must be in sync for a write with acks=all to be taken at all. Those that are in sync are all waited for: with the third replica 50 ms away each record takes a
-  tenth of a second, at a minimum of 1, 2 or 3. The minimum shows when replicas are missing: with one of three left, 1 goes on and 2 refuses.
+  No. acks=all waits for every replica in the ISR. min.insync.replicas only sets how large the ISR must be for the
+  leader to accept such a write. Here the third replica has 50 ms of extra latency in each direction, so a write takes
+  about 100 ms with min.insync.replicas=1, 2 or 3. The setting matters when replicas fail. With one of three replicas
+  left, a value of 1 accepts writes and a value of 2 rejects them with NOT_ENOUGH_REPLICAS.
 duration: 30s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 5/s } }
@@ -16,14 +20,17 @@ variants:
 expect:
   - latency(shop, p50) between 50ms and 160ms
   - isr(orders-0) == [1, 2, 3]
+  - latency(shop, p50) between 95ms and 120ms
 show:
-  - until a record is confirmed, typically: latency(shop, p50)
+  - median produce latency: latency(shop, p50)
 ask:
-  - question: Three replicas, one of them 50 ms away, acks=all and min.insync.replicas=2. How long does a record take?
+  - question: >-
+      A partition has three replicas, and one of them is 50 ms away. With acks=all and min.insync.replicas=2, how long
+      does a write take?
     variant: minimum-2
     answers:
-      - some milliseconds, two are near: latency(shop, p50) < 20ms
-      - it fails, as one is too slow: failed(shop) > 0
+      - a few milliseconds, as two replicas are close: latency(shop, p50) < 20ms
+      - it fails, as one replica is too slow: failed(shop) > 0
       - more than 50 ms: latency(shop, p50) > 50ms
-    overlooked: The slow one is in sync, and acks=all waits for all that are.
-    next: What is the minimum for, then?
+    overlooked: The distant replica is in the ISR, and acks=all waits for all in-sync replicas.
+    next: What does min.insync.replicas control, then?

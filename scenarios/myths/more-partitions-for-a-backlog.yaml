@@ -1,10 +1,13 @@
-# "Consumers cannot catch up: add partitions": does that help with what is waiting?
+# My consumers cannot catch up. Does adding partitions help with the existing backlog?
 # yaml-language-server: $schema=../scenario.schema.json
-name: new partitions help new records; what waits stays where it is
+# keywords: add partitions to reduce lag, existing backlog, increase partition count, existing data not redistributed
+# keywords: repartition, drain backlog, new partitions are empty, scale out
+name: Adding partitions does not redistribute an existing backlog
 about: |
-  18,000 records wait in three partitions, and six consumers are there for them, three of them idle. Three more partitions give the idle ones something to own and
-  nothing to read: records never move to another partition. The backlog takes as long as before. And from now on half of the keys have a new partition, so their order
-  is gone while old records wait.
+  No. Kafka never moves existing records to another partition. Here 18,000 records wait in three partitions, and three
+  of the six consumers are idle. After three partitions are added, the idle consumers own them but receive only new
+  records. The backlog takes almost as long to drain as without the change. In addition, about half of the keys now map
+  to a different partition. Their new records overtake the older ones in the backlog, which breaks per-key ordering.
 duration: 2min
 settle: 0s
 topics:
@@ -20,18 +23,23 @@ variants:
   six: {}
   three: { timeline.grow.at: 119s }
 show:
-  - waiting after 30 s: unread(billing) at later
+  - unread records at 30 s: unread(billing) at later
 expect:
   - six: count(assignment(billing/6)) == 1 at later
   - unread(billing) > 1000 at later
   - six: split_keys(shop) > 100
+  - unread(billing) between 18000 and 18200 at 1s
+  - time(unread(billing) < 100) between 36s and 43s
+  - six: [split_keys(shop) between 200 and 330, "out_of_order(billing, key) > 100"]
 ask:
-  - question: Thousands of records wait in three partitions, and three of six consumers are idle. The topic gets three more partitions. What do the idle ones read?
+  - question: >-
+      Thousands of records wait in three partitions, and three of six consumers are idle. You add three partitions. What
+      do the idle consumers read?
     until: grow
     variant: six
     answers:
-      - "their share of what waits": processed(billing, orders-3) > 2000
-      - "new records only": processed(billing, orders-3) between 1 and 1500
-      - "nothing, until the group is restarted": processed(billing, orders-3) == 0
-    overlooked: A record stays in the partition in which it was written.
-    next: What becomes of the order of a key?
+      - their share of the backlog: processed(billing, orders-3) > 2000
+      - only new records: processed(billing, orders-3) between 1 and 1500
+      - nothing until the group restarts: processed(billing, orders-3) == 0
+    overlooked: A record stays in the partition to which it was written.
+    next: What happens to per-key ordering?

@@ -1,9 +1,13 @@
-# "The consumer lags, so raise max.poll.records": does it read faster then?
+# Does raising max.poll.records make a lagging consumer faster?
 # yaml-language-server: $schema=../scenario.schema.json
-name: max.poll.records changes what a crash repeats, not how fast you read
+# keywords: max.poll.records, consumer tuning, consumer throughput, poll batch size, records per poll
+# keywords: max.poll.records vs fetch size, speed up consumer, larger batches
+name: Raising max.poll.records does not speed up processing; a crash repeats more
 about: |
-  max.poll.records only says how many of the records that are fetched already poll() hands out at a time. The work takes the same time in portions of 50, 500 or 5,000. But what
-  was handed out and not committed is done again after a crash, and a portion that takes longer than max.poll.interval.ms costs the consumer its partitions.
+  No, not if the processing time per record is the bottleneck. max.poll.records only limits how many already fetched
+  records one poll() returns. At 2 ms per record, throughput is about the same with 50, 500 or 5,000. Larger batches
+  have two costs. After a crash, the whole uncommitted batch is redelivered. And if a batch takes longer than
+  max.poll.interval.ms, the consumer is removed from the group and loses its partitions.
 duration: 90s
 settle: 0s
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 100000, spacing: 1ms, batch: 500 } } }
@@ -17,15 +21,21 @@ variants:
 expect:
   - delivered(billing) > 10000
   - redelivered(billing) <= 5000
+  - processed(billing) between 16000 and 18600 at kill
+  - by-50: redelivered(billing) <= 50
+  - by-500: redelivered(billing) <= 500
+  - by-5000: redelivered(billing) > 500
 show:
-  - worked through before the crash: processed(billing) at kill
-  - handed out twice because of it: redelivered(billing)
+  - records processed before the crash: processed(billing) at kill
+  - records redelivered after the crash: redelivered(billing)
 ask:
-  - question: A consumer needs 2 ms a record and is behind. max.poll.records goes from 500 to 5,000. How many records does it do in the first 40 s?
+  - question: >-
+      A lagging consumer needs 2 ms per record. You raise max.poll.records from 500 to 5,000. How many records does it
+      process in the first 40 s?
     variant: by-5000
     answers:
       - ten times as many: processed(billing) > 100000 at kill
       - twice as many: processed(billing) between 30000 and 50000 at kill
-      - as many as before: processed(billing) between 15000 and 20000 at kill
-    overlooked: The work takes its time, in whatever portions it comes.
-    next: What did the crash cost with 50, and with 5,000?
+      - about as many as before: processed(billing) between 15000 and 20000 at kill
+    overlooked: The processing time per record does not depend on the batch size.
+    next: How many records are redelivered after the crash with 50, and how many with 5,000?

@@ -1,9 +1,14 @@
-# "Records without a key go to the partitions in turn": do they?
+# Are records without a key distributed round-robin across the partitions?
 # yaml-language-server: $schema=../scenario.schema.json
-name: without a key records stay with one partition until it has had a batch
+# keywords: sticky partitioner, null key, no key, round robin, default partitioner, RoundRobinPartitioner
+# keywords: all messages go to one partition, partitioner.class, KIP-480, KIP-794
+name: Records without a key stick to one partition for about batch.size bytes
 about: |
-  Not since Kafka 2.4: a producer fills about batch.size (16 KB) for one partition and then draws another. That makes fuller batches and fewer requests. Over a minute
-  the partitions get about the same, over a second one may get everything. RoundRobinPartitioner still deals them out in turn, and needs ten times as many batches.
+  No. Since Kafka 2.4 the default partitioner is sticky. Since 3.3 it sends about batch.size bytes (16 KB) to one
+  partition and then picks the next partition at random. This gives fuller batches and fewer requests. Here more than
+  100 consecutive records go to the same partition. The load evens out over time, but over a short period one partition
+  can receive everything. RoundRobinPartitioner still rotates on every record, and here it needs about ten times as many
+  batches.
 duration: 60s
 topics: { clicks: { partitions: 12 } }
 producers: { web: { topic: clicks, rate: 2000/s, value.size: 100B } }
@@ -13,15 +18,19 @@ variants:
 expect:
   - default: runs(web, mean) > 100
   - in-turn: runs(web, mean) == 1
+  - default: batches(web) between 9500 and 13000
+  - in-turn: batches(web) between 110000 and 120000
 show:
-  - records in a row to one partition: runs(web, mean)
-  - batches: batches(web)
+  - consecutive records to one partition: runs(web, mean)
+  - batches sent: batches(web)
 ask:
-  - question: A producer sends 2,000 small records/s without a key to twelve partitions. How many go to one partition before it takes another?
+  - question: >-
+      A producer sends 2,000 small records per second without a key to twelve partitions. How many consecutive records
+      go to the same partition?
     variant: default
     answers:
-      - one, they take turns: runs(web, mean) == 1
-      - more than a hundred: runs(web, mean) > 100
-      - two to twenty: runs(web, mean) between 2 and 20
-    overlooked: Since 2.4 it stays with a partition until that has had about a batch.
-    next: What is gained by it?
+      - one, it is round-robin: runs(web, mean) == 1
+      - more than 100: runs(web, mean) > 100
+      - 2 to 20: runs(web, mean) between 2 and 20
+    overlooked: The sticky partitioner stays on one partition until it has sent about batch.size bytes to it.
+    next: What is the benefit of sticky partitioning?

@@ -1,10 +1,13 @@
-# "State can always be rebuilt by reading the log again": from which day on?
+# Can I always rebuild state by replaying a topic from the beginning?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a log remembers as long as its retention, and by default that is a week
+# keywords: replay, default retention, 7 days, infinite retention, retention.ms=-1, keep data forever, rebuild state
+# keywords: Kafka as source of truth, old messages missing, snapshot
+name: A replay reaches back only as far as retention, which is seven days by default
 about: |
-  From a week ago on. Two weeks of orders were written, one every ten minutes; retention.ms is seven days unless you say otherwise, and a reader that begins at the
-  earliest gets what is left: a day more, as whole segments are deleted, and here one holds a day. Who wants to rebuild state from the log needs retention.ms=-1, a compacted topic, or a snapshot of the state and the offset that belongs
-  to it.
+  No, only as far back as retention allows, and retention.ms defaults to seven days. Here two weeks of orders were
+  written, one every ten minutes. A consumer that starts at the earliest offset gets the last week and up to one more
+  day, because the broker deletes whole segments and each segment here holds one day. To rebuild state from the log, use
+  retention.ms=-1, a compacted topic, or a snapshot of the state together with its offset.
 duration: 10min
 settle: 0s
 cluster: { config: { log.retention.check.interval.ms: 10000 } }
@@ -17,13 +20,15 @@ expect:
   - default: delivered(rebuild) between 1000 and 1160
   - for-ever: delivered(rebuild) == 2016
 show:
-  - orders of two weeks that can be read again: delivered(rebuild)
+  - orders that can be replayed: delivered(rebuild)
 ask:
-  - question: Two weeks of orders were written to a topic, 2,016 in all. Nothing about retention was set. How many does a new reader get from the beginning?
+  - question: >-
+      A topic with default retention received 2,016 orders over two weeks. How many does a new consumer read from the
+      beginning?
     variant: default
     answers:
       - all of them: delivered(rebuild) == 2016
       - about half: delivered(rebuild) between 1000 and 1160
-      - none, they were read long ago: delivered(rebuild) == 0
-    overlooked: retention.ms is seven days by default.
-    next: What would you keep for ever, and how?
+      - none, they were already consumed: delivered(rebuild) == 0
+    overlooked: retention.ms defaults to seven days.
+    next: Which data would you keep forever, and how?

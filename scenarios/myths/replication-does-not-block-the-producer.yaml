@@ -1,9 +1,13 @@
-# "Replication is asynchronous and does not block the producer": so is acks=all as quick as acks=1?
+# Is Kafka replication asynchronous, so that acks=all is as fast as acks=1?
 # yaml-language-server: $schema=../scenario.schema.json
-name: followers copy when they like, but since 3.0 the producer's answer waits for them
+# keywords: synchronous vs asynchronous replication, acks=all latency, acks=1 vs acks=all performance, default acks
+# keywords: replication latency, follower fetch, slower producer after upgrade to 3.0, produce latency
+name: With acks=all, the default since 3.0, the acknowledgement waits for replication
 about: |
-  Followers fetch on their own, that is true, but acks=all, the default since Kafka 3.0, answers only when every replica in sync has the record. That is a round
-  trip more on each record; and when a follower is far away, or slow, it is that one's. acks=1 does not wait for them, acks=0 for nobody.
+  No. Followers do fetch from the leader on their own schedule. But with acks=all, the default since Kafka 3.0, the
+  leader acknowledges a record only when all in-sync replicas have it. That adds a replication round trip to every
+  write, and the slowest or most distant in-sync follower determines its length. acks=1 waits only for the leader.
+  acks=0 does not wait for any response.
 duration: 30s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 10/s, config: { linger.ms: 0, enable.idempotence: false } } }
@@ -18,14 +22,16 @@ expect:
   - acks-1: latency(shop, p50) between 0.5ms and 5ms
   - acks-all: ["latency(shop, p50) > 20ms", "latency(shop, replication, mean) > 15ms"]
 show:
-  - until send() has its answer, typically: latency(shop, p50)
-  - of that, waiting for followers: latency(shop, replication, mean)
+  - median produce latency: latency(shop, p50)
+  - mean time waiting for followers: latency(shop, replication, mean)
 ask:
-  - question: One of two followers is 20 ms away. acks is not set. How long does a record wait for its answer?
+  - question: >-
+      One of two followers is 20 ms away, and acks has its default value. How long does a record wait for its
+      acknowledgement?
     variant: acks-all
     answers:
-      - a millisecond or two, the leader answers: latency(shop, p50) < 5ms
+      - 1 to 2 ms, only the leader must have it: latency(shop, p50) < 5ms
       - more than 20 ms: latency(shop, p50) > 20ms
-      - a millisecond or two, once the far one counts as out of sync: isr_shrinks(orders-0) > 0
-    overlooked: The default is acks=all, and it waits for every replica in sync.
-    next: Would min.insync.replicas=2 help?
+      - 1 to 2 ms, once the distant follower leaves the ISR: isr_shrinks(orders-0) > 0
+    overlooked: The default is acks=all, which waits for all in-sync replicas.
+    next: Would min.insync.replicas=2 reduce the latency?

@@ -1,9 +1,13 @@
-# "The default replication factor is 3": what if I rely on it?
+# Is the default replication factor 3, and what happens if I rely on the default?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a topic that is created without a replication factor has one copy
+# keywords: default.replication.factor, default replication factor, replication factor 1, RF=1, auto-created topics
+# keywords: single replica, single point of failure, offline partition, why replicate
+name: A topic created without a replication factor has only one replica
 about: |
-  Then your records have one copy: default.replication.factor is 1 (3 is for Kafka's own topics). The topic stops with its broker, here for 90 s, and is gone with its
-  disk. With three copies another broker leads after some ten seconds. (In kafkasim a topic gets three unless its scenario says otherwise.)
+  No. default.replication.factor is 1. Only Kafka's internal topics default to 3. A partition with one replica is
+  offline while its broker is down, here for about 90 s, and its data is lost if the disk fails. With three replicas,
+  another broker becomes leader after about ten seconds. (In kafkasim, a topic gets three replicas unless the scenario
+  says otherwise.)
 duration: 150s
 topics: { orders: { assignment: [[1]] } }
 producers: { shop: { topic: orders, rate: 100/s } }
@@ -16,15 +20,18 @@ expect:
   - one-copy: gap(shop) > 85s
   - three-copies: gap(shop) < 15s
   - lost(shop) == 0
+  - one-copy: gap(shop) < 100s
+  - three-copies: gap(shop) > 6s
 show:
-  - longest time without an answer: gap(shop)
+  - longest write outage: gap(shop)
 ask:
-  - question: Somebody created a topic and said nothing of replicas. Its broker is away for 90 s. For how long can nobody write?
+  - question: >-
+      A topic was created without a replication factor. Its broker is down for 90 s. How long is the write outage?
     until: kill
     variant: one-copy
     answers:
-      - some ten seconds, then another one leads: gap(shop) < 15s
-      - hardly at all, the other brokers have copies: gap(shop) < 1s
-      - a minute and a half: gap(shop) > 85s
+      - about ten seconds, until a new leader is elected: gap(shop) < 15s
+      - almost none, other brokers have replicas: gap(shop) < 1s
+      - about 90 s: gap(shop) > 85s
     overlooked: default.replication.factor is 1.
-    next: How do you find such topics before it happens?
+    next: How do you find such topics before a broker fails?

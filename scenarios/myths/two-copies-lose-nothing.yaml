@@ -1,9 +1,13 @@
-# "With a replication factor of 2 or more no data is lost": is that so?
+# Does a replication factor of 2 or more guarantee that no data is lost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: copies help if somebody waits for them
+# keywords: data loss with acks=all, min.insync.replicas=1, replication factor, durability guarantee
+# keywords: ISR shrinks to leader, zero data loss configuration, prevent data loss, RF=3 min ISR 2
+name: Replication prevents data loss only with acks=all and min.insync.replicas >= 2
 about: |
-  acks=1 confirms what the leader alone has. acks=all waits for the replicas in sync, and with min.insync.replicas=1, the default, that may be the leader alone too:
-  both followers are down, it goes on confirming, and then its machine loses power. With a minimum of 2 it refuses meanwhile: the producer waits, and nothing is lost.
+  No. With acks=1, the leader acknowledges records that no follower has yet. acks=all waits for the in-sync replicas,
+  but with the default min.insync.replicas=1 the ISR can shrink to the leader alone. Here both followers are down, the
+  leader keeps acknowledging writes, and then its machine loses power. Acknowledged records are lost. With
+  min.insync.replicas=2, the leader rejects writes while it is alone. The producer retries, and nothing is lost.
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 100/s } }
@@ -19,12 +23,14 @@ expect:
   - acks-all: lost(shop) > 1000
   - acks-all-minimum-2: [lost(shop) == 0, failed(shop) == 0]
 ask:
-  - question: Three replicas and acks=all. Both followers are down when the leader's machine loses power. What of the records that were confirmed meanwhile?
+  - question: >-
+      A topic has three replicas, and the producer uses acks=all. Both followers are down when the leader loses power.
+      What happens to the records that were acknowledged while the followers were down?
     until: power
     variant: acks-all
     answers:
-      - there were none, it cannot confirm without followers: gap(shop) > 55s
-      - they are safe, acks=all: lost(shop) == 0
-      - they are gone: lost(shop) > 1000
-    overlooked: acks=all waits for the replicas in sync, and the default minimum is one.
-    next: Which setting makes it refuse, and who notices?
+      - there are none, acks=all needs the followers: gap(shop) > 55s
+      - they are safe because of acks=all: lost(shop) == 0
+      - they are lost: lost(shop) > 1000
+    overlooked: acks=all waits only for the in-sync replicas, and min.insync.replicas defaults to 1.
+    next: Which setting makes the leader reject these writes, and what does the producer see?

@@ -1,10 +1,13 @@
-# "Kafka writes everything to disk, so what it confirmed survives a power cut": does it?
+# Kafka writes to disk, so does an acknowledged record survive a power failure?
 # yaml-language-server: $schema=../scenario.schema.json
-name: confirmed means in the memory of the replicas; the disk comes up to half a minute later
+# keywords: fsync, flush.messages, page cache, flush to disk, log.flush.interval.messages, persistence
+# keywords: does Kafka write to disk before ack, fsync vs replication, power failure with one replica
+name: An acknowledged record is in the page cache and reaches the disk about 30 s later
 about: |
-  Kafka hands records to the operating system and confirms them; the system writes them out when they are up to 30 s old. With one copy a power cut takes these
-  seconds. Three copies on three machines lose nothing, because the power fails in one. flush.messages=1 makes each batch wait for the disk: safe with one copy too,
-  and slower for everybody.
+  Not with one replica. Kafka does not fsync before it acknowledges. It writes to the page cache, and the operating
+  system flushes the data up to about 35 s later. With one replica, a power failure loses these unflushed records. Three
+  replicas on three machines lose nothing here, because only one machine loses power. flush.messages=1 forces an fsync
+  for every batch. That is safe with one replica too, but it makes every write slower.
 duration: 2min
 topics:
   orders: { partitions: 1, replication.factor: 1 }
@@ -17,18 +20,22 @@ variants:
   flush-each: { topics.orders.config.flush.messages: 1 }
   three-copies: { topics.orders.replication.factor: 3 }
 show:
-  - answers, median: latency(shop, p50)
+  - median produce latency: latency(shop, p50)
 expect:
   - one-copy: lost(shop) > 500
   - flush-each: lost(shop) == 0
   - three-copies: lost(shop) == 0
+  - one-copy: [lost(shop) between 2500 and 3600, "latency(shop, p50) < 7.2ms"]
+  - flush-each: latency(shop, p50) > 7.5ms
 ask:
-  - question: A topic has one copy. Its machine loses power and starts again. What has become of the records of the last minute that were confirmed?
+  - question: >-
+      A topic has one replica. Its broker loses power and restarts. What happens to the records that were acknowledged
+      in the last minute?
     until: dark
     variant: one-copy
     answers:
-      - "all are there, they were written to disk": lost(shop) == 0
-      - "the last one or two are gone": lost(shop) between 1 and 50
-      - "those of several seconds are gone": lost(shop) > 500
-    overlooked: A written file lies in the system's memory first, and Kafka does not wait for the disk.
-    next: Why is that no problem with three copies?
+      - all survive, they were written to disk: lost(shop) == 0
+      - the last one or two are lost: lost(shop) between 1 and 50
+      - many seconds of records are lost: lost(shop) > 500
+    overlooked: A write goes to the page cache first, and Kafka does not wait for the disk.
+    next: Why is this not a problem with three replicas?

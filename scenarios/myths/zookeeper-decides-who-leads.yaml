@@ -1,9 +1,13 @@
-# "ZooKeeper decides which broker leads a partition": who does, and what if it is away?
+# Does ZooKeeper elect partition leaders, and what happens when the controller is down?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the controller elects leaders, and nobody misses it until one dies
+# keywords: controller, ZooKeeper, KRaft, ZooKeeper vs KRaft, leader election, controller failure, controller down
+# keywords: metadata quorum, role of the controller, ZooKeeper removed in 4.0
+name: The controller elects leaders; without it, clients work until a leader fails
 about: |
-  The controller does, and always did. ZooKeeper stored what it had decided until Kafka 4.0 took it out; now controllers keep that in a log of their own. While the
-  controller is away everybody works on as before. But when a leader dies then, nobody is elected until the controller is back.
+  No. The controller elects partition leaders, and it always has. ZooKeeper stored the controller's decisions until
+  Kafka 4.0 removed it. With KRaft, the controllers store them in their own metadata log. While the controller is down,
+  producers and consumers keep working with the current leaders. But if a leader crashes during that time, no new leader
+  is elected until the controller is back.
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 100/s } }
@@ -18,16 +22,17 @@ expect:
   - no-controller: ["gap(shop) > 40s", acked(shop) > 1900 at quiet]
   - controller-there: ["elapsed(kill, leader(orders-0) == 2) < 11s", gap(shop) < 15s]
   - lost(shop) == 0
+  - acked(shop) >= 2990 at quiet
 show:
-  - confirmed before the leader dies: acked(shop) at quiet
-  - longest time without an answer: gap(shop)
+  - records acknowledged before the leader crashes: acked(shop) at quiet
+  - longest write outage: gap(shop)
 ask:
-  - question: The only controller has been away for twenty seconds. What have producers noticed of it so far?
+  - question: The only controller has been down for twenty seconds. What have producers noticed so far?
     until: quiet
     variant: no-controller
     answers:
       - nothing: acked(shop) > 1900 at quiet
-      - each send takes longer: latency(shop, p50) > 1s
+      - every write is slower: latency(shop, p50) > 1s
       - they cannot write: acked(shop) < 1100 at quiet
-    overlooked: Brokers know who leads; they ask the controller only when that has to change.
-    next: And when a leader dies now?
+    overlooked: Brokers already know the partition leaders. They need the controller only to change a leader or an ISR.
+    next: What happens if a leader crashes now?
