@@ -1,10 +1,14 @@
-# A consumer is killed and is back ten seconds later: who stops reading, and for how long?
+# A consumer crashes and restarts 10 s later. Which consumers stop, and for how long?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a killed consumer that is back in 10 s stops everybody, some or only itself, by protocol
+# keywords: consumer restart, static membership, group.instance.id, eager vs cooperative, rebalance after crash
+# keywords: session.timeout.ms, pod restart, OOM kill, stuck rebalance, KIP-345
+name: A consumer restart stops an eager group; static membership avoids the rebalance
 about: |
-  The coordinator misses a killed member only after session.timeout.ms (45 s). Its successor joins as somebody new and starts a rebalance, which waits for the dead one.
-  Eager members have given up everything by then: the whole group stands still. Cooperative ones read on; only the dead member's partitions wait.
-  A static member takes its old place back at once: nobody else notices, and its partitions stand still for as long as it was away.
+  The group coordinator removes a crashed member only after session.timeout.ms (45 s). The restarted consumer joins with
+  a new member ID and starts a rebalance, which waits for the old session to expire. Eager members have already revoked
+  all their partitions, so the whole group stops for about 33 s. Cooperative members keep consuming, and only the
+  crashed member's partitions pause, for about 43 s. A static member (group.instance.id) gets its old assignment back
+  without a rebalance. Its partitions pause only for the 10 s of the restart, and the other members are not affected.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -19,20 +23,23 @@ variants:
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
 expect:
-  - eager: rebalance_pause(billing, orders-0) between 28s and 36s           # from the successor's JoinGroup to the end of the dead one's session
+  - eager: rebalance_pause(billing, orders-0) between 28s and 36s  # from the new JoinGroup to the old session timeout
   - cooperative: rebalance_pause(billing, orders-0) == 0s
   - cooperative: rebalance_pause(billing, orders-5) between 41s and 46s
   - static: rebalance_pause(billing, orders-5) between 10s and 10.5s
   - static: rebalances(billing) == 0
-  - redelivered(billing) < 1100                                             # 5 s of the dead member's third, and its unfinished poll
+  - redelivered(billing) < 1100  # 5 s of the crashed member's traffic, plus its last poll
   - unread(billing) == 0
+  - static: rebalance_pause(billing, orders-0) == 0s
 ask:
-  - question: "Eager protocol: one of three consumers is killed and is back after 10 s. How long do the other two stand still?"
+  - question: >-
+      A group uses eager rebalancing. One of its three consumers crashes and restarts after 10 s. How long do the other
+      two stop consuming?
     until: kill
     variant: eager
     answers:
-      - not at all: rebalance_pause(billing, orders-0) < 1s
-      - 10 s, until it is back: rebalance_pause(billing, orders-0) between 8s and 15s
+      - they do not stop: rebalance_pause(billing, orders-0) < 1s
+      - 10 s, until it has restarted: rebalance_pause(billing, orders-0) between 8s and 15s
       - about half a minute: rebalance_pause(billing, orders-0) between 28s and 36s
-    overlooked: The successor is somebody new, and the rebalance that it starts waits for the dead one's session.
+    overlooked: The restarted consumer joins as a new member, and the rebalance waits for the old session to expire.
     next: What does group.instance.id change?

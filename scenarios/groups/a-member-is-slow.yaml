@@ -1,10 +1,14 @@
-# One consumer is busy with a record for half a minute when another joins: does the group wait for it?
+# A consumer joins while another is busy with a record for 30 s. Does the rebalance wait for the busy one?
 # yaml-language-server: $schema=../scenario.schema.json
-name: everybody waits for the slowest member of a rebalance; cooperative members work meanwhile, some of it twice
+# keywords: slow rebalance, long rebalance, rebalance timeout, busy consumer, PreparingRebalance, eager vs cooperative
+# keywords: JoinGroup, stop the world, duplicates after rebalance
+name: A rebalance waits for the slowest member; only cooperative members keep consuming
 about: |
-  A rebalance goes on when the last member has polled. Eager members have given up their partitions and read nothing until then.
-  Cooperative ones read on, but a member that has joined cannot commit: what is then taken from it comes again from its last commit on.
-  Being static changes nothing: the member is there, it only does not poll.
+  Yes. A member rejoins only inside poll(), so the rebalance completes when the last member has polled. Eager members
+  have revoked their partitions and consume nothing until then, here for almost 30 s. Cooperative members keep
+  consuming, but they cannot commit while they wait for the rebalance. A partition that then moves to another member is
+  redelivered from its last committed offset, here almost 3,000 records. Static membership does not help, because the
+  busy member is still in the group and only does not poll.
 duration: 80s
 topics:
   orders: { partitions: 6 }
@@ -27,12 +31,14 @@ expect:
   - cooperative: redelivered(billing) between 2000 and 3500
   - unread(billing) == 0
 ask:
-  - question: "Eager protocol: one of three consumers is busy with a record for half a minute, and a fourth joins. What do the others do?"
+  - question: >-
+      A group uses eager rebalancing. One of its three consumers is busy with a record for 30 s, and a fourth consumer
+      joins. What do the other two do?
     until: busy
     variant: eager
     answers:
-      - they wait for a heartbeat, 3 s: rebalance_pause(billing, orders-0) between 1s and 10s
-      - they wait for the busy one: rebalance_pause(billing, orders-0) between 25s and 29.5s
-      - they read on: rebalance_pause(billing, orders-0) < 1s
-    overlooked: A rebalance ends when the last member has polled, and eager members have given up everything by then.
-    next: And in a cooperative group?
+      - they pause for one heartbeat interval, 3 s: rebalance_pause(billing, orders-0) between 1s and 10s
+      - they pause until the busy consumer polls: rebalance_pause(billing, orders-0) between 25s and 29.5s
+      - they keep consuming: rebalance_pause(billing, orders-0) < 1s
+    overlooked: A rebalance completes when the last member has polled. Eager members revoke all partitions first.
+    next: What changes with cooperative rebalancing?

@@ -1,10 +1,14 @@
-# A group gets a third consumer: what does that cost those who are at work?
+# What happens to the running consumers when I add a consumer to the group?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a newcomer costs an eager group a blink of everything, a cooperative one 3 s of what moves
+# keywords: add a consumer, rebalance, eager vs cooperative, incremental cooperative rebalancing
+# keywords: CooperativeStickyAssignor, scale out, heartbeat.interval.ms, revoked partitions, KIP-429
+name: "Adding a consumer: eager pauses all partitions briefly, cooperative a few for 3 s"
 about: |
-  The members' heartbeats fall together, so eager ones give up all they have at the same moment and get their new share at once. One that is busy then keeps all waiting.
-  Cooperative: the first round only takes away what the newcomer is to have, and nobody stops; it gets that in a second round, one heartbeat interval (3 s) later.
-  What its owner read there during the join phase is not committed and comes again. Being static changes nothing for a newcomer.
+  The group rebalances. Eager members revoke all their partitions. Here their heartbeats are aligned, so they rejoin
+  together and get the new assignment in less than a second. One busy member would delay them all. A cooperative
+  rebalance has two rounds. The first revokes only the partitions that move, and all others are still consumed. The
+  second assigns them to the new member, one heartbeat.interval.ms (3 s) later. Records that the old owner polled from
+  them during the first round are not committed and are redelivered. Static membership changes nothing for a new member.
 duration: 50s
 topics:
   orders: { partitions: 6 }
@@ -28,13 +32,14 @@ expect:
   - cooperative: moved(billing, 3) == 2
   - redelivered(billing) < 150
   - unread(billing) == 0
+  - static: [rebalances(billing) == 1, rebalance_pause(billing) < 1s]
 ask:
-  - question: A third consumer joins a cooperative group. How long does nobody read the partitions that it gets?
+  - question: A third consumer joins a cooperative group. How long are the partitions that move to it paused?
     until: newcomer
     variant: cooperative
     answers:
       - about 3 s: rebalance_pause(billing) between 2.7s and 3.5s
-      - 45 s, a session: rebalance_pause(billing) > 40s
-      - not at all, that is what cooperative means: rebalance_pause(billing) < 1s
-    overlooked: They are taken away in a first round and given in a second one, a heartbeat interval later.
-    next: What does the same cost an eager group?
+      - 45 s, the session timeout: rebalance_pause(billing) > 40s
+      - not at all, the rebalance is cooperative: rebalance_pause(billing) < 1s
+    overlooked: The first round revokes the partitions. The second round assigns them, one heartbeat interval later.
+    next: What does a new consumer cost an eager group?

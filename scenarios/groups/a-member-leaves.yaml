@@ -1,9 +1,13 @@
-# One consumer of three is closed for good: who takes over, and when?
+# One of three consumers shuts down gracefully. When do the others take over its partitions?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a consumer that says goodbye is replaced within seconds, a static one only after its session
+# keywords: graceful shutdown, LeaveGroup, consumer close, scale down, remove a consumer, static membership drawback
+# keywords: group.instance.id, session.timeout.ms, partition takeover
+name: A closed consumer is replaced within 3 s, a static member only after 45 s
 about: |
-  close() sends LeaveGroup, and the others hear of it at their next heartbeat, within 3 s. Then they share what is free.
-  A static member says nothing, for it may be back: its partitions stand still until session.timeout.ms (45 s) is over.
+  close() sends a LeaveGroup request. The other members learn of the rebalance from their next heartbeat, within
+  heartbeat.interval.ms (3 s), and take over the free partitions. A static member (group.instance.id) sends no
+  LeaveGroup, because it is expected to return. Its partitions are not consumed until session.timeout.ms (45 s) has
+  expired.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -26,12 +30,12 @@ expect:
   - members(billing) == 2
   - unread(billing) == 0
 ask:
-  - question: A static member of a group is closed for good. When does somebody else read its partitions?
+  - question: A static member of a group is shut down permanently. When does another member take over its partitions?
     until: goodbye
     variant: static
     answers:
-      - never, they are its own: rebalances(billing) == 0
-      - with the next heartbeat, within 3 s: rebalance_pause(billing, orders-5) < 3.5s
-      - after 45 s: rebalance_pause(billing, orders-5) between 42s and 48.5s
-    overlooked: A static member says no goodbye, for it may be back.
-    next: When are static members worth it?
+      - never, they stay assigned to it: rebalances(billing) == 0
+      - at the next heartbeat, within 3 s: rebalance_pause(billing, orders-5) < 3.5s
+      - after about 45 s: rebalance_pause(billing, orders-5) between 42s and 48.5s
+    overlooked: A static member sends no LeaveGroup request, because it is expected to return.
+    next: When is static membership worth this delay?

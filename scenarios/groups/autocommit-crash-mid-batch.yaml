@@ -1,9 +1,13 @@
-# A consumer with auto-commit is killed in the middle of a batch: what is lost, and what comes twice?
+# A consumer with auto-commit crashes in the middle of a batch. Are records lost or processed twice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: auto-commit loses nothing when a single-threaded consumer is killed, but repeats up to 5 s and a batch
+# keywords: enable.auto.commit, auto-commit, auto.commit.interval.ms, at-least-once, offset commit
+# keywords: when are offsets committed, duplicates after crash, reprocessing, auto vs manual commit
+name: After a crash, auto-commit redelivers records but loses none in a single thread
 about: |
-  The commit is made by poll(), at its start, and covers what earlier polls returned: at the kill 300 are committed, 450 processed, 500 handed out. The next member
-  begins at 300: 150 records are processed twice, none is skipped. No timer commits behind the application's back.
+  Some are processed twice, and none is lost. Auto-commit has no background timer. poll() commits at its start, once
+  auto.commit.interval.ms (5 s) has passed, and the commit covers only records that earlier polls returned. A
+  single-threaded consumer therefore repeats up to 5 s of work plus one batch. At the crash, 300 records are committed,
+  450 are processed and 500 are delivered. The next member starts at offset 300, so 150 records are processed twice.
 duration: 90s
 topics:
   t: { assignment: [[1, 2, 3]], preload: { records: 1000, spacing: 10ms, batch: 100 } }
@@ -15,20 +19,22 @@ timeline:
   - { id: dead, after: kill, delay: 10s, note: its session goes on }
   - { after: kill, delay: 51s, start: billing/2 }
 expect:
-  - elapsed(begun, committed(billing, t-0) > 0) between 6s and 6.1s     # the first poll after the 5 s are over, not a timer
+  - elapsed(begun, committed(billing, t-0) > 0) between 6s and 6.1s  # the first poll after 5 s commits, not a timer
   - committed(billing, t-0) == 300 at kill
   - processed(billing) == 450 at dead
   - processed(billing) == 1150
   - first_offset(billing/2, t-0) == 300
-  - redelivered(billing) == 200                                         # 300 to 499 were handed out before
+  - redelivered(billing) == 200  # offsets 300 to 499 were delivered before
   - skipped(billing) == 0
   - lag(billing) == 0
 ask:
-  - question: "Auto-commit: 500 records were handed out and 450 of them processed when the consumer is killed. Where does its successor begin?"
+  - question: >-
+      A consumer with auto-commit has polled 500 records and processed 450 when it crashes. Where does the next consumer
+      start?
     until: kill
     answers:
-      - at 450, where the other one stopped: first_offset(billing/2, t-0) == 450
-      - further back, so some are processed twice: first_offset(billing/2, t-0) == 300
-      - at 500, the other 50 are lost: first_offset(billing/2, t-0) == 500
-    overlooked: The commit is made by poll(), and covers only what earlier polls returned.
+      - at 450, where the first one stopped: first_offset(billing/2, t-0) == 450
+      - earlier, so some records are processed twice: first_offset(billing/2, t-0) == 300
+      - at 500, so 50 records are lost: first_offset(billing/2, t-0) == 500
+    overlooked: poll() makes the commit, and the commit covers only records that earlier polls returned.
     next: When does auto-commit lose records?

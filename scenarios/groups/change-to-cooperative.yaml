@@ -1,9 +1,14 @@
-# A group shall become cooperative: can its members be restarted with the new assignor, one by one?
+# Can I switch a group from eager to cooperative rebalancing with one rolling restart?
 # yaml-language-server: $schema=../scenario.schema.json
-name: from eager to cooperative takes two rolling restarts; with one, all but the last member die
+# keywords: migrate to cooperative rebalancing, change assignor, InconsistentGroupProtocolException
+# keywords: INCONSISTENT_GROUP_PROTOCOL, partition.assignment.strategy, CooperativeStickyAssignor, RangeAssignor
+name: Switching from the range assignor to cooperative-sticky takes two rolling restarts
 about: |
-  A group speaks what all its members know. One that knows only cooperative-sticky is refused while an eager member is there (INCONSISTENT_GROUP_PROTOCOL), and dies of it.
-  So the first restart gives everybody both assignors, which leaves them eager, and the second takes the old one away.
+  Not if the members list only an eager assignor. A group uses an assignor that all its members support. While a member
+  with only range is in the group, the coordinator rejects a member with only cooperative-sticky
+  (INCONSISTENT_GROUP_PROTOCOL), and that consumer fails. With one rolling restart, all members but the last fail. Use
+  two. The first lists both assignors in partition.assignment.strategy, and the members still rebalance eagerly. The
+  second removes range.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -27,11 +32,13 @@ expect:
   - members(billing) == 3
   - unread(billing) == 0
 ask:
-  - question: Three consumers with the range assignor are restarted one by one, now with cooperative-sticky alone. What happens to the first?
+  - question: >-
+      Three consumers use the range assignor. You restart them one at a time with only cooperative-sticky. What happens
+      to the first one?
     until: first
     variant: one-restart
     answers:
-      - it is refused and dies: exceptions(billing/1, InconsistentGroupProtocolException) == 1
-      - it joins, and the group changes when all have it: exceptions(billing/1, InconsistentGroupProtocolException) == 0
-    overlooked: A group speaks only what all its members know.
-    next: How is it done without a stop?
+      - it is rejected and fails: exceptions(billing/1, InconsistentGroupProtocolException) == 1
+      - it joins, and the group switches later: exceptions(billing/1, InconsistentGroupProtocolException) == 0
+    overlooked: A group can use only an assignor that all its members support.
+    next: How do you switch without downtime?

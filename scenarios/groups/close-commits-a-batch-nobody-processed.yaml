@@ -1,9 +1,13 @@
-# A consumer fails right after each poll and is closed and started again: is anything lost, and would a kill lose it too?
+# A consumer fails after each poll, closes and restarts. Does auto-commit lose records? Would a crash?
 # yaml-language-server: $schema=../scenario.schema.json
-name: close() commits what poll() handed out, processed or not
+# keywords: auto-commit data loss, close commits offsets, enable.auto.commit, exception in poll loop, try-with-resources
+# keywords: finally close, restart loop, skipped records, committed but not processed
+name: With auto-commit, close() commits polled records even if they were never processed
 about: |
-  With auto-commit close() commits the positions, and those moved when poll() returned: each restart throws max.poll.records away, 12,000 in 28 minutes, and nothing
-  was ever processed. A kill commits nothing, nor does close() without auto-commit: the same 100 records come each time.
+  Yes. With enable.auto.commit=true, close() commits the consumer's position, and the position advanced when poll()
+  returned. Each restart therefore skips max.poll.records (100) records. After 28 minutes, 12,000 records are committed
+  and none was processed. A crash commits nothing, and neither does close() without auto-commit. In both cases the same
+  100 records are redelivered after each restart.
 duration: 1700s
 settle: 0s
 topics:
@@ -22,21 +26,23 @@ timeline:
   - { id: second, at: 20s, note: after two polls }
 expect:
   - committed(closed, t-0) == 200 at second
-  - committed(closed, t-0) == 12000                        # 120 restarts
+  - committed(closed, t-0) == 12000  # 120 restarts
   - delivered(closed) == 12000
   - processed(closed) == 0
   - lag(closed) == 0
   - committed(killed, t-0) == none
-  - delivered(killed) == 3000                              # 30 restarts, each time offsets 0 to 99
+  - delivered(killed) == 3000  # 30 restarts, each delivers offsets 0 to 99
   - redelivered(killed) == 2900
   - committed(careful, t-0) == none
   - delivered(careful) == 12000
   - redelivered(careful) == 11900
 ask:
-  - question: "Auto-commit: a consumer fails right after each poll, is closed and started again, 120 times. What has the group called closed committed?"
+  - question: >-
+      The consumer of group "closed" uses auto-commit. It fails right after each poll, closes and restarts, 120 times.
+      What has the group committed in the end?
     answers:
-      - the first 100 records, which come again each time: committed(closed, t-0) == 100
+      - the first 100 records, which are redelivered each time: committed(closed, t-0) == 100
       - all 12,000 records: committed(closed, t-0) == 12000
-      - nothing, as nothing was processed: committed(closed, t-0) == none
-    overlooked: close() commits the position, and that moved when poll() returned.
-    next: Would a kill lose them as well?
+      - nothing, because nothing was processed: committed(closed, t-0) == none
+    overlooked: close() commits the position, which advanced when poll() returned.
+    next: Would a crash lose these records too?

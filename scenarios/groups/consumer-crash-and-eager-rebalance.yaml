@@ -1,9 +1,13 @@
-# One consumer of a group is killed: how long are its partitions orphaned, and who else stops?
+# What happens when a consumer in a group crashes, and how long until its partitions are reassigned?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a killed consumer is missed after 45 s; then everybody stops for one rebalance
+# keywords: consumer crash, consumer failure, session.timeout.ms, heartbeat.interval.ms, failure detection, rebalance
+# keywords: group coordinator, consumer failover, eager rebalance, kill -9
+name: The group detects a crashed consumer after 45 s and then rebalances once
 about: |
-  A killed member says nothing: the coordinator waits for session.timeout.ms (45 s) since its last heartbeat. Then the eager protocol
-  makes every member revoke everything and join again: a short pause for all, at most one heartbeat interval (3 s) plus a poll.
+  A crashed consumer sends no LeaveGroup request. The group coordinator removes it when session.timeout.ms (45 s) has
+  passed since its last heartbeat. Its partitions are not consumed during that time. Then the group rebalances. With the
+  eager protocol, every member revokes all its partitions and rejoins, so all members pause briefly. The rebalance takes
+  at most one heartbeat.interval.ms (3 s) plus one poll. The new owners resume from the last committed offsets.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -24,14 +28,14 @@ expect:
   - reason(billing, 2) == expired
   - members(billing) == 2
   - skipped(billing) == 0
-  - redelivered(billing) < 3000            # up to 5 s of the dead member's third, and its unfinished poll
+  - redelivered(billing) < 3000  # up to 5 s of the crashed member's traffic, plus its last poll
   - lag(billing) == 0
 ask:
-  - question: One of three consumers is killed. When does the group notice?
+  - question: One of three consumers crashes. When does the group coordinator notice?
     until: kill
     answers:
       - after about 45 s: elapsed(kill, state(billing) == PreparingRebalance) between 41.9s and 45.2s
-      - at once, its connections are closed: elapsed(kill, state(billing) == PreparingRebalance) < 2s
-      - after 3 s, when a heartbeat is missing: elapsed(kill, state(billing) == PreparingRebalance) between 2s and 10s
-    overlooked: A killed member says nothing, and one heartbeat more or less decides nothing; session.timeout.ms does.
-    next: Who else stops then, and for how long?
+      - at once, by its closed connections: elapsed(kill, state(billing) == PreparingRebalance) < 2s
+      - after 3 s, by a missed heartbeat: elapsed(kill, state(billing) == PreparingRebalance) between 2s and 10s
+    overlooked: A closed connection or one missed heartbeat does not remove a member. Only session.timeout.ms does.
+    next: Which other consumers stop then, and for how long?

@@ -1,9 +1,13 @@
-# A consumer sends a bad record to the dead letter topic and is killed before it commits: what lies there?
+# A consumer sends a record to the dead letter topic and crashes before it commits. What is in the topic?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a crash between the dead letter and the commit puts the record in there twice
+# keywords: dead letter queue duplicates, DLQ, DLT, dead letter topic, crash before commit, reprocess dead letters
+# keywords: DeadLetterPublishingRecoverer, commit order
+name: A crash before the offset commit writes a record to the dead letter topic twice
 about: |
-  The record, twice. Sending and committing are two steps: its successor begins at the last commit, meets the record again and sends it again. The other order is
-  worse: commit first, and a crash before the send loses it. So whoever empties the dead letter topic must bear the same record again, by an id of its own.
+  The record is in the dead letter topic twice. The send and the offset commit are two separate steps. The restarted
+  consumer resumes from the last committed offset, fails on the same record and sends it again. The opposite order is
+  worse: if the consumer commits first, a crash before the send loses the record. The consumer of a dead letter topic
+  must therefore tolerate duplicates, for example by an ID in each record.
 duration: 2min
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 100, spacing: 100ms } }
@@ -24,12 +28,16 @@ expect:
   - commit-after: [dead_lettered(billing) == 2, dead_lettered_again(billing) == 1, log_end(orders-dlt-0) == 2]
   - commit-before: [dead_lettered(billing) == 0, log_end(orders-dlt-0) == 0, never_processed(billing) == 50]
 ask:
-  - question: A bad record was sent to the dead letter topic, and the consumer is killed before it commits. How often does it lie there in the end?
+  - question: >-
+      A consumer sends a bad record to the dead letter topic and crashes before it commits the offset. How many times is
+      the record in that topic in the end?
     until: kill
     variant: commit-after
     answers:
       - not at all: log_end(orders-dlt-0) == 0
       - once: log_end(orders-dlt-0) == 1
       - twice: log_end(orders-dlt-0) == 2
-    overlooked: Sending and committing are two steps; the successor begins at the last commit and meets the record again.
-    next: And if it commits first?
+    overlooked: >-
+      The send and the commit are separate steps. The restarted consumer resumes from the last commit and fails on the
+      record again.
+    next: What happens if the consumer commits first?

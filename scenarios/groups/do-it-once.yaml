@@ -1,9 +1,13 @@
-# Records come twice after a crash, and some were stored twice: how does my consumer do the work once?
+# Records are redelivered after a crash, and some are in the log twice. How do I process each only once?
 # yaml-language-server: $schema=../scenario.schema.json
-name: only an id that the producer gave makes a repeated record known
+# keywords: deduplication, handle duplicate messages, idempotent consumer, deduplicate by offset or ID, idempotency key
+# keywords: message ID, producer retry duplicates, redelivery
+name: Only an ID from the producer identifies both redelivered and duplicated records
 about: |
-  By writing down what is done, together with the work. With offsets it knows a record that is handed out again, not a second copy, which has an offset of its own.
-  With an id that the producer puts into the record it knows both.
+  Make the consumer idempotent: store what it has processed in the same transaction as the result, and skip those
+  records. Stored offsets identify a record that is redelivered after a crash. They do not identify a duplicate from a
+  producer retry (here enable.idempotence=false), because the duplicate has its own offset. An ID that the producer puts
+  into the record identifies both.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]] }
@@ -12,7 +16,7 @@ producers:
 consumers:
   billing: { topics: [orders], process: 1ms, deduplicate: none, config: { auto.offset.reset: earliest } }
 timeline:
-  - { hold: Produce response, from: broker 1, count: 3, for: 5s }       # stored, but the producer hears nothing and sends again
+  - { hold: Produce response, from: broker 1, count: 3, for: 5s }  # written, but the producer times out and retries
   - { id: kill, at: 30s, crash: billing/1, for: 5s }
 variants:
   no-notes: { consumers.billing.workers: 1 }
@@ -24,14 +28,16 @@ expect:
   - offsets: processed_again(billing) == duplicated(checkout)
   - ids: processed_again(billing) == 0
 ask:
-  - question: A consumer writes down the offsets that it has done, and passes over them when they come again. Is every order billed once?
+  - question: >-
+      A consumer stores the offsets that it has processed and skips them when they are redelivered. Is every order
+      billed once?
     until: kill
     variant: offsets
     answers:
-      - no, what came after the last commit is billed twice as well: processed_again(billing) > duplicated(checkout)
+      - no, orders after the last commit are also billed twice: processed_again(billing) > duplicated(checkout)
       - yes, an offset is unique: processed_again(billing) == 0
-      - no, an order that was stored twice is billed twice:
+      - no, an order that is in the log twice is billed twice:
           - duplicated(checkout) >= 1
           - processed_again(billing) == duplicated(checkout)
-    overlooked: A second copy has an offset of its own.
-    next: What would tell it from the first?
+    overlooked: A duplicate in the log has its own offset.
+    next: How can the consumer recognize such a duplicate?

@@ -1,9 +1,13 @@
-# My consumers are too slow: does it help to start more of them?
+# My consumers are too slow. Does it help to start more consumers than there are partitions?
 # yaml-language-server: $schema=../scenario.schema.json
-name: more consumers help until there is one for each partition
+# keywords: more consumers than partitions, idle consumers, scale consumers, consumer parallelism
+# keywords: maximum consumers in a group, horizontal scaling, consumer group, partition assignment, autoscaling
+name: More consumers help only until each partition has its own consumer
 about: |
-  900 records/s arrive on 3 partitions, and one consumer does 200/s. Two do 400, three 600; the fourth, fifth and sixth own no partition and do nothing. Only with more
-  partitions can more of them work.
+  No. A group assigns each partition to exactly one member, so the partition count limits its parallelism. Here 900
+  records/s arrive on 3 partitions, and one consumer processes 200 records/s. Two consumers process 400 records/s, and
+  three process 600. The fourth, fifth and sixth get no partition and are idle. With 6 partitions, all six consumers
+  work and the group keeps up.
 duration: 60s
 settle: 0s
 topics: { orders: { partitions: 3 } }
@@ -21,14 +25,17 @@ expect:
   - three: processed(billing) between 28000 and 31500
   - six: ["processed(billing) between 28000 and 31500", "count(assignment(billing/6)) == 0"]
   - six-and-6-partitions: processed(billing) > 42000
+  - six: ["count(assignment(billing/4)) == 0", "count(assignment(billing/5)) == 0"]
+  - six-and-6-partitions: unread(billing) < 500
 show:
-  - worked through in a minute: processed(billing)
+  - records processed: processed(billing)
 ask:
-  - question: Three consumers read three partitions and fall behind. You start three more. What does the group do now?
+  - question: >-
+      Three consumers read three partitions and fall behind. You start three more. How much does the group process now?
     variant: six
     answers:
       - twice as much: processed(billing) > 42000
-      - half as much again: processed(billing) between 35000 and 42000
-      - as much as before: processed(billing) between 28000 and 31500
-    overlooked: A partition is read by one member of a group, so three of them own nothing.
-    next: What has to be done for the other three to work, and what does that change for keys?
+      - 50% more: processed(billing) between 35000 and 42000
+      - the same as before: processed(billing) between 28000 and 31500
+    overlooked: Only one member of a group consumes a partition, so three members get no partition.
+    next: What must change so that the other three get work, and what does that mean for keys?

@@ -1,9 +1,13 @@
-# May I keep my offsets in my own database instead of committing them to Kafka?
+# Can I store consumer offsets in my own database instead of committing them to Kafka?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an offset that is written with the result is never ahead of it, nor behind
+# keywords: store offsets outside Kafka, external offset storage, offsets in database, manual offset management, seek
+# keywords: assign, custom offset store, atomic offset and result
+name: An offset stored in the same transaction as the result always matches the result
 about: |
-  A consumer may keep them, and that buys something: result and offset are written in one database transaction, so they agree whenever the consumer dies. It commits nothing to Kafka, and
-  seeks to the database's offset when it starts again. The other one commits every five seconds and does again what came since.
+  Yes. The consumer writes the results and the offset in one database transaction, so the two match after any crash. It
+  commits nothing to Kafka. After a restart it calls seek() with the offset from the database, and no record is
+  redelivered. The other consumer in this lesson auto-commits to Kafka every 5 s. It receives all records since its last
+  commit again.
 duration: 60s
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 5000, spacing: 1ms, batch: 50 } } }
 consumers:
@@ -25,14 +29,16 @@ expect:
   - skipped(database) == 0
   - redelivered(kafka) between 100 and 500
 show:
-  - done twice, offset in the database: redelivered(database)
-  - done twice, offset committed to Kafka: redelivered(kafka)
+  - redelivered, offset in the database: redelivered(database)
+  - redelivered, offset committed to Kafka: redelivered(kafka)
 ask:
-  - question: A consumer writes its results and its offset in one database transaction and commits nothing to Kafka. It dies. What is done twice?
+  - question: >-
+      A consumer writes its results and its offset in one database transaction and commits nothing to Kafka. It crashes
+      and restarts. Which records are redelivered?
     until: kill
     answers:
-      - nothing, if it seeks to that offset: redelivered(database) == 0
-      - everything, Kafka knows no offset: redelivered(database) == 200
-      - the last poll: redelivered(database) == 100
-    overlooked: A consumer may begin wherever it seeks to; committing to Kafka is one way to remember the place.
-    next: What if the result is an e-mail?
+      - none, if it seeks to the stored offset: redelivered(database) == 0
+      - all, because Kafka has no committed offset: redelivered(database) == 200
+      - the records of the last poll: redelivered(database) == 100
+    overlooked: A consumer can seek to any offset. A commit to Kafka is only one way to store the position.
+    next: What if the result is an email?

@@ -1,11 +1,15 @@
-# One bad record blocks my partition: what are my choices, and what does each cost?
+# One bad record blocks my partition. How can I handle a poison pill, and what does each option cost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: one bad record costs the record, its order, its partition, or the whole group
+# keywords: poison pill, dead letter queue, DLQ, consumer error handling, retry forever, skip a record
+# keywords: blocked partition, head-of-line blocking, stuck consumer, crash loop, DefaultErrorHandler
+name: A poison pill is skipped or dead-lettered, or it blocks its partition or the group
 about: |
-  Trying it again for ever holds all behind it, and worse: who does not poll for max.poll.interval.ms (5 min; here 1) is thrown out, the next member takes the
-  partition, meets the record, and so on until none is left. Who polls on between attempts stays, and only that partition waits. close() gets there in seconds,
-  crashes make the group rebalance all the time. A few attempts and then a dead letter topic cost some seconds and the record's place in the order; skipping costs
-  the record.
+  Retry a few times, then send the record to a dead letter topic. That costs a few seconds and the record's place in the
+  order. Skipping loses the record. Endless retries block the partition. If the consumer does not poll meanwhile, it
+  leaves the group after max.poll.interval.ms (default 5 min, here 1 min). The next owner fails on the same record,
+  until the group is empty. If the consumer polls between retries, it stays, and only that partition is blocked. If each
+  consumer closes on the error, the group is empty within seconds. If each crashes and restarts, the group rebalances
+  repeatedly.
 duration: 4min
 settle: 0s
 topics:
@@ -29,7 +33,7 @@ variants:
   crash: { consumers.billing.on.failure.then: crash }
   close: { consumers.billing.on.failure.then: close }
 show:
-  - records waiting at the end: unread(billing)
+  - unread records at the end: unread(billing)
 expect:
   - retry: [members(billing) == 0, unread(billing) > 5000]
   - poll-on: [members(billing) == 3, "lag(billing, orders-0) < 100", "lag(billing, orders-1) > 3000"]
@@ -37,12 +41,18 @@ expect:
   - dead-letter: [dead_lettered(billing) == 1, given_up(billing) == 0, unread(billing) < 100]
   - crash: [rebalances(billing) >= 2, unread(billing) > 3000]
   - close: [members(billing) == 0, unread(billing) > 10000]
+  - close: last(members(billing)) - first(failures(billing)) < 10s
+  - dead-letter: first(dead_lettered(billing)) - first(failures(billing)) between 2s and 4s
 ask:
-  - question: One record can never be processed, and the consumers try it again for ever. Three of them read three partitions. Who reads after four minutes?
+  - question: >-
+      Three consumers read three partitions. One record always fails, and the consumers retry it forever without
+      polling. max.poll.interval.ms is 1 min. How many are still in the group after four minutes?
     variant: retry
     answers:
-      - nobody: members(billing) == 0
-      - all but the one with that record: members(billing) == 2
-      - all three, the record was given up: members(billing) == 3
-    overlooked: Who does not poll for max.poll.interval.ms is thrown out, and the next one meets the same record.
-    next: What else could they do with it?
+      - none: members(billing) == 0
+      - two, all but the one with that record: members(billing) == 2
+      - all three, the record was skipped: members(billing) == 3
+    overlooked: >-
+      A consumer that does not poll for max.poll.interval.ms leaves the group, and the next owner fails on the same
+      record.
+    next: What else could the consumers do with the record?

@@ -1,9 +1,13 @@
-# A failed record is tried again later, out of a retry topic: what does that cost?
+# What is the trade-off of retrying failed records through a retry topic?
 # yaml-language-server: $schema=../scenario.schema.json
-name: retry topics keep the partition moving and give up the order of a key
+# keywords: retry topic, non-blocking retry, blocking retry, delayed retry, RetryableTopic, Spring Kafka
+# keywords: retry and ordering, retry queue, backoff
+name: Retry topics keep the partition moving but break the order per key
 about: |
-  The order of its key: later records of the same order are billed first, and "cancelled" may come before "paid". In place the key stays in order, and everybody else
-  in the partition waits along. Where order matters, retry in place, or send all later records of that key the same way.
+  A retry topic (non-blocking retry) breaks the order per key. Later records with the same key are processed before the
+  failed one, so "cancelled" can be processed before "paid". A retry in place (blocking retry) keeps the order, but all
+  other records of the partition wait. If order matters, retry in place, or send all later records of that key through
+  the retry topic too.
 duration: 90s
 topics:
   orders: { partitions: 3 }
@@ -28,18 +32,18 @@ variants:
       retry_topics: [{ topic: orders-retry-1, delay: 5s }, { topic: orders-retry-2, delay: 10s }]
       dead_letter: orders-dlt
 show:
-  - behind a later one of its key: processed_out_of_order(billing)
+  - processed out of order per key: processed_out_of_order(billing)
 expect:
   - in-place: [processed_out_of_order(billing) == 0, processed(billing) == acked(checkout)]
   - retry-topics: processed_out_of_order(billing) > 20
   - processed_again(billing) == 0
   - dead_lettered(billing) == 0
 ask:
-  - question: A record that fails is sent to a retry topic and tried again later. What does that cost?
+  - question: A consumer sends each failed record to a retry topic and processes it later. What is the cost?
     variant: retry-topics
     answers:
-      - some records, which end as dead letters: dead_lettered(billing) > 0
-      - nothing, the partition goes on: processed_out_of_order(billing) == 0
-      - the order of a key: processed_out_of_order(billing) > 20
-    overlooked: Later records of the same key do not wait for it.
-    next: How do you retry where order matters?
+      - some records end up in the dead letter topic: dead_lettered(billing) > 0
+      - none, the partition keeps moving: processed_out_of_order(billing) == 0
+      - records of one key are processed out of order: processed_out_of_order(billing) > 20
+    overlooked: Later records with the same key do not wait for the failed record.
+    next: How do you retry when order matters?

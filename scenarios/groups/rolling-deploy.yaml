@@ -1,10 +1,15 @@
-# Ten consumers get a new version, one after the other: how much does the group read meanwhile?
+# How many rebalances does a rolling deployment of ten consumers cause, and how long do partitions pause?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a rolling deploy of ten consumers costs twenty short rebalances, thirty longer ones, or none
+# keywords: rolling deployment, rebalance storm, static membership, group.instance.id, consumer rolling restart
+# keywords: Kubernetes, StatefulSet, eager vs cooperative, avoid rebalances, frequent rebalances
+name: Redeploying ten consumers causes 20 eager, 30 cooperative or no static rebalances
 about: |
-  Each restart is a goodbye and a newcomer. An eager group stops shortly for either; a cooperative one never stops as a whole, but a newcomer waits 3 s more for what others give up.
-  Static members that are back within session.timeout.ms cost no rebalance: their own partitions stand still for the restart, and nothing moves.
-  So static pays where a restart is short or moving is dear (caches, state stores); here, 5 s each, the eager group reads most.
+  In each restart, one member leaves and a new one joins. An eager group pauses briefly for both: 20 rebalances. A
+  cooperative group never stops as a whole, but each join needs a second round, 3 s later: 30 rebalances. Static members
+  (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves. Their own
+  partitions pause during the restart. Static membership pays off if restarts are short or moving a partition is
+  expensive (caches, state stores). With restarts of 5 s, the eager group has the least total pause: about 45
+  partition-seconds, against about 100 for the other two.
 duration: 180s
 topics:
   orders: { partitions: 20 }
@@ -23,13 +28,17 @@ expect:
   - cooperative: [rebalances(billing) == 30, rebalance_pause(billing) < 3.5s]
   - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 102s]
   - unread(billing) == 0
+  - eager: paused_partition_seconds(billing) between 25s and 65s
+  - cooperative: paused_partition_seconds(billing) between 80s and 120s
 ask:
-  - question: Ten consumers with a group.instance.id each are restarted one after the other, 5 s each. How often does the group rebalance?
+  - question: >-
+      Ten consumers each have a group.instance.id. They are restarted one at a time, and each is down for 5 s. How many
+      times does the group rebalance?
     until: deploy
     variant: static
     answers:
-      - ten times: rebalances(billing) == 10
-      - twenty times: rebalances(billing) == 20
+      - 10 times: rebalances(billing) == 10
+      - 20 times: rebalances(billing) == 20
       - never: rebalances(billing) == 0
-    overlooked: A static member that is back within its session takes its old place.
-    next: What stands still instead?
+    overlooked: A static member that returns within its session timeout gets its old assignment back.
+    next: Which partitions pause instead?

@@ -1,10 +1,14 @@
-# One message takes seven minutes, max.poll.interval.ms is five: how often is it processed, and does it ever end?
+# What happens if one record takes 7 minutes to process and max.poll.interval.ms is 5 minutes?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a message slower than max.poll.interval.ms is handed round for ever
+# keywords: max.poll.interval.ms, long-running task, long processing time, CommitFailedException, rebalance loop
+# keywords: poll timeout, same message processed repeatedly, consumer kicked out of group, livelock
+name: A record that takes longer than max.poll.interval.ms is redelivered forever
 about: |
-  After 5 minutes the member's heartbeat thread leaves the group and the other member gets the message. The first one's commit fails without a request,
-  it rejoins, and the group waits for the second, which leaves after its own 5 minutes: one execution starts every 5 minutes, the committed
-  offset never moves. The rebalance does not stop a commit: a member that needs less than 5 minutes commits in the middle of it and ends the loop.
+  After 5 minutes the consumer's heartbeat thread leaves the group, and the other member receives the record. The first
+  consumer finishes, but its commit fails locally with CommitFailedException. It rejoins, and the rebalance waits for
+  the second consumer, which leaves after its own 5 minutes. Processing starts again every 5 minutes, and no offset is
+  ever committed. A pending rebalance does not prevent a commit: a member that needs less than 5 minutes commits during
+  the rebalance and ends the loop.
 duration: 40min
 settle: 0s
 topics:
@@ -24,15 +28,17 @@ variants:
   one-fast-enough: { consumers.g.members.2.process: 280s }
 expect:
   - both-slow: [delivered(g) == 8, "committed(g, t-0) == none", "exceptions(g, CommitFailedException) between 6 and 8"]
-  - both-slow: total(state(g) == PreparingRebalance) > 15min      # 180 s of every 300 s
+  - both-slow: total(state(g) == PreparingRebalance) > 15min  # 180 s of every 300 s
   - one-fast-enough: [delivered(g) == 2, "committed(g, t-0) == 1", "elapsed(one, committed(g, t-0) == 1) between 575s and 590s"]
 ask:
-  - question: "A message takes seven minutes, and max.poll.interval.ms is five. Two consumers, 40 minutes: how often is it handed out?"
+  - question: >-
+      A record takes 7 minutes to process, and max.poll.interval.ms is 5 minutes. The group has two consumers. How many
+      times is the record delivered in 40 minutes?
     until: one
     variant: both-slow
     answers:
-      - twice, the second consumer does the rest: delivered(g) == 2
-      - eight times, and it goes on: delivered(g) == 8
-      - once, the work is done after seven minutes: delivered(g) == 1
-    overlooked: Each of them is out of the group before it can commit, and the other one begins anew.
+      - twice, the second consumer completes it: delivered(g) == 2
+      - eight times, and the loop continues: delivered(g) == 8
+      - once, it is processed after 7 minutes: delivered(g) == 1
+    overlooked: Each consumer leaves the group before it can commit, and the other one starts over.
     next: What would you change?

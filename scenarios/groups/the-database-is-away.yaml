@@ -1,10 +1,14 @@
-# The database behind my consumers is away for half a minute: should failed records go to a dead letter topic?
+# My consumers' database is down for 30 s. Should failed records go to a dead letter topic?
 # yaml-language-server: $schema=../scenario.schema.json
-name: when everything fails, waiting is right and a dead letter topic is a flood
+# keywords: database outage, downstream failure, transient vs permanent error, retriable exception, exponential backoff
+# keywords: dead letter queue flood, DLQ, retry in place, circuit breaker, dependency down
+name: During a downstream outage, retry in place; a dead letter topic fills with good data
 about: |
-  Nothing is wrong with the records: who retries in place, with a growing back-off, waits out the outage and loses nothing, neither records nor order. Who skips
-  or dead-letters empties the topic into the bin at full speed. Retry topics keep them too, in another order. So tell a bad record from a missing database, by its
-  exception.
+  No. The records are valid, so every record fails until the database is back. A consumer that retries in place with
+  exponential backoff waits for the end of the outage. It loses no record and keeps the order. A consumer that skips or
+  dead-letters a record after one retry removes valid records as fast as they fail, here more than 500 in 30 s. A retry
+  topic keeps those records but changes their order. Use the exception type to tell a bad record (permanent error) from
+  an unavailable database (transient error).
 duration: 2min
 topics:
   orders: { partitions: 2 }
@@ -30,12 +34,16 @@ expect:
   - skip: given_up(billing) > 20
   - dead-letter: dead_lettered(billing) > 20
   - retry-topic: [given_up(billing) == 0, processed_out_of_order(billing) > 20]
+  - skip: given_up(billing) between 501 and 620
+  - dead-letter: dead_lettered(billing) between 501 and 620
 ask:
-  - question: The database behind the consumers is away for half a minute. A record that fails twice goes to the dead letter topic. How many lie there?
+  - question: >-
+      The consumers' database is down for 30 s. A record that fails twice goes to the dead letter topic. How many
+      records end up there?
     variant: dead-letter
     answers:
       - none, the second attempt succeeds: dead_lettered(billing) == 0
-      - one for each consumer, the others wait: dead_lettered(billing) between 1 and 2
+      - one per consumer, the others wait: dead_lettered(billing) between 1 and 2
       - dozens or more: dead_lettered(billing) > 20
-    overlooked: Nothing is wrong with the records, so all of them fail.
-    next: How does an application tell a bad record from a missing database?
+    overlooked: The error does not depend on the record, so every record fails during the outage.
+    next: How does an application tell a bad record from an unavailable database?

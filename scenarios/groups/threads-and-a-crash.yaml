@@ -1,9 +1,13 @@
-# A consumer hands its records to four threads and is killed: what is lost?
+# A consumer passes its records to four worker threads and crashes. Are records lost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: whoever commits what threads have not done yet loses it in a crash
+# keywords: multithreaded consumer, worker threads, auto-commit data loss, thread pool, asynchronous processing
+# keywords: enable.auto.commit, manual commit, ExecutorService, which offset to commit
+name: With worker threads, auto-commit loses unprocessed records in a crash
 about: |
-  All that the threads had not done, if auto-commit is on: poll() takes a record that was handed out for done. Nothing, if the application commits only offsets below
-  which everything is done; then some come twice. Before the work (commit: before) is the same as auto-commit, at once.
+  Yes, with enable.auto.commit=true. poll() commits the records that earlier polls returned, even if they still wait for
+  a worker thread. A crash loses those records. A manual commit before processing (commit: before) has the same effect,
+  without the delay of the commit interval. To lose nothing, commit only an offset below which every record is
+  processed. Some records are then processed twice after a crash.
 duration: 2min
 topics:
   orders: { partitions: 2 }
@@ -23,13 +27,14 @@ variants:
 expect:
   - auto-commit: never_processed(billing) between 50 and 1100
   - commit-what-is-done: [never_processed(billing) == 0, processed_again(billing) < 1100]
+  - commit-what-is-done: processed_again(billing) > 0
 ask:
-  - question: A consumer with auto-commit hands its records to four threads, and is killed. What is lost?
+  - question: A consumer with auto-commit passes its records to four worker threads and crashes. Which records are lost?
     until: kill
     variant: auto-commit
     answers:
-      - all that the threads had not done: never_processed(billing) between 50 and 1100
-      - nothing, auto-commit is at least once: never_processed(billing) == 0
-      - one record for each thread: never_processed(billing) between 1 and 4
-    overlooked: poll() takes a record that was handed out for done.
-    next: Which offset may the application commit?
+      - the committed records that the threads had not processed: never_processed(billing) between 50 and 1100
+      - none, auto-commit is at-least-once: never_processed(billing) == 0
+      - one record per thread: never_processed(billing) between 1 and 4
+    overlooked: Auto-commit treats every record that poll() returned as processed.
+    next: Which offset can the application safely commit?

@@ -1,9 +1,13 @@
-# One consumer cannot keep up, so it hands its records to eight threads: what happens to their order?
+# A consumer processes records in eight worker threads to keep up. Is their order preserved?
 # yaml-language-server: $schema=../scenario.schema.json
-name: threads are as quick as more consumers, and keep order only if a key stays with one of them
+# keywords: parallel processing, multithreaded consumer, ordering with threads, Parallel Consumer, order per key
+# keywords: thread pool, concurrency, worker threads, scale beyond partition count
+name: Worker threads keep the order per key only if each key stays on one thread
 about: |
-  Eight threads that take records as they come turn those of a key round. With a thread for each key order stays, and they are nearly as quick, unless a key is hot.
-  By partition there is work for as many threads as the member has partitions: two here.
+  Only if all records of a key go to the same thread. If any free thread takes the next record, the consumer keeps up,
+  but records of one key are processed out of order. If records are distributed by key, the order per key is preserved
+  and the consumer also keeps up, unless one key is hot. If they are distributed by partition, the consumer can use only
+  one thread per assigned partition. Here that is two threads, and consumer lag grows.
 duration: 60s
 settle: 0s
 topics:
@@ -28,10 +32,12 @@ expect:
   - as-they-come: [processed_out_of_order(billing) > 100, lag(billing) < 500]
   - one-thread: lag(billing) > 10000
 ask:
-  - question: Eight threads of a consumer take its records as they come. Do the records of a key stay in order?
+  - question: >-
+      A consumer has eight worker threads, and any free thread takes the next record. Are the records of one key
+      processed in order?
     variant: as-they-come
     answers:
-      - yes, a key has one partition, and that one consumer: processed_out_of_order(billing) == 0
-      - no, the quicker thread is first: processed_out_of_order(billing) > 100
-    overlooked: A partition keeps the order up to poll(); behind it each thread is as quick as it is.
-    next: How do you keep it, and eight threads busy?
+      - yes, a key has one partition and one consumer: processed_out_of_order(billing) == 0
+      - no, a faster thread finishes first: processed_out_of_order(billing) > 100
+    overlooked: Kafka guarantees the order only until poll() returns. After that, each thread runs at its own speed.
+    next: How do you keep the order and still use eight threads?

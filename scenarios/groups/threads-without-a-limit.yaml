@@ -1,9 +1,13 @@
-# Threads are slower than poll(): where do the records pile up?
+# My worker threads are slower than poll(). Where do the records pile up?
 # yaml-language-server: $schema=../scenario.schema.json
-name: without pause() a consumer with threads fills its memory, and lag says that all is well
+# keywords: consumer backpressure, pause and resume, OutOfMemoryError, consumer memory, unbounded queue, worker threads
+# keywords: flow control, thread pool, low lag but slow
+name: Without pause(), records pile up in the consumer's memory while its lag stays low
 about: |
-  In the consumer's own memory. poll() goes on fetching, and with auto-commit the group's lag stays near 0 while thousands wait for a thread; a crash loses them.
-  With pause() above a limit and resume() below, they wait in the log, where lag shows them, and the member keeps polling and stays in its group.
+  They pile up in the consumer's memory. poll() keeps fetching, and auto-commit keeps the consumer lag low while tens of
+  thousands of records wait for a thread. A crash would lose them. Apply backpressure: call pause() above a limit and
+  resume() below it. The backlog then stays in the log, where consumer lag shows it. The consumer keeps calling poll()
+  and stays in its group.
 duration: 60s
 settle: 0s
 topics:
@@ -24,11 +28,13 @@ expect:
   - pause-and-resume: [max(in_hand(billing)) < 3000, lag(billing) > 20000]
   - rebalances(billing) == 0
 ask:
-  - question: 1,000 records/s come in, and the four threads of a consumer do 400. Auto-commit is on. What does the group's lag say after a minute?
+  - question: >-
+      1,000 records/s arrive, and a consumer's four worker threads process 400 records/s. Auto-commit is on. What is the
+      consumer lag after one minute?
     variant: no-limit
     answers:
-      - tens of thousands, as many as wait: lag(billing) > 20000
-      - next to nothing: lag(billing) < 3000
-      - nothing at all, the consumer was thrown out: rebalances(billing) > 0
-    overlooked: They wait in the memory of the consumer, and count as done.
-    next: How do you keep them in the log?
+      - tens of thousands, the whole backlog: lag(billing) > 20000
+      - low, a few seconds of traffic at most: lag(billing) < 3000
+      - unknown, the consumer was removed from the group: rebalances(billing) > 0
+    overlooked: The records wait in the consumer's memory, and auto-commit has already committed them.
+    next: How do you keep the backlog in the log?

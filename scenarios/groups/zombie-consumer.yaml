@@ -1,10 +1,13 @@
-# A consumer is frozen for a minute in the middle of its records and then goes on: can it do harm?
+# A consumer pauses for a minute in the middle of a batch and then resumes. Can this zombie do damage?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a consumer that wakes after its session finishes its batch, but cannot commit it
+# keywords: zombie consumer, GC pause, CommitFailedException, generation fencing, session.timeout.ms
+# keywords: two consumers process the same record, frozen process, fencing token, stale owner
+name: A zombie consumer finishes its batch after its session expired, but cannot commit
 about: |
-  The group waits for its session (45 s), then gives its partitions to the other member, which reads again from the last commit. When the frozen one
-  wakes it does not know and works through the rest of its batch: those records are processed twice, by two members, out of order. Its commit
-  is refused: the group's generation has moved on. Fencing protects offsets, not your database.
+  Yes. After session.timeout.ms (45 s), the group assigns its partitions to the other member, which resumes from the
+  last committed offset. When the paused consumer resumes, it does not know this and processes the rest of its batch.
+  Those records are processed twice, by two members, and out of order. Its commit fails with CommitFailedException,
+  because the group has a newer generation. Fencing protects offsets, not your database.
 duration: 100s
 topics:
   t: { partitions: 2 }
@@ -19,17 +22,20 @@ expect:
   - reason(g, 2) == expired
   - redelivered(g) between 1 and 200
   - exceptions(g, CommitFailedException) >= 1
-  - rebalances(g) == 2                     # without it, and with it again
+  - rebalances(g) == 2  # one when it is removed, one when it rejoins
   - skipped(g) == 0
   - unread(g) == 0
+  - processed_again(g) >= 1
 ask:
-  - question: A consumer freezes for a minute in the middle of its records, wakes and works on. What becomes of that work?
+  - question: >-
+      A consumer freezes for a minute in the middle of a batch, then resumes and finishes the batch. What happens to
+      those records?
     until: nap
     answers:
-      - nobody else has touched those records: redelivered(g) == 0
-      - it counts, the consumer commits when it is done: exceptions(g, CommitFailedException) == 0
-      - it is done twice, and its commit is refused:
+      - no other consumer receives them: redelivered(g) == 0
+      - the consumer commits them as usual: exceptions(g, CommitFailedException) == 0
+      - they are processed twice, and its commit fails:
           - redelivered(g) >= 1
           - exceptions(g, CommitFailedException) >= 1
-    overlooked: Its partitions were given away when its session was over; that fences offsets, not your database.
-    next: How do you keep it from harming the database?
+    overlooked: Its partitions were reassigned when its session expired. Fencing protects offsets, not your database.
+    next: How do you protect the database from a zombie consumer?

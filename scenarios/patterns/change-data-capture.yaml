@@ -1,16 +1,20 @@
-# A connector copies a table's changes to Kafka: what of the rows that were there before and never change again?
+# How does change data capture (CDC) get existing rows that never change into Kafka?
 # yaml-language-server: $schema=../scenario.schema.json
-name: first the table as it is, then its log
+# keywords: change data capture, CDC, Debezium, initial snapshot, Kafka Connect, source connector, binlog
+# keywords: write-ahead log, snapshot.mode, database replication
+name: Change data capture needs an initial snapshot before it streams the change log
 about: |
-  Change data capture. The connector first reads each row of the table (the snapshot), then the database's log in the order of its commits. It dies in the middle of the
-  snapshot: a snapshot is done as a whole or not at all, so all of it is sent again. Readers keep the last row of each key and end with the table as it is. Who starts with the
-  log alone never hears of rows that do not change. The table stands here as a topic with one replica: its rows, then what is committed.
+  The connector first reads every row of the table (the snapshot). Then it streams the database's log in commit order.
+  This snapshot cannot be resumed: if the connector crashes during it, the whole snapshot is sent again. Consumers keep
+  the latest row per key, so they still end up with the current table. A connector that starts from the log alone never
+  sends rows that do not change. This lesson models the table as a topic with one replica, which holds the existing rows
+  and then the committed changes.
 duration: 60s
 topics:
   customers: { replication.factor: 1, preload: { records: 200, key: sequence(200), spacing: 1s } }
   changes: { assignment: [[2, 3, 1]] }
 producers:
-  shop: { topic: customers, rate: 20/s, count: 200, key: sequence(50), start: 8s }       # rows k0 to k49 change
+  shop: { topic: customers, rate: 20/s, count: 200, key: sequence(50), start: 8s }  # rows k0 to k49 change
 pipelines:
   connector:
     from: [customers]
@@ -35,12 +39,16 @@ expect:
       - table(search, k120) == none
 show:
   - a row that changes: table(search, k3)
-  - a row that does not: table(search, k120)
+  - a row that never changes: table(search, k120)
 ask:
-  - question: A connector begins to copy the log of a table's changes to a topic. A search index is built from that topic alone. What does it know of a row that was there before and never changes?
+  - question: >-
+      A connector streams a table's change log to a topic, without a snapshot. A search index is built from that topic
+      alone. What does the index know about an existing row that never changes?
     variant: log-alone
     answers:
-      - the row as it is, the log has everything: table(search, k120) == customers-0#120
+      - the current row, the log has everything: table(search, k120) == customers-0#120
       - nothing: table(search, k120) == none
-    overlooked: A log tells of changes; what does not change was last told when it was written, and that part of the log is long gone.
-    next: The connector reads the whole table first and dies in the middle of that. Where does its heir begin?
+    overlooked: >-
+      The log holds only changes. An unchanged row was last logged when it was written, and that part of the log was
+      deleted long ago.
+    next: The connector takes a snapshot first and crashes during it. Where does it start after the restart?

@@ -1,10 +1,14 @@
-# A service writes an order into its database and then sends an event to Kafka: can one of the two be missing?
+# A service writes an order to its database and then sends an event to Kafka. Can the two become inconsistent?
 # yaml-language-server: $schema=../scenario.schema.json
-name: two writes, and a crash between them
+# keywords: dual write problem, database and Kafka consistency, missing event, distributed transaction, two-phase commit
+# keywords: XA, publish after database commit, atomic update
+name: A crash between the two writes of a dual write leaves a row without an event
 about: |
-  A dual write. The service is handed orders, writes a row for each into its own database and sends an event. It dies with events still in the producer's buffer.
-  Its heir is handed the same orders again, finds their rows and leaves them out: nobody will ever send those events. A transaction does not help, as the
-  database is no part of it. Without a look at its rows the service writes rows twice instead. Cures: transactional-outbox.yaml, change-data-capture.yaml.
+  Yes. This is the dual write problem. For each order, the service writes a row to its database and sends an event. It
+  crashes while events are still in the producer's buffer. After the restart it receives the same orders, finds their
+  rows and skips them, so those events are never sent. A Kafka transaction does not help, because the database is not
+  part of it. If the service does not check for existing rows, it writes rows twice instead. The lessons
+  transactional-outbox and change-data-capture show the solutions.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -13,7 +17,7 @@ pipelines:
   shop:
     from: [orders]
     to: events
-    deduplicate: id                               # its rows, by the id of the order
+    deduplicate: id  # skips an order whose ID already has a row
     process: 20ms
     consumer.config: { max.poll.records: 10, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 }
     producer.config: { linger.ms: 50 }
@@ -26,8 +30,8 @@ variants:
   writes-again: { pipelines.shop.deduplicate: none }
 expect:
   - looks-at-its-rows:
-      - processed_again(shop-group) == 0          # each order has one row ...
-      - effects(shop, missing) between 1 and 10   # ... and some have no event
+      - processed_again(shop-group) == 0  # each order has one row
+      - effects(shop, missing) between 1 and 10  # some orders have no event
   - in-a-transaction:
       - processed_again(shop-group) == 0
       - effects(shop, missing) between 1 and 10
@@ -38,12 +42,14 @@ show:
   - rows: processed(shop-group)
   - orders with exactly one event: effects(shop, once)
 ask:
-  - question: A service writes each order into its database and then sends an event to Kafka. It dies; its heir is handed the last orders again and leaves out those that have a row. What is missing in the end?
+  - question: >-
+      A service writes each order to its database and then sends an event to Kafka. After a crash it receives the last
+      orders again and skips those that already have a row. What is missing in the end?
     until: dies
     variant: looks-at-its-rows
     answers:
-      - nothing, the orders were handed out again: effects(shop, missing) == 0
-      - some events, for good: effects(shop, missing) between 1 and 10
-      - every event since the last commit of offsets: effects(shop, missing) > 30
-    overlooked: Two systems without a common transaction part sooner or later, and whoever looks at one of them learns nothing of the other.
-    next: Would it help if the service sent its events in a Kafka transaction?
+      - nothing, the orders were redelivered: effects(shop, missing) == 0
+      - some events, permanently: effects(shop, missing) between 1 and 10
+      - all events since the last offset commit: effects(shop, missing) > 30
+    overlooked: The database and Kafka have no common transaction, so a row does not prove that its event was sent.
+    next: Would it help to send the events in a Kafka transaction?

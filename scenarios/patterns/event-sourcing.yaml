@@ -1,10 +1,14 @@
-# Balances are kept in memory, made from a topic of events. The service is restarted: where does it have to begin?
+# A service builds in-memory state from a topic of events. Where must it start reading after a restart?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a view in memory is made from the first event on
+# keywords: event sourcing, rebuild state, materialized view, in-memory state, CQRS, projection, replay events
+# keywords: event store, local cache, source of truth
+name: An in-memory view must be rebuilt from the first event after a restart
 about: |
-  Event sourcing. The topic is the truth, the view is derived from it and can be thrown away. After a crash the memory is empty: the service reads from the first event again, and is
-  of use once it has come to the end. One that commits its offsets goes on behind them with an empty view: every balance is wrong, and nothing complains. So a
-  view in memory commits nothing; one in a database keeps its offsets there (sink-with-its-own-offsets.yaml). The topic must keep each event for ever.
+  It must start at the first event. In event sourcing the topic is the source of truth, and the view is derived from it.
+  After a crash the memory is empty, and the view is usable again only when the service has replayed the whole topic. A
+  service that commits offsets resumes after them with an empty view. Every balance is then wrong, and no error is
+  reported. So do not commit offsets for an in-memory view. For a view in a database, store the offsets in that database
+  (see sink-with-its-own-offsets). The topic must keep all events (retention.ms=-1).
 duration: 30s
 topics:
   events: { assignment: [[1, 2, 3]], preload: { records: 5000, key: sequence(100), spacing: 1s }, config: { retention.ms: -1 } }
@@ -20,15 +24,18 @@ variants:
 expect:
   - begins-anew: delivered(balances) == 6000 after dies
   - goes-on: delivered(balances) < 1000 after dies
+  - delivered(balances) between 5700 and 5800 at dies
 show:
-  - events in the new view: delivered(balances) after dies
+  - events in the rebuilt view: delivered(balances) after dies
 ask:
-  - question: A service keeps balances in memory, made from a topic of 6,000 events, and commits its offsets like any consumer. It crashes after 5,750 and is started again. How many events are its new balances made from?
+  - question: >-
+      A service builds in-memory balances from a topic of 6,000 events and commits its offsets as usual. It crashes
+      after about 5,750 events and restarts. Which events do the new balances include?
     until: dies
     variant: goes-on
     answers:
       - all of them: delivered(balances) == 6000 after dies
-      - only those that it had not committed: delivered(balances) between 1 and 999 after dies
-      - none, until somebody resets its offsets: delivered(balances) == 0 after dies
-    overlooked: A committed offset says that the work is kept somewhere; what was in memory is not.
-    next: Reading everything again takes longer each year. What can you do?
+      - only those after the committed offset: delivered(balances) between 1 and 999 after dies
+      - none, until the offsets are reset: delivered(balances) == 0 after dies
+    overlooked: A committed offset assumes that the results are stored. In-memory state is lost in a crash.
+    next: A full replay takes longer every year. What can you do?

@@ -1,10 +1,13 @@
-# A service works in transactions and sends an e-mail for each invoice: can a customer get two?
+# A transactional service sends an email for each invoice. How do I keep customers from getting two?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the transaction holds the invoice, not the e-mail
+# keywords: side effects in a transactional pipeline, send email once, notification service, duplicate email
+# keywords: idempotency key, external API call, downstream consumer, exactly-once side effect
+name: Send emails from committed invoices, because a transaction cannot roll them back
 about: |
-  A pipeline with a side effect. It reads orders, sends an e-mail and writes the invoice, all in transactions; it dies inside the third one. The invoices of that are
-  taken back and written again, each once. The e-mails have left, and leave again. Better: send them from the invoices that are committed, by a reader that
-  gives each e-mail the invoice's id, for a mail service that drops what it has sent already.
+  The pipeline reads orders, sends an email and writes an invoice for each, in Kafka transactions. It crashes in the
+  third transaction. The invoices of that transaction are aborted and written again, so each is committed once. The
+  emails cannot be rolled back and are sent twice. Instead, send them from a separate read_committed consumer of the
+  invoices. It passes the invoice ID as an idempotency key, and the mail service drops emails that it has already sent.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -15,7 +18,7 @@ pipelines:
     to: invoices
     delivery: transactional
     transaction: { every: 10 records }
-    process: 50ms                                 # the e-mail
+    process: 50ms  # the time to send the email
     consumer.config: { max.poll.records: 10, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 }
     producer.config: { linger.ms: 0 }
 consumers:
@@ -29,25 +32,27 @@ expect:
   - effects(biller, once) == 60
   - effects(biller, twice) == 0
   - effects(biller, missing) == 0
-  - processed_again(biller-group) between 5 and 10          # e-mails that went out twice
+  - processed_again(biller-group) between 5 and 10  # emails that were sent twice
   - processed(mailer) == 60
   - processed_again(mailer) == 0
 show:
-  - e-mails of the pipeline: processed(biller-group)
-  - e-mails of the reader: processed(mailer)
+  - emails sent by the pipeline: processed(biller-group)
+  - emails sent by the separate consumer: processed(mailer)
   - invoices: effects(biller, once)
 ask:
-  - question: A service reads orders, sends an e-mail for each and writes an invoice, all within Kafka transactions of ten orders. It is killed in the middle of one and comes back. What do customers get?
+  - question: >-
+      A service reads orders, sends an email and writes an invoice for each, in Kafka transactions of ten orders. It
+      crashes in the middle of a transaction and restarts. What do the customers get?
     until: dies
     answers:
-      - each one e-mail and one invoice, it is exactly once:
+      - one email and one invoice each, because it is exactly-once:
           - processed_again(biller-group) == 0
           - effects(biller, once) == 60
-      - some two e-mails, and each one invoice:
+      - one invoice each, but some get two emails:
           - processed_again(biller-group) between 5 and 10
           - effects(biller, once) == 60
-      - some two e-mails and two invoices:
+      - some get two emails and two invoices:
           - processed_again(biller-group) between 5 and 10
           - effects(biller, twice) > 0
-    overlooked: A transaction takes back what lies in Kafka; whatever has left it is out.
-    next: Where would you send the e-mails instead?
+    overlooked: An abort rolls back only writes to Kafka, not external side effects.
+    next: Where would you send the emails instead?

@@ -1,10 +1,14 @@
-# My consumer writes to a database. It dies between the write and the commit: does a row come twice, or never?
+# My consumer writes to a database and crashes between the write and the commit. Are rows duplicated or lost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the offset lies beside the rows
+# keywords: exactly-once sink, Kafka to database, sink connector, offsets in database, duplicate rows, JDBC, Postgres
+# keywords: onPartitionsAssigned, seek, atomic offset and result
+name: A sink that stores its offset with its rows writes each record exactly once
 about: |
-  A sink. It writes the rows of a poll and the offset behind them in one transaction of its database, commits nothing to Kafka, and seeks to that offset whenever it gets a partition.
-  No crash parts the two, so each record has one row. With the offsets in Kafka a crash between the two writes repeats rows (commit after the work) or leaves some out
-  (commit before it). A copy that the producer stored twice has an offset of its own and gets a row of its own: against that only ids help (table-of-seen-ids.yaml).
+  With offsets in Kafka, a crash duplicates rows (commit after the write) or loses rows (commit before the write). To
+  avoid both, write the rows of a poll and the next offset in one database transaction. Commit nothing to Kafka, and
+  seek to the stored offset whenever a partition is assigned. Rows and offset then always match, so each record has one
+  row. A duplicate from the producer has its own offset and still gets its own row. Only record IDs prevent that (see
+  table-of-seen-ids).
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -21,18 +25,20 @@ expect:
   - offsets-with-the-rows:
       - processed(warehouse) == 60
       - processed_again(warehouse) == 0
-      - redelivered(warehouse) <= 5               # those in its hands
+      - redelivered(warehouse) <= 5  # polled but not yet processed at the crash
   - rows-then-offsets: processed(warehouse) between 61 and 70
   - offsets-then-rows: processed(warehouse) between 50 and 59
 show:
   - rows: processed(warehouse)
 ask:
-  - question: A consumer writes rows into a database, and in the same transaction the offset behind them. It commits nothing to Kafka. It is killed with records in its hands. What does the table look like in the end?
+  - question: >-
+      A consumer writes rows and the next offset in one database transaction and commits nothing to Kafka. It crashes
+      with polled but unprocessed records. What does the table contain in the end?
     until: dies
     variant: offsets-with-the-rows
     answers:
-      - one row for each record: processed(warehouse) == 60
-      - every row twice, without a commit it begins anew: processed(warehouse) > 70
-      - those in its hands twice: processed(warehouse) between 61 and 70
-    overlooked: Where a consumer goes on is its own decision; Kafka's committed offset is only the default.
-    next: The producer stored a record twice. Does this consumer notice?
+      - one row per record: processed(warehouse) == 60
+      - every row twice, it starts over without a commit: processed(warehouse) > 70
+      - two rows for each record of the last poll: processed(warehouse) between 61 and 70
+    overlooked: The consumer decides where it resumes. The offset committed to Kafka is only the default.
+    next: The producer wrote a record twice. Does this consumer notice?

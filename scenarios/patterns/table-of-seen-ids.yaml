@@ -1,10 +1,14 @@
-# Whatever sends to me may send twice, and I may be handed a record twice: how does my work happen once?
+# How do I build an idempotent consumer if senders can send twice and records can be redelivered?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an id that the sender chose, written down with the work
+# keywords: idempotent consumer, inbox pattern, deduplication table, processed message IDs, idempotency key, event ID
+# keywords: unique constraint, upstream duplicates
+name: An idempotent consumer stores the sender's record ID together with the result
 about: |
-  An idempotent consumer. The pricing dies and sends some prices again; the billing dies and is handed some again. It writes the id of each price into a table, in the
-  transaction of its database that holds the bill: what stands there is left out. Offsets will not do: a price that was sent twice lies at two of them. The id has to come from the
-  first sender and to stay the same when it sends again; and the table has to remember for as long as copies may come.
+  The consumer inserts each record's ID into a table, in the same database transaction as the result, and skips IDs that
+  are already there. Here the pricing service crashes and resends some prices. Then the billing service crashes and
+  receives some prices again. With IDs, each price is billed once. Offsets are not enough, because a resent price has a
+  new offset. The original sender must choose the ID and keep it when it resends. The table must keep each ID for as
+  long as duplicates can arrive.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -30,16 +34,19 @@ variants:
 expect:
   - effects(pricing, twice) between 1 and 10
   - ids: processed(billing) == 60
-  - offsets: processed(billing) between 61 and 69              # prices that were sent twice
-  - nothing: processed(billing) between 62 and 79              # and those that were handed out twice
+  - offsets: processed(billing) between 61 and 69  # resent prices are billed twice
+  - nothing: processed(billing) between 62 and 79  # so are redelivered prices
+  - effects(pricing, twice) == 5
 show:
   - bills: processed(billing)
 ask:
-  - question: A service was killed and sent five prices a second time. My consumer writes the offset of each record into its database together with the work and leaves out offsets that stand there. How many prices does it work through twice?
+  - question: >-
+      An upstream service crashed and resent five prices. Your consumer stores each offset in its database together with
+      the result and skips stored offsets. Which prices does it process twice?
     variant: offsets
     answers:
-      - none, it knows what it has done: processed(billing) == 60
-      - those that were sent twice: processed(billing) between 61 and 69
-      - all of them, the whole topic was sent again: processed(billing) > 100
-    overlooked: A copy is a record of its own, with an offset of its own; only an id inside it says that it is the same.
-    next: Who has to choose that id, and when?
+      - none, it knows what it has processed: processed(billing) == 60
+      - the resent prices: processed(billing) between 61 and 69
+      - all of them, the whole topic was resent: processed(billing) > 100
+    overlooked: A duplicate is a separate record with its own offset. Only an ID inside the record identifies it.
+    next: Which service must choose that ID, and when?

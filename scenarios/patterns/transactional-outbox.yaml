@@ -1,10 +1,14 @@
-# The event is written into the database together with the row, and a relay sends it to Kafka: what can a crash still do?
+# What does the transactional outbox pattern guarantee if the relay crashes?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an outbox loses nothing and may send twice
+# keywords: transactional outbox, outbox pattern, outbox table, message relay, polling publisher
+# keywords: publish events reliably, dual write solution, Debezium outbox, microservices
+name: A transactional outbox loses no event but can send events twice
 about: |
-  A transactional outbox. The shop writes an order and its event in one transaction of its database; no crash parts them. A relay reads the outbox in the order of its
-  commits, sends the events, and notes how far it came when they are stored. It dies in between: its heir sends some of them again. Nothing is lost, and whoever
-  reads the events looks at their ids. The outbox stands here as a topic with one replica: what is committed, one after the other.
+  It guarantees at-least-once delivery. The shop writes an order and its event in one database transaction, so a crash
+  cannot separate them. A relay reads the outbox in commit order, sends the events and saves its position after Kafka
+  acknowledges them. If it crashes before it saves the position, it resends some events after the restart. No event is
+  lost, but consumers must deduplicate by event ID. This lesson models the outbox table as a topic with one replica,
+  which holds the events in commit order.
 duration: 90s
 topics:
   outbox: { replication.factor: 1 }
@@ -23,7 +27,7 @@ consumers:
   billing: { topics: [events], process: 1ms, commit: sync, config: { auto.offset.reset: earliest } }
 timeline:
   - wait: log_end(events-0) >= 100
-  - wait: lag(relay-group) > 2                     # some are sent, and the relay has not noted it
+  - wait: lag(relay-group) > 2  # events are sent, but the relay has not saved its position
   - { id: dies, crash: relay, for: 2s }
 variants:
   reads-by-id: { consumers.billing.deduplicate: id }
@@ -37,16 +41,19 @@ show:
   - events sent twice: effects(relay, twice)
   - orders billed: processed(billing)
 ask:
-  - question: A shop writes each order and its event into its database in one transaction; a relay sends the events to Kafka. The relay is killed and comes back. What do readers find?
+  - question: >-
+      A shop writes each order and its event to its database in one transaction. A relay sends the events to Kafka. The
+      relay crashes and restarts. What do consumers find in the topic?
     until: dies
     variant: reads-by-id
     answers:
-      - each event once, that is what an outbox is for: effects(relay, once) == 300
+      - each event once, that is the purpose of an outbox: effects(relay, once) == 300
       - some events are missing:
           - effects(relay, missing) > 0
           - effects(relay, twice) == 0
       - some events twice:
           - effects(relay, missing) == 0
           - effects(relay, twice) between 1 and 20
-    overlooked: An outbox binds the event to the row; sending it and noting that it was sent are still two steps.
-    next: How does a reader tell that it has seen an event before?
+    overlooked: >-
+      The outbox ties the event to the row. Sending the event and saving the position are still separate steps.
+    next: How does a consumer recognize an event that it has already processed?

@@ -1,9 +1,13 @@
-# Two services in a row, the second one exactly once: is the whole chain?
+# In a chain of two services, only the second is exactly-once. Is the chain exactly-once?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a chain keeps the promise of its weakest link
+# keywords: end-to-end exactly-once, chained services, upstream duplicates, exactly_once_v2, processing.guarantee
+# keywords: Kafka Streams, multi-stage pipeline, microservices
+name: A chain of services is exactly-once only if every service in it is
 about: |
-  Orders are priced, and what is priced is billed. The pricing dies with output written and no offset committed; the billing works in transactions throughout. It
-  bills exactly once whatever it is handed, also the prices that the first service has written twice. Exactly once from end to end needs it in each link.
+  No. The pricing service is at-least-once. It crashes after it writes its output and before it commits its offsets, so
+  it writes some prices twice. The billing service uses transactions and processes each input record exactly once. A
+  duplicate price is a separate record, so it gets its own bill. End-to-end exactly-once needs transactions and
+  isolation.level=read_committed in every service.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -38,12 +42,14 @@ expect:
       - effects(billing, once) == 60
       - delivered(books) == 60
 ask:
-  - question: Two services in a row, the second one exactly once. The first dies after it wrote its output and before it committed its offsets. What do the 60 orders come to?
+  - question: >-
+      Two services form a chain, and only the second is exactly-once. The first crashes after it writes its output and
+      before it commits its offsets. How many bills do 60 orders produce?
     until: dies
     variant: weak-link
     answers:
-      - 60 bills, the second service passes over copies: delivered(books) == 60
-      - fewer, what was under way is missing: delivered(books) < 60
-      - more than 60 bills: delivered(books) > 60
-    overlooked: Exactly once is said of each record that a service reads, and a copy is a record of its own.
-    next: What does each link need, so that it holds from end to end?
+      - 60, the second service skips duplicates: delivered(books) == 60
+      - fewer than 60, records in flight are lost: delivered(books) < 60
+      - more than 60: delivered(books) > 60
+    overlooked: Exactly-once applies to each record that a service reads, and a duplicate is a separate record.
+    next: What does each service need for end-to-end exactly-once?

@@ -1,9 +1,13 @@
-# One transaction in ten is aborted: who reads records that never were, and what do they cost?
+# Do consumers see the records of aborted transactions, and what does read_committed cost?
 # yaml-language-server: $schema=../scenario.schema.json
-name: aborted records are in the log; only read_committed passes them over
+# keywords: isolation.level, read_committed vs read_uncommitted, aborted transaction, dirty read, rollback
+# keywords: abortTransaction, transaction latency, abort marker, last stable offset
+name: Aborted records stay in the log, and only read_committed consumers skip them
 about: |
-  An abort removes nothing: records and their marker stay in the log and take offsets. A consumer with the default isolation.level is handed all of them,
-  at once. With read_committed it is handed none of the aborted ones, and the others when their transaction is over: later by its length.
+  By default they do. An abort deletes nothing: the records and the abort marker stay in the log and use offsets. A
+  consumer with the default isolation.level=read_uncommitted receives all records at once, including aborted ones. A
+  read_committed consumer filters out aborted records and receives the others only after their transaction commits. That
+  adds up to one transaction's duration to the latency: about 0.5 s on average for transactions of 1 s.
 duration: 60s
 topics:
   orders: { partitions: 1 }
@@ -20,15 +24,18 @@ expect:
   - end_to_end(hasty, p50) < 50ms
   - end_to_end(careful, p50) between 300ms and 800ms
   - skipped(careful) == 0
-  - log_end(orders-0) > in_log(shop)             # markers take offsets
+  - log_end(orders-0) > in_log(shop)  # transaction markers use offsets
+  - commit_wait(careful, mean) between 400ms and 600ms
 show:
-  - a record waits for its commit, on average: commit_wait(careful, mean)
-  - the whole way to such a reader: end_to_end(careful, mean)
-  - the same to a reader of all records: end_to_end(hasty, mean)
+  - mean wait for the transaction commit: commit_wait(careful, mean)
+  - mean end-to-end latency, read_committed: end_to_end(careful, mean)
+  - mean end-to-end latency, read_uncommitted: end_to_end(hasty, mean)
 ask:
-  - question: One transaction in ten is aborted. What does a consumer with default settings get of its records?
+  - question: >-
+      A producer aborts one transaction in ten. Which of the aborted records in the log does a consumer with default
+      settings receive?
     answers:
       - all of them: aborted_reads(hasty) > 0
-      - nothing, they were taken back: aborted_reads(hasty) == 0
-    overlooked: An abort removes nothing from the log; only isolation.level=read_committed passes over it.
+      - none, they were rolled back: aborted_reads(hasty) == 0
+    overlooked: An abort deletes nothing from the log. Only isolation.level=read_committed filters out aborted records.
     next: What does read_committed cost?

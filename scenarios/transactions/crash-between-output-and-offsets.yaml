@@ -1,10 +1,14 @@
-# All bills of a poll are written, their offsets are not: does it matter when exactly a service dies?
+# What happens if a service crashes after it writes its output but before it commits its offsets?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the worst moment is between the output and its offsets
+# keywords: crash before offset commit, consume-transform-produce, read-process-write, duplicate output
+# keywords: sendOffsetsToTransaction, atomic offset commit, failure window, at-least-once
+name: A crash between the output and the offset commit duplicates the whole batch
 about: |
-  The same service dies when the last bill of its third poll has just reached the log. With at_least_once all ten are billed twice: whoever writes first has
-  this window in every round, however short it is. With at_most_once the offsets of whatever is still in the producer's buffer are committed: those are never
-  billed. A transaction has neither window.
+  The service crashes just after the last bill of its third poll reaches the log. With at_least_once, all ten orders of
+  that poll are billed twice. A service that writes before it commits has this window in every poll, however short the
+  window is. With at_most_once, the offsets are already committed for bills that are still in the producer's buffer, so
+  those orders are never billed. A transaction commits output and offsets atomically (sendOffsetsToTransaction) and has
+  neither window.
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }
@@ -28,18 +32,22 @@ expect:
       - effects(biller, missing) == 0
   - at-most-once:
       - effects(biller, twice) == 0
-      - effects(biller, missing) <= 30            # as many polls as fit into linger.ms and an answer
+      - effects(biller, missing) <= 30  # the polls that fit into linger.ms plus one round trip
   - transactional:
       - effects(biller, once) == 60
       - effects(biller, twice) == 0
       - effects(biller, missing) == 0
+  - at-most-once: effects(biller, missing) >= 1
 ask:
-  - question: A service bills ten orders at a time and commits their offsets afterwards. It dies when the tenth bill is stored. How many orders are billed twice?
+  - question: >-
+      A service bills ten orders at a time and then commits their offsets. It crashes just after the tenth bill is
+      written. How many orders are billed twice?
     until: dies
     variant: at-least-once
     answers:
-      - none, all ten were done: effects(biller, twice) == 0
-      - one, that of the last bill: effects(biller, twice) == 1
+      - none, all ten were complete: effects(biller, twice) == 0
+      - one, the last order: effects(biller, twice) == 1
       - ten: effects(biller, twice) == 10
-    overlooked: Output and offsets are two steps, and a crash between them forgets that the work was done.
-    next: Can a shorter time between the two steps mend that?
+    overlooked: >-
+      The output and the offset commit are separate steps. After a crash between them, the whole batch is redelivered.
+    next: Does a shorter time between the two steps solve the problem?

@@ -1,10 +1,13 @@
-# Processing is exactly once, yet a customer got the same e-mail twice: how?
+# Processing is exactly-once, so why did a customer get the same email twice?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the invoice is written once, the e-mail goes out twice
+# keywords: exactly-once limits, side effects, external system, duplicate email, REST call in a transaction
+# keywords: idempotency key, scope of exactly-once, payment charged twice
+name: Exactly-once covers the invoice in Kafka but not the email
 about: |
-  A transaction holds what goes into Kafka: the invoice and the offset of the order. An e-mail, a call or a row in a database is not part of it. The application dies
-  after the e-mail and before the commit; its successor is handed the order again, as it must be, and writes again. Exactly once is true of the
-  invoice. What leaves Kafka must bear to be repeated: give it a key that the other side knows.
+  A transaction covers only writes to Kafka: here the invoice and the order's offset. An email, an API call or a
+  database row is not part of it. The application crashes after the email and before the commit. After the restart it
+  receives the order again, sends a second email and commits one invoice. Make external side effects idempotent, with a
+  key that the receiver checks.
 topics:
   orders: { assignment: [[1, 2, 3]] }
   invoices: { assignment: [[2, 3, 1]] }
@@ -31,23 +34,25 @@ timeline:
   - { commit: app, gets: ok }
   - wait: delivered(books) == 1
 expect:
-  - read(biller) == [order, order]              # an e-mail each time
+  - read(biller) == [order, order]  # one email per delivery
   - read(books) == [invoice]
   - committed(biller, orders-0) == 1
 show:
-  - e-mails: delivered(biller)
+  - emails: delivered(biller)
   - invoices: delivered(books)
 ask:
-  - question: An application sends an e-mail for an order, writes an invoice, and dies before its transaction is committed. It starts again. What is there in the end?
+  - question: >-
+      An application sends an email for an order, writes an invoice and crashes before it commits the transaction. Then
+      it restarts. What is the result?
     answers:
-      - two e-mails and an invoice:
+      - two emails and one invoice:
           - delivered(biller) == 2
           - delivered(books) == 1
-      - two e-mails and two invoices:
+      - two emails and two invoices:
           - delivered(biller) == 2
           - delivered(books) == 2
-      - an e-mail and an invoice, it is exactly once:
+      - one email and one invoice, because it is exactly-once:
           - delivered(biller) == 1
           - delivered(books) == 1
-    overlooked: A transaction holds what goes into Kafka; an e-mail is not part of it.
-    next: How do you keep the customer from getting both?
+    overlooked: A transaction covers only writes to Kafka. An email is not part of it.
+    next: How do you prevent the second email?

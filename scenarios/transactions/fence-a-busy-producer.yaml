@@ -1,11 +1,15 @@
-# An operator wants a transactional producer out and fences it. Is it gone?
+# An operator fences a running transactional producer. Does that stop it?
 # yaml-language-server: $schema=../scenario.schema.json
-name: a producer that is at work comes back from a fence, again and again
+# keywords: fenceProducers, force terminate transaction, InvalidProducerEpochException, transaction.version, KIP-890
+# keywords: producer epoch, ProducerFencedException, admin client, stop a producer
+name: With transaction.version 2, a busy producer can recover from repeated fencing
 about: |
-  A fence first aborts what is open and raises the epoch by one. The next send fails; the application aborts, as it should, and with transaction.version 2 (the
-  default since 4.0) it is given that new epoch: it is at work again before the operator's client asks for a second time. So it goes, about once a second, until a
-  commit meets the fence instead of a send, or the operator's client gives up after a minute. Before version 2 the first try throws the producer out. Who
-  wants it gone stops its process first.
+  Not reliably. Fencing first aborts the open transaction and increments the producer epoch. The next send fails, and
+  the application aborts. With transaction.version 2 (the default since Kafka 4.0), that abort gives it the new epoch,
+  so it usually opens a new transaction before the admin client retries. This repeats about once a second until the
+  admin client times out after a minute. It ends sooner if a retry finds no open transaction or the fence hits a commit
+  instead of a send. With version 1, the first attempt stops the producer. To remove a producer reliably, stop its
+  process first.
 duration: 2min
 topics:
   orders: { partitions: 1 }
@@ -25,16 +29,22 @@ expect:
   - skipped(careful) == 0
   - aborted_reads(careful) == 0
   - lost() == 0
+  - version-2: exceptions(p, InvalidProducerEpochException) < 90  # about one a second, for a minute at most
+  - version-2: last(exceptions(p, InvalidProducerEpochException)) < 83s
+  - version-2:
+      - any:
+          - exceptions(p, InvalidProducerEpochException) > 50
+          - client_state(p) == FATAL_ERROR
 show:
-  - thrown out after: elapsed(fence, client_state(p) == FATAL_ERROR)
-  - sends that fail: exceptions(p, InvalidProducerEpochException)
+  - time until the producer is fenced: elapsed(fence, client_state(p) == FATAL_ERROR)
+  - failed sends: exceptions(p, InvalidProducerEpochException)
 ask:
-  - question: transaction.version is 1. An operator fences a transactional producer that is at work. What becomes of it?
+  - question: transaction.version is 1. An operator fences a running transactional producer. What happens to it?
     until: fence
     variant: version-1
     answers:
-      - it works on, only new producers are refused: transaction_epoch(p) == 0
-      - it is thrown out within seconds: elapsed(fence, client_state(p) == FATAL_ERROR) < 2s
-      - it loses confirmed records: lost() > 0
-    overlooked: A fence raises the epoch, and the old one is refused from then on.
-    next: Why does it come back with transaction.version 2?
+      - it keeps working, only new producers are rejected: transaction_epoch(p) == 0
+      - it fails permanently within seconds: elapsed(fence, client_state(p) == FATAL_ERROR) < 2s
+      - it loses acknowledged records: lost() > 0
+    overlooked: Fencing increments the producer epoch, and brokers reject the old epoch from then on.
+    next: Why can the producer recover with transaction.version 2?

@@ -1,10 +1,13 @@
-# A transactional producer freezes for two minutes in the middle of its work: who else stands still, and for how long?
+# A transactional producer hangs for two minutes in an open transaction. Which consumers stall, and how long?
 # yaml-language-server: $schema=../scenario.schema.json
-name: one frozen producer, and every reader of committed records waits for a minute
+# keywords: transaction.timeout.ms, last stable offset, LSO, read_committed consumer stuck, open transaction
+# keywords: long-running transaction, producer GC pause, InvalidTxnStateException
+name: One frozen producer blocks all read_committed consumers of a partition for a minute
 about: |
-  Nothing behind the first record of an open transaction is handed out, not even the records of others. The coordinator gives the frozen producer up when
-  transaction.timeout.ms (a minute) is over and it looks, every ten seconds: 60 to 70 s. Who wants readers to wait less sets the time-out lower. Who
-  reads uncommitted records notices nothing.
+  All read_committed consumers of the partition stall. They read only up to the last stable offset (LSO), the first
+  offset of the oldest open transaction. Later records are withheld, even those that other producers have committed. The
+  transaction coordinator aborts the transaction after transaction.timeout.ms (60 s). It checks every 10 s, so the stall
+  lasts 60 to 70 s. A lower timeout shortens it. read_uncommitted consumers are not affected.
 duration: 4min
 topics:
   payments: { partitions: 1 }
@@ -22,21 +25,25 @@ variants:
 expect:
   - a-minute: gap(careful) between 58s and 71s
   - ten-seconds: gap(careful) between 8s and 21s
-  - client_state(frozen) == FATAL_ERROR         # it wakes, commits, and is refused
+  - client_state(frozen) == FATAL_ERROR  # it resumes, and its commit is rejected
   - gap(hasty) < 6s
   - skipped(careful) == 0
   - aborted_reads(careful) == 0
   - lost() == 0
 show:
-  - readers of committed records wait: gap(careful)
-  - readers of all records wait: gap(hasty)
+  - longest stall, read_committed: gap(careful)
+  - longest stall, read_uncommitted: gap(hasty)
 ask:
-  - question: A transactional producer freezes for two minutes in the middle of its work, another one goes on. What do readers of committed records get?
+  - question: >-
+      A transactional producer freezes for two minutes in an open transaction. Another producer keeps committing to the
+      same partition. What do read_committed consumers receive?
     until: freezes
     variant: a-minute
     answers:
-      - all that the other one commits: gap(careful) < 7s
+      - everything that the other producer commits: gap(careful) < 7s
       - nothing for about a minute: gap(careful) between 58s and 71s
-      - nothing until it wakes: gap(careful) > 110s
-    overlooked: Nothing behind the first record of an open transaction is handed out, whoever wrote it.
-    next: Which setting makes that shorter?
+      - nothing until the frozen producer resumes: gap(careful) > 110s
+    overlooked: >-
+      read_committed consumers stop at the first record of an open transaction, whichever producer wrote the later
+      records.
+    next: Which setting shortens the stall?

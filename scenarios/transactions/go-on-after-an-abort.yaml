@@ -1,9 +1,13 @@
-# A transaction fails and the application aborts it, as it should: why are ten records missing in its output?
+# My application aborts a failed transaction and keeps polling. Why are ten records missing in its output?
 # yaml-language-server: $schema=../scenario.schema.json
-name: an abort takes the output back, not the consumer's position
+# keywords: abortTransaction, seek after abort, rewind consumer, reset to committed offset, missing output
+# keywords: transaction error handling, consumer position, rollback, delivery.timeout.ms
+name: An abort rolls back the output but not the consumer's position
 about: |
-  The leader of the output stands still for longer than delivery.timeout.ms, so the transaction can only be aborted. Its records were read: poll() goes on behind
-  them, and the next commit passes over them for good. Whoever aborts has to seek back to the committed offsets, or to close the consumer and begin anew.
+  The leader of the output partition stalls for longer than delivery.timeout.ms, so the application must abort the
+  transaction. The abort does not rewind the consumer. poll() continues after the ten input records of that transaction,
+  and the next commit skips them permanently. After an abort, seek back to the committed offsets, or close the consumer
+  and create a new one.
 duration: 90s
 cluster: { brokers: 4 }
 topics:
@@ -33,8 +37,11 @@ expect:
   - goes-on:
       - effects(biller, missing) between 1 and 20
   - effects(biller, twice) == 0
+  - goes-on: effects(biller, missing) == 10
 ask:
-  - question: The transaction that bills ten orders fails. The application aborts it, as it should, and polls on. How often are these ten billed?
+  - question: >-
+      A transaction that bills ten orders fails. The application aborts it and keeps polling. How many times are these
+      ten orders billed?
     until: stands
     variant: goes-on
     answers:
@@ -43,5 +50,5 @@ ask:
           - effects(biller, missing) == 0
           - effects(biller, twice) == 0
       - twice: effects(biller, twice) > 0
-    overlooked: An abort takes back output and offsets, not the position from which the consumer reads on.
-    next: What has the application to do after an abort?
+    overlooked: An abort rolls back the output and the offset commit, but not the consumer's position.
+    next: What must the application do after an abort?

@@ -1,10 +1,14 @@
-# The idempotent producer is on by default: what does a transaction add?
+# What is the difference between an idempotent producer and a transactional producer?
 # yaml-language-server: $schema=../scenario.schema.json
-name: idempotence is about one record, a transaction about several
+# keywords: idempotence vs transactions, Kafka transactions, transactional.id, enable.idempotence, atomic writes
+# keywords: multiple partitions, all or nothing, when to use transactions, money transfer
+name: Idempotence deduplicates retries; a transaction makes several writes atomic
 about: |
-  Idempotence keeps a retry from being stored twice: both producers lose an answer here, and nothing comes twice. It knows nothing of records that belong
-  together. Each dies between the debit and the credit: the idempotent one leaves half a transfer for all to read, the transactional one nothing
-  that a reader of committed records is handed.
+  Idempotence (enable.idempotence, on by default) stops a retry from being written twice. Here the idempotent producer
+  loses two responses and retries twice, and the log has no duplicate. Idempotence does not group records. A transaction
+  (transactional.id) adds atomic writes across partitions. Both producers crash between a debit and its credit. The
+  idempotent producer leaves half a transfer that every consumer can read. The transactional producer's debit is
+  aborted, and read_committed consumers never receive it.
 topics:
   debits: { assignment: [[1, 2, 3]] }
   credits: { assignment: [[2, 3, 1]] }
@@ -25,16 +29,19 @@ timeline:
 expect:
   - retries() == 2
   - duplicated() == 0
-  - read(books) == [debit-1]                    # and no credit
+  - read(books) == [debit-1]  # and no credit
   - values(debits-0) == [debit-1, debit-2]
-  - open_transactions(debits-0) == 0            # its coordinator has aborted it
+  - open_transactions(debits-0) == 0  # the transaction coordinator has aborted it
+  - retries(idempotent) == 2
 show:
-  - half a transfer, for all to read: read(books)
+  - visible to read_committed consumers: read(books)
 ask:
-  - question: "Two producers write a debit and die before the credit: one is idempotent, the other in a transaction. What do readers of committed records get?"
+  - question: >-
+      Two producers each write a debit and crash before the credit. One is idempotent, and the other uses a transaction.
+      What do read_committed consumers receive?
     answers:
-      - nothing, both transfers are half done: read(books) == []
-      - the debit of the idempotent one: read(books) == [debit-1]
+      - nothing, both transfers are incomplete: read(books) == []
+      - the idempotent producer's debit: read(books) == [debit-1]
       - both debits: read(books) == [debit-1, debit-2]
-    overlooked: Idempotence is about one record; it knows nothing of records that belong together.
-    next: What becomes of the other debit?
+    overlooked: Idempotence only deduplicates retries. It does not make several records atomic.
+    next: What happens to the other debit?

@@ -1,10 +1,14 @@
-# A service reads orders, works and writes bills. It dies in the middle: which orders are billed twice, which never?
+# How do at-least-once, at-most-once and exactly-once differ when a service crashes in mid-batch?
 # yaml-language-server: $schema=../scenario.schema.json
-name: one crash in the middle of the work, and what three promises make of it
+# keywords: delivery semantics, exactly-once, at-least-once, at-most-once, delivery guarantees, EOS
+# keywords: consume-transform-produce, read-process-write
+name: After a crash, at-least-once repeats, at-most-once loses, exactly-once does neither
 about: |
-  Ten orders are in hand when the process dies; some of their bills are written. Offsets after the output (at_least_once): the heir does all ten again, so
-  some are billed twice. Offsets before the work (at_most_once): the heir goes on behind them, so the rest is never billed. Both in one transaction: what was
-  written of it is taken back, and all ten are billed once. No promise costs records by itself; it says which way a crash goes wrong.
+  The service crashes after it has billed part of a batch of ten orders. At-least-once commits offsets after the output.
+  The restarted service processes all ten again, so some are billed twice. At-most-once commits offsets before
+  processing. The restarted service starts after the batch, so the remaining orders are never billed. Exactly-once
+  commits output and offsets in one transaction. The partial output is aborted, and all ten are billed once. Without a
+  failure, all three give the same result. The delivery semantics decide only what a crash does.
 duration: 90s
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 60 } }, bills: { assignment: [[2, 3, 1]] } }
 pipelines:
@@ -17,7 +21,7 @@ pipelines:
 consumers:
   books: { assign: [bills-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
 timeline:
-  - wait: log_end(bills-0) >= 26                  # in the third ten, the markers of two transactions included
+  - wait: log_end(bills-0) >= 26  # within the third batch, even if two transaction markers use offsets
   - { id: dies, crash: biller, for: 2s }
 variants:
   at-least-once: { pipelines.biller.delivery: at_least_once }
@@ -36,16 +40,18 @@ expect:
       - delivered(books) == 60
       - aborted_reads(books) == 0
 ask:
-  - question: A service bills ten orders, one after the other, and commits their offsets afterwards. It dies in the middle of them. What becomes of the ten?
+  - question: >-
+      A service bills a batch of ten orders one by one and then commits their offsets. It crashes in the middle of the
+      batch. What happens to the ten orders?
     until: dies
     variant: at-least-once
     answers:
-      - each is billed once, its successor goes on where it stopped:
+      - each is billed once, the service resumes where it stopped:
           - effects(biller, twice) == 0
           - effects(biller, missing) == 0
       - all are billed, some of them twice:
           - effects(biller, twice) between 1 and 9
           - effects(biller, missing) == 0
-      - some are never billed, they were handed out already: effects(biller, missing) > 0
-    overlooked: The successor begins at the last commit, and whatever was written behind that is written again.
-    next: And if it commits first?
+      - some are never billed, because they were already delivered: effects(biller, missing) > 0
+    overlooked: The restarted service resumes from the last committed offset and writes all later output again.
+    next: What happens if the service commits first?

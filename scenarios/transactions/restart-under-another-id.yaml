@@ -1,10 +1,14 @@
-# A producer dies inside a transaction and is started again: how long do readers of committed records wait?
+# A producer crashes in a transaction and restarts. Does it need the same transactional.id?
 # yaml-language-server: $schema=../scenario.schema.json
-name: the heir of a dead producer needs its transactional.id, or readers stand still for a minute
+# keywords: stable transactional.id, random transactional.id, UUID, initTransactions, producer restart
+# keywords: read_committed consumer stuck, transaction.timeout.ms, transaction-id-prefix, last stable offset
+name: A restart with a new transactional.id blocks read_committed consumers for a minute
 about: |
-  An open transaction stops everybody who reads with read_committed: they see nothing behind its first record, not even what others committed.
-  A new process with the same transactional.id aborts it with its first call. With another id, as from a random suffix, nobody does: the
-  coordinator waits for transaction.timeout.ms (a minute) and looks only every ten seconds.
+  Yes. An open transaction blocks all read_committed consumers of its partitions. They see nothing after its first
+  record, not even records that other producers have committed. A new process with the same transactional.id aborts that
+  transaction in initTransactions(). With a different ID, for example one with a random suffix, the transaction stays
+  open. The transaction coordinator aborts it only after transaction.timeout.ms (60 s), and it checks every 10 s.
+  Consumers stall for 60 to 70 s.
 duration: 100s
 topics:
   payments: { partitions: 1 }
@@ -21,18 +25,22 @@ variants:
   another-id: { producers.heir.config: { transactional.id: shop-2 } }
 expect:
   - same-id: elapsed(dies, open_transactions(payments-0) == 0) between 2s and 2.5s
-  - same-id: gap(ledger) < 6s                   # the longest is its first rebalance
+  - same-id: gap(ledger) < 6s  # the longest gap is the group's first rebalance
   - another-id: gap(ledger) between 59s and 72s
   - aborted_reads(ledger) == 0
   - skipped(ledger) == 0
   - lost() == 0
 ask:
-  - question: A producer dies inside a transaction. Its successor starts 2 s later with another transactional.id. How long do readers of committed records wait?
+  - question: >-
+      A producer crashes in a transaction. Its replacement starts 2 s later with a different transactional.id. How long
+      do read_committed consumers stall?
     until: dies
     variant: another-id
     answers:
-      - for good: unread(ledger) > 0
-      - 2 s, until it is there: gap(ledger) < 7s
+      - forever: unread(ledger) > 0
+      - 2 s, until the replacement starts: gap(ledger) < 7s
       - about a minute: gap(ledger) between 59s and 72s
-    overlooked: Only the same transactional.id aborts what the old process had open; else transaction.timeout.ms does.
-    next: Why do generated ids with a random part hurt here?
+    overlooked: >-
+      Only a producer with the same transactional.id aborts the old transaction. Otherwise it stays open until
+      transaction.timeout.ms.
+    next: Why is a transactional.id with a random part a problem?

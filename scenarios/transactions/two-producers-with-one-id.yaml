@@ -1,10 +1,15 @@
-# Two instances of a service are deployed with the same transactional.id: what do they do to each other?
+# What happens if two instances of a service use the same transactional.id?
 # yaml-language-server: $schema=../scenario.schema.json
-name: two instances with one transactional.id hold each other up
+# keywords: duplicate transactional.id, unique transactional.id per instance, InvalidProducerEpochException
+# keywords: ProducerFencedException, initTransactions timeout, producer fencing, transaction.version, KIP-890
+name: Two busy instances with the same transactional.id block each other
 about: |
-  The id names one producer: when the second instance starts, the coordinator aborts what the first has open. With transaction.version 2 (the default since 4.0) the
-  first may abort and go on. One that sends without a pause has its next transaction in the way before the second asks again: one in ten fails, and the second does not
-  get to begin. One that sends a few records a second is thrown out, as everybody was before. Give each instance an id of its own, and the same one after a restart.
+  A transactional.id identifies one producer. When the second instance starts, the coordinator aborts the first one's
+  open transaction. With transaction.version 1, that fences the first instance. With version 2 (the default since Kafka
+  4.0), it can abort and continue. If it sends continuously, it opens a new transaction before each retry of the second.
+  One send in ten then fails, the first instance commits nothing more, and the second times out in initTransactions().
+  An instance that sends only a few records per second is fenced, as in version 1. Give each instance its own ID, and
+  keep that ID across restarts.
 duration: 100s
 topics:
   orders: { partitions: 1 }
@@ -17,27 +22,32 @@ variants:
   an-id-each: { producers.second.config: { transactional.id: shop-2 } }
 expect:
   - one-id: acked(second) == 0
-  - one-id: exceptions(second, TimeoutException) == 1          # initTransactions(), after max.block.ms
+  - one-id: exceptions(second, TimeoutException) == 1  # initTransactions(), after max.block.ms
   - one-id: failed(first) > 100
   - one-id-version-1: client_state(first) == FATAL_ERROR
   - one-id-version-1: last(acked(first)) between 18s and 22s
   - one-id-version-1: acked(second) > 7900
   - an-id-each: exceptions() == 0
   - lost() == 0
+  - one-id: failed(first) between 700 and 1200  # of about 8,000 sends after 20 s
+  - one-id: total(transaction_state(first) == CompleteCommit) < 250ms  # only the commits of the first 20 s
 show:
-  - records that failed: failed(first)
-  - the first is heard last at: last(acked(first))
-  - the second gets through: acked(second)
+  - failed records, first instance: failed(first)
+  - last acknowledgement, first instance: last(acked(first))
+  - acknowledged records, second instance: acked(second)
 ask:
-  - question: One instance of a service sends 100 records a second without a pause, and goes on after an error. A second one starts with the same transactional.id. What happens?
+  - question: >-
+      An instance of a service sends 100 records/s in transactions and continues after errors. A second instance starts
+      with the same transactional.id. What happens with the defaults of Kafka 4.3?
     variant: one-id
     answers:
-      - the first loses some transactions, the second never begins:
+      - the first one's transactions are aborted, and the second never starts:
           - acked(second) == 0
           - failed(first) > 100
-      - nothing, the id is only a name:
+      - nothing, the ID is only a name:
           - acked(second) > 0
           - failed(first) == 0
-      - the second throws the first out and goes on: acked(second) > 7000
-    overlooked: The newcomer has the other's transaction aborted; but the other begins the next one at once, and is in the way again.
-    next: How do you name ten instances?
+      - the second fences the first and takes over: acked(second) > 7000
+    overlooked: >-
+      The second instance aborts the first one's transaction, but the first opens a new one before the second retries.
+    next: How do you choose the IDs for ten instances?

@@ -1,10 +1,13 @@
-# All or nothing, says the transaction: what is left of that when min.insync.replicas is 1?
+# Is a transaction still atomic if min.insync.replicas is 1?
 # yaml-language-server: $schema=../scenario.schema.json
-name: half of a committed transaction is gone
+# keywords: transaction durability, partial transaction, min.insync.replicas=1, atomicity, committed transaction lost
+# keywords: torn transaction, exactly-once and replication
+name: With min.insync.replicas=1, half of a committed transaction can be lost
 about: |
-  A transaction decides what readers see. What is stored is up to each partition: the leader of the debits is the only one in sync, acknowledges alone and
-  loses power before the record is on its disk. The credit stays, the debit is gone, and the coordinator says committed. With a minimum of 2 the debit is
-  refused while its leader is alone, and the transaction cannot be committed.
+  Not always. A transaction controls visibility, and durability depends on each partition's replication. The leader of
+  the debits is the only in-sync replica. It acknowledges the debit and loses power before it flushes. The debit is
+  lost, the credit remains, and the coordinator reports a commit. With min.insync.replicas=2, the leader rejects the
+  debit (NOT_ENOUGH_REPLICAS), and the transaction cannot commit.
 topics:
   debits: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } }
   credits: { assignment: [[2, 3, 1]] }
@@ -34,16 +37,19 @@ expect:
   - minimum-1: read(auditor) == [credit]
   - minimum-1: torn_transactions() == 1
   - minimum-2: read(auditor) == []
+  - minimum-2: transaction_state(bank) == CompleteAbort
 show:
-  - an auditor finds: read(auditor)
-  - the coordinator says: transaction_state(bank)
+  - records that the auditor reads: read(auditor)
+  - transaction state at the coordinator: transaction_state(bank)
 ask:
-  - question: A transaction over two partitions is committed, with min.insync.replicas=1. The leader that is alone in sync loses power. What do readers find?
+  - question: >-
+      A transaction across two partitions commits with min.insync.replicas=1. One leader is the only in-sync replica of
+      its partition and loses power. What do read_committed consumers find?
     until: decides
     variant: minimum-1
     answers:
-      - both records, it was committed: count(read(auditor)) == 2
-      - neither, all or nothing: read(auditor) == []
-      - one of the two: read(auditor) == [credit]
-    overlooked: A transaction decides what readers see; what is stored is up to the replicas of each partition.
-    next: And with a minimum of 2?
+      - both records, the transaction was committed: count(read(auditor)) == 2
+      - neither record, a transaction is atomic: read(auditor) == []
+      - one of the two records: read(auditor) == [credit]
+    overlooked: A transaction controls only visibility. Durability depends on the replicas of each partition.
+    next: What happens with min.insync.replicas=2?
