@@ -4,6 +4,7 @@ kafkasim_precompiled_header(world <filesystem> <sstream> [["sim/view.hpp"]] [["s
 add_subdirectory(kernel)
 add_subdirectory(scenario)
 add_subdirectory(text)
+add_subdirectory(search)
 add_subdirectory(net)
 add_subdirectory(disk)
 add_subdirectory(check)

@@ -9,7 +9,7 @@ namespace kafkasim::core {
 namespace {
 
 // From the first registration attempt to running fetchers on a restarted broker: replaying the metadata log and opening
-// the logs (README-crash fact 10).
+// the logs.
 constexpr Duration kLoadTime = 600ms;
 constexpr Duration kMetadataFetchWait = 500ms;
 constexpr TimerKey kLoadTimer{TimerKind::startup, 0};

@@ -51,7 +51,7 @@ class RabbitQueue {
 
   /// Its node is gone, and all consumers with it. A quorum queue has its messages on other machines. A classic one
   /// loses what came at `written_until` or later, which is what the system had not written back when the power failed;
-  /// kNever: only the process died (RQ-4).
+  /// kNever: only the process died (RQ-3, RQ-4).
   std::vector<Message> fall(Instant written_until);
 
   std::int64_t ready() const { return static_cast<std::int64_t>(ready_.size() + returned_.size()); }

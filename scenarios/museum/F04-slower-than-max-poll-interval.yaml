@@ -1,7 +1,7 @@
 # What happens if processing one batch takes longer than max.poll.interval.ms?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: max.poll.interval.ms, CommitFailedException, rebalance loop, consumer poll timeout has expired
-# keywords: consumer kicked out of group, same batch reprocessed forever, max.poll.records too high
+# keywords: consumer kicked out of group, same batch reprocessed forever, max.poll.records too high, rebalance storm
 name: A batch that takes longer than max.poll.interval.ms is reprocessed forever
 about: |
   The group never commits it. 500 records at 0.7 s each take 350 s, and max.poll.interval.ms is 300 s. After 300 s the

@@ -47,6 +47,15 @@ void LatencyHistogram::count_down(std::int64_t value, const std::int64_t last, c
   }
 }
 
+void LatencyHistogram::merge(const LatencyHistogram& other) {
+  if (other.count_ == 0) return;
+  other.counts_.each([this](std::size_t bucket, std::int64_t count) {
+    counts_.page(bucket / PagedCounts::kPage)[bucket % PagedCounts::kPage] += count;
+    return true;
+  });
+  note(other.count_, other.min_, other.max_, other.sum_);
+}
+
 Duration LatencyHistogram::mean() const {
   return count_ == 0 ? Duration{} : Duration{static_cast<std::int64_t>(sum_ / static_cast<Wide>(count_))};
 }

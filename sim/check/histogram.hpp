@@ -51,6 +51,8 @@ class LatencyHistogram {
   }
   /// `count` values first, first - spacing, ...: records handed over at equal distances and answered together.
   void add_run(Duration first, Duration spacing, std::int64_t count);
+  /// Adds all values of another histogram.
+  void merge(const LatencyHistogram& other);
 
   std::int64_t count() const { return count_; }
   Duration min() const { return count_ == 0 ? Duration{} : Duration{min_}; }

@@ -1,7 +1,8 @@
 kafkasim_module(cli PCH world
-  DEPENDS import plot why explore
+  DEPENDS import plot search why explore
   USES CLI11::CLI11
-  SOURCES assign_command.cpp check_command.cpp compare_command.cpp cost_meter.cpp drill_command.cpp drill_text.cpp
+  SOURCES assign_command.cpp check_command.cpp command_help.cpp compare_command.cpp cost_meter.cpp drill_command.cpp
+    drill_text.cpp
     explore_command.cpp import_command.cpp interrupt.cpp kept_run.cpp lessons.cpp list_command.cpp load.cpp
     page_output.cpp plot_command.cpp progress.cpp report_command.cpp run_command.cpp run_output.cpp shell_text.cpp
     shipped.cpp situation.cpp why_command.cpp

@@ -13,8 +13,8 @@
 #include <iostream>
 #include <new>
 
+#include "sim/cli/command_help.hpp"
 #include "sim/kernel/trace.hpp"
-#include "sim/measure/names.hpp"
 #include "sim/report/version.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/option_table.hpp"
@@ -59,8 +59,7 @@ Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
 }
 
 constexpr std::uint64_t kMostSeeds = 1'000'000;
-constexpr const char* kCures =
-    "Try single changes for whatever went wrong, and show on the page what would have saved it";
+constexpr std::uint64_t kMostWhySeeds = 1000;
 
 // As in a scenario file: digits without a sign, and none that would mean another base elsewhere.
 std::optional<std::uint64_t> whole_number(std::string_view text) {
@@ -72,17 +71,22 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
 }
 
 std::string check_number(const std::string& text) {
-  return whole_number(text) ? "" : "'" + text + "' is no whole number from 0 on, such as 7";
+  return whole_number(text) ? "" : "'" + text + "' is not a whole number from 0 to 2^64 - 1";
 }
 
-// "1..50"
+// "1..50", or "50" for the same.
 std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range(const std::string& text) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string::npos) return std::nullopt;
-  const auto first = whole_number(std::string_view{text}.substr(0, dots));
-  const auto last = whole_number(std::string_view{text}.substr(dots + 2));
+  const auto first = dots == std::string::npos ? 1 : whole_number(std::string_view{text}.substr(0, dots));
+  const auto last = whole_number(std::string_view{text}.substr(dots == std::string::npos ? 0 : dots + 2));
   if (!first || !last || *first > *last) return std::nullopt;
   return std::pair{*first, *last};
+}
+
+std::string check_seeds(const std::string& text, std::uint64_t most) {
+  const auto range = seed_range(text);
+  if (!range) return "'" + text + "' is neither a count such as 50 nor a range such as 1..50";
+  return range->second - range->first < most ? "" : "'" + text + "' is more than " + std::to_string(most) + " seeds";
 }
 
 struct Arguments {
@@ -96,161 +100,188 @@ struct Arguments {
   DrillOptions drill;
   std::string left, right;  // of compare
   std::string seeds;
+  bool all_hits = false;
 };
 
-void describe_run(CLI::App& app, Arguments& arguments) {
-  CLI::App* run = app.add_subcommand("run", "Run scenarios and give the verdict");
-  RunOptions& options = arguments.run;
-  run->add_option("FILE", options.files, "Scenario files; or a directory written by --out, to run the same again")
-      ->required();
-  CLI::Option* seed = run->add_option("--seed", options.seed, "Seed of the run; outranks the file");
-  seed->check([](const std::string& text) -> std::string {
-    return seed_range(text + ".." + text) ? "" : "'" + text + "' is no seed: a whole number from 0 to 2^64 - 1";
-  });
-  run->add_option("--seeds", arguments.seeds, "A..B: once for each seed; every expectation must hold for every one")
-      ->excludes(seed)
-      ->check([](const std::string& text) -> std::string {
-        const auto range = seed_range(text);
-        if (!range) return "'" + text + "' is no range such as 1..50";
-        return range->second - range->first < kMostSeeds ? "" : "'" + text + "' is more than a million seeds";
-      });
-  run->add_option("--jobs", options.jobs, "Threads for variants and --seeds; the results are the same for any number")
+constexpr const char* kOneScenario = "A scenario file, the name of a lesson, or a result directory.";
+constexpr const char* kResultDirectory = "A result directory, written by `kafkasim run --out`.";
+constexpr const char* kWhatIf =
+    "Rerun with one change at a time, and show in the report which changes prevent a problem.";
+
+// An option that takes one value. `value` is its placeholder in the help.
+template <class Target>
+CLI::Option* add(CLI::App& command, const char* names, const char* value, Target& target, const char* text) {
+  return command.add_option(names, target, text)->option_text(value)->allow_extra_args(false);
+}
+
+CLI::Option* add_seed(CLI::App& command, std::optional<std::uint64_t>& seed) {
+  return add(command, "--seed", "N", seed, "The random seed. It overrides the scenario's `seed`.")->check(check_number);
+}
+
+void add_sets(CLI::App& command, std::vector<std::string>& sets) {
+  add(command, "--set", "PATH=VALUE", sets,
+      "Change one value of the scenario, as in `producers.checkout.config.acks=1`. You can repeat this option.");
+}
+
+void add_jobs(CLI::App& command, std::size_t& jobs) {
+  add(command, "--jobs", "N", jobs, "The number of threads (default: all cores). It does not change the results.")
       ->check(check_number)
       ->check(CLI::Range(1, 1024));
-  run->add_option("--set", options.sets, "PATH=VALUE, e.g. producers.checkout.config.acks=1; may be repeated")
-      ->allow_extra_args(false);
-  CLI::Option* json = run->add_flag("--json", options.json, "The result document on standard output, and nothing else");
-  run->add_flag("--quiet", options.quiet, "One line per run, and the expectations that fail")->excludes(json);
-  run->add_flag("--stats", options.stats,
-                "What each run cost: events by kind, time per event, memory; on standard error")
-      ->excludes("--seeds");
-  run->add_option("--story", options.story, "all: lesser events too")->check(CLI::IsMember({"short", "all"}));
-  run->add_option("--figures", options.figures, "all: not only those that differ or matter")
+}
+
+void describe_run(CLI::App& run, Arguments& arguments) {
+  RunOptions& options = arguments.run;
+  run.add_option("FILE", options.files, "Scenario files or names of lessons. A result directory repeats its run.")
+      ->required();
+  add(run, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
+  add_sets(run, options.sets);
+  CLI::Option* seed = add_seed(run, options.seed);
+  add(run, "--seeds", "N|A..B", arguments.seeds,
+      "Run once with each random seed from 1 to N, or from A to B. Every expectation must hold for every seed.")
+      ->excludes(seed)
+      ->check([](const std::string& text) { return check_seeds(text, kMostSeeds); });
+  add(run, "--events,--story", "short|all", options.story, "With `all`, the summary also shows minor events.")
+      ->check(CLI::IsMember({"short", "all"}));
+  add(run, "--metrics,--figures", "few|all", options.figures, "With `all`, the summary shows all its metrics.")
       ->check(CLI::IsMember({"few", "all"}));
-  run->add_option("--out", options.out,
-                  "Directory for result, events, series, latencies and the scenario; only what kafkasim wrote there "
-                  "before is replaced");
-  run->add_option("--report", options.report, "File for a page (HTML) on which the run can be seen")
+  CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
+  run.add_flag("--quiet", options.quiet, "Print one line per run, and the expectations that fail.")->excludes(json);
+  add(run, "--out", "DIR", options.out,
+      "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
+      "wrote there before are replaced.");
+  add(run, "--report", "FILE", options.report, "Write the HTML report to this file.")->excludes("--seeds");
+  run.add_flag("--what-if,--cures", options.cures, kWhatIf)->needs("--report");
+  add_jobs(run, options.jobs);
+  run.add_flag("--stats", options.stats, "Print the events, CPU time and memory of each run on standard error.")
       ->excludes("--seeds");
-  run->add_flag("--cures", options.cures, kCures)->needs("--report");
-  run->add_option("--log", options.log, "Log on standard error")
+  add(run, "--log", "LEVEL", options.log, "Log on standard error: trace, debug, info, warn, error or off.")
       ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}));
 }
 
-void describe_why(CLI::App& app, Arguments& arguments) {
+void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   WhyOptions& options = arguments.why;
-  CLI::App* why = app.add_subcommand("why", "Say why something went wrong, and try what would have prevented it");
-  CLI::App* state = app.add_subcommand("state", "Show what is true at an instant, and who believes what");
-  for (CLI::App* command : {why, state}) {
-    command->add_option("FILE", options.file, "Scenario file, or a directory written by run --out")->required();
-    command->add_option("--variant", options.variant, "One of the file's variants");
-    command->add_option("--seed", options.seed, "Seed of the run; outranks the file")->check(check_number);
-    command->add_option("--set", options.sets, "PATH=VALUE; may be repeated")->allow_extra_args(false);
-    command->add_flag("--json", options.json, "As a JSON document");
+  for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
+  why.add_option("SUBJECT", options.subject,
+                 "What to explain: lost, failed, uncertain, removed, skipped, reordered, duplicated, outage, pause, "
+                 "lag or latency. "
+                 "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
+                 "select a record.");
+  add(why, "--of", "NAME", options.of, "The affected producer or consumer group.");
+  add(why, "--seeds", "N|A..B", arguments.seeds,
+      "Confirm each fix with N more random seeds that show the problem (default: 4), or with those from A to B.")
+      ->check([](const std::string& text) { return text == "0" ? "" : check_seeds(text, kMostWhySeeds); });
+  add_jobs(why, options.jobs);
+  add(state, "--at", "TIME", options.at, "The simulated time, such as 14.3s.")->required();
+  add(state, "--group", "NAME", options.group, "Print what `kafka-consumer-groups --describe` would print.");
+  for (CLI::App* command : {&why, &state}) {
+    add(*command, "--variant", "NAME", options.variant, "Use this variant.");
+    add_sets(*command, options.sets);
+    add_seed(*command, options.seed);
+    command->add_flag("--json", options.json, "Print JSON.");
   }
-  why->add_option(
-      "SUBJECT", options.subject,
-      "lost, failed, skipped, reordered, duplicated, outage, pause, lag, latency; outage:2 is the second one; "
-      "a number is an expectation; orders-0@42 or checkout#4711 a record. Without it: the worst");
-  why->add_option("--of", options.of, "Producer or group that suffered");
-  why->add_option("--seeds", options.seeds, "Further seeds with which a change must help, too")
-      ->check(check_number)
-      ->check(CLI::Range(0, 1000));
-  why->add_option("--jobs", options.jobs, "Threads; the answer is the same for any number")
-      ->check(check_number)
-      ->check(CLI::Range(1, 1024));
-  state->add_option("--at", options.at, "Simulated time, such as 14.3s")->required();
-  state->add_option("--group", options.group, "The tables that kafka-consumer-groups --describe prints of it then");
 }
 
-void describe_explore(CLI::App& app, ExploreOptions& options) {
-  CLI::App* explore =
-      app.add_subcommand("explore", "Crash each machine at every step of a pipeline's work: what is lost or repeated?");
-  explore->add_option("FILE", options.file, "Scenario file, or a directory written by run --out")->required();
-  explore->add_option("--crash", options.crash, "PIPELINE or consumer group whose work is interrupted")->required();
-  explore->add_option("--variant", options.variant, "One of the file's variants; without it, each of them");
-  explore->add_option("--seed", options.seed, "Seed of the runs; outranks the file")->check(check_number);
-  explore->add_option("--set", options.sets, "PATH=VALUE; may be repeated")->allow_extra_args(false);
-  explore->add_option("--jobs", options.jobs, "Threads; the answer is the same for any number")
-      ->check(check_number)
-      ->check(CLI::Range(1, 1024));
-  explore->add_option("--out", options.out,
-                      "Directory for a scenario file of each crash that does harm; only what kafkasim wrote there "
-                      "before is replaced");
-  explore->add_flag("--json", options.json, "As a JSON document, scenarios included");
+void describe_explore(CLI::App& explore, ExploreOptions& options) {
+  explore.add_option("FILE", options.file, kOneScenario)->required();
+  add(explore, "--crash", "NAME", options.crash, "The pipeline or consumer group to test.")->required();
+  add(explore, "--variant", "NAME", options.variant, "Test only this variant.");
+  add_sets(explore, options.sets);
+  add_seed(explore, options.seed);
+  add_jobs(explore, options.jobs);
+  add(explore, "--out", "DIR", options.out,
+      "Write a scenario file for each harmful crash to this directory. Only files that kafkasim wrote there before are "
+      "replaced.");
+  explore.add_flag("--json", options.json, "Print JSON, with those scenario files.");
 }
 
-void describe_others(CLI::App& app, Arguments& arguments) {
-  CLI::App* check = app.add_subcommand("check", "Read scenarios and show every mistake, without running them");
-  check->add_option("FILE", arguments.check_files, "Scenario files")->required();
-  check->add_option("--set", arguments.check_sets, "PATH=VALUE; may be repeated")->allow_extra_args(false);
-  CLI::App* list = app.add_subcommand("list", "Scenarios that come with the program, by the question they answer");
-  list->add_option("WORD", arguments.words, "Only those in which all these words stand");
-  CLI::App* drill =
-      app.add_subcommand("drill", "Bet on what a cluster will do, then see it: questions as in an interview");
-  drill->add_option("WORD", arguments.drill.words, "Only lessons in which all these words stand; or scenario files");
-  drill->add_flag("--list", arguments.drill.list, "The questions alone");
-  drill->add_option("--from", arguments.drill.from, "Number of the question to begin with")
-      ->check(check_number)
-      ->check(CLI::Range(1, 100'000));
-  drill->add_option("--seed", arguments.drill.seed, "Seed of the runs")->check(check_number);
-  CLI::App* importing = app.add_subcommand("import", "Make a scenario of files that a real cluster has");
-  importing
-      ->add_option(
-          "FILE", arguments.import_files,
-          "Kafka's properties files, docker-compose.yml, Strimzi resources, Spring's application.yml or .properties")
+void describe_drill(CLI::App& drill, DrillOptions& options) {
+  drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
+  drill.add_flag("--list", options.list, "Only list the questions.");
+  add(drill, "--from", "N", options.from, "Start with question N.")->check(check_number)->check(CLI::Range(1, 100'000));
+  add_seed(drill, options.seed);
+}
+
+void describe_assign(CLI::App& assign, AssignOptions& options) {
+  assign.add_option("ASSIGNOR", options.assignor, "range, roundrobin, sticky or cooperative-sticky.")->required();
+  add(assign, "--topic", "NAME:COUNT", options.topics, "A topic and its partition count. You can repeat each option.")
       ->required();
-  app.add_subcommand("schema", "JSON Schema of scenario files, for editors");
-  app.add_subcommand("names", "Measured names for expect, when and wait, as a Markdown table");
-  CLI::App* plot = app.add_subcommand("plot", "Draw the plots of a result directory (SVG and PNG, with gnuplot)");
-  plot->add_option("DIR", arguments.plot_directory, "Directory written by run --out")->required();
-  CLI::App* report =
-      app.add_subcommand("report", "Write the page of a result directory: one HTML file, for offline use");
-  report->add_option("DIR", arguments.report.directory, "Directory written by run --out")->required();
-  report->add_flag("--live", arguments.report.live,
-                   "With the engine: the scenario can be changed and run again in the page");
-  report->add_flag("--cures", arguments.report.cures, kCures);
-  CLI::App* compare = app.add_subcommand("compare", "Show the first event where two results part, and what led to it");
-  compare->add_option("DIR1", arguments.left, "Directory written by run --out")->required();
-  compare->add_option("DIR2", arguments.right, "Another one")->required();
-  CLI::App* assign = app.add_subcommand("assign", "Show what a partition assignor gives to which member");
-  assign->add_option("ASSIGNOR", arguments.assign.assignor, "range, roundrobin, sticky or cooperative-sticky")
+  add(assign, "--member", "NAME", options.members, "A member. `NAME:orders+payments` subscribes to these topics only.")
       ->required();
-  assign->add_option("--topic", arguments.assign.topics, "NAME:PARTITIONS; may be repeated")
-      ->required()
-      ->allow_extra_args(false);
-  assign
-      ->add_option("--member", arguments.assign.members,
-                   "NAME, or NAME:TOPIC+TOPIC for what it subscribes to; may be repeated")
-      ->required()
-      ->allow_extra_args(false);
-  assign
-      ->add_option("--owned", arguments.assign.owned,
-                   "NAME=TOPIC-0+TOPIC-1: what a member has already (NAME=...@3: since generation 3); may be repeated")
-      ->allow_extra_args(false);
-  assign
-      ->add_option("--join", arguments.assign.joining,
-                   "A member, as with --member, that joins when the others have their partitions; may be repeated")
-      ->allow_extra_args(false);
-  assign->add_option("--leave", arguments.assign.leaving, "NAME of a member that leaves then; may be repeated")
-      ->allow_extra_args(false);
+  add(assign, "--owned", "NAME=LIST", options.owned,
+      "The partitions that a member owns already, as in `a=orders-0+orders-1`. Append `@3` for generation 3.");
+  add(assign, "--join", "NAME", options.joining, "A member that joins after the first assignment, as for `--member`.");
+  add(assign, "--leave", "NAME", options.leaving, "A member that leaves after the first assignment.");
+}
+
+void describe(CLI::App& app, Arguments& arguments) {
+  app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
+  app.require_subcommand(1);
+  for (const CommandText& text : command_texts()) app.add_subcommand(std::string{text.name});
+  const auto command = [&app](const char* name) -> CLI::App& { return *app.get_subcommand(name); };
+  describe_run(command("run"), arguments);
+  describe_why(command("why"), command("state"), arguments);
+  describe_explore(command("explore"), arguments.explore);
+  describe_drill(command("drill"), arguments.drill);
+  describe_assign(command("assign"), arguments.assign);
+  command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
+  add_sets(command("check"), arguments.check_sets);
+  command("list").add_option("WORD", arguments.words, "Search words, or the name of a lesson or folder.");
+  command("list").add_flag("--all", arguments.all_hits, "Show all hits instead of the best ten.");
+  command("import").add_option("FILE", arguments.import_files, "Configuration files of one system.")->required();
+  command("metrics").alias("names")->add_option("WORD", arguments.words, "List only metrics that mention these words.");
+  command("plot").add_option("DIR", arguments.plot_directory, kResultDirectory)->required();
+  command("report").add_option("DIR", arguments.report.directory, kResultDirectory)->required();
+  command("report").add_flag("--live", arguments.report.live,
+                             "Include the simulator, so that you can change and rerun the scenario in the browser.");
+  command("report").add_flag("--what-if,--cures", arguments.report.cures, kWhatIf);
+  command("compare").add_option("DIR1", arguments.left, kResultDirectory)->required();
+  command("compare").add_option("DIR2", arguments.right, "Another result directory.")->required();
+}
+
+CommandHelp help_of(const CLI::App& command) {
+  CommandHelp help;
+  help.text = &*std::ranges::find(command_texts(), command.get_name(), &CommandText::name);
+  help.usage = "kafkasim " + command.get_name();
+  bool has_options = false;
+  for (const CLI::Option* option : command.get_options()) {
+    if (option == command.get_help_ptr()) continue;
+    OptionHelp row{option->get_name(), option->get_description()};
+    if (option->get_positional() && option->get_items_expected_max() > 1) row.names += "...";
+    if (!option->get_option_text().empty()) row.names += " " + option->get_option_text();
+    if (option->get_lnames().size() > 1) row.text += " `--" + option->get_lnames().back() + "` is an alias.";
+    if (option->get_required() || option->get_positional())
+      help.usage += option->get_required() ? " " + row.names : " [" + row.names + "]";
+    else
+      has_options = true;
+    help.options.push_back(std::move(row));
+  }
+  if (has_options) help.usage += " [OPTIONS]";
+  return help;
+}
+
+void take_seeds(Arguments& arguments) {
+  if (arguments.seeds.empty()) return;
+  const auto range = arguments.run.seeds = seed_range(arguments.seeds);
+  arguments.why.seeds = range ? range->second - range->first + 1 : 0;
+  if (arguments.seeds.find("..") != std::string::npos) arguments.why.seed_range = range;
 }
 
 int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal) {
-  if (!arguments.seeds.empty()) arguments.run.seeds = seed_range(arguments.seeds);
+  take_seeds(arguments);
   if (app.got_subcommand("run")) return run_command(arguments.run, terminal);
   if (app.got_subcommand("why")) return why_command(arguments.why, terminal);
   if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
   if (app.got_subcommand("explore")) return explore_command(arguments.explore, terminal);
   if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
-  if (app.got_subcommand("list")) return list_command(arguments.words, terminal);
+  if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
+  if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);
   if (app.got_subcommand("drill")) return drill_command(arguments.drill, terminal);
   if (app.got_subcommand("import")) return import_command(arguments.import_files, terminal);
   if (app.got_subcommand("plot")) return plot_command(arguments.plot_directory, terminal);
   if (app.got_subcommand("report")) return report_command(arguments.report, terminal);
   if (app.got_subcommand("compare")) return compare_command(arguments.left, arguments.right, terminal);
   if (app.got_subcommand("assign")) return assign_command(arguments.assign, terminal);
-  terminal.out << (app.got_subcommand("schema") ? schema() : names_markdown());
+  terminal.out << schema();
   return exit_code::holds;
 }
 
@@ -261,7 +292,7 @@ std::string unknown_command(const CLI::App& app, int argc, const char* const* ar
   std::vector<std::string> known;
   for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
     known.push_back(command->get_name());
-  if (std::find(known.begin(), known.end(), word) != known.end()) return {};
+  if (std::find(known.begin(), known.end(), word) != known.end() || word == "names") return {};
   std::error_code error;
   const bool file = std::filesystem::exists(word, error);
   return "unknown command '" + word + "'" + (file ? "; did you mean 'kafkasim run " + word + "'?" : hint(word, known));
@@ -270,26 +301,25 @@ std::string unknown_command(const CLI::App& app, int argc, const char* const* ar
 }  // namespace
 
 constexpr const char* kGreeting =
-    "kafkasim simulates an Apache Kafka cluster: what is lost, duplicated, delayed or unavailable, and why.\n\n"
-    "  kafkasim run acks-and-a-leader-crash    a first verdict\n"
-    "  kafkasim list consumer crash            scenarios about what you have in mind\n"
-    "  kafkasim drill                          bet on what a cluster will do, then see it\n"
-    "  kafkasim --help                         all commands\n";
+    "kafkasim simulates an Apache Kafka cluster under faults.\n\n"
+    "  kafkasim run acks-and-a-leader-crash    Run a first lesson\n"
+    "  kafkasim list consumer crash            Search the lessons\n"
+    "  kafkasim drill                          Practise with interview questions\n"
+    "  kafkasim --help                         List all commands\n";
+
+std::vector<CommandHelp> command_help() {
+  CLI::App app;
+  Arguments arguments;
+  describe(app, arguments);
+  std::vector<CommandHelp> help;
+  for (const CommandText& text : command_texts()) help.push_back(help_of(*app.get_subcommand(std::string{text.name})));
+  return help;
+}
 
 int run_command_line(int argc, const char* const* argv, std::ostream& out, std::ostream& err, std::istream* in) {
-  CLI::App app{"Simulates an Apache Kafka cluster: what was lost, duplicated, delayed or unavailable, and why.",
-               "kafkasim"};
-  app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
-  app.require_subcommand(1);
-  app.footer(
-      "Exit: 0 all expectations hold (compare: the same; drill: all bets were right; explore: no crash does harm), 1 "
-      "one fails, 2 usage or scenario "
-      "error, 3 broken invariant, 130 interrupted.");
+  CLI::App app{"", "kafkasim"};
   Arguments arguments;
-  describe_run(app, arguments);
-  describe_why(app, arguments);
-  describe_explore(app, arguments.explore);
-  describe_others(app, arguments);
+  describe(app, arguments);
   if (argc > 1 && argv[1] == std::string_view{"help"}) {  // "help why" is "why --help"
     std::vector<const char*> words{argv[0]};
     if (argc > 2) words.push_back(argv[2]);
@@ -315,6 +345,11 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     out.flush();
     if (!out) throw OutputError{"cannot write the results to standard output"};
     return code;
+  } catch (const CLI::CallForHelp&) {
+    const auto width = static_cast<std::size_t>(columns(out, STDOUT_FILENO, kColumns));
+    const std::vector<CLI::App*> commands = app.get_subcommands();
+    out << (commands.empty() ? program_help_text(width) : command_help_text(help_of(*commands.front()), width));
+    return exit_code::holds;
   } catch (const CLI::ParseError& error) {
     return app.exit(error, out, err) == 0 ? exit_code::holds : exit_code::usage;
   } catch (const OutputError& error) {

@@ -37,6 +37,7 @@ struct Terminal {
 
 struct RunOptions {
   std::vector<std::string> files;
+  std::vector<std::string> variants;  // empty: all
   std::vector<std::string> sets;
   std::optional<std::uint64_t> seed;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
@@ -70,6 +71,7 @@ struct WhyOptions {
   std::vector<std::string> sets;
   std::optional<std::uint64_t> seed;
   std::size_t seeds = 4;  // further ones with which a change must help, too
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range;  // where to look for them; none: after `seed`
   std::size_t jobs = 0;   // 0 = all cores
   std::string at;         // of `state`
   std::string group;      // the same, of this group alone; "" = of everybody
@@ -103,8 +105,10 @@ int state_command(const WhyOptions& options, const Terminal& terminal);
 int explore_command(const ExploreOptions& options, const Terminal& terminal);
 int check_command(const std::vector<std::string>& files, const std::vector<std::string>& sets,
                   const Terminal& terminal);
-/// Those in which all words stand; without words all lessons.
-int list_command(const std::vector<std::string>& words, const Terminal& terminal);
+/// The lessons that are relevant to the words, or all lessons. Without `all`, a search shows only the best hits.
+int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal);
+/// The metrics whose name or description has all the words.
+int metrics_command(const std::vector<std::string>& words, const Terminal& terminal);
 /// Asks the questions of lessons, runs them and says who was right. Code 1 when a bet was wrong.
 int drill_command(const DrillOptions& options, const Terminal& terminal);
 /// Kafka's own files as a scenario on standard output; what was left out on standard error.

@@ -17,6 +17,7 @@
 #include "sim/cli/drill_text.hpp"
 #include "sim/cli/interrupt.hpp"
 #include "sim/cli/lessons.hpp"
+#include "sim/cli/load.hpp"
 #include "sim/cli/progress.hpp"
 #include "sim/cli/shell_text.hpp"
 #include "sim/cli/shipped.hpp"
@@ -35,8 +36,9 @@ namespace {
 struct Drilled {
   std::string file;   // as it is read
   std::string named;  // as `kafkasim run` takes it
-  std::string chapter;
+  std::string chapter;  // the heading in the list of questions
   std::vector<ScenarioPtr> variants;
+  std::string text{};
 };
 
 // One of its questions.
@@ -100,23 +102,28 @@ class Drill {
     if (named)
       for (const std::string& file : options_.words) scenarios_.push_back({file, file, "", {}});
     else
-      for (const LessonChapter& chapter : chapters_of(scenarios_about(options_.words)))
-        for (const std::filesystem::path& file : chapter.lessons)
-          if (file.begin()->string() != kRecordings)
-            scenarios_.push_back({(shipped("scenarios") / file).string(), file.stem().string(), chapter.title, {}});
+      for (const Lesson& lesson : search_lessons(shipped_lessons(), options_.words))
+        scenarios_.push_back({(shipped("scenarios") / lesson.path()).string(),
+                              lesson.file.name,
+                              options_.words.empty() ? lesson.chapter : lesson.file.name,
+                              {}});
     std::vector<std::string> files;
     for (const Drilled& one : scenarios_) files.push_back(one.file);
     bool failed = false;
-    std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed);
+    std::vector<std::string> texts;
+    std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed, &texts);
     if (failed) return false;
-    for (std::size_t i = 0; i < loaded.size(); ++i) scenarios_[i].variants = std::move(loaded[i]);
+    for (std::size_t i = 0; i < loaded.size(); ++i) {
+      scenarios_[i].variants = std::move(loaded[i]);
+      scenarios_[i].text = std::move(texts[i]);
+    }
     for (const Drilled& one : scenarios_)
       for (std::size_t i = 0; i < one.variants.front()->ask.size(); ++i) questions_.push_back({&one, i});
     if (questions_.empty())
-      terminal_.err
-          << (named ? "nothing is asked there: a scenario has its questions under 'ask'\n"
-                    : "no question speaks of all these words, and they are no files; kafkasim drill --list shows "
-                      "them all\n");
+      terminal_.err << (named
+                            ? "nothing is asked there: a scenario has its questions under 'ask'\n"
+                            : "no lesson matches these words, and they are not files; kafkasim drill --list shows all "
+                              "questions\n");
     return !questions_.empty();
   }
 
@@ -142,6 +149,7 @@ class Drill {
   bool ask(const Drilled& scenario, std::size_t number) {
     DrillQuestion question;
     question.number = number;
+    question.source = scenario.text;
     for (const ScenarioPtr& variant : scenario.variants)
       if (variant->ask[number].concerns(variant->variant)) question.variants.push_back(variant);
     if (!simulate(question)) return false;

@@ -77,7 +77,8 @@ std::string DrillText::story(const DrillQuestion& question) const {
 
 std::string DrillText::question(const DrillQuestion& question) const {
   std::string text;
-  for (const std::string& line : situation(question.variants, question.number)) text += paragraph(line, 2, Colour::dim);
+  for (const std::string& line : situation(question.variants, question.number, question.source))
+    text += paragraph(line, 2, Colour::dim);
   if (question.results.size() > 1)
     for (const Result& result : question.results)
       for (const Trait& trait : result.traits)

@@ -15,6 +15,7 @@ namespace kafkasim::sim {
 /// A question with the runs that decide it.
 struct DrillQuestion {
   std::vector<ScenarioPtr> variants;  // those that have a say in it
+  std::string source;                 // the text of the scenario file
   std::vector<Result> results;        // theirs
   std::size_t number = 0;             // among the questions of the scenario
   const AskedResult& asked() const { return results.front().asked[number]; }

@@ -116,12 +116,7 @@ class Explorer {
     if (std::find(known.begin(), known.end(), options_.crash) == known.end())
       throw OutputError{"--crash " + options_.crash + ": there is no such pipeline or group" +
                         hint(options_.crash, known)};
-    if (options_.variant.empty()) return variants;
-    std::vector<std::string> names;
-    for (const ScenarioPtr& one : variants) names.push_back(one->variant);
-    std::erase_if(variants, [&](const ScenarioPtr& one) { return one->variant != options_.variant; });
-    if (variants.empty())
-      throw OutputError{"there is no variant '" + options_.variant + "'" + hint(options_.variant, names)};
+    keep_variants(variants, options_.variant.empty() ? run.variants : std::vector{options_.variant});
     return variants;
   }
 

@@ -62,6 +62,7 @@ void keep_run(const RunOptions& options, const KeptRun& kept, const std::vector<
   json.key("program").string(program_name());
   write_strings(json, "files", kept.files);
   write_strings(json, "set", kept.sets);
+  if (!options.variants.empty()) write_strings(json, "variants", options.variants);
   if (options.seed) json.key("seed").raw(std::to_string(*options.seed));
   if (options.seeds)
     json.key("seeds").raw("[" + std::to_string(options.seeds->first) + ", " + std::to_string(options.seeds->second) +
@@ -91,6 +92,7 @@ RunOptions with_kept_runs(RunOptions options, const Terminal& terminal) {
   sets.insert(sets.end(), options.sets.begin(), options.sets.end());
   options.sets = std::move(sets);
   take_seeds(document, options);
+  if (options.variants.empty()) options.variants = document["variants"].strings();
   if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
     terminal.err << from << " was written by " << program << ", this is " << program_name() << ": figures may differ\n";
   return options;

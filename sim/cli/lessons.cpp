@@ -1,8 +1,9 @@
 #include "sim/cli/lessons.hpp"
 
-#include <algorithm>
-#include <cstring>
+#include <filesystem>
 #include <fstream>
+#include <set>
+#include <utility>
 
 #include "sim/cli/shipped.hpp"
 #include "sim/report/artefacts.hpp"
@@ -11,59 +12,64 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string lower_case(std::string text) {
-  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  return text;
+namespace fs = std::filesystem;
+
+std::set<fs::path> files_of(const fs::path& root, bool recordings) {
+  std::set<fs::path> files;
+  for (const auto& folder : fs::directory_iterator{root})
+    if (folder.is_directory() && (folder.path().filename() == kRecordings) == recordings)
+      for (const auto& file : fs::directory_iterator{folder})
+        if (file.is_regular_file() && file.path().extension() == ".yaml") files.insert(file.path());
+  return files;
+}
+
+Lesson read_lesson(const fs::path& file, std::string chapter) {
+  return {{file.parent_path().filename().string(), file.stem().string(), read_file(file)}, std::move(chapter)};
 }
 
 }  // namespace
 
-std::vector<std::filesystem::path> scenarios_about(const std::vector<std::string>& words) {
-  std::vector<std::string> wanted;
-  for (const std::string& word : words)  // a place, too, as `list` writes it
-    wanted.push_back(lower_case(word.starts_with("scenarios/") ? word.substr(std::strlen("scenarios/")) : word));
-  const std::filesystem::path root = shipped("scenarios");
-  std::vector<std::filesystem::path> found;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
-    if (!entry.is_regular_file() || entry.path().extension() != ".yaml") continue;
-    std::filesystem::path relative = std::filesystem::relative(entry.path(), root);
-    const std::string text = wanted.empty() ? "" : lower_case(relative.string() + "\n" + read_file(entry.path()));
-    if (std::all_of(wanted.begin(), wanted.end(),
-                    [&](const std::string& word) { return text.find(word) != std::string::npos; }))
-      found.push_back(std::move(relative));
-  }
-  std::sort(found.begin(), found.end());
-  return found;
+std::string Lesson::question() const {
+  if (std::string asked = question_of(file.text); !asked.empty()) return asked;
+  const Loaded loaded = load_scenario((shipped("scenarios") / path()).string(), file.text);
+  return loaded.scenarios.empty() ? "(The file has errors; kafkasim check shows them.)" : loaded.scenarios.front().name;
 }
 
-std::vector<LessonChapter> chapters_of(const std::vector<std::filesystem::path>& files) {
-  std::vector<std::filesystem::path> left = files;
-  std::vector<LessonChapter> all{{}};
-  const auto move = [&](const std::filesystem::path& file) {
-    if (std::erase(left, file) > 0) all.back().lessons.push_back(file);
-  };
-  std::ifstream index{shipped("scenarios") / "README.md"};
-  for (std::string line; std::getline(index, line);) {
-    // "## What is kept (`durability/`)"
-    if (line.starts_with("## ")) all.push_back({line.substr(3, line.find(" (`") - 3), {}});
-    for (std::size_t at = line.find("]("); at != std::string::npos; at = line.find("](", at + 2))
-      move(line.substr(at + 2, line.find(')', at) - at - 2));
+std::vector<Lesson> shipped_lessons() {
+  const fs::path root = shipped("scenarios");
+  std::set<fs::path> unlisted = files_of(root, false);
+  std::vector<Lesson> lessons;
+  std::ifstream chapters{root / "chapters.txt"};
+  std::string folder, chapter;
+  for (std::string line; std::getline(chapters, line);) {
+    if (const std::size_t end = line.find("] "); line.starts_with('[') && end != std::string::npos) {
+      folder = line.substr(1, end - 1);
+      chapter = line.substr(end + 2);
+    } else if (const fs::path file = root / folder / (line + ".yaml"); unlisted.erase(file) > 0) {
+      lessons.push_back(read_lesson(file, chapter));
+    }
   }
-  for (const std::filesystem::path& file : std::vector{left}) {
-    if (all.back().title != file.parent_path().string()) all.push_back({file.parent_path().string(), {}});
-    move(file);
-  }
-  std::erase_if(all, [](const LessonChapter& one) { return one.lessons.empty(); });
-  return all;
+  for (const fs::path& file : unlisted) lessons.push_back(read_lesson(file, file.parent_path().filename().string()));
+  return lessons;
 }
 
-std::string question_in(const std::filesystem::path& file) {
-  constexpr std::size_t kHead = 4096;  // the comments above
-  std::ifstream in{file};
-  std::string text(kHead, '\0');
-  in.read(text.data(), kHead);
-  text.resize(static_cast<std::size_t>(in.gcount()));
-  return question_of(text);
+std::vector<Lesson> shipped_recordings() {
+  std::vector<Lesson> recordings;
+  for (const fs::path& file : files_of(shipped("scenarios"), true))
+    recordings.push_back(read_lesson(file, "Recorded experiments"));
+  return recordings;
+}
+
+std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std::vector<std::string>& words) {
+  if (words.empty()) return lessons;
+  std::string query;
+  for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
+  std::vector<LessonFile> files;
+  for (const Lesson& lesson : lessons) files.push_back(lesson.file);
+  std::vector<Lesson> hits;
+  for (const std::size_t hit : LessonSearch{files, read_file(shipped("scenarios") / "synonyms.txt")}.find(query))
+    hits.push_back(lessons[hit]);
+  return hits;
 }
 
 }  // namespace kafkasim::sim

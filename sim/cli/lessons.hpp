@@ -1,29 +1,32 @@
-// The scenarios that come with the program, found by words.
+// The scenarios that come with the program.
 #pragma once
 
-#include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "sim/search/lesson_search.hpp"
 
 namespace kafkasim::sim {
 
-/// Folder of recorded experiments: a list of their own, they ask nothing.
-inline constexpr const char* kRecordings = "reality";
+/// The folder of the experiments that were recorded on a real cluster. They are not lessons.
+inline constexpr std::string_view kRecordings = "reality";
 
-/// Shipped files in whose place or text all words stand, in whatever case: relative to their root, sorted.
-std::vector<std::filesystem::path> scenarios_about(const std::vector<std::string>& words);
+struct Lesson {
+  LessonFile file;
+  std::string chapter;
 
-/// A chapter of the index, and the files that it leads to.
-struct LessonChapter {
-  std::string title;
-  std::vector<std::filesystem::path> lessons;
+  /// Relative to the folder of the shipped scenarios.
+  std::string path() const { return file.folder + "/" + file.name + ".yaml"; }
+  /// The question in its first comment, or else its title.
+  std::string question() const;
 };
 
-/// These files in the order in which one learns: scenarios/README.md leads through them, and a file belongs where it is
-/// named first. What is not named there comes last, by folder.
-std::vector<LessonChapter> chapters_of(const std::vector<std::filesystem::path>& files);
+/// All lessons in the order of scenarios/chapters.txt. Those that the file does not name come last.
+std::vector<Lesson> shipped_lessons();
+std::vector<Lesson> shipped_recordings();
 
-/// The question that a lesson answers: its first comment line that asks one; "" = none does.
-std::string question_in(const std::filesystem::path& file);
+/// The lessons that are relevant to the words, the best first. Without words, all of them.
+std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std::vector<std::string>& words);
 
 }  // namespace kafkasim::sim

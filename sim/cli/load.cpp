@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "core/base/stable_order.hpp"
+#include "sim/kernel/trace.hpp"
 #include "sim/measure/condition.hpp"
 #include "sim/scenario/private_values.hpp"
 #include "sim/scenario/shown_findings.hpp"
@@ -48,7 +49,7 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
     Loaded loaded = load_scenario_file(file, options);
     const std::size_t read = loaded.diagnostics.size();
     for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
-    for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, true);
+    for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, loaded.faulty);
     for (std::size_t i = read; i < loaded.diagnostics.size(); ++i)
       loaded.diagnostics[i].message += lookalikes(loaded.diagnostics[i].message);
     add_source_lines(file, loaded.diagnostics);
@@ -68,6 +69,18 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
   }
   if (has_errors(all.findings)) all.scenarios.clear();
   return all;
+}
+
+void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted) {
+  if (wanted.empty()) return;
+  std::vector<std::string> names;
+  for (const ScenarioPtr& scenario : variants) names.push_back(scenario->variant);
+  for (const std::string& name : wanted)
+    if (name.empty() || std::ranges::find(names, name) == names.end())
+      throw OutputError{"there is no variant '" + name + "'" +
+                        (names.front().empty() ? ": the scenario has none" : hint(name, names))};
+  std::erase_if(variants,
+                [&](const ScenarioPtr& one) { return std::ranges::find(wanted, one->variant) == wanted.end(); });
 }
 
 std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,

@@ -52,11 +52,12 @@ class Runner {
   int run() {
     bool failed = false;
     std::vector<std::string> texts;
-    const std::vector<std::vector<ScenarioPtr>> files =
+    std::vector<std::vector<ScenarioPtr>> files =
         load_files(options_.files, {options_.sets, first_seed()}, terminal_, failed, &texts);
     if (failed) return exit_code::usage;
+    for (std::vector<ScenarioPtr>& variants : files) keep_variants(variants, options_.variants);
     if (options_.seeds && (options_.story == "all" || options_.figures == "all"))
-      tell("--story and --figures speak of one run: --seed N instead of --seeds shows them");
+      tell("--events and --metrics apply to a single run; use --seed N instead of --seeds");
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
     if (!options_.report.empty()) page_.emplace(options_.report);
     try {
@@ -87,11 +88,18 @@ class Runner {
     if (!message.empty()) terminal_.err << "kafkasim: " << printable(message) << "\n";
   }
 
+  std::string variant_words() const {
+    std::string words;
+    for (const std::string& name : options_.variants) words += " --variant " + shell_word(name);
+    return words;
+  }
+
   void write_page(const ScenarioPtr& first, const std::vector<std::string>& texts) {
     PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
     std::string words;
     for (const PageSource& source : contents.sources) words += " " + shell_word(source.file);
-    contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_words(options_.sets);
+    contents.command =
+        "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_words(options_.sets) + variant_words();
     page_->write(page_html(contents, first->name));
     if (runs_ > kMostPageRuns)
       tell("the page shows the first " + std::to_string(kMostPageRuns) + " of " + std::to_string(runs_) + " runs");
@@ -212,10 +220,12 @@ class Runner {
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
     std::string same = set_words(options_.sets);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
-    const std::string file = shell_word(scenario.file), again = "kafkasim run " + file + same;
+    const std::string file = shell_word(short_name(scenario.file));
+    const std::string again = "kafkasim run " + file + same + variant_words();
     std::vector<std::string> commands{again + " --out DIR; kafkasim plot DIR"};
     if (holds && !options_.seed) commands.push_back(again + " --seeds 1..20");
     // Where something is expected in vain its reason comes first.
+    if (options_.variants.size() == 1 && what_to_ask(results) == "") same += variant_words();
     if (const auto asked = what_to_ask(results))
       commands.insert(holds ? commands.end() : commands.begin(),
                       "kafkasim why " + file + *asked + same + "   (the reason)");
@@ -357,11 +367,12 @@ class Runner {
       terminal_.out << seeds_text(results, text_options({}));
       for (const Result& result : results)
         if (!result.holds()) {
-          terminal_.out << commands_text("replay: ", {replay_command(scenario.file, result.seed, options_.sets)},
-                                         text_options({}));
+          terminal_.out << commands_text(
+              "replay: ", {replay_command(short_name(scenario.file), result.seed, options_.sets) + variant_words()},
+              text_options({}));
           if (const auto asked = what_to_ask({result}))
             terminal_.out << commands_text("why: ",
-                                           {"kafkasim why " + shell_word(scenario.file) + *asked +
+                                           {"kafkasim why " + shell_word(short_name(scenario.file)) + *asked +
                                             set_words(options_.sets) + " --seed " + std::to_string(result.seed)},
                                            text_options({}));
           break;

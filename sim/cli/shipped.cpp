@@ -78,6 +78,15 @@ std::string page_engine() {
                     kMend};
 }
 
+std::string short_name(const std::string& file) {
+  const fs::path path{file};
+  std::error_code error;
+  if (!path.is_absolute() || fs::exists(path.stem(), error)) return file;
+  for (const fs::path& home : candidates())
+    if (is_home(home)) return path.parent_path().parent_path() == home / "scenarios" ? path.stem().string() : file;
+  return file;
+}
+
 std::string scenario_file(const std::string& name) {
   std::error_code error;
   if (fs::exists(name, error) || name.empty() || name.front() == '/' || name.front() == '.') return name;

@@ -18,4 +18,7 @@ std::string page_engine();
 /// ("scenarios/durability/..."); what is a file, or means none, stays as it is.
 std::string scenario_file(const std::string& name);
 
+/// The inverse of scenario_file(): the name of a shipped scenario, or else the file itself.
+std::string short_name(const std::string& file);
+
 }  // namespace kafkasim::sim

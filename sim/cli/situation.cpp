@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <type_traits>
 #include <utility>
 
 #include "sim/report/story.hpp"
@@ -23,25 +24,33 @@ std::string several(std::int64_t count, const std::string& what) {
   return grouped(count) + " " + what + (count == 1 ? "" : "s");
 }
 
-// "acks=1": whatever differs from the defaults.
+// Settings that differ from their default, and defaults that matter: acks, and those that the file mentions anywhere.
 template <class Config>
-void add_settings(const Config& config, std::vector<std::string>& facts) {
+void add_settings(const Config& config, std::string_view source, std::vector<std::string>& facts) {
   static const SettingValues kDefaults = setting_values(Config{});
+  const auto is_mentioned = [source](const std::string& name) {
+    // A mention of request.timeout.ms or min.insync.replicas means the client's or the topic's setting.
+    if (std::is_same_v<Config, BrokerConfig> && other_section(Section::broker, name)) return false;
+    for (std::size_t at = source.find(name); at != std::string_view::npos; at = source.find(name, at + 1))
+      if (at == 0 || source[at - 1] != '.') return true;
+    return false;
+  };
   for (const auto& setting : setting_values(config))
-    if (std::find(kDefaults.begin(), kDefaults.end(), setting) == kDefaults.end())
+    if (std::find(kDefaults.begin(), kDefaults.end(), setting) == kDefaults.end() || setting.first == "acks" ||
+        is_mentioned(setting.first))
       facts.push_back(setting.first + "=" + setting.second);
 }
 
-Participant brokers_of(const Scenario& scenario) {
+Participant brokers_of(const Scenario& scenario, std::string_view source) {
   Participant all{several(scenario.cluster.brokers, "broker"), {}};
   std::set<std::string> racks;
   for (const auto& [broker, rack] : scenario.cluster.racks) racks.insert(rack);
   if (!racks.empty()) all.name += " in " + several(std::ssize(racks), "rack");
-  add_settings(scenario.cluster.config, all.facts);
+  add_settings(scenario.cluster.config, source, all.facts);
   return all;
 }
 
-Participant topic_of(const TopicSpec& topic) {
+Participant topic_of(const TopicSpec& topic, std::string_view source) {
   const auto replicas = topic.assignment.empty() ? topic.replication_factor : std::ssize(topic.assignment.front());
   const auto partitions = topic.assignment.empty() ? topic.partitions : std::ssize(topic.assignment);
   Participant one{
@@ -49,16 +58,16 @@ Participant topic_of(const TopicSpec& topic) {
       {several(partitions, "partition") + " with " + several(replicas, "replica") + (partitions > 1 ? " each" : "")}};
   if (topic.preload)
     one.facts.push_back(several(topic.preload->records, "record") + (partitions > 1 ? " in each partition" : " in it"));
-  add_settings(topic.config, one.facts);
+  add_settings(topic.config, source, one.facts);
   return one;
 }
 
-Participant producer_of(const ProducerSpec& producer) {
+Participant producer_of(const ProducerSpec& producer, std::string_view source) {
   const std::string rate = rate_text(producer.rate);
   Participant one{producer.name, {(rate.empty() ? "writes" : rate) + " to " + joined(producer.topics)}};
   if (producer.key.kind != KeySpec::Kind::none) one.facts.emplace_back("with keys");
   if (!producer.transactional_id.empty()) one.facts.push_back("transactional.id=" + producer.transactional_id);
-  add_settings(producer.config, one.facts);
+  add_settings(producer.config, source, one.facts);
   return one;
 }
 
@@ -68,20 +77,20 @@ void add_work(const DistributionSpec& process, const std::string& what, std::vec
 }
 
 // An application that reads, works and writes.
-Participant pipeline_of(const GroupSpec& group, const MemberSpec& member) {
+Participant pipeline_of(const GroupSpec& group, const MemberSpec& member, std::string_view source) {
   static constexpr const char* kPromises[] = {"at_least_once", "at_most_once", "transactional"};
   Participant one{member.pipeline.name, {"reads " + joined(member.topics), "writes to " + member.pipeline.to}};
   if (group.members.size() > 1) one.facts.push_back(several(std::ssize(group.members), "instance"));
   add_work(member.process, "a record", one.facts);
   one.facts.emplace_back(kPromises[static_cast<std::size_t>(member.pipeline.mode)]);
-  add_settings(member.config, one.facts);
+  add_settings(member.config, source, one.facts);
   std::erase(one.facts, "enable.auto.commit=false");  // said already
   return one;
 }
 
-Participant group_of(const GroupSpec& group) {
+Participant group_of(const GroupSpec& group, std::string_view source) {
   const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
-  if (member.pipeline.on()) return pipeline_of(group, member);
+  if (member.pipeline.on()) return pipeline_of(group, member, source);
   std::vector<std::string> read = group.topics;
   for (const AssignedPartition& one : group.assign) read.push_back(one.topic + "-" + std::to_string(one.partition));
   Participant one{group.name,
@@ -96,7 +105,7 @@ Participant group_of(const GroupSpec& group) {
                                              "commitSync before the work",
                                              "no commits"};
   if (member.commit != CommitMode::automatic) one.facts.emplace_back(kCommits[static_cast<std::size_t>(member.commit)]);
-  add_settings(member.config, one.facts);
+  add_settings(member.config, source, one.facts);
   std::erase(one.facts, "enable.auto.commit=false");  // said already
   return one;
 }
@@ -119,7 +128,7 @@ Participant receiver_of(const QueueGroupSpec& group) {
   return one;
 }
 
-std::vector<Participant> participants(const Scenario& scenario) {
+std::vector<Participant> participants(const Scenario& scenario, std::string_view source) {
   std::vector<Participant> all;
   const auto add = [&](Participant one, std::vector<std::string> places, bool reads = false) {
     all.push_back(std::move(one));
@@ -128,15 +137,15 @@ std::vector<Participant> participants(const Scenario& scenario) {
   };
   std::vector<std::string> topics;
   for (const TopicSpec& topic : scenario.topics) topics.push_back(topic.name);
-  if (!topics.empty()) add(brokers_of(scenario), topics);  // else there are queues alone
+  if (!topics.empty()) add(brokers_of(scenario, source), topics);  // else there are queues alone
   for (const TopicSpec& topic : scenario.topics)
-    if (!topic.name.starts_with("__")) add(topic_of(topic), {topic.name});
+    if (!topic.name.starts_with("__")) add(topic_of(topic, source), {topic.name});
   for (const ProducerSpec& producer : scenario.producers) {
     const std::string client = producer.name.substr(0, producer.name.find('/'));
     if (!producer.member.empty() || all.back().name == client) continue;  // of several instances one will do
     const auto instances = std::count_if(scenario.producers.begin(), scenario.producers.end(),
                                          [&](const ProducerSpec& one) { return one.name.starts_with(client + "/"); });
-    add(producer_of(producer), producer.topics);
+    add(producer_of(producer, source), producer.topics);
     all.back().name = client;
     if (instances > 1) all.back().facts.front() += " from each of " + grouped(instances) + " instances";
   }
@@ -149,7 +158,7 @@ std::vector<Participant> participants(const Scenario& scenario) {
       for (const std::string& to : {member.failure.dead_letter, member.pipeline.to})
         if (!to.empty()) read.push_back(to);
     }
-    add(group_of(group), std::move(read), true);
+    add(group_of(group, source), std::move(read), true);
   }
   for (const QueueSpec& queue : scenario.queues) add(queue_of(queue), {queue.name});
   for (const SenderSpec& sender : scenario.senders) add(sender_of(sender), sender.queues);
@@ -198,11 +207,12 @@ void leave_out_others(const AskSpec& ask, std::vector<Participant>& all) {
 
 }  // namespace
 
-std::vector<std::string> situation(const std::vector<ScenarioPtr>& variants, std::size_t question) {
-  std::vector<Participant> all = participants(*variants.front());
+std::vector<std::string> situation(const std::vector<ScenarioPtr>& variants, std::size_t question,
+                                   std::string_view source) {
+  std::vector<Participant> all = participants(*variants.front(), source);
   leave_out_others(variants.front()->ask[question], all);
   for (const ScenarioPtr& variant : variants)
-    for (const Participant& other : participants(*variant))
+    for (const Participant& other : participants(*variant, source))
       for (Participant& one : all)
         if (one.name == other.name)
           std::erase_if(one.facts, [&](const std::string& fact) {

@@ -61,16 +61,7 @@ std::optional<Subjects> load(const WhyOptions& why, const Terminal& terminal) {
       load_files(options.files, {options.sets, options.seed}, terminal, failed);
   if (failed) return std::nullopt;
   std::vector<ScenarioPtr> variants = std::move(files.front());
-  if (!why.variant.empty()) {
-    std::vector<std::string> names;
-    for (const ScenarioPtr& one : variants) names.push_back(one->variant);
-    variants.erase(std::remove_if(variants.begin(), variants.end(),
-                                  [&](const ScenarioPtr& one) { return one->variant != why.variant; }),
-                   variants.end());
-    if (variants.empty() && names.size() == 1 && names.front().empty())
-      throw OutputError{"there is no variant '" + why.variant + "': the scenario has none"};
-    if (variants.empty()) throw OutputError{"there is no variant '" + why.variant + "'" + hint(why.variant, names)};
-  }
+  keep_variants(variants, why.variant.empty() ? options.variants : std::vector{why.variant});
   return Subjects{std::move(options), std::move(variants)};
 }
 
@@ -317,13 +308,9 @@ class Inquiry {
   }
 
   TrialPlan plan_of(const Answer& answer) {
-    return {asked_.options.files.front(),
-            asked_.options.sets,
-            answer.variant,
-            answer.seed,
-            options_.seeds,
-            jobs(),
-            go_on()};
+    return {
+        asked_.options.files.front(), asked_.options.sets, answer.variant, answer.seed, options_.seeds, jobs(), go_on(),
+        options_.seed_range};
   }
 
   void name(Answer& answer) const {

@@ -7,7 +7,7 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME program)
 set_target_properties(kafkasim PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS kafkasim RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(DIRECTORY scenarios plots DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim
-        FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.gp")
+        FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.txt" PATTERN "*.gp")
 install(FILES sim/cli/completion/kafkasim.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
         RENAME kafkasim)
 install(FILES sim/cli/completion/_kafkasim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)

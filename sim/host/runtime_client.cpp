@@ -165,7 +165,7 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
     host.socket.push_back(handle);
     return;
   }
-  // Brokers take their time over a response (append, publication); clients are charged nothing (fidelity page).
+  // Brokers take their time over a response (append, publication); clients are charged nothing (docs/accuracy.md).
   const Duration cost = host.role == Role::broker ? cost_of(world, host, on, envelope) : Duration{};
   const Instant at = std::max(world.now(), on.handled_until) + cost;
   if (at > world.now()) {

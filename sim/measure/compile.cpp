@@ -6,6 +6,8 @@
 #include "sim/measure/compiled.hpp"
 #include "sim/measure/condition.hpp"
 #include "sim/measure/dimensions.hpp"
+#include "sim/measure/lexer.hpp"
+#include "sim/scenario/faulty_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -54,8 +56,8 @@ class Compiler {
     result.text = line.text;
     result.test = test(line.comparison, shown_, line.scope.kind == TimeScope::Kind::unchanged_after);
     result.scope = line.scope;
-    if (!line.scope.id.empty()) result.entry = entry(line.scope.id);
-    if (!line.scope.to.empty()) result.to = entry(line.scope.to);
+    if (!line.scope.id.empty()) result.entry = entry(line.scope.id, line.scope.id_time);
+    if (!line.scope.to.empty()) result.to = entry(line.scope.to, line.scope.to_time);
     each_name(result.test, false, [&](const Term& node, bool) {
       result.domains |= node.name.name->domains;
       result.final = result.final || node.name.name->measure == Measure::final;
@@ -75,7 +77,8 @@ class Compiler {
            kind == TimeScope::Kind::from_to;
   }
 
-  EntryInstant entry(std::string id) const {
+  EntryInstant entry(std::string id, std::optional<Instant> time = {}) const {
+    if (time) return {0, false, time};
     constexpr std::string_view kEnd = ".end";
     const bool end = id.size() > kEnd.size() && id.compare(id.size() - kEnd.size(), kEnd.size(), kEnd) == 0;
     if (end) id.resize(id.size() - kEnd.size());
@@ -84,7 +87,7 @@ class Compiler {
       if (scenario_.timeline[i].id == id) return {i, end};
       if (!scenario_.timeline[i].id.empty()) ids.push_back(scenario_.timeline[i].id);
     }
-    throw Mistake{{0, "no entry of the timeline has the id '" + id + "'" + hint(id, ids)}};
+    throw Mistake{{0, "no entry of the timeline has the id '" + id + "'" + hint(id, ids), true}};
   }
 
   // A name followed by `(` is a measure; alone it is what the file calls so, and only then a measure. It is taken for
@@ -115,11 +118,11 @@ class Compiler {
       throw Mistake{{0, "'show' wants a value, such as lag(billing); comparisons belong under 'expect'"}};
     const bool value = shown && made.left.kind != Expression::Kind::literal;
     if (from.op == Operator::truth && made.left.kind != Expression::Kind::name && !value)
-      throw Mistake{{from.left.column,
-                     from.left.kind == Expression::Kind::literal && from.left.value.kind == Value::Kind::word
-                         ? "'" + from.left.value.text + "' alone is no condition; a measured name takes parentheses" +
-                               hint(from.left.value.text, all_names())
-                         : "a comparison is missing (== != < <= > >= between in)"}};
+      throw Mistake{
+          {from.left.column, from.left.kind == Expression::Kind::literal && from.left.value.kind == Value::Kind::word
+                                 ? "'" + from.left.value.text + "' alone is no condition; a metric takes parentheses" +
+                                       hint(from.left.value.text, all_names())
+                                 : "a comparison is missing (== != < <= > >= between in)"}};
     if (!shown && !(watched && from.op == Operator::truth))
       if (auto wrong = incomparable(from, made, scenario_)) throw Mistake{std::move(*wrong)};
     if (auto doubtful = doubtful_share(from, made)) warnings_.push_back(std::move(*doubtful));
@@ -127,7 +130,7 @@ class Compiler {
     each_name(made, false, [&asks](const Term&, bool) { asks = true; });
     if (!asks)
       warnings_.push_back({from.left.column,
-                           "nothing is measured here, so no run can change it; a measured name takes parentheses, "
+                           "nothing is measured here, so no run can change it; a metric takes parentheses, "
                            "such as lag(billing)"});
     return made;
   }
@@ -159,8 +162,15 @@ class Compiler {
   bool shown_;
 };
 
+bool uses_faulty_name(const std::string& text, const FaultyNames& faulty) {
+  std::optional<std::pair<std::size_t, std::string>> bad;
+  return std::ranges::any_of(tokenize(text, bad), [&](const Token& token) {
+    return token.kind == Token::Kind::word && faulty.covers(token.text);
+  });
+}
+
 Condition compiled(const std::string& text, const Place& place, const Scenario& scenario,
-                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown) {
+                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown, const FaultyNames& faulty = {}) {
   const auto report = [&](Diagnostic::Severity severity, const ParseError& what) {
     Diagnostic found;
     found.severity = severity;
@@ -183,7 +193,7 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
       error = failure.error;
     }
   }
-  report(Diagnostic::Severity::error, error);
+  if (!error.lookup || !uses_faulty_name(text, faulty)) report(Diagnostic::Severity::error, error);
   return {};
 }
 
@@ -198,14 +208,10 @@ Condition compile_shown(const ShowLine& shown, const Scenario& scenario, std::ve
   return compiled(shown.text, shown.place, scenario, diagnostics, false, true);
 }
 
-void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, bool draft) {
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const FaultyNames& faulty) {
   const auto one = [&](const std::string& text, const Place& place, bool in_timeline) {
     if (text.empty()) return;  // its reader has said so
-    std::vector<Diagnostic> found;
-    ParseError error;
-    const bool readable = parse_line(text, error).has_value();
-    if (!draft || !readable) compile_condition(text, place, scenario, found, in_timeline);
-    diagnostics.insert(diagnostics.end(), found.begin(), found.end());
+    compiled(text, place, scenario, diagnostics, in_timeline, false, faulty);
   };
   const auto lines = [&](const std::vector<ExpectLine>& all, bool in_timeline) {
     for (const ExpectLine& line : all) {
@@ -223,10 +229,12 @@ void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnos
   lines(scenario.expect, false);
   for (const AskSpec& ask : scenario.ask)
     for (const AnswerSpec& answer : ask.answers) lines(answer.lines, false);
-  for (const ShowLine& line : scenario.show) {
-    ParseError error;
-    if (!draft || !parse_line(line.text, error)) compile_shown(line, scenario, diagnostics);
-  }
+  for (const ShowLine& line : scenario.show)
+    compiled(line.text, line.place, scenario, diagnostics, false, true, faulty);
+}
+
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics) {
+  check_conditions(scenario, diagnostics, {});
 }
 
 Domains Condition::domains() const { return line_ ? line_->domains : 0; }

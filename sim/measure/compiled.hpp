@@ -1,6 +1,7 @@
 // A line of the expect language with every name looked up.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,10 +13,11 @@ namespace kafkasim::sim {
 
 struct Test;
 
-/// `ID` or `ID.end`: when a timeline entry took effect, or when it was undone.
+/// `ID` or `ID.end`: when a timeline entry took effect, or when it was undone. Or a fixed time in place of an entry.
 struct EntryInstant {
   std::size_t entry = 0;
   bool end = false;
+  std::optional<Instant> time{};
 };
 
 struct Term {

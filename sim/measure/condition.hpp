@@ -12,6 +12,7 @@
 
 namespace kafkasim::sim {
 
+class FaultyNames;
 class View;
 struct CompiledLine;
 
@@ -51,7 +52,8 @@ Condition compile_condition(const std::string& text, const Place& place, const S
 Condition compile_shown(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
 
 /// All conditions of a scenario, for their mistakes: `when`, `wait`, timeline `expect`, `expect`, `show`.
-/// `draft`: the scenario has other mistakes, so only what stands in the lines themselves is looked at.
-void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, bool draft = false);
+/// Lines that use a name in `faulty` get only a syntax check.
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const FaultyNames& faulty);
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace kafkasim::sim

@@ -27,28 +27,6 @@ bool is_total(const Term& term) {
   return term.kind == Expression::Kind::name && term.name.name->measure == Measure::counter;
 }
 
-// What a side of a comparison is; any: nothing is known about it.
-Dimension dimension_of(const Term& term) {
-  switch (term.kind) {
-    case Expression::Kind::name:
-      return dimension_of(term.name);
-    case Expression::Kind::product:
-      return dimension_of(term.children.front());
-    case Expression::Kind::difference: {
-      const Dimension left = dimension_of(term.children[0]), right = dimension_of(term.children[1]);
-      return left == Dimension::any || right == Dimension::duration ? right : left;
-    }
-    case Expression::Kind::function:
-      if (term.function == "count") return Dimension::count;
-      if (term.function == "max" || term.function == "min") return dimension_of(term.children.front());
-      return Dimension::duration;
-    case Expression::Kind::literal:
-    case Expression::Kind::list:
-      break;
-  }
-  return Dimension::any;
-}
-
 // Also what a number is by its unit; 0 goes with everything.
 Dimension own_dimension(const Term& term) {
   if (term.kind != Expression::Kind::literal || !term.value.is_number()) return dimension_of(term);
@@ -255,6 +233,27 @@ Dimension dimension_of(const BoundName& name) {
   const Dimension one = one_of(dimension);
   if (name.subject.topic.empty()) return one == Dimension::flag ? Dimension::count : one;  // how many partitions
   return name.subject.partition < 0 ? Dimension::list : one;
+}
+
+Dimension dimension_of(const Term& term) {
+  switch (term.kind) {
+    case Expression::Kind::name:
+      return dimension_of(term.name);
+    case Expression::Kind::product:
+      return dimension_of(term.children.front());
+    case Expression::Kind::difference: {
+      const Dimension left = dimension_of(term.children[0]), right = dimension_of(term.children[1]);
+      return left == Dimension::any || right == Dimension::duration ? right : left;
+    }
+    case Expression::Kind::function:
+      if (term.function == "count") return Dimension::count;
+      if (term.function == "max" || term.function == "min") return dimension_of(term.children.front());
+      return Dimension::duration;
+    case Expression::Kind::literal:
+    case Expression::Kind::list:
+      break;
+  }
+  return Dimension::any;
 }
 
 std::optional<ParseError> incomparable(const Comparison& from, const Test& test, const Scenario& scenario) {

@@ -12,6 +12,8 @@ namespace kafkasim::sim {
 /// "a duration", "a count", ...: of the values of a name, asked like this.
 std::string_view text_of(Dimension dimension);
 Dimension dimension_of(const BoundName& name);
+/// The dimension of one side of a comparison; `any` if it is not known.
+Dimension dimension_of(const Term& term);
 
 /// The mistake in a comparison, with the mend: a limit without its unit, bounds the wrong way round, a word that the
 /// name never says. `from` is the line as read, `test` the same with its names looked up.

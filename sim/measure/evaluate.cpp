@@ -6,10 +6,11 @@
 #include <set>
 #include <utility>
 
-#include "sim/fault/timeline.hpp"
 #include "sim/measure/compiled.hpp"
+#include "sim/measure/dimensions.hpp"
 #include "sim/measure/moment.hpp"
 #include "sim/measure/recorder.hpp"
+#include "sim/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -18,12 +19,12 @@ class Evaluator {
  public:
   /// `verifies`: keeps what compared_nothing() tells.
   Evaluator(const View& view, const Verdict* verdict, bool verifies = false)
-      : view_{view}, verdict_{verdict}, verifies_{verifies} {}
+      : view_{view}, scopes_{view}, verdict_{verdict}, verifies_{verifies} {}
 
   bool holds(const CompiledLine& line) {
-    if (!missing(line).empty()) return false;
+    if (!scopes_.missing(line, verdict_ != nullptr).empty()) return false;
     const Test& test = line.test;
-    window_ = window_of(line);
+    window_ = scopes_.window_of(line);
     switch (line.scope.kind) {
       case TimeScope::Kind::plain:
       case TimeScope::Kind::at_instant:
@@ -33,44 +34,32 @@ class Evaluator {
       case TimeScope::Kind::after:
       case TimeScope::Kind::during:
       case TimeScope::Kind::from_to:
-        return has_state(test) ? first_false(test, stretch_of(line)) == kNever : is_true(test, moment_of(line));
+        return has_state(test) ? first_false(test, scopes_.stretch_of(line)) == kNever : is_true(test, moment_of(line));
       case TimeScope::Kind::ever:
-        return first_true(test, stretch_of(line)) != kNever;
+        return first_true(test, scopes_.stretch_of(line)) != kNever;
       case TimeScope::Kind::never:
-        return first_true(test, stretch_of(line)) == kNever;
+        return first_true(test, scopes_.stretch_of(line)) == kNever;
       case TimeScope::Kind::always:
-        return first_false(test, stretch_of(line)) == kNever;
+        return first_false(test, scopes_.stretch_of(line)) == kNever;
       case TimeScope::Kind::unchanged_after:
-        return unchanged(test, struck(line.entry), view_.now());
+        return unchanged(test, scopes_.struck(line.entry), view_.now());
     }
     return false;
-  }
-
-  /// Why the time that the line is about never came; empty when it did.
-  std::string missing(const CompiledLine& line) const {
-    const TimeScope& scope = line.scope;
-    if (scope.kind == TimeScope::Kind::at_instant && scope.at > view_.now())
-      return verdict_ == nullptr ? "it is only " + instant(view_.now()) : "the run was over at " + instant(view_.now());
-    for (const auto& [id, at] : {std::pair{&scope.id, &line.entry}, std::pair{&scope.to, &line.to}})
-      if (!id->empty() && !known(*at)) return "'" + *id + (at->end ? "' never came" : "' never happened");
-    if (scope.kind == TimeScope::Kind::from_to && struck(line.to) < struck(line.entry))
-      return "'" + scope.to + "' came before '" + scope.id + "'";
-    return "";
   }
 
   // What the left side was: within the scope for counters, at the instant that decided for states, else at the end or
   // the instant asked for.
   std::string shown(const CompiledLine& line, Value* measured = nullptr) {
-    const bool in_time = missing(line).empty();
+    const bool in_time = scopes_.missing(line, verdict_ != nullptr).empty();
     Moment moment;
     std::string when;
-    window_ = in_time ? window_of(line) : std::nullopt;
+    window_ = in_time ? scopes_.window_of(line) : std::nullopt;
     if (in_time) moment = moment_of(line);
     if (in_time && is_long(line.scope.kind) && has_state(line.test)) {
       const bool wanted = line.scope.kind == TimeScope::Kind::ever || line.scope.kind == TimeScope::Kind::never;
-      const PartOfRun part = stretch_of(line);
+      const PartOfRun part = scopes_.stretch_of(line);
       const Instant at = wanted ? first_true(line.test, part) : first_false(line.test, part);
-      if (at != kNever && at != kStart) when = " at " + instant(at);
+      if (at != kNever && at != kStart) when = " at " + elapsed_text(at);
       if (at != kNever)
         moment = {Moment::Kind::at, at, {}};
       else if (part.to < view_.now())
@@ -82,7 +71,7 @@ class Evaluator {
     if (measured != nullptr) *measured = left;
     // Of a state that has no value yet the instant says why.
     if (left.is_none() && moment.kind == Moment::Kind::at && moment.from == kStart) when = " at 0 s";
-    if (window_ && is_extreme(line.test.left)) when = extreme_at_ == kNever ? "" : " at " + instant(extreme_at_);
+    if (window_ && is_extreme(line.test.left)) when = extreme_at_ == kNever ? "" : " at " + elapsed_text(extreme_at_);
     std::string text = to_text(left);
     const Term& right = line.test.right;
     if (line.test.op != Operator::truth && right.kind != Expression::Kind::literal &&
@@ -90,8 +79,6 @@ class Evaluator {
       text += " against " + to_text(value(right, moment));
     return text + when;
   }
-
-  static std::string instant(Instant at) { return to_text(Value::duration(at - kStart)); }
 
   static bool is_extreme(const Term& node) {
     return node.kind == Expression::Kind::function && (node.function == "max" || node.function == "min");
@@ -103,40 +90,6 @@ class Evaluator {
            kind != TimeScope::Kind::unchanged_after;
   }
 
-  // Where functions over time look; none: everywhere. At an instant they know what came before it.
-  std::optional<PartOfRun> window_of(const CompiledLine& line) const {
-    switch (line.scope.kind) {
-      case TimeScope::Kind::at_instant:
-        return PartOfRun{kStart, line.scope.at};
-      case TimeScope::Kind::at_entry:
-        return PartOfRun{kStart, struck(line.entry), true};
-      case TimeScope::Kind::before:
-      case TimeScope::Kind::after:
-      case TimeScope::Kind::during:
-      case TimeScope::Kind::from_to:
-        return stretch_of(line);
-      default:
-        return std::nullopt;
-    }
-  }
-
-  // The time that a line is about.
-  PartOfRun stretch_of(const CompiledLine& line) const {
-    const Instant now = view_.now();
-    switch (line.scope.kind) {
-      case TimeScope::Kind::before:
-        return {kStart, struck(line.entry), true};
-      case TimeScope::Kind::after:
-        return {struck(line.entry), now};
-      case TimeScope::Kind::during:
-        return {struck(line.entry), std::min(end_of(line).first, now), end_of(line).first <= now};
-      case TimeScope::Kind::from_to:
-        return {struck(line.entry), struck(line.to), true};
-      default:
-        return {kStart, now};
-    }
-  }
-
   // Where names without a time of their own are asked; a counter tells what it gained.
   Moment moment_of(const CompiledLine& line) const {
     const EntryInstant entry = line.entry;
@@ -145,20 +98,15 @@ class Evaluator {
         return so_far(line.test) ? Moment{Moment::Kind::within, kStart, line.scope.at}
                                  : Moment{Moment::Kind::at, line.scope.at};
       case TimeScope::Kind::at_entry: {
-        const Instant at = struck(entry);
-        return so_far(line.test) ? Moment{Moment::Kind::within, kStart, follows(entry) ? at : at - Duration{1}}
+        const Instant at = scopes_.struck(entry);
+        return so_far(line.test) ? Moment{Moment::Kind::within, kStart, scopes_.follows(entry) ? at : at - Duration{1}}
                                  : Moment{Moment::Kind::before, at, {}, entry};
       }
       case TimeScope::Kind::before:
-        return {Moment::Kind::within, kStart, struck(entry), {}, entry};
       case TimeScope::Kind::after:
-        return {Moment::Kind::within, struck(entry), view_.now(), entry};
-      case TimeScope::Kind::during: {
-        const auto [end, undone] = end_of(line);
-        return {Moment::Kind::within, struck(entry), std::min(end, view_.now()), entry, undone};
-      }
+      case TimeScope::Kind::during:
       case TimeScope::Kind::from_to:
-        return {Moment::Kind::within, struck(entry), struck(line.to), entry, line.to};
+        return scopes_.span_of(line);
       default:
         return {};
     }
@@ -176,23 +124,6 @@ class Evaluator {
   }
 
  private:
-  Instant struck(EntryInstant at) const {
-    const EntryState& state = view_.timeline().entries.at(at.entry);
-    return at.end ? state.ended : state.struck;
-  }
-  // Of `during`: when the entry was undone, and that; kNever when it never was.
-  std::pair<Instant, std::optional<EntryInstant>> end_of(const CompiledLine& line) const {
-    const EntryInstant end{line.entry.entry, true};
-    return {struck(end), known(end) ? std::optional{end} : std::nullopt};
-  }
-  // It acts because of what happened at the same instant: an answer came, a condition held.
-  bool follows(EntryInstant at) const {
-    const Entry& entry = view_.scenario().timeline[at.entry];
-    return !at.end && (entry.when.kind == When::Kind::previous || entry.when.kind == When::Kind::condition ||
-                       entry.verb == Verb::wait);
-  }
-  bool known(EntryInstant at) const { return struck(at) != kNever; }
-
   bool compare(const Test& test, const Moment& moment) {
     const Value left = value(test.left, moment);
     if (test.op == Operator::truth) return left.truthy();
@@ -276,11 +207,11 @@ class Evaluator {
   Value just_before(const Term& node, const Series& series, EntryInstant entry) const {
     if (node.name.name->measure == Measure::final) {
       // Dated by answers, for one of which the entry may have waited, or by the death of a process.
-      const bool answered = follows(entry) && node.name.name->name != "lost_unacked";
-      return answered ? series.at(struck(entry)) : series.before(struck(entry));
+      const bool answered = scopes_.follows(entry) && node.name.name->name != "lost_unacked";
+      return answered ? series.at(scopes_.struck(entry)) : series.before(scopes_.struck(entry));
     }
     const std::optional<Value> known = view_.recorder().before_entry(node.key, entry.entry, entry.end);
-    return known ? *known : series.before(struck(entry));
+    return known ? *known : series.before(scopes_.struck(entry));
   }
 
   // A counter that has not been looked at yet stands at 0.
@@ -322,8 +253,8 @@ class Evaluator {
   }
 
   Value elapsed(const Test& test, EntryInstant entry) {
-    if (!known(entry)) return Value::none();
-    const Instant from = struck(entry);
+    if (!scopes_.known(entry)) return Value::none();
+    const Instant from = scopes_.struck(entry);
     const bool now = is_true(test, {Moment::Kind::at, from, {}});
     // A condition that held already cannot be waited for.
     if (now && is_true(test, {Moment::Kind::before, from, {}})) return Value::none();
@@ -457,6 +388,7 @@ class Evaluator {
   Instant extreme_at_ = kNever;        // when the last `max` or `min` was reached
 
   const View& view_;
+  TimeScopes scopes_;
   const Verdict* verdict_;
   bool verifies_;
   std::map<std::string, Series> dated_;
@@ -473,12 +405,14 @@ Condition::Judged Condition::judge(const View& view) const {
 
 Outcome evaluate_line(const CompiledLine& line, const View& view, const Verdict* verdict) {
   Evaluator evaluator{view, verdict, true};
-  if (std::string why = evaluator.missing(line); !why.empty()) return {line.text, false, std::move(why), line.place};
+  if (std::string why = TimeScopes{view}.missing(line, verdict != nullptr); !why.empty())
+    return {line.text, false, std::move(why), line.place};
   const bool holds = evaluator.holds(line);
   if (holds && evaluator.compared_nothing())
     return {line.text, false, "none: there was nothing to compare", line.place};
   Outcome outcome{line.text, holds, {}, line.place};
   outcome.value = evaluator.shown(line, &outcome.measured);
+  outcome.dimension = dimension_of(line.test.left);
   return outcome;
 }
 
@@ -488,7 +422,9 @@ std::vector<Shown> evaluate_shown(const View& view, const Verdict& verdict) {
   for (const ShowLine& line : view.scenario().show) {
     const Condition condition = compile_shown(line, view.scenario(), none);
     Shown& shown = values.emplace_back();
-    if (condition.line()) shown.text = Evaluator{view, &verdict}.shown(*condition.line(), &shown.value);
+    if (!condition.line()) continue;
+    shown.text = Evaluator{view, &verdict}.shown(*condition.line(), &shown.value);
+    shown.dimension = dimension_of(condition.line()->test.left);
   }
   return values;
 }

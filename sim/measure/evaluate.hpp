@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/measure/condition.hpp"
+#include "sim/measure/dimension.hpp"
 #include "sim/measure/value.hpp"
 #include "sim/verdict/verdict.hpp"
 
@@ -16,6 +17,7 @@ struct Outcome {
   std::string value;  // what was measured: the left side
   Place place;
   Value measured{};  // the same, to be compared with other runs'
+  Dimension dimension = Dimension::any;
 };
 
 /// The scenario's `expect` list, then timeline lines as they were judged and waits that failed.
@@ -28,6 +30,7 @@ std::vector<Outcome> evaluate_answer(const AnswerSpec& answer, const View& view,
 struct Shown {
   Value value{};
   std::string text{};
+  Dimension dimension = Dimension::any;
 };
 std::vector<Shown> evaluate_shown(const View& view, const Verdict& verdict);
 

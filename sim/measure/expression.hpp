@@ -71,7 +71,8 @@ struct TimeScope {
   };
   Kind kind = Kind::plain;
   Instant at{};
-  std::string id{}, to{};
+  std::string id{}, to{};                       // as written: the id of an entry, or a time
+  std::optional<Instant> id_time{}, to_time{};  // set if a time was written
 };
 
 struct Line {
@@ -84,6 +85,7 @@ struct Line {
 struct ParseError {
   std::size_t column = 0;
   std::string message;
+  bool lookup = false;  // the scenario does not define something that the line names
 };
 
 /// Reads one line; on failure nothing and an error. Names, arguments and ids are not looked up here.

@@ -1,7 +1,7 @@
 #include "sim/measure/names.hpp"
 
 #include <algorithm>
-#include <array>
+#include <cctype>
 
 #include "core/base/error_names.hpp"
 #include "sim/check/history.hpp"
@@ -16,8 +16,6 @@
 
 namespace kafkasim::sim {
 namespace {
-
-constexpr std::string_view kStatistics[] = {"mean", "mode", "min", "p50", "p90", "p99", "p999", "max"};
 
 // Jepsen's ids; the judge finds the first five.
 constexpr std::string_view kAnomalies[] = {"lost-write",
@@ -195,7 +193,7 @@ struct Binder {
     }
     if (kind == "statistic") {
       subject.word = only;
-      return std::find(std::begin(kStatistics), std::end(kStatistics), only) != std::end(kStatistics);
+      return is_statistic(only);
     }
     if (kind == "part") {  // of produce latency
       for (std::size_t i = 0; i < kLatencyParts; ++i)
@@ -288,7 +286,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   if (asks({"pipeline"}))
     for (const ProducerSpec& producer : scenario.producers)
       if (!producer.pipeline.empty()) words.push_back(producer.pipeline);
-  if (asks({"statistic"})) words.insert(words.end(), std::begin(kStatistics), std::end(kStatistics));
+  if (asks({"statistic"})) words.insert(words.end(), std::begin(kUsualStatistics), std::end(kUsualStatistics));
   if (asks({"part"}))
     for (std::size_t i = 0; i < kLatencyParts; ++i) words.emplace_back(name(static_cast<LatencyPart>(i)));
   if (asks({"P", "R", "X"})) add_all(scenario.producers);
@@ -308,78 +306,114 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   return words;
 }
 
-std::array<std::span<const Name>, 9> tables() {
-  return {record_names(), client_names(),  group_names(),       member_names(), pause_names(),
-          work_names(),   cluster_names(), transaction_names(), queue_names()};
+std::string placeholder(std::string_view kind) {
+  static constexpr std::pair<std::string_view, std::string_view> kSpecial[] = {
+      {"P", "PRODUCER"},   {"G", "GROUP"},           {"M", "MEMBER"},
+      {"tp", "PARTITION"}, {"R", "RECORDS"},         {"X", "PROCESS"},
+      {"key", "key"},      {"producer", "producer"}, {"leader", "leader(PARTITION)"}};
+  for (const auto& [short_form, text] : kSpecial)
+    if (kind == short_form) return std::string{text};
+  std::string text{kind};
+  for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  return text;
+}
+
+std::vector<std::string_view> signatures_of(const Name& row) {
+  return row.signature.empty() ? std::vector<std::string_view>{""} : split(row.signature, '|');
+}
+
+// `p99(latency(p))` is how other tools write `latency(p, p99)`. Empty if the call is not of that form.
+std::string statistic_hint(const Expression& call) {
+  if (call.arguments.empty()) return "";
+  const std::string statistic = call.text == "avg" || call.text == "average" ? "mean"
+                                : call.text == "median"                      ? "p50"
+                                : call.text == "percentile"                  ? "p99"
+                                                                             : call.text;
+  if (!is_statistic(statistic)) return "";
+  const std::vector<Expression>& inner = call.arguments.front().call;
+  std::string text = inner.empty() ? "latency(PRODUCER, " : inner.front().text + "(";
+  for (std::size_t i = 0; !inner.empty() && i < inner.front().arguments.size(); ++i)
+    for (const std::string& word : inner.front().arguments[i].words) text += word + ", ";
+  return "; write " + text + statistic + ")";
 }
 
 }  // namespace
 
+std::vector<MetricTable> metric_tables() {
+  return {{"Records and durability", record_names()},
+          {"Clients, batches and latency", client_names()},
+          {"Consumer groups", group_names()},
+          {"Group members", member_names()},
+          {"Rebalance pauses", pause_names()},
+          {"Record processing", work_names()},
+          {"Cluster and logs", cluster_names()},
+          {"Transactions", transaction_names()},
+          {"Queues", queue_names()}};
+}
+
+std::vector<std::string> calls_of(const Name& row) {
+  std::vector<std::string> calls;
+  for (const std::string_view signature : signatures_of(row)) {
+    std::string arguments;
+    for (const std::string_view kind : split(signature, ',')) {
+      if (!arguments.empty()) arguments += ", ";
+      arguments += kind.ends_with('?') ? "[" + placeholder(kind.substr(0, kind.size() - 1)) + "]" : placeholder(kind);
+    }
+    calls.push_back(std::string{row.name} + "(" + arguments + ")");
+  }
+  return calls;
+}
+
+std::string_view kind_of(const Name& row) {
+  static constexpr std::string_view kKinds[] = {"state", "counter", "final", "statistic"};
+  return kKinds[static_cast<std::size_t>(row.measure)];
+}
+
 std::vector<const Name*> find_names(std::string_view name) {
   std::vector<const Name*> found;
-  for (const auto table : tables())
-    for (const Name& row : table)
+  for (const MetricTable& table : metric_tables())
+    for (const Name& row : table.rows)
       if (row.name == name) found.push_back(&row);
   return found;
 }
 
 std::vector<std::string> all_names() {
   std::vector<std::string> names;
-  for (const auto table : tables())
-    for (const Name& row : table) names.emplace_back(row.name);
+  for (const MetricTable& table : metric_tables())
+    for (const Name& row : table.rows) names.emplace_back(row.name);
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
   return names;
 }
 
-std::string names_markdown() {
-  std::string text = "| name | arguments | kind | value | meaning |\n|---|---|---|---|---|\n";
-  static constexpr std::string_view kKinds[] = {"state", "counter", "at the end", "statistic"};
-  for (const auto table : tables())
-    for (const Name& row : table)
-      text.append("| `")
-          .append(row.name)
-          .append("` | ")
-          .append(row.signature.empty() ? "none" : row.signature)
-          .append(" | ")
-          .append(kKinds[static_cast<std::size_t>(row.measure)])
-          .append(" | ")
-          .append(text_of(one_of(row.dimension)))
-          .append(" | ")
-          .append(row.doc)
-          .append(" |\n");
-  text +=
-      "\nArguments: P a producer, G a group, M a member (billing/2), tp a partition (orders-0) or a topic, R a "
-      "producer, "
-      "topic or partition, X a process, replica a partition on a broker (orders-0 on broker 2). What has a ? may be "
-      "left "
-      "out.\nStatistics:";
-  for (const std::string_view one : kStatistics) text.append(" ").append(one);
-  return text + ".\n";
-}
-
 std::optional<BoundName> bind_name(const Expression& call, const Scenario& scenario, ParseError& error) {
   const std::vector<const Name*> rows = find_names(call.text);
   if (rows.empty()) {
-    error = {call.column, "there is no measured name '" + call.text + "'" + hint(call.text, all_names())};
+    const std::string fix = statistic_hint(call);
+    error = {call.column,
+             "there is no metric '" + call.text + "'" + (fix.empty() ? hint(call.text, all_names()) : fix)};
     return std::nullopt;
   }
   std::size_t furthest = 0;
-  std::string wanted;
-  for (const Name* row : rows)
-    for (const std::string_view signature :
-         row->signature.empty() ? std::vector<std::string_view>{""} : split(row->signature, '|')) {
+  std::string wanted, calls;
+  for (const Name* row : rows) {
+    for (const std::string_view signature : signatures_of(*row)) {
       Subject subject;
       std::size_t bad = 0;
       if (fits(call, signature, scenario, subject, bad)) return BoundName{row, std::move(subject)};
       furthest = std::max(furthest, bad);
-      wanted += (wanted.empty() ? "" : " or ") + call.text + "(" + std::string{signature} + ")";
+      wanted += "(" + std::string{signature} + ")";
     }
+    for (const std::string& text : calls_of(*row)) calls += (calls.empty() ? "" : " or ") + text;
+  }
   const bool given = furthest < call.arguments.size();
   std::string what = given && !call.arguments[furthest].words.empty() ? call.arguments[furthest].words.front() : "";
+  const bool lacks_statistic = !given && asks_for(wanted, "statistic");
   error = {given ? call.arguments[furthest].column : call.column,
            (what.empty() ? "the arguments of '" + call.text + "' do not fit" : "'" + what + "' does not fit here") +
-               "; it is " + wanted + (what.empty() ? "" : hint(what, known_words(scenario, wanted)))};
+               "; write " + calls + (what.empty() ? "" : hint(what, known_words(scenario, wanted))) +
+               (lacks_statistic ? "; STATISTIC is mean, mode, min, max or a percentile such as p95" : ""),
+           given};
   return std::nullopt;
 }
 
@@ -431,51 +465,10 @@ Value value_of(const View& view, HostIndex producer, std::int64_t index) {
   return found->second.value ? Value::word(*found->second.value) : Value::none();
 }
 
-Value of_histogram(const LatencyHistogram& histogram, std::string_view statistic) {
-  if (histogram.count() == 0) return Value::none();
-  if (statistic == "mean") return Value::duration(histogram.mean());
-  if (statistic == "min") return Value::duration(histogram.min());
-  if (statistic == "max") return Value::duration(histogram.max());
-  if (statistic == "mode") {
-    std::pair<Duration, std::int64_t> most{};
-    for (const auto& bucket : histogram.buckets())
-      if (bucket.second > most.second) most = bucket;
-    return Value::duration(most.first);
-  }
-  const std::int64_t per_thousand = statistic == "p50"   ? 500
-                                    : statistic == "p90" ? 900
-                                    : statistic == "p99" ? 990
-                                                         : 999;
-  return Value::duration(histogram.percentile(per_thousand, 1000));
-}
-
 void ages(const Asked& asked, Instant from, Instant to, std::vector<Instant>& out) {
   const Duration step = std::max<Duration>(100ms, asked.view.scenario().duration.value_or(Duration{}) / 36'000);
   const std::int64_t steps = (from - kStart + step - Duration{1}) / step;
   for (Instant at = kStart + steps * step; at < to; at += step) out.push_back(at);
-}
-
-Value statistic_of(const std::map<std::int64_t, std::int64_t>& counts, std::string_view statistic) {
-  std::int64_t total = 0, sum = 0, mode = 0, most = 0;
-  for (const auto& [value, count] : counts) {
-    total += count;
-    sum += value * count;
-    if (count > most) most = count, mode = value;
-  }
-  if (total == 0) return Value::none();
-  if (statistic == "mean") return Value::ratio(sum, total);
-  if (statistic == "mode") return Value::integer(mode);
-  if (statistic == "min") return Value::integer(counts.begin()->first);
-  if (statistic == "max") return Value::integer(counts.rbegin()->first);
-  const std::int64_t per_thousand = statistic == "p50"   ? 500
-                                    : statistic == "p90" ? 900
-                                    : statistic == "p99" ? 990
-                                                         : 999;
-  const std::int64_t rank = (total * per_thousand + 999) / 1000;
-  std::int64_t seen = 0;
-  for (const auto& [value, count] : counts)
-    if ((seen += count) >= rank) return Value::integer(value);
-  return Value::none();
 }
 
 }  // namespace kafkasim::sim

@@ -11,7 +11,9 @@
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/check/domains.hpp"
+#include "sim/measure/dimension.hpp"
 #include "sim/measure/expression.hpp"
+#include "sim/measure/statistic.hpp"
 #include "sim/measure/value.hpp"
 #include "sim/net/topology.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -20,7 +22,6 @@
 namespace kafkasim::sim {
 
 struct Verdict;
-class LatencyHistogram;
 
 /// What the arguments of a name stand for, looked up in the scenario once.
 struct Subject {
@@ -40,16 +41,6 @@ struct Subject {
 /// state: has a value at each instant. counter: only grows; within a time span it counts what was added.
 /// final: known at the end only (dated by acknowledgement or hand-out). statistic: over the whole run.
 enum class Measure : std::uint8_t { state, counter, final, statistic };
-
-/// What the values of a name are: what they can be compared with. broker: a machine's number.
-enum class Dimension : std::uint8_t { any, count, duration, size, share, rate, broker, flag, word, list };
-
-/// Of a name that has one value for each partition of a topic.
-constexpr Dimension each(Dimension one) { return static_cast<Dimension>(static_cast<std::uint8_t>(one) | 0x80); }
-constexpr bool is_each(Dimension dimension) { return (static_cast<std::uint8_t>(dimension) & 0x80) != 0; }
-constexpr Dimension one_of(Dimension dimension) {
-  return static_cast<Dimension>(static_cast<std::uint8_t>(dimension) & 0x7f);
-}
 
 struct Asked {
   const View& view;
@@ -93,8 +84,16 @@ std::span<const Name> queue_names();
 /// Every row of that name (a name may have rows for different kinds of subject).
 std::vector<const Name*> find_names(std::string_view name);
 std::vector<std::string> all_names();
-/// Markdown table of all names, for the documentation.
-std::string names_markdown();
+
+struct MetricTable {
+  std::string_view subject;
+  std::span<const Name> rows;
+};
+std::vector<MetricTable> metric_tables();
+/// The ways to call a metric, as users read them: "latency(PRODUCER, [PART], STATISTIC)".
+std::vector<std::string> calls_of(const Name& row);
+/// "state", "counter", "final" or "statistic".
+std::string_view kind_of(const Name& row);
 
 /// A name with its arguments looked up: ready to be evaluated.
 struct BoundName {
@@ -120,9 +119,6 @@ Value per_second(std::int64_t records, Instant from, Instant to);
 Value per_partition(const Asked& asked, Value (*one)(const Asked&, TopicPartition));
 /// The value of a producer's record as it prints: as given ("a"; a tombstone: none), or "checkout#17".
 Value value_of(const View& view, HostIndex producer, std::int64_t index);
-/// mean mode min p50 p90 p99 p999 max of counted values.
-Value statistic_of(const std::map<std::int64_t, std::int64_t>& counts, std::string_view statistic);
-Value of_histogram(const LatencyHistogram& histogram, std::string_view statistic);
 /// An age grows while nothing happens: it is looked at ten times a second, in runs of more than an hour less often.
 void ages(const Asked& asked, Instant from, Instant to, std::vector<Instant>& out);
 

@@ -103,28 +103,30 @@ Value runs(const Asked& asked) {
 }
 
 Value blocked(const Asked& asked) {
-  const std::vector<HostIndex> hosts = producers_of(asked);
-  if (hosts.size() != 1) return Value::none();
-  const ProducerHistory& history = *asked.view.history().producer(hosts.front());
-  LatencyHistogram all = history.blocked;
-  if (const std::int64_t at_once = history.counts.sent - all.count(); at_once > 0) all.add(Duration{}, at_once);
-  // A call that has not returned counts as far as it has come.
-  if (const ProducerDriver* driver = asked.view.producer_driver(hosts.front());
-      driver != nullptr && driver->blocked && !driver->calling)
-    all.add(asked.view.now() - driver->blocked_since, 1);
+  LatencyHistogram all;
+  for (const HostIndex host : producers_of(asked)) {
+    const ProducerHistory& history = *asked.view.history().producer(host);
+    all.merge(history.blocked);
+    if (const std::int64_t at_once = history.counts.sent - history.blocked.count(); at_once > 0)
+      all.add(Duration{}, at_once);
+    // A call that has not returned counts as far as it has come.
+    if (const ProducerDriver* driver = asked.view.producer_driver(host);
+        driver != nullptr && driver->blocked && !driver->calling)
+      all.add(asked.view.now() - driver->blocked_since, 1);
+  }
   return of_histogram(all, asked.subject.word);
 }
 
 Value latency(const Asked& asked) {
-  // Instances share a name: the first is asked for its own, several are not mixed.
-  const std::vector<HostIndex> hosts = producers_of(asked);
-  if (hosts.size() != 1) return Value::none();
-  if (!asked.subject.number)
-    return of_histogram(asked.view.history().producer(hosts.front())->latency, asked.subject.word);
+  LatencyHistogram all;
   const auto& splits = asked.view.splits().producers();
-  const auto split = splits.find(hosts.front());
-  if (split == splits.end()) return Value::none();
-  return of_histogram(split->second.parts[static_cast<std::size_t>(*asked.subject.number)], asked.subject.word);
+  for (const HostIndex host : producers_of(asked)) {
+    if (!asked.subject.number)
+      all.merge(asked.view.history().producer(host)->latency);
+    else if (const auto split = splits.find(host); split != splits.end())
+      all.merge(split->second.parts[static_cast<std::size_t>(*asked.subject.number)]);
+  }
+  return of_histogram(all, asked.subject.word);
 }
 // Records by when they were answered, or handed over: visit(payload, run).
 template <class Visit>
@@ -302,61 +304,89 @@ Value partition_of(const Asked& asked) {
 
 constexpr Name kClientsNames[] = {
     {"errors", "P?, error?", Measure::counter, Dimension::count, domain::producers,
-     "error codes per batch that the client read or made itself (NETWORK_EXCEPTION, REQUEST_TIMED_OUT)",
+     "The number of errors on the producer's batches, one for each failed attempt. It includes errors that the "
+     "client generates itself, such as NETWORK_EXCEPTION and REQUEST_TIMED_OUT.",
      producer_errors},
     {"errors", "G, error?", Measure::counter, Dimension::count, domain::consumers,
-     "error codes in replies that members of the group read", group_errors},
+     "The number of error codes in responses to the group's members. Each code counts once per response.",
+     group_errors},
     {"errors", "broker, error?", Measure::counter, Dimension::count, domain::metadata,
-     "refusals a broker got from the controller", broker_errors},
+     "The number of times that the controller rejected the broker's registration.", broker_errors},
     {"exceptions", "P?, exception?", Measure::counter, Dimension::count, domain::producers,
-     "exceptions the application saw, per record", producer_exceptions},
+     "The number of exceptions that the producer's application received: one for each failed record and one for "
+     "each other call that threw. BufferExhaustedException also counts as TimeoutException, its superclass.",
+     producer_exceptions},
     {"exceptions", "G, exception?", Measure::counter, Dimension::count, domain::consumers,
-     "exceptions that applications of the group saw", group_exceptions},
-    {"retries", "P?", Measure::counter, Dimension::count, domain::producers, "batches sent again",
+     "The number of exceptions that poll() and other consumer calls threw in the group's members.", group_exceptions},
+    {"retries", "P?", Measure::counter, Dimension::count, domain::producers,
+     "The number of times that the producer retried a batch. Splitting a batch that is too large is not a retry.",
      total<&ProducerHistory::retries>},
-    {"batches", "P", Measure::counter, Dimension::count, domain::producers, "batches sent, retries not counted",
-     total<&ProducerHistory::batches>},
-    {"batch_records", "P, statistic", Measure::statistic, Dimension::count, domain::producers, "records per batch",
-     sizes<&ProducerHistory::batch_records>, nullptr, Past::dates, sizes_within<&Payload::records>},
+    {"batches", "P", Measure::counter, Dimension::count, domain::producers,
+     "The number of batches that the producer sent, not counting retries.", total<&ProducerHistory::batches>},
+    {"batch_records", "P, statistic", Measure::statistic, Dimension::count, domain::producers,
+     "The number of records per batch sent. It is `none` if no batch was sent.", sizes<&ProducerHistory::batch_records>,
+     nullptr, Past::dates, sizes_within<&Payload::records>},
     {"batch_bytes", "P, statistic", Measure::statistic, Dimension::size, domain::producers,
-     "bytes per batch, header included", sizes<&ProducerHistory::batch_bytes>, nullptr, Past::dates,
-     sizes_within<&Payload::size_bytes>},
+     "The size of the batches sent, including the batch header. It is `none` if no batch was sent.",
+     sizes<&ProducerHistory::batch_bytes>, nullptr, Past::dates, sizes_within<&Payload::size_bytes>},
     {"runs", "P, statistic", Measure::statistic, Dimension::count, domain::producers,
-     "records in a row to one partition", runs},
+     "The number of consecutive records that the producer sent to one partition before it switched to another. It "
+     "is `none` if no record was assigned to a partition.",
+     runs},
     {"partition_of", "P, word", Measure::state, Dimension::count, domain::producers,
-     "partition of the producer's last batch with that key", partition_of, nullptr, Past::records},
+     "The partition number of the producer's latest batch that contains this key. It is `none` if there is no such "
+     "batch or the producer has no `key` setting.",
+     partition_of, nullptr, Past::records},
     {"partition_share", "P, tp", Measure::statistic, Dimension::share, domain::producers,
-     "percent of the producer's records that went to the partition", partition_share, nullptr, Past::dates,
-     partition_share_within},
+     "The percentage of the producer's records that went to this partition. It is `none` if no record went to any "
+     "partition.",
+     partition_share, nullptr, Past::dates, partition_share_within},
     {"blocked", "P, statistic", Measure::statistic, Dimension::duration, domain::producers,
-     "time in send(), for metadata or memory", blocked},
+     "The time that send() blocked, per record, while it waited for metadata or buffer memory. It is `none` if "
+     "send() was never called.",
+     blocked},
     {"producer_epoch", "P", Measure::state, Dimension::count, domain::producers,
-     "the epoch as the client has it; -1 without idempotence", producer_epoch},
+     "The producer epoch that the client holds, or -1 while it has none, as without idempotence. It is `none` while "
+     "the producer is not running.",
+     producer_epoch},
     {"latency", "P, part?, statistic", Measure::statistic, Dimension::duration, domain::producers,
-     "from handing over to acknowledgement; or a part of that way: client_queue retries network broker_queue append "
-     "replication purgatory",
+     "The time from send() to the acknowledgement, per acknowledged record, or one part of that time: client_queue, "
+     "retries, network, broker_queue, append, replication or purgatory. It is `none` if no record was acknowledged.",
      latency, nullptr, Past::dates, latency_within},
     {"end_to_end", "G, statistic", Measure::statistic, Dimension::duration, domain::consumers,
-     "from handing over to the end of poll()", end_to_end, nullptr, Past::dates, end_to_end_within},
+     "The time from send() until poll() returns the record to a member of the group, per delivery. Redeliveries "
+     "count and preloaded records do not. It is `none` if there was no such delivery.",
+     end_to_end, nullptr, Past::dates, end_to_end_within},
     {"gap", "P?, tp?", Measure::statistic, Dimension::duration, domain::producers,
-     "longest outage: from where the oldest record that waits was handed over to the next acknowledgement, failures or "
-     "not; if none follows, to the last record's answer; a second or more in which none waits counts between two "
-     "failures only",
+     "The longest write outage: a time in which a producer had records outstanding and received no acknowledgement. "
+     "Failed records do not end an outage; if no acknowledgement follows, it ends with the last failure. "
+     "Without PARTITION, an acknowledgement from any partition ends an outage; give the topic to get the longest "
+     "outage of one of its partitions. With several producers, the value is the maximum.",
      producer_gap, nullptr, Past::dates, producer_gap_within},
     {"unavailable", "tp", Measure::statistic, Dimension::duration, domain::producers,
-     "the partition's longest outage, in which none of its producers got an acknowledgement; see gap", unavailable,
-     nullptr, Past::dates, unavailable_within},
+     "The longest write outage of the partition: a time in which records for it were outstanding and no producer "
+     "received an acknowledgement from it. It is measured like `gap`. For a topic, the value is the maximum over "
+     "its partitions.",
+     unavailable, nullptr, Past::dates, unavailable_within},
     {"not_taken", "P?", Measure::state, Dimension::count, domain::producers,
-     "records that were due and that send() never took: the application stood in another one, or an error had ended it",
+     "The number of records that were due but never passed to send(), because an earlier call blocked the "
+     "application (backpressure) or an error stopped it.",
      not_taken},
     {"throughput", "P", Measure::statistic, Dimension::rate, domain::producers,
-     "records acknowledged per second, from the first send() to the last acknowledgement", producer_throughput, nullptr,
-     Past::dates, producer_throughput_within},
-    {"alive", "X", Measure::state, Dimension::flag, domain::hosts, "its process runs (frozen or not)", alive},
+     "The number of acknowledged records per second, from the first send() to the last acknowledgement. It is "
+     "`none` if no record was acknowledged.",
+     producer_throughput, nullptr, Past::dates, producer_throughput_within},
+    {"alive", "X", Measure::state, Dimension::flag, domain::hosts,
+     "True while the process is running, even if it is frozen.", alive},
     {"believes", "X, leader", Measure::state, Dimension::broker,
-     domain::brokers | domain::producers | domain::consumers, "what that broker or client thinks", believes},
+     domain::brokers | domain::producers | domain::consumers,
+     "The leader of the partition according to the metadata of this broker or client, which can be stale. It is "
+     "`none` if the process knows no leader or is not running.",
+     believes},
     {"anomalies", "anomaly", Measure::final, Dimension::count, domain::producers | domain::consumers,
-     "how often an anomaly was found, by Jepsen id", anomalies},
+     "The number of anomalies of one type, by its Jepsen name. Only lost-write, duplicate, nonmonotonic-send, "
+     "poll-skip and nonmonotonic-poll are detected. The value is 0 for other names and with a time scope.",
+     anomalies},
 };
 
 }  // namespace

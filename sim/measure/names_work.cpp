@@ -76,7 +76,7 @@ constexpr Name kWorkNames[] = {
      "and in pipelines. Otherwise it is 0.",
      counted<WorkAct::overtaken>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "The number of records that the application recognised as already processed and skipped (see `deduplicate`).",
+     "The number of records that the application recognized as already processed and skipped (see `deduplicate`).",
      counted<WorkAct::known>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of records below the committed offset that were polled but not processed, because the member's "

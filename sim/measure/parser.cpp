@@ -217,9 +217,18 @@ class Parser {
     return made;
   }
 
+  bool is_time() const { return peek().kind == Token::Kind::number && peek().value.kind == Value::Kind::duration; }
+
+  // One end of a time scope. `time` is set if it is a time and not an entry.
+  std::string scope_end(std::optional<Instant>& time) {
+    if (peek().kind != Token::Kind::number) return entry_id();
+    if (!is_time() && peek().value.number != 0) fail("a time needs a unit, such as " + peek().text + "s");
+    if (peek().value.number < 0) fail("a time cannot be negative");
+    time = kStart + Duration{peek().value.number};
+    return take().text;
+  }
+
   std::string entry_id() {
-    if (peek().kind == Token::Kind::number && peek().value.kind == Value::Kind::duration)
-      fail("'" + peek().text + "' is no id of a timeline entry; only 'at' takes a time");
     // An entry may be called `before`: with another word behind it it is none.
     const bool scope_word = is_one_of(kScopeWords, peek().text) && peek(1).kind == Token::Kind::word;
     if (peek().kind != Token::Kind::word || (scope_word && peek(1).text != "to"))
@@ -248,19 +257,24 @@ class Parser {
       named(made, TimeScope::Kind::unchanged_after);
     } else if (accept_word("from")) {
       named(made, TimeScope::Kind::from_to);
-      if (!accept_word("to")) fail("'from ID' needs 'to ID'");
-      made.to = entry_id();
+      if (!accept_word("to")) fail("'from' needs 'to', as in 'from 0s to 5s' or 'from ID to ID'");
+      const std::size_t column = peek().column;
+      made.to = scope_end(made.to_time);
+      if (made.id_time && made.to_time && *made.to_time <= *made.id_time)
+        fail_at(column, "the end of the time window must be after its start");
     }
     return made;
   }
 
   void named(TimeScope& made, TimeScope::Kind kind) {
     made.kind = kind;
-    made.id = entry_id();
+    if (kind == TimeScope::Kind::during && is_time())
+      fail("'during' takes the id of a timeline entry; for times write 'from 0s to " + peek().text + "'");
+    made.id = scope_end(made.id_time);
   }
 
   void at_scope(TimeScope& made) {
-    if (peek().kind == Token::Kind::number && peek().value.kind == Value::Kind::duration) {
+    if (is_time() || (peek().kind == Token::Kind::number && peek().value.number == 0)) {
       made.kind = TimeScope::Kind::at_instant;
       made.at = kStart + Duration{take().value.number};
     } else {

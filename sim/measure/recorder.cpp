@@ -19,8 +19,8 @@ Recorder::Recorder(const std::vector<Condition>& lines) {
   for (const Condition& condition : lines) {
     if (!condition.line()) continue;
     const CompiledLine& line = *condition.line();
-    if (!line.scope.id.empty()) watched->entries.emplace(line.entry.entry, line.entry.end);
-    if (!line.scope.to.empty()) watched->entries.emplace(line.to.entry, line.to.end);
+    if (!line.scope.id.empty() && !line.entry.time) watched->entries.emplace(line.entry.entry, line.entry.end);
+    if (!line.scope.to.empty() && !line.to.time) watched->entries.emplace(line.to.entry, line.to.end);
     each_name(line.test, line.scope.kind != TimeScope::Kind::plain, [&](const Term& node, bool over_time) {
       const Measure measure = node.name.name->measure;
       if (!over_time || measure == Measure::final || measure == Measure::statistic) return;

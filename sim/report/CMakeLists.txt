@@ -7,7 +7,7 @@ kafkasim_module(report PCH world
     story_variants.cpp story_work.cpp
   SOURCES artefacts.cpp command_text.cpp figure_rows.cpp file_list.cpp hgrm.cpp json_writer.cpp note_json.cpp
     ordered_work.cpp recorded_run.cpp released_files.cpp result.cpp result_directory.cpp
-    result_json.cpp run_folders.cpp run_log.cpp series.cpp trace_compare.cpp trace_log.cpp verdict_owners.cpp
+    result_json.cpp run_folders.cpp run_log.cpp series.cpp shown_rows.cpp trace_compare.cpp trace_log.cpp verdict_owners.cpp
     verdict_story.cpp verdict_table.cpp verdict_text.cpp
   SOURCES page/beside.cpp page/closeups.cpp page/curve.cpp page/groups.cpp page/held.cpp page/logs.cpp
     page/machines.cpp page/page_file.cpp page/promises.cpp page/recorder.cpp page/run.cpp page/settings.cpp

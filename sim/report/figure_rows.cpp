@@ -1,12 +1,12 @@
 #include "sim/report/figure_rows.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <functional>
 #include <initializer_list>
 #include <numeric>
 #include <string_view>
 
+#include "sim/report/shown_rows.hpp"
 #include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
@@ -66,26 +66,11 @@ std::string count_cell(const Measured& of) {
   return grouped(sum) + " (" + grouped(*least) + " to " + grouped(*most) + ")";
 }
 
-// Rates have no use for what is behind the point of 299.999.
-std::string people_text(const ShownValue& shown) {
-  const Value& value = shown.measured;
-  if (value.kind == Value::Kind::integer && value.divisor > 1 && std::abs(value.number / value.divisor) >= 100)
-    return grouped((value.number + value.divisor / 2) / value.divisor);
-  return is_count(shown.value) ? grouped(std::stoll(shown.value)) : shown.value;
-}
-
 class RowMaker {
  public:
   explicit RowMaker(const std::vector<Result>& variants) : variants_{variants} {}
 
-  void shown() {
-    for (std::size_t i = 0; i < variants_.front().shown.size(); ++i) {
-      FigureRow row{variants_.front().shown[i].label, {}, "", 100};
-      for (const Result& result : variants_)
-        row.cells.push_back(i < result.shown.size() ? people_text(result.shown[i]) : "-");
-      rows_.push_back(std::move(row));
-    }
-  }
+  void shown() { rows_ = shown_rows(variants_); }
 
   void records() {
     const std::vector<Clients> all = clients_of(variants_, &Result::records);
@@ -295,6 +280,10 @@ class RowMaker {
     const bool differs = std::any_of(sums.begin(), sums.end(), [&](const std::vector<std::int64_t>& of) {
       return differ(of, weight.cell == duration_cell);
     });
+    if (const auto shown = shown_as(variants_, weight.names, who.name, sums.front()); shown && sums.size() == 1) {
+      rows_[*shown].comment = row.comment;
+      return;
+    }
     row.weight += differs ? 20 : 0;
     row.weight += expected(weight, who.name) ? 25 : 0;
     rows_.push_back(std::move(row));

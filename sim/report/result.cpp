@@ -49,6 +49,7 @@ class Filler {
       result_.expectations.push_back({outcomes[i].text, outcomes[i].holds, outcomes[i].value, at,
                                       place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line});
       result_.expectations.back().measured = outcomes[i].measured;
+      result_.expectations.back().dimension = outcomes[i].dimension;
     }
   }
 
@@ -56,7 +57,8 @@ class Filler {
     const std::vector<Shown> values = evaluate_shown(view_, verdict_);
     for (std::size_t i = 0; i < values.size(); ++i) {
       const ShowLine& line = view_.scenario().show[i];
-      result_.shown.push_back({line.label.empty() ? line.text : line.label, values[i].text, values[i].value});
+      result_.shown.push_back({line.label.empty() ? line.text : line.label, values[i].text, values[i].value,
+                               values[i].dimension, line.text});
     }
   }
 

@@ -13,6 +13,7 @@
 #include "core/base/time.hpp"
 #include "sim/check/latency_split.hpp"
 #include "sim/check/pause_parts.hpp"
+#include "sim/measure/dimension.hpp"
 #include "sim/measure/evaluate.hpp"
 #include "sim/record/lag_meter.hpp"
 #include "sim/report/story.hpp"
@@ -35,13 +36,16 @@ struct ExpectationResult {
   std::string place;          // FILE:LINE, for people; not in the document
   int line = 0;
   Value measured{};  // the value, to be compared with other runs'; not in the document
+  Dimension dimension = Dimension::any;
 };
 
 /// A line of `show`.
 struct ShownValue {
   std::string label;  // as the scenario calls it, or the measure itself
   std::string value;
-  Value measured{};  // the same, to be compared with other runs'; not in the document
+  Value measured{};  // the same, typed
+  Dimension dimension = Dimension::any;
+  std::string expression{};
 };
 
 /// An answer to a question of the scenario: does this run bear it out?

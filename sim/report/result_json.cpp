@@ -298,6 +298,41 @@ void partition(JsonWriter& json, const PartitionFigures& of) {
 
 }  // namespace
 
+void typed_value(JsonWriter& json, const Value& value) {
+  if (value.kind == Value::Kind::duration) {
+    json.raw(seconds_text(Duration{value.number}));
+  } else if (value.is_number()) {
+    json.raw(to_text(Value::ratio(value.number, value.divisor)));
+  } else if (value.kind == Value::Kind::boolean) {
+    json.boolean(value.truthy());
+  } else if (value.kind == Value::Kind::word) {
+    json.string(value.text);
+  } else if (value.kind == Value::Kind::list || value.kind == Value::Kind::set) {
+    json.begin_array(true);
+    for (const Value& item : value.items) typed_value(json, item);
+    json.end_array();
+  } else {
+    json.null();
+  }
+}
+
+void shown_values(JsonWriter& json, const Result& result) {
+  json.key("shown_values").begin_object();
+  for (const ShownValue& shown : result.shown) {
+    json.key(shown.label).begin_object(true);
+    typed_value(json.key("value"), shown.measured);
+    text_or_null(json, "unit",
+                 shown.dimension == Dimension::duration ? "s"
+                 : shown.dimension == Dimension::size   ? "B"
+                 : shown.dimension == Dimension::share  ? "%"
+                 : shown.dimension == Dimension::rate   ? "records/s"
+                                                        : "");
+    text(json, "expression", shown.expression);
+    json.end_object();
+  }
+  json.end_object();
+}
+
 void write(JsonWriter& json, const Result& result) {
   json.begin_object();
   count(json, "schema_version", 1);
@@ -318,6 +353,7 @@ void write(JsonWriter& json, const Result& result) {
       json.string(one.value);
   }
   json.end_object();
+  if (!result.shown.empty()) shown_values(json, result);
   story(json, result);
   json.key("records").begin_object();
   for (const auto& [name, figures] : result.records) {

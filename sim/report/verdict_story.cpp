@@ -134,7 +134,7 @@ std::string story_text(const std::vector<Result>& variants, const TextOptions& o
   }
   if (left_out > 0)
     text += printer.note("and " + grouped(static_cast<std::int64_t>(left_out)) +
-                         (left_out == 1 ? " lesser event" : " lesser events") + " (--story all)");
+                         (left_out == 1 ? " more event" : " more events") + " (--events all)");
   return text;
 }
 

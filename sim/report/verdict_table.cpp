@@ -163,8 +163,8 @@ std::string table_text(const std::vector<Result>& variants, const TextOptions& o
   if (left_out > 0)
     text += "  " +
             Style{options.coloured}(Colour::dim, "and " + std::to_string(left_out) +
-                                                     (left_out == 1 ? " more figure" : " more figures") +
-                                                     " (--figures all)") +
+                                                     (left_out == 1 ? " more metric" : " more metrics") +
+                                                     " (--metrics all)") +
             "\n";
   return text;
 }

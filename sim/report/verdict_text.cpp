@@ -200,10 +200,11 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
 }
 
 // Least, median and most; of words and lists the one that comes most often.
-std::vector<std::string> over_seeds(std::vector<Value> values) {
-  const auto text = [](const Value& value) {
+std::vector<std::string> over_seeds(std::vector<Value> values, Dimension dimension) {
+  const auto text = [dimension](const Value& value) {
     const std::string shown = to_text(value);
-    return printable_line(is_count(shown) ? grouped(std::stoll(shown)) : shown);
+    return printable_line(is_count(shown) ? grouped(std::stoll(shown)) : shown) +
+           (value.is_number() ? unit_suffix(dimension) : "");
   };
   if (std::all_of(values.begin(), values.end(), [](const Value& value) { return value.is_number(); })) {
     bool comparable = false;
@@ -264,7 +265,8 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
   for (std::size_t i = 0; i < results.front().shown.size(); ++i) {
     std::vector<Value> values;
     for (const Result& result : results) values.push_back(result.shown[i].measured);
-    rows.push_back({printable_line(results.front().shown[i].label), over_seeds(std::move(values))});
+    const ShownValue& shown = results.front().shown[i];
+    rows.push_back({printable_line(shown.label), over_seeds(std::move(values), shown.dimension)});
   }
   // How near the expectations come to their limits.
   for (const ExpectationResult& line : results.front().expectations) {
@@ -277,7 +279,7 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
         values.push_back(found->measured);
     const auto is_zero = [](const Value& value) { return value.number == 0; };
     if (values.size() == results.size() && !std::all_of(values.begin(), values.end(), is_zero))
-      rows.push_back({printable_line(line.text), over_seeds(std::move(values))});
+      rows.push_back({printable_line(line.text), over_seeds(std::move(values), line.dimension)});
   }
   constexpr std::size_t kCell = 12;
   const std::size_t room = options.columns - 2 - 3 * kCell;
@@ -308,6 +310,7 @@ Result shown_safely(Result result) {
   safe({&result.scenario, &result.question, &result.about, &result.variant});
   result.file = printable_line(result.file);
   for (ExpectationResult& one : result.expectations) {
+    if (one.measured.is_number()) one.value += unit_suffix(one.dimension);
     one_line(one.text);
     one_line(one.value);
     safe({&one.place});

@@ -32,7 +32,7 @@ void sum_up(Context& context, const std::vector<const Field*>& fields) {
   if (fields.size() == 1) {
     context.warning(fields.front()->place,
                     in_quotes(fields.front()->key) +
-                        " is a real Kafka setting that is not modelled: it changes nothing (see sim/fidelity.md)");
+                        " is a real Kafka setting that is not modelled: it changes nothing (see docs/accuracy.md)");
     return;
   }
   std::string names;
@@ -134,7 +134,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   else if (!modelled)
     context.warning(field.place,
                     in_quotes(field.key) +
-                        " is a real Kafka setting that is not modelled: it changes nothing (see sim/fidelity.md)");
+                        " is a real Kafka setting that is not modelled: it changes nothing (see docs/accuracy.md)");
 }
 
 /// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.

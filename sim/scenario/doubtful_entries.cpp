@@ -21,6 +21,22 @@ bool cut_from_itself(const Entry& entry) {
          entry.targets.front().text == entry.from.front().text;
 }
 
+/// A partition that names no controller leaves it connected to all sides, so it fences no broker.
+bool leaves_controller_out(const Entry& entry) {
+  const auto is_client = [](const Target& target) {
+    return target.kind == TargetKind::client || target.kind == TargetKind::clients;
+  };
+  int sides_with_brokers = 0;
+  for (const std::vector<Target>& side : entry.sides) {
+    for (const Target& target : side)
+      if (target.kind == TargetKind::controller || target.kind == TargetKind::others ||
+          target.kind == TargetKind::entry)
+        return false;
+    sides_with_brokers += std::all_of(side.begin(), side.end(), is_client) ? 0 : 1;
+  }
+  return sides_with_brokers > 1;
+}
+
 /// Brokers that are stopped a second time before anything could have started them.
 void warn_of_stopped(Context& context, const std::vector<Entry>& timeline, const Instants& instants) {
   struct Stop {
@@ -118,6 +134,24 @@ void warn_of_failing_keys(Context& context, const Scenario& scenario) {
   }
 }
 
+void warn_of_missing_client_rack(Context& context, const Scenario& scenario) {
+  const auto& brokers = scenario.cluster.broker_configs;
+  if (!scenario.cluster.config.rack_aware_selector &&
+      std::none_of(brokers.begin(), brokers.end(),
+                   [](const auto& broker) { return broker.second.rack_aware_selector; }))
+    return;
+  for (const GroupSpec& group : scenario.consumers) {
+    const auto member = std::find_if(group.members.begin(), group.members.end(), [](const MemberSpec& spec) {
+      return !spec.rack.empty() && spec.config.client_rack.empty();
+    });
+    if (member != group.members.end())
+      context.warning(group.place, "group " + in_quotes(group.name) +
+                                       " fetches from the leader: 'rack' only places its machine, and Kafka selects a "
+                                       "replica by client.rack; add config: { client.rack: " +
+                                       member->rack + " }");
+  }
+}
+
 void warn_of_idle_producers(Context& context, const std::vector<ProducerSpec>& producers,
                             const std::optional<Duration>& duration) {
   for (const ProducerSpec& producer : producers)
@@ -132,6 +166,10 @@ void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const
     if (cut_from_itself(entry))
       context.warning(entry.place,
                       "nothing is cut: " + in_quotes(entry.targets.front().text) + " stands on both sides");
+    if (leaves_controller_out(entry))
+      context.warning(entry.place,
+                      "the controller is on no side of this partition, so it still reaches every broker and elects no "
+                      "new leader; add 'controller' to one side, or to all sides if you mean this");
     if (!row_of(entry.verb).fault) continue;
     if (i == 0 && stops_machines(entry.verb) && entry.when.kind == When::Kind::previous)
       context.warning(entry.place, "this entry has no time, so it happens at 0s; write at: 10s, or at: 0s");

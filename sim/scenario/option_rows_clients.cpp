@@ -175,12 +175,12 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/on.failure/retry_topics/*/delay", K::duration, "0s", kRetryDelay, "10s"},
     {"consumers/*/on.failure/dead_letter", K::name, "",
      "The dead letter topic for records that also fail in the last retry topic. It must be listed under `topics`. "
-     "Without this key, those records are skipped.", "orders-dlt"},
+     "Without this key, those records are skipped. Without retry topics, write `then: dead_letter(TOPIC)` instead.", "orders-dlt"},
     {"consumers/*/on.failure/restart", K::duration, "",
      "With `then: crash` or `then: close`, the time until the process is restarted. By default it restarts 5 s after "
      "a crash and does not restart after a close.", "10s"},
     {"consumers/*/retry_topics", K::entries, "",
-     "Another place to write `on.failure.retry_topics`. The group still needs `on.failure`."},
+     "An alias of `on.failure.retry_topics`. The group still needs `on.failure`."},
     {"consumers/*/retry_topics/*/topic", K::name, "", kRetryTopic, "orders-retry"},
     {"consumers/*/retry_topics/*/delay", K::duration, "0s", kRetryDelay, "10s"},
     {"consumers/*/workers", K::free_form, "",

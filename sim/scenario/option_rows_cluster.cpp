@@ -81,7 +81,7 @@ constexpr Option kClusterRows[] = {
     {"cluster/disk/writeback", K::duration, "30s",
      "The age at which the operating system writes dirty pages to the disk. It checks every 5 s. A `power_loss` "
      "destroys data that is not on the disk yet.", "5s"},
-    {"cluster/disk/capacity", K::size, "without end",
+    {"cluster/disk/capacity", K::size, "unlimited",
      "The size of each log directory. A directory goes offline when its log segments exceed this size.", "2GiB", "", 1},
     {"cluster/disk/stalls", K::free_form, "",
      "Occasional slow appends, written as a percentile and a duration. `p99.9 200ms` delays one append in a thousand "

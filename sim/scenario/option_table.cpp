@@ -61,6 +61,6 @@ bool is_verb(const Option& option) {
          std::count(option.path.begin(), option.path.end(), '/') == 2;
 }
 
-std::string not_modelled(const std::string& what) { return what + " is not modelled (see sim/fidelity.md)"; }
+std::string not_modelled(const std::string& what) { return what + " is not modelled (see docs/accuracy.md)"; }
 
 }  // namespace kafkasim::sim

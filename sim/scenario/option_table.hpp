@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/scenario.hpp"
+
 namespace kafkasim::sim {
 
 /// What stands behind a key.
@@ -49,6 +51,7 @@ struct Option {
   ValueKind kind = ValueKind::text;
   std::string_view fallback{};  // default, as it would be written
   std::string_view doc{};
+  std::string_view example{};  // a YAML value; for a verb, a whole timeline entry
   std::string_view words{};  // values separated by blanks; the section of `config`; the form of `free_form`
   std::int64_t low = 0;      // of numbers: smallest value (durations in ns, sizes in bytes)
   std::int64_t high = std::numeric_limits<std::int64_t>::max();
@@ -56,6 +59,16 @@ struct Option {
 
   std::string_view key() const { return path.substr(path.rfind('/') + 1); }
 };
+
+/// One way to name machines in a timeline entry. Capitals in `form` are placeholders.
+struct TargetForm {
+  std::string_view form;
+  TargetKind kind;
+  std::string_view doc;
+  std::string_view example;
+};
+
+std::span<const TargetForm> target_forms();
 
 /// All keys in the order in which the documentation shows them.
 const std::vector<Option>& option_table();
@@ -69,13 +82,11 @@ std::vector<const Option*> options_below(std::string_view path);
 /// Verbs of the timeline: `timeline/*/VERB`. Common keys (at, when, id, ...) are marked by words == "common".
 bool is_verb(const Option& option);
 
-/// "WHAT is not modelled (see sim/fidelity.md)": the one wording for whatever Kafka or the language has and this lacks.
+/// "WHAT is not modelled (see docs/accuracy.md)": the one wording for whatever Kafka or the language has and this
+/// lacks.
 std::string not_modelled(const std::string& what);
 
 /// JSON Schema (draft-07) of scenario files.
 std::string schema();
-
-/// Tables for the documentation: the language's keys, then Kafka's modelled settings.
-std::string options_markdown();
 
 }  // namespace kafkasim::sim

@@ -44,6 +44,8 @@ void add_joining_instances(Scenario& scenario);
 void warn_of_long_transactions(Context& context, const Place& place, Duration span, const ProducerConfig& config);
 /// Of keys that are to fail and that no record has.
 void warn_of_failing_keys(Context& context, const Scenario& scenario);
+/// Warns of consumers with a rack but without client.rack, if the brokers have a rack-aware replica selector.
+void warn_of_missing_client_rack(Context& context, const Scenario& scenario);
 /// Sets GroupSpec::used_by_timeline.
 void note_used_groups(Scenario& scenario);
 

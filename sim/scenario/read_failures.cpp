@@ -116,7 +116,7 @@ void check_failure(Context& context, const SectionReader& section, const Failure
     section.error("then", "'then: dead_letter' needs its topic: write dead_letter(orders-dlt)");
   if (section.has("dead_letter") && failure.then != OnRecordFailure::dead_letter &&
       failure.then != OnRecordFailure::retry_topics)
-    section.error("dead_letter", "nothing goes there: write then: dead_letter(" + failure.dead_letter + ")");
+    section.error("dead_letter", "without retry topics, write then: dead_letter(" + failure.dead_letter + ")");
   if (section.has("restart") && !ends)
     context.warning(section.field("restart")->place,
                     "no process ends here, so nothing is started again: 'restart' belongs to then: crash, or close");

@@ -1,10 +1,10 @@
 // Targets of timeline entries: roles and names, resolved when the entry fires.
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
+#include "sim/scenario/option_table.hpp"
 #include "sim/scenario/parts.hpp"
 
 namespace kafkasim::sim {
@@ -22,21 +22,15 @@ std::vector<std::string> words_of(std::string_view text) {
   return words;
 }
 
-/// A role `WORDS of PARTITION`.
-struct TargetRole {
-  std::string_view words;
-  TargetKind kind;
-};
-constexpr std::array<TargetRole, 5> kRoles{{{"leader of", TargetKind::leader_of},
-                                            {"followers of", TargetKind::followers_of},
-                                            {"replicas of", TargetKind::replicas_of},
-                                            {"preferred leader of", TargetKind::preferred_leader_of},
-                                            {"random follower of", TargetKind::random_follower_of}}};
-constexpr std::array<TargetRole, 5> kFixed{{{"controller", TargetKind::controller},
-                                            {"all brokers", TargetKind::all_brokers},
-                                            {"random broker", TargetKind::random_broker},
-                                            {"others", TargetKind::others},
-                                            {"clients", TargetKind::clients}}};
+/// A form without placeholders, such as `all brokers`.
+bool is_fixed(const TargetForm& row) { return row.form.find_first_of("NCIP") == std::string_view::npos; }
+
+/// "leader of " for the form `leader of PARTITION`. Empty if the form has another placeholder.
+std::string_view role_prefix(const TargetForm& row) {
+  const std::size_t placeholder = row.form.find_first_of("NCIP");
+  const bool role = placeholder != std::string_view::npos && row.form.substr(placeholder) == "PARTITION";
+  return role ? row.form.substr(0, placeholder) : "";
+}
 
 bool read_partition_of(Context& context, const std::string& text, const Place& place, Target& target) {
   return read_partition(context, text, place, target.name, target.partition, true);
@@ -129,7 +123,8 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
   for (const std::string& name : keys_of(context.queues)) known.push_back(name);
   for (const auto& clients : {context.receivers, context.senders})
     for (const std::string& name : keys_of(clients)) known.push_back(name);
-  for (const TargetRole& role : kFixed) known.emplace_back(role.words);
+  for (const TargetForm& row : target_forms())
+    if (is_fixed(row)) known.emplace_back(row.form);
   std::string why;
   if (const std::string machine = machine_meant(text); !machine.empty())
     why = "; did you mean " + in_quotes(machine) + "?";
@@ -204,16 +199,16 @@ bool read_target(Context& context, const Node& node, Target& target) {
   std::string joined;
   for (const std::string& word : words) joined += (joined.empty() ? "" : " ") + word;
   target.text = joined;
-  for (const TargetRole& role : kFixed)
-    if (joined == role.words) {
-      target.kind = role.kind;
+  for (const TargetForm& row : target_forms()) {
+    if (is_fixed(row) && joined == row.form) {
+      target.kind = row.kind;
       return true;
     }
-  for (const TargetRole& role : kRoles)
-    if (joined.starts_with(std::string(role.words) + " ")) {
-      target.kind = role.kind;
-      return read_partition_of(context, joined.substr(role.words.size() + 1), node.place, target);
+    if (const std::string_view prefix = role_prefix(row); !prefix.empty() && joined.starts_with(prefix)) {
+      target.kind = row.kind;
+      return read_partition_of(context, joined.substr(prefix.size()), node.place, target);
     }
+  }
   if (words.size() == 4 && words[0] == "follower" && words[2] == "of") {
     const auto number = read_integer(words[1]);
     target.kind = TargetKind::follower_of;

@@ -94,6 +94,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_timeline(context, scenario.timeline, scenario.duration);
   warn_of_idle_producers(context, scenario.producers, scenario.duration);
   warn_of_failing_keys(context, scenario);
+  warn_of_missing_client_rack(context, scenario);
   add_senders(scenario);
   return scenario;
 }
@@ -182,8 +183,10 @@ Loaded load_scenario(const std::string& path, std::string_view text, const LoadO
   Diagnostics diagnostics;
   diagnostics.add_source(path, text.substr(0, kMaxFileBytes));
   Node base = parse_yaml(path, text, diagnostics);
+  const bool malformed = diagnostics.has_errors();
   expand_config_files(diagnostics, base, folder_of(path));
   Loaded loaded;
+  if (malformed) loaded.faulty.add_all();
   if (base.kind == Node::Kind::nothing && !diagnostics.has_errors())
     diagnostics.error({path, 1, 1}, "the file is empty; a scenario needs a name and a topic");
   if (base.kind != Node::Kind::nothing) {
@@ -210,6 +213,10 @@ Loaded load_scenario(const std::string& path, std::string_view text, const LoadO
       if (options.seed) scenario.seed = *options.seed;
       loaded.scenarios.push_back(std::move(scenario));
       trees.push_back(std::move(root));
+    }
+    if (diagnostics.has_errors()) {
+      const std::vector<Diagnostic> findings = diagnostics.sorted();
+      for (const Node& tree : trees) loaded.faulty.add(tree, findings);
     }
     find_traits(loaded.scenarios, trees, variants);
   }

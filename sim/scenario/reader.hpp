@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/faulty_names.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -20,6 +21,7 @@ struct LoadOptions {
 struct Loaded {
   std::vector<Scenario> scenarios;      // one per variant, in file order; empty when there is an error
   std::vector<Scenario> drafts;         // what was read in spite of errors: good for finding more of them
+  FaultyNames faulty;                   // what the drafts may lack
   std::vector<Diagnostic> diagnostics;  // sorted by place
   std::string text;                     // of the file
 };

@@ -3,12 +3,15 @@
 //    "run": true}
 // `data`: files that the scenario reads. `variant`: that one alone, if there is one. `run`: false looks for mistakes
 // only.
+// A search has the form {"query": "...", "lessons": [{"folder", "file", "text"}], "synonyms": "..."}. Only the first
+// search needs the last two. Its findings are {"hits": [INDEX]}.
 #include <emscripten.h>
 
 #include <algorithm>
 #include <exception>
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +25,7 @@
 #include "sim/report/recorded_run.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/shown_findings.hpp"
+#include "sim/search/lesson_search.hpp"
 #include "sim/why/page_causes.hpp"
 
 // Seconds of simulated time: a page shows them while it waits.
@@ -98,7 +102,21 @@ int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, P
   return hold ? exit_code::holds : exit_code::fails;
 }
 
+int search(const Order& order) {
+  static std::optional<LessonSearch> index;
+  if (order.contains("lessons")) {
+    std::vector<LessonFile> lessons;
+    for (const Order& lesson : order["lessons"])
+      lessons.push_back({text_of(lesson, "folder"), std::filesystem::path{text_of(lesson, "file")}.stem().string(),
+                         text_of(lesson, "text")});
+    index.emplace(lessons, text_of(order, "synonyms"));
+  }
+  answer.findings = Order{{"hits", index.value().find(text_of(order, "query"))}}.dump();
+  return exit_code::holds;
+}
+
 int obey(const Order& order) {
+  if (order.contains("query")) return search(order);
   put_files(order);
   const std::string file = text_of(order, "file"), seed = text_of(order, "seed");
   LoadOptions options{order.value("sets", std::vector<std::string>{}), std::nullopt};

@@ -20,16 +20,13 @@ def packed(file: pathlib.Path) -> str:
 
 
 def lessons(root: pathlib.Path) -> list[dict[str, str]]:
-    """In the order of their index, which has a headline for each folder and names its files as one learns from them."""
-    index = (root / "README.md").read_text()
+    """The lessons in the order of chapters.txt."""
     found = []
-    for topic, folder in re.findall(r"^## (.+) \(`(\w+)/`\)$", index, re.MULTILINE):
-        files = dict.fromkeys(re.findall(rf"\({folder}/([\w.-]+\.yaml)\)", index))
-        files.update(dict.fromkeys(file.name for file in sorted((root / folder).glob("*.yaml"))))
-        for name in files:
-            text = (root / folder / name).read_text()
+    for folder, topic, names in re.findall(r"^\[(\w+)\] (.+)\n([^[]*)", (root / "chapters.txt").read_text(), re.MULTILINE):
+        for name in names.split():
+            text = (root / folder / f"{name}.yaml").read_text()
             question = text.split("\n", 1)[0].lstrip("# ")
-            found.append({"topic": topic, "file": name, "question": question, "text": text})
+            found.append({"topic": topic, "folder": folder, "file": f"{name}.yaml", "question": question, "text": text})
     return found
 
 
@@ -43,7 +40,7 @@ def main() -> None:
     script = pathlib.Path(module)
     engine = for_script({"version": version, "script": packed(script), "wasm": packed(script.with_suffix(".wasm"))})
     data = {"format": 1, "command": "", "sources": [], "live": {"sets": [], "data": []}, "runs": [],
-            "lessons": lessons(scenarios)}
+            "lessons": lessons(scenarios), "synonyms": (scenarios / "synonyms.txt").read_text()}
     marks = {"TITLE": TITLE, "DATA": for_script(data),
              "ENGINE": f'<script type="application/json" id="engine">{engine}</script>'}
     page = re.sub(r"\{\{(TITLE|DATA|ENGINE)\}\}", lambda mark: marks[mark[1]], template.read_text())

@@ -215,14 +215,20 @@ class Trials {
     const auto helped = [](const Trial& one) { return one.outcome == Trial::Outcome::saved; };
     if (std::none_of(trials.begin(), trials.end(), helped)) return true;
     std::vector<std::pair<std::uint64_t, TriedRun>> harmed;
-    constexpr std::uint64_t kMostSeeds = 20;
-    for (std::uint64_t next = plan_.seed + 1; harmed.size() < plan_.further && next <= plan_.seed + kMostSeeds;) {
-      const std::size_t many = plan_.further - harmed.size();
+    constexpr std::uint64_t kSeedsPerWanted = 5, kFewestSeeds = 20;
+    const auto [first, last] = plan_.further_range.value_or(
+        std::pair{plan_.seed + 1, plan_.seed + std::max<std::uint64_t>(kFewestSeeds, kSeedsPerWanted * plan_.further)});
+    for (std::uint64_t tried = 0; harmed.size() < plan_.further && tried <= last - first;) {
+      const std::size_t many = std::min<std::uint64_t>(plan_.further - harmed.size(), last - first - tried + 1);
+      const std::uint64_t next = first + tried;
       std::vector<std::optional<TriedRun>> more(many);
-      if (!each(many, [&](std::size_t i) { more[i] = result("", next + i); })) return false;
+      const auto run = [&](std::size_t i) {
+        if (next + i != plan_.seed) more[i] = result("", next + i);
+      };
+      if (!each(many, run)) return false;
       for (std::size_t i = 0; i < many; ++i)
         if (more[i] && occurs(*more[i])) harmed.emplace_back(next + i, std::move(*more[i]));
-      next += many;
+      tried += many;
     }
     std::vector<std::pair<Trial*, std::size_t>> pairs;
     std::vector<Wanted> wanted;

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/report/result.hpp"
@@ -46,6 +48,7 @@ struct TrialPlan {
   std::size_t further = 4;  // seeds with which the harm occurs, too
   std::size_t jobs = 1;
   std::function<bool()> go_on;  // in the calling thread; false: stop
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> further_range{};  // first and last; none: those after `seed`
 };
 
 /// Whether a harm counts as gone: nothing is left of records, a little of work that is done twice, less than half of a

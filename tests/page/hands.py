@@ -106,12 +106,12 @@ def bet(browser: Browser, page: pathlib.Path) -> list[str]:
     """A question stands before figures and story; an answer uncovers them."""
     browser.open(page, bets=True)
     wrong = [f"before the bet {where} can be seen" for where in browser.run(COVERED)]
-    if "acks=1 had confirmed" not in browser.text("#bet") or "are lost" in browser.find("#story").text:
+    if "acks=1" not in browser.text("#bet") or "are lost" in browser.find("#story").text:
         wrong.append(f"it asks {browser.text('#bet')!r}, and tells {browser.find('#story').text!r}")
     browser.run("[...document.querySelectorAll('.offer')]"
-                ".find(offer => offer.textContent.startsWith('all are there')).click()")
+                ".find(offer => offer.textContent.startsWith('all are kept')).click()")
     told = browser.text("#bet")
-    wanted = r"No: those of two seconds.*3993.*The leader alone.*And with acks=all"
+    wanted = r"No: .*last 2 s.*3993.*Only the leader.*acks=all"
     if not re.search(wanted, told) or len(browser.run(COVERED)) < 5:
         wrong.append(f"after the bet it says {told!r}, and one sees {browser.run(COVERED)}")
     return wrong

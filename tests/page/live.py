@@ -87,6 +87,21 @@ def lessons(browser: Browser, program: Program) -> list[str]:
     return wrong
 
 
+def searches(browser: Browser, program: Program) -> list[str]:
+    """The playground ranks lessons as `kafkasim list` does."""
+    wrong = []
+    for query in ("DLQ", "consumer is laging behind", "kafka vs rabbitmq"):
+        listed = subprocess.run([program.path, "list", "--all", query], check=True, capture_output=True, text=True).stdout
+        wanted = " ".join(line.rsplit("/", 1)[1] for line in listed.splitlines() if line.endswith(".yaml"))
+        browser.open(PLAYGROUND)
+        browser.run("const a = document.querySelector('#words'); a.value = arguments[0]; a.dispatchEvent(new Event('input'))",
+                   query)
+        found = "[...document.querySelectorAll('.found .flat .question')].map(one => one.dataset.file).join(' ')"
+        if not wanted or not wait(browser, f"{found} === '{wanted}'"):
+            wrong.append(f"{query}: the playground does not find {wanted}")
+    return wrong
+
+
 def hands(browser: Browser, program: Program, page: pathlib.Path) -> list[str]:
     """The flagship's page: a switch, the seed, the text, a link."""
     wrong = []
@@ -147,7 +162,7 @@ def main() -> int:
         subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)],
                        check=True, capture_output=True)
         subprocess.run([program.path, "report", str(result), "--live"], check=True, capture_output=True)
-        wrong = lessons(browser, program) + hands(browser, program, result / "report.html")
+        wrong = lessons(browser, program) + searches(browser, program) + hands(browser, program, result / "report.html")
     print(*wrong, f"{len(LESSONS)} lessons run in the page, {len(wrong)} mistakes", sep="\n")
     return 1 if wrong else 0
 

@@ -3,7 +3,6 @@
 
 PLACE is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
 SELECTOR captures only that element, at twice the resolution.
-plots/readme.png: echo 'PAGE.html#poster plots/readme.png 1500 900 #poster svg' | tests/page/picture.py
 """
 from __future__ import annotations
 

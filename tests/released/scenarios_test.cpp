@@ -69,8 +69,10 @@ TEST_CASE("released: every scenario file is read without a word", "[released]") 
   for (const std::string& file : files_in("scenarios")) arguments.push_back((archive() / file).string());
   for (const std::string& file : files_in("881f1ef/scenarios")) arguments.push_back((archive() / file).string());
   CHECK(arguments.size() > 400);
-  for (const char* file : {"everything.yaml", "measures.yaml", "verbs.yaml"})
-    arguments.push_back(std::string{KAFKASIM_SOURCE_DIR "/tests/released/"} + file);
+  arguments.emplace_back(KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml");
+  // These two have a partition without the controller, which gets a warning.
+  for (const std::string file : {"everything.yaml", "verbs.yaml"})
+    CHECK(testing::type({"check", KAFKASIM_SOURCE_DIR "/tests/released/" + file}).code == exit_code::holds);
   const testing::Typed checked = testing::type(arguments);
   CHECK(checked.code == exit_code::holds);
   CHECK(checked.err == "");

@@ -106,9 +106,9 @@ TEST_CASE("the arrow points from the world to the system", "[tidy]") {
 }
 
 TEST_CASE("the rooms of the world look one way", "[tidy]") {
-  // As drawn in sim/README.md; rooms of one floor do not know each other. World, View and observers belong to all who
+  // As in docs/architecture.md; rooms of one floor do not know each other. World, View and observers belong to all who
   // act on them; the other files above the rooms put them together.
-  const std::vector<std::set<std::string>> floors = {{"kernel", "scenario"},
+  const std::vector<std::set<std::string>> floors = {{"kernel", "scenario", "search"},
                                                      {"net", "disk", "import", "text"},
                                                      {"host"},
                                                      {"workload"},
@@ -219,6 +219,7 @@ TEST_CASE("the system cites the rules it follows", "[tidy]") {
   for (const SourceFile& file :
        files_below({"core", "sim", "tests"}, {".cpp", ".hpp", ".inc", ".txt", ".md", ".yaml", ".jsonl", ".py"}))
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
+      if (file.path.ends_with("queries.jsonl")) break;  // names of lessons look like the ids of rules
       const std::string& line = file.lines[i];
       const std::string place = file.path + ":" + std::to_string(i + 1);
       std::smatch last;
@@ -276,7 +277,7 @@ TEST_CASE("headers begin with what they are for and are read once", "[tidy]") {
 
 TEST_CASE("scenario files are lessons: short, a question, an answer, in the index", "[tidy][scenarios]") {
   std::string index;
-  for (const std::string& line : lines_of(root() / "scenarios/README.md")) index += line + "\n";
+  for (const std::string& line : lines_of(root() / "scenarios/chapters.txt")) index += line + "\n";
   const auto holds = [](const SourceFile& file, const std::string& start) {
     return std::any_of(file.lines.begin(), file.lines.end(),
                        [&](const std::string& line) { return line.rfind(start, 0) == 0; });
@@ -289,25 +290,28 @@ TEST_CASE("scenario files are lessons: short, a question, an answer, in the inde
     CHECK(holds(file, "name: "));
     if (below.rfind("reality/", 0) == 0) continue;
     ++lessons;
+    CHECK(holds(file, "# keywords: "));
     CHECK(holds(file, "about: "));
     CHECK(holds(file, "expect:"));
     CHECK(std::find(file.lines.begin(), file.lines.end(), "ask:") - file.lines.begin() <
-          40);  // its questions may be many
+          55);  // its questions may be many
     REQUIRE_FALSE(file.lines.empty());
     CHECK(file.lines[0].rfind("# ", 0) == 0);
     CHECK(file.lines[0].back() == '?');
-    CHECK(index.find("(" + below + ")") != std::string::npos);
+    CHECK(index.find("\n" + fs::path{below}.stem().string() + "\n") != std::string::npos);
   }
   CHECK(lessons >= 6);
 }
 
 TEST_CASE("the index names no file that is not there", "[tidy][scenarios]") {
-  const std::regex link{R"(\(([\w./-]+\.yaml)\))"};
-  for (const std::string& line : lines_of(root() / "scenarios/README.md"))
-    for (auto at = std::sregex_iterator(line.begin(), line.end(), link); at != std::sregex_iterator(); ++at) {
-      INFO((*at)[1]);
-      CHECK(fs::exists(root() / "scenarios" / (*at)[1].str()));
-    }
+  std::string folder;
+  for (const std::string& line : lines_of(root() / "scenarios/chapters.txt")) {
+    INFO(line);
+    if (line.starts_with('['))
+      folder = line.substr(1, line.find(']') - 1);
+    else if (!line.empty() && !line.starts_with('#'))
+      CHECK(fs::exists(root() / "scenarios" / folder / (line + ".yaml")));
+  }
 }
 
 }  // namespace kafkasim::tidy

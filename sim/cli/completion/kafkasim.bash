@@ -3,13 +3,13 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore check list drill import schema names plot report compare assign --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
     return
   fi
   case $before in
     --log) COMPREPLY=($(compgen -W "trace debug info warn error off" -- "$current")); return ;;
-    --story) COMPREPLY=($(compgen -W "short all" -- "$current")); return ;;
-    --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
+    --events | --story) COMPREPLY=($(compgen -W "short all" -- "$current")); return ;;
+    --metrics | --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
     --report) COMPREPLY=($(compgen -f -- "$current")); return ;;
     --out) COMPREPLY=($(compgen -d -- "$current")); return ;;
     --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant) return ;;
@@ -17,7 +17,7 @@ _kafkasim() {
   case $command in
     run)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --story --figures --out --report --cures --log --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --variant --events --metrics --out --report --what-if --log --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
@@ -47,8 +47,9 @@ _kafkasim() {
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
+    list) COMPREPLY=($(compgen -W "--all --help" -- "$current")) ;;
     import) COMPREPLY=($(compgen -f -- "$current")) ;;
-    report) COMPREPLY=($(compgen -W "--live --cures" -- "$current") $(compgen -d -- "$current")) ;;
+    report) COMPREPLY=($(compgen -W "--live --what-if" -- "$current") $(compgen -d -- "$current")) ;;
     plot | compare) COMPREPLY=($(compgen -d -- "$current")) ;;
     assign) COMPREPLY=($(compgen -W "range roundrobin sticky cooperative-sticky --topic --member --owned --join --leave --help" -- "$current")) ;;
   esac

@@ -5,7 +5,7 @@ import { Runner } from "./engine.js";
 import { grips, switches, titleOf } from "./switches.js";
 import { controls } from "./bar.js";
 import { pack, read, unpack } from "./address.js";
-import { choosing, lessonOf, lessons } from "./lessons.js";
+import { choosing, lessonOf, lessons, searcher } from "./lessons.js";
 
 /** @typedef {import("./address.js").Made} Made */
 /** @typedef {{made: Made, origin: Run, command: string}} Past what a run was made of */
@@ -51,7 +51,8 @@ export class Again {
     back.textContent = "← all questions";
     back.dataset.do = "lessons";
     back.onclick = () => { this.runner.stop(); choosing(true); byId("words").focus(); history.pushState(null, "", "#"); };
-    lessons(byId("lessons"), all, lesson => { history.pushState(null, "", location.hash || "#"); this.learn(lesson); });
+    const search = searcher(new Runner(this.runner.packed), all, this.data.synonyms || "");
+    lessons(byId("lessons"), all, search, lesson => { history.pushState(null, "", location.hash || "#"); this.learn(lesson); });
     addEventListener("popstate", () => {
       const { made } = read(location.hash);
       if (made && made === this.link) choosing(false); else if (/^$|~/.test(location.hash)) this.restore(made);

@@ -136,6 +136,7 @@ interface PageData {
   live?: { sets: string[]; data: { file: string; text: string }[] };
   /** Of the playground. */
   lessons?: Lesson[];
+  synonyms?: string;
   question?: string;
   format: number;
   command: string;
@@ -143,7 +144,7 @@ interface PageData {
   runs: { label: string; run: Omit<Run, "label">; cures?: Cures[] }[];
 }
 
-interface Lesson { topic: string; file: string; question: string; text: string }
+interface Lesson { topic: string; folder?: string; file: string; question: string; text: string }
 
 // --- the engine: see sim/web/engine.cpp --------------------------------------------------------------------------------
 
@@ -152,8 +153,9 @@ interface Packed { version: string; script: string; wasm: string }
 interface Order {
   file: string; text: string; data: { file: string; text: string }[]; seed: string; sets: string[]; variant: string; run: boolean;
 }
+interface SearchOrder { query: string; lessons?: Lesson[]; synonyms?: string }
 interface Finding { error: boolean; file: string; line: number; column: number; message: string }
-interface Findings { text: string; places: Finding[] }
+interface Findings { text: string; places: Finding[]; hits?: number[] }
 interface Answer { status: number; findings: Findings; page: PageData | null }
 interface Engine {
   _malloc(size: number): number;

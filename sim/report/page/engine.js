@@ -51,7 +51,7 @@ export class Runner {
 
   /**
    * Answers come in the order of the questions; null: it was stopped.
-   * @param {Order} order @param {(seconds: number) => void} [progress] simulated so far
+   * @param {Order | SearchOrder} order @param {(seconds: number) => void} [progress] simulated so far
    * @returns {Promise<Answer | null>}
    */
   ask(order, progress = () => undefined) {

@@ -17,22 +17,29 @@ expect:
 /** @type {Lesson} */
 const FIRST = { topic: "", file: "my-scenario.yaml", question: "A scenario of your own, to begin with", text: OWN };
 
+/** @typedef {(query: string) => Promise<Lesson[]>} Search */
+
 /**
- * Lessons in which all words stand; those whose question has them come first.
- * @param {Lesson[]} all @param {string} asked
+ * The engine searches, so the playground ranks lessons exactly as `kafkasim list` does.
+ * @param {import("./engine.js").Runner} runner @param {Lesson[]} all @param {string} synonyms
+ * @returns {Search}
  */
-export function matching(all, asked) {
-  const words = asked.toLowerCase().split(/\s+/).filter(Boolean);
-  const has = (/** @type {string} */ text) => words.every(word => text.toLowerCase().includes(word));
-  const found = all.filter(one => has(`${one.topic} ${one.file} ${one.question} ${one.text}`));
-  return words.length ? [...found.filter(one => has(one.question)), ...found.filter(one => !has(one.question))] : found;
+export function searcher(runner, all, synonyms) {
+  let indexed = false;
+  return async query => {
+    if (!query) return all;
+    const order = indexed ? { query } : { query, lessons: all, synonyms };
+    indexed = true;
+    const answer = await runner.ask(order);
+    return (answer?.findings.hits || []).map(hit => all[hit]);
+  };
 }
 
 /** @param {Lesson[]} all @param {string} file */
 export const lessonOf = (all, file) => [...all, FIRST].find(one => one.file === file);
 
-/** @param {HTMLElement} root @param {Lesson[]} all @param {(lesson: Lesson) => void} open */
-export function lessons(root, all, open) {
+/** @param {HTMLElement} root @param {Lesson[]} all @param {Search} search @param {(lesson: Lesson) => void} open */
+export function lessons(root, all, search, open) {
   root.textContent = "";
   make(root, "h1", "", "What does a Kafka cluster do when things break?");
   make(root, "p", "intro", "Choose a question. A true simulation runs here, in this page; then change a setting and run it again. Nothing is sent anywhere.");
@@ -42,10 +49,10 @@ export function lessons(root, all, open) {
   input.setAttribute("aria-label", "Find a question by words");
   const told = make(form, "span", "told");
   told.setAttribute("aria-live", "polite");
-  const draw = () => {
-    const few = matching(all, input.value), topics = input.value.trim() ? [""] : [...new Set(few.map(one => one.topic))];
+  const draw = (/** @type {Lesson[]} */ few) => {
+    const topics = input.value.trim() ? [""] : [...new Set(few.map(one => one.topic))];
     found.textContent = "";
-    told.textContent = few.length ? `${few.length} question${few.length > 1 ? "s" : ""}` : "No question speaks of all these words.";
+    told.textContent = few.length ? `${few.length} question${few.length > 1 ? "s" : ""}` : "No lesson matches these words.";
     for (const topic of topics) {
       const box = make(found, "section", topic ? "" : "flat");
       if (topic) make(box, "h2", "", topic);
@@ -55,13 +62,16 @@ export function lessons(root, all, open) {
     make(own, "h2", "", "Your own");
     question(own, FIRST, open);
   };
-  input.oninput = draw;
-  form.onsubmit = event => {
+  input.oninput = async () => {
+    const typed = input.value, hits = await search(typed.trim());
+    if (typed === input.value) draw(hits);
+  };
+  form.onsubmit = async event => {
     event.preventDefault();
-    const first = matching(all, input.value)[0];
+    const first = (await search(input.value.trim()))[0];
     if (first) open(first);
   };
-  draw();
+  draw(all);
 }
 
 /** @param {HTMLElement} root @param {Lesson} lesson @param {(lesson: Lesson) => void} open */

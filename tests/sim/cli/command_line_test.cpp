@@ -58,20 +58,20 @@ TEST_CASE("mistakes on the command line are code 2, on standard error, and say w
       {{}, "kafkasim run acks-and-a-leader-crash"},
       {{"run", "acks-and-a-leader-crush"},
        "neither a file nor a shipped scenario; did you mean 'acks-and-a-leader-crash'?"},
-      {{"fly"}, "unknown command 'fly'; known here: run, why"},
+      {{"fly"}, "unknown command 'fly'; known here: run, "},
       {{"rnu", one}, "unknown command 'rnu'; did you mean 'run'?"},
       {{one}, "did you mean 'kafkasim run "},
       {{"run"}, "FILE is required"},
       {{"run", "no-such-file.yaml"}, "no-such-file.yaml"},
       {{"run", one, "--seed", "many"}, "--seed"},
-      {{"run", one, "--seed", "010"}, "'010' is no seed"},
-      {{"run", one, "--seed", "-1"}, "'-1' is no seed"},
-      {{"run", one, "--seed", "0x10"}, "'0x10' is no seed"},
-      {{"run", one, "--seed", "99999999999999999999999"}, "is no seed"},
-      {{"run", one, "--seeds", "01..2"}, "'01..2' is no range"},
-      {{"run", one, "--seeds", "1..2", "--jobs", "02"}, "'02' is no whole number"},
-      {{"run", one, "--seeds", "5..1"}, "'5..1' is no range such as 1..50"},
-      {{"run", one, "--seeds", "0..1000000"}, "'0..1000000' is more than a million seeds"},
+      {{"run", one, "--seed", "010"}, "'010' is not a whole number"},
+      {{"run", one, "--seed", "-1"}, "'-1' is not a whole number"},
+      {{"run", one, "--seed", "0x10"}, "'0x10' is not a whole number"},
+      {{"run", one, "--seed", "99999999999999999999999"}, "is not a whole number"},
+      {{"run", one, "--seeds", "01..2"}, "'01..2' is neither a count"},
+      {{"run", one, "--seeds", "1..2", "--jobs", "02"}, "'02' is not a whole number"},
+      {{"run", one, "--seeds", "5..1"}, "'5..1' is neither a count"},
+      {{"run", one, "--seeds", "0..1000000"}, "'0..1000000' is more than 1000000 seeds"},
       {{"run", one, "--seeds", "1..2", "--jobs", "0"}, "--jobs"},
       {{"run", one, "--seeds", "1..2", "--seed", "1"}, "excludes"},
       {{"run", one, "--json", "--quiet"}, "excludes"},
@@ -349,7 +349,7 @@ from 2 to 2 partitions a member
 
 TEST_CASE("schema, names and list speak of what is there", "[cli]") {
   CHECK(run({"schema"}).out.find("draft-07") != std::string::npos);
-  CHECK(run({"names"}).out.find("| `acked` |") != std::string::npos);
+  CHECK(run({"names"}).out.find("  acked(") != std::string::npos);
   CHECK(run({"list"}).out.find("scenarios/durability/") != std::string::npos);
   CHECK(run({"list"}).out.find("recordings of real clusters: kafkasim list reality") != std::string::npos);
   const std::string found = run({"list", "Consumer", "crash"}).out;

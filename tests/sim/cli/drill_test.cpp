@@ -51,8 +51,8 @@ TEST_CASE("a drill tells the situation, takes bets and ends with what went wrong
   const testing::Typed ran = testing::type({"drill", file.path()}, "1\n1\n");
   INFO(ran.out << ran.err);
   CHECK(ran.code == exit_code::fails);
-  for (const char* told : {"question 1 of 2", "p: 100/s to t, linger.ms=7", "How many records are sent?", "  1  dozens",
-                           "Right: dozens", "sent(p) > 20", "broker 3 freezes for 100 ms", "No: nothing",
+  for (const char* told : {"question 1 of 2", "p: 100/s to t, acks=all, linger.ms=7", "How many records are sent?",
+                           "  1  dozens", "Right: dozens", "sent(p) > 20", "broker 3 freezes for 100 ms", "No: nothing",
                            "Next: And without the others?", "1 of 2 right", "not: half of them", "but: nothing"}) {
     INFO(told);
     CHECK(says(ran.out, told));
@@ -89,7 +89,7 @@ TEST_CASE("a drill says what it cannot ask or take for an answer", "[cli]") {
   const Row rows[] = {{{"drill", file.path()}, "3\n", "'3' is no answer; there are 1 to 2"},
                       {{"drill", file.path()}, "dozens\n", "'dozens' is no answer"},
                       {{"drill", silent.path()}, "", "nothing is asked there"},
-                      {{"drill", "zebra.yaml"}, "", "they are no files; kafkasim drill --list shows them all"},
+                      {{"drill", "zebra.yaml"}, "", "kafkasim drill --list"},
                       {{"drill", file.path(), "--from", "3"}, "", "--from 3: there are 2 questions"},
                       {{"drill", file.path(), "--from", "0"}, "", "--from"},
                       {{"drill", "--seed", "x"}, "", "--seed"}};
@@ -132,16 +132,13 @@ TEST_CASE("a drill lists its questions by words, in the order in which one learn
   CHECK(all.code == exit_code::holds);
   std::size_t last = 0;
   // Chapters of the index, and lessons as they stand in it.
-  for (const char* one :
-       {"What is kept\n", "The leader dies while its followers stand still.", "The leader's machine loses power",
-        "Who reads what\n", "One of three consumers is killed.", "A third consumer joins", "What once went wrong\n"}) {
+  for (const char* one : {"Durability\n", "acks=1", "loses power", "Consumer groups\n", "Known failures\n"}) {
     INFO(one);
-    const std::size_t at = all.out.find(one);
+    const std::size_t at = all.out.find(one, last);
     REQUIRE(at != std::string::npos);
-    CHECK(at >= last);
     last = at;
   }
-  CHECK(says(some.out, "  1  One key has 40 % of 1,000 records/s"));
+  CHECK(says(some.out, "hot-key\n  1  "));
   CHECK(testing::type({"drill", "--list", "scenarios/lag/hot-key.yaml"}).out.find("  2  ") == std::string::npos);
   CHECK_FALSE(says(some.out, "acks=1"));
 }

@@ -30,7 +30,8 @@ TEST_CASE("partition: a bridge reaches both sides, a ring its neighbours", "[fau
       "x: { topic: a, rate: 10/s, config: { acks: all } }, y: { topic: b, rate: 10/s, config: { acks: all } },"
       "z: { topic: c, rate: 10/s, config: { acks: all } }";
   CHECK(broken(cluster("3", topics, producers,
-                       "  - { at: 5050ms, partition: [[broker 1, broker 2], [broker 2, broker 3]], for: 20s }\n"),
+                       "  - { at: 5050ms, partition: [[broker 1, broker 2, controller], [broker 2, broker 3, "
+                       "controller]], for: 20s }\n"),
                {"gap(x) < 0.5s", "gap(z) < 0.5s", "gap(y) > 19s", "lost() == 0", "identical(b)"}) == "");
   CHECK(
       broken(
@@ -142,7 +143,7 @@ TEST_CASE("held() wants the id of a hold", "[fault]") {
     return found.empty() ? "" : found.front().message;
   };
   CHECK(mistake("held(kept) == 0") == "");
-  CHECK(mistake("held(gone) == 0").starts_with("'gone' does not fit here; it is held(hold)"));
+  CHECK(mistake("held(gone) == 0").starts_with("'gone' does not fit here; write held(HOLD)"));
 }
 
 TEST_CASE("hold: a response, its connection given up", "[fault]") {

@@ -115,7 +115,7 @@ const std::vector<std::string> kEntries = {
     "{ thaw: broker 1 }",
     "{ isolate: broker 1, except: clients, for: 1s }",
     "{ cut: broker 1, from: others, direction: in, for: 1s }",
-    "{ partition: [[broker 1], [broker 2]], for: 1s }",
+    "{ partition: [[broker 1], [broker 2, controller]], for: 1s }",
     "{ degrade: broker 1, to: broker 2, latency: +50ms, jitter: 1ms, loss: 5%, bandwidth: 10Mbit/s, direction: out, "
     "for: 1s }",
     "{ hold: AlterPartition response, from: broker 1, to: broker 2, count: 1, for: 1s }",

@@ -66,8 +66,8 @@ inline Result sample_result() {
   result.pending = {"broker 1 is down"};
   result.events = 123'456;
   result.simulated = 41s;
-  result.shown = {{"slowest answer", "8.6 s", Value::duration(8'600ms)},
-                  {"batches(checkout)", "1200", Value::integer(1200)}};
+  result.shown = {{"slowest answer", "8.6 s", Value::duration(8'600ms), Dimension::duration, "latency(checkout, max) after kill"},
+                  {"batches(checkout)", "1200", Value::integer(1200), Dimension::count, "batches(checkout)"}};
   StoryLine blow{kStart + 10s, StoryKind::fault, "broker 1 crashes", "leader of orders-0", 100, "kill", 901, 901};
   StoryLine answer{kStart + 18'412ms,
                    StoryKind::election,

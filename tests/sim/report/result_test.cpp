@@ -28,6 +28,10 @@ TEST_CASE("the result document, whole", "[report]") {
     "slowest answer": "8.6 s",
     "batches(checkout)": 1200
   },
+  "shown_values": {
+    "slowest answer": {"value": 8.600000000, "unit": "s", "expression": "latency(checkout, max) after kill"},
+    "batches(checkout)": {"value": 1200, "unit": null, "expression": "batches(checkout)"}
+  },
   "story": [
     {"at_s": 10.000000000, "kind": "fault", "text": "broker 1 crashes", "why": "leader of orders-0", "id": "kill", "event": 901, "cause": null, "lesser": false, "variants": []},
     {"at_s": 18.412000000, "kind": "election", "text": "broker 2 leads orders-0, ISR 2,3", "why": "no heartbeat for 9 s: broker 1 crashed at 10 s", "id": null, "event": 2210, "cause": 901, "lesser": false, "variants": []},

@@ -30,7 +30,7 @@ the leader dies                                                                 
   billing: rebalances                                                1
   billing: longest pause of a partition                            3 s
   time without a working leader                                  8.5 s
-  and 2 more figures (--figures all)
+  and 2 more metrics (--metrics all)
 
   ok    leader(orders-0) == 2    2
   FAIL  lost(checkout) == 0      4004   crash.yaml:20
@@ -78,7 +78,7 @@ the leader dies                                                                 
   produce latency p99                       8.3 s    8.3 s
   produce latency max                       8.6 s    8.6 s
   time without a working leader             8.5 s    8.5 s
-  and 2 more figures (--figures all)
+  and 2 more metrics (--metrics all)
 
   ok    acks-1: lost(checkout) > 0    4004
   ok    acked(checkout) > 0           60000 | 59999

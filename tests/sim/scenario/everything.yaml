@@ -86,7 +86,7 @@ timeline:
   - { every: 20s from 1min until 5min, power_loss: random follower of orders-1, for: 5s }
   - { id: net, isolate: [controller, rack b], except: clients, for: 1s }
   - { id: cable, cut: broker 1, from: others, direction: out }
-  - { id: split, partition: [[broker 1, clients], [broker 2, broker 3]] }
+  - { id: split, partition: [[broker 1, clients], [broker 2, broker 3, controller]] }
   - { heal: split }
   - { heal: all }
   - { undo: cable }

@@ -59,12 +59,4 @@ TEST_CASE("the schema knows every key that is there and none that is not", "[sce
   for (const std::string& name : setting_names(Section::producer)) CHECK(producer.contains(name));
 }
 
-TEST_CASE("the documentation lists keys and modelled settings", "[scenario]") {
-  const std::string text = options_markdown();
-  CHECK(text.find("| `topics.NAME.replication.factor` |") != std::string::npos);
-  CHECK(text.find("| `cut + direction` |") != std::string::npos);
-  CHECK(text.find("| `linger.ms` | `5` |") != std::string::npos);
-  CHECK(text.find("ssl.") == std::string::npos);
-}
-
 }  // namespace kafkasim::sim

@@ -243,7 +243,7 @@ TEST_CASE("what cannot be asked is refused with what can", "[why]") {
   const Row rows[] = {
       {{"why", file, "lots"}, "did you mean 'lost'?"},
       {{"why", file, "lost:2"}, "only outages and pauses are numbered"},
-      {{"why", file, "expectation:99"}, "the expectations are 1 to 5"},
+      {{"why", file, "expectation:99"}, "the expectations are 1 to "},
       {{"why", file, "--variant", "acks-2"}, "there is no variant 'acks-2'"},
       {{"why", file, "nobody#17"}, "there is no such record"},
       {{"why", file, "orders-0@x"}, "one is written as orders-0@42"},

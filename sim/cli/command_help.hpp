@@ -1,0 +1,54 @@
+// The help texts. `--help`, the manual page and docs/command-line.md are all made from them.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace kafkasim::sim {
+
+struct CommandExample {
+  std::string_view comment;
+  std::string_view command;
+};
+
+struct CommandText {
+  std::string_view name;
+  std::string_view summary;
+  std::string_view description;  // an empty line separates paragraphs
+  std::vector<CommandExample> examples;
+  std::string_view statuses;
+};
+
+struct OptionHelp {
+  std::string names;  // "--seed N"
+  std::string text;
+};
+
+struct CommandHelp {
+  const CommandText* text = nullptr;
+  std::string usage;
+  std::vector<OptionHelp> options;  // the positional arguments first
+};
+
+inline constexpr std::string_view kProgramDescription =
+    "kafkasim simulates an Apache Kafka cluster under faults. It shows which records are lost, duplicated, reordered "
+    "or delayed, and explains why. A scenario is a YAML file with a cluster, topics, clients, faults and expectations. "
+    "The same scenario, random seed and version always give the same output.";
+
+inline constexpr std::string_view kProgramStatuses =
+    "0 success, 1 an expectation failed (see each command), 2 an error in the command line or the scenario, 3 a bug in "
+    "kafkasim (please report it), 130 interrupted.";
+
+/// In the order of `kafkasim --help`. A test runs the examples in this order, in one directory.
+std::span<const CommandText> command_texts();
+
+/// The texts together with the options that the parser knows. command_line.cpp defines this function.
+std::vector<CommandHelp> command_help();
+
+std::string program_help_text(std::size_t columns);
+std::string command_help_text(const CommandHelp& help, std::size_t columns);
+
+}  // namespace kafkasim::sim
