@@ -1,0 +1,84 @@
+"""Runs the examples of a Markdown page and puts their output into it. docs/architecture.md describes the notation."""
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+
+BLOCK = re.compile(r"^((?:<!-- (?:status|show|output):[^\n]*-->\n+)*)```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+DIRECTIVE = re.compile(r"<!-- (status|show|output): (.*?) -->")
+FILE_NAME = re.compile(r"# ([\w.-]+\.(?:yaml|yml|properties|csv|txt))\n")
+RANGE = re.compile(r"/(.*?)/(?:\.\./(.*?)/)?(?:; |$)")
+
+
+class ExampleError(Exception):
+    pass
+
+
+def excerpt(lines, ranges):
+    """The lines that `show:` selects. Each range starts behind the previous one."""
+    kept, position = [], 0
+    for first, last in RANGE.findall(ranges):
+        start = next((i for i in range(position, len(lines)) if re.search(first, lines[i])), None)
+        if start is None:
+            raise ExampleError(f"no line matches /{first}/ in:\n" + "\n".join(lines))
+        end = start + 1
+        if last:
+            end = next((i + 1 for i in range(start + 1, len(lines)) if re.search(last, lines[i])), len(lines))
+        skipped = lines[position:start]
+        kept += ["..."] if any(skipped) else skipped
+        position = end if lines[end - 1] else end - 1
+        kept += lines[start:position]
+    return kept + (["..."] if kept and any(lines[position:]) else [])
+
+
+class Shell:
+    """Runs commands in a scratch directory, with the program on the PATH."""
+
+    def __init__(self, program, root):
+        self.scratch = tempfile.TemporaryDirectory()
+        self.folder = pathlib.Path(self.scratch.name).resolve()
+        self.root = root
+        self.environment = {**os.environ, "PATH": f"{program.parent}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
+
+    def run(self, command, statuses=(0,)):
+        done = subprocess.run(["sh", "-c", command], cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120, check=False)
+        if done.returncode not in statuses:
+            raise ExampleError(f"`{command}` ended with status {done.returncode}:\n{done.stdout}")
+        output = done.stdout.replace(f"{self.folder}/", "").replace(f"{self.root}/", "")
+        return [line.rstrip() for line in output.rstrip().splitlines()]
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+
+
+def session(shell, text, directives):
+    commands = [line[2:] for line in text.splitlines() if line.startswith("$ ")]
+    lines = []
+    for number, command in enumerate(commands, 1):
+        last = number == len(commands)
+        output = shell.run(command, (int(directives.get("status", 0)) if last else 0,))
+        if directives.get("output") == "hidden":
+            output = []
+        lines += [f"$ {command}", *(excerpt(output, directives["show"]) if last and "show" in directives else output)]
+    return "".join(f"{line}\n" for line in lines)
+
+
+def refreshed(page, shell, untested_commands=None):
+    """The page with today's output. If `untested_commands` is a set, any other code that is not run is an error."""
+    def replace(block):
+        comments, language, text = block.groups()
+        if language == "console":
+            text = session(shell, text, dict(DIRECTIVE.findall(comments)))
+        elif name := FILE_NAME.match(text):
+            shell.write(name[1], text)
+            # A console block may show the errors of a file that is wrong on purpose.
+            if name[1].endswith(".yaml") and not re.search(rf"status: 2 -->\s+(<!--.*\s+)?```console\n.*{name[1]}", page):
+                shell.run(f"kafkasim check {name[1]}")
+        elif untested_commands is not None:
+            for line in text.splitlines():
+                if line.split("#")[0].strip() not in untested_commands:
+                    raise ExampleError(f"no test runs this line: {line}")
+        return f"{comments}```{language}\n{text}```"
+    return BLOCK.sub(replace, page)

@@ -1,0 +1,184 @@
+// Prints the program's tables as JSON. tests/docs/refresh makes the references of the manual from them.
+#include <initializer_list>
+#include <iostream>
+#include <string_view>
+#include <utility>
+
+#include "sim/cli/command_help.hpp"
+#include "sim/cli/lessons.hpp"
+#include "sim/measure/dimensions.hpp"
+#include "sim/measure/names.hpp"
+#include "sim/report/json_writer.hpp"
+#include "sim/scenario/kafka_settings.hpp"
+#include "sim/scenario/option_table.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::string_view type_name(ValueKind kind) {
+  switch (kind) {
+    case ValueKind::text:
+      return "text";
+    case ValueKind::boolean:
+      return "boolean";
+    case ValueKind::count:
+      return "integer";
+    case ValueKind::duration:
+      return "duration";
+    case ValueKind::added_duration:
+      return "signed duration";
+    case ValueKind::draw:
+      return "duration or range";
+    case ValueKind::size:
+      return "size";
+    case ValueKind::bandwidth:
+      return "bandwidth";
+    case ValueKind::throughput:
+      return "bytes per second";
+    case ValueKind::share:
+      return "share";
+    case ValueKind::duration_distribution:
+      return "duration or distribution";
+    case ValueKind::offset_distribution:
+      return "signed duration or distribution";
+    case ValueKind::size_distribution:
+      return "size or distribution";
+    case ValueKind::rate:
+      return "rate";
+    case ValueKind::key_model:
+      return "key model";
+    case ValueKind::partition_choice:
+      return "partition choice";
+    case ValueKind::words:
+      return "words";
+    case ValueKind::name:
+      return "name";
+    case ValueKind::names:
+      return "name or list";
+    case ValueKind::targets:
+      return "target or list";
+    case ValueKind::condition:
+      return "condition";
+    case ValueKind::lines:
+      return "condition or list";
+    case ValueKind::section:
+      return "map";
+    case ValueKind::named:
+      return "map by name";
+    case ValueKind::entries:
+      return "list";
+    case ValueKind::config:
+      return "Kafka settings";
+    case ValueKind::free_form:
+      break;
+  }
+  return "see the example";
+}
+
+/// Begins an object with these fields. The caller ends it.
+void begin_row(JsonWriter& json, std::initializer_list<std::pair<const char*, std::string_view>> fields) {
+  json.begin_object();
+  for (const auto& [key, text] : fields) json.key(key).string(text);
+}
+
+void write_language(JsonWriter& json) {
+  json.key("options").begin_array();
+  for (const Option& option : option_table()) {
+    begin_row(json, {{"path", option.path},
+                     {"type", type_name(option.kind)},
+                     {"default", option.fallback},
+                     {"doc", option.doc},
+                     {"example", option.example},
+                     {"words", option.words}});
+    json.key("low").integer(option.low);
+    json.key("high").integer(option.high);
+    json.key("modelled").boolean(option.modelled);
+    json.key("verb").boolean(is_verb(option));
+    json.end_object();
+  }
+  json.end_array();
+  json.key("targets").begin_array();
+  for (const TargetForm& target : target_forms()) {
+    begin_row(json, {{"form", target.form}, {"doc", target.doc}, {"example", target.example}});
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_metrics(JsonWriter& json) {
+  json.key("metrics").begin_array();
+  for (const MetricTable& table : metric_tables())
+    for (const Name& row : table.rows) {
+      begin_row(json, {{"subject", table.subject},
+                       {"kind", kind_of(row)},
+                       {"value", text_of(one_of(row.dimension))},
+                       {"doc", row.doc}});
+      json.key("calls").begin_array();
+      for (const std::string& call : calls_of(row)) json.string(call);
+      json.end_array();
+      json.end_object();
+    }
+  json.end_array();
+}
+
+void write_settings(JsonWriter& json) {
+  json.key("settings").begin_array();
+  for (const KafkaSetting& setting : kafka_settings()) {
+    begin_row(json, {{"section", section_name(setting.section)},
+                     {"name", setting.name},
+                     {"default", setting.fallback},
+                     {"doc", setting_doc(setting.section, setting.name)}});
+    json.key("modelled").boolean(is_modelled(setting.section, setting.name));
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_commands(JsonWriter& json) {
+  json.key("commands").begin_array();
+  for (const CommandHelp& help : command_help()) {
+    begin_row(json, {{"name", help.text->name},
+                     {"usage", help.usage},
+                     {"description", help.text->description},
+                     {"statuses", help.text->statuses}});
+    json.key("options").begin_array();
+    for (const OptionHelp& option : help.options) {
+      begin_row(json, {{"names", option.names}, {"text", option.text}});
+      json.end_object();
+    }
+    json.end_array();
+    json.key("examples").begin_array();
+    for (const CommandExample& example : help.text->examples) {
+      begin_row(json, {{"comment", example.comment}, {"command", example.command}});
+      json.end_object();
+    }
+    json.end_array();
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_lessons(JsonWriter& json) {
+  json.key("lessons").begin_array();
+  for (const Lesson& lesson : shipped_lessons()) {
+    begin_row(json, {{"folder", lesson.file.folder}, {"name", lesson.file.name}, {"question", lesson.question()}});
+    json.end_object();
+  }
+  json.end_array();
+}
+
+}  // namespace
+}  // namespace kafkasim::sim
+
+int main() {
+  using namespace kafkasim::sim;
+  JsonWriter json;
+  begin_row(json, {{"description", kProgramDescription}, {"statuses", kProgramStatuses}});
+  write_language(json);
+  write_metrics(json);
+  write_settings(json);
+  write_commands(json);
+  write_lessons(json);
+  json.end_object();
+  std::cout << json.text();
+}
