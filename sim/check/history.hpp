@@ -50,8 +50,9 @@ struct DeliveredPartition {
   std::int64_t processed = 0;
   DatedCount out_of_order;                  // handed out below the greatest offset so far
   std::map<std::int64_t, Dropped> dropped;  // by first offset
+  DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
-  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped)
+  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted)
 
   /// Somebody has these now.
   void take_up(std::int64_t begin, std::int64_t end);
@@ -67,6 +68,14 @@ struct Standing {
   bool known = false;     // a member has had a position; else it is where one would begin
   friend bool operator==(const Standing&, const Standing&) = default;
   FIELDS(next, known)
+};
+
+/// A reset, a seek or a committed offset moved a group's position forward.
+struct PositionJump {
+  std::int64_t from = 0, to = 0;
+  Instant at{};
+  friend bool operator==(const PositionJump&, const PositionJump&) = default;
+  FIELDS(from, to, at)
 };
 
 /// A record range that poll() returned: enough to tell values, order and times afterwards.
@@ -139,7 +148,8 @@ enum class WorkAct : std::uint8_t {
 
 /// How often it did so in one partition, and the first time.
 struct WorkIncident {
-  std::int64_t records = 0;
+  std::int64_t records = 0;   // a record counts each time
+  std::int64_t distinct = 0;  // a record counts once (sent_on: once per topic); only of records handled one by one
   Instant first{}, last{};
   std::uint64_t event = 0;
   HostIndex member = 0;
@@ -147,7 +157,7 @@ struct WorkIncident {
   std::optional<std::string> key;
   TopicId to;  // sent_on, dead_lettered
   friend bool operator==(const WorkIncident&, const WorkIncident&) = default;
-  FIELDS(records, first, last, event, member, offset, key, to)
+  FIELDS(records, distinct, first, last, event, member, offset, key, to)
 };
 
 /// A record that an application looks at, as the history is told of it.
@@ -186,15 +196,23 @@ struct GroupHistory {
   Instant reads_since = kNever;                  // its first assignment
   Instant last_delivery = kStart;
   std::map<std::pair<WorkAct, TopicPartition>, WorkIncident> work;
-  std::map<RecordSource, IntervalSet> done;    // of applications that look at each record: worked through at least once
-  std::map<RecordSource, IntervalSet> buried;  // ... and sent to a dead letter topic
+  std::map<RecordSource, IntervalSet> done;  // of applications that look at each record: worked through at least once
+  // The records that each act has concerned, by the topic to which they were sent, if any.
+  std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
+  std::map<TopicPartition, std::vector<PositionJump>> jumps;             // in order of time
   std::map<std::pair<TopicPartition, std::string>, Offset> latest_done;  // the same by key: where the last one was
   std::vector<Unworked> unworked() const;
+  /// Distinct records that poll() returned and whose transaction was aborted.
+  std::int64_t aborted_reads() const;
+  /// Records that the application skipped after a failure and did not process in a later delivery.
+  std::int64_t abandoned() const;
+  /// The first jump that passed this offset; null if none did.
+  const PositionJump* jump_over(TopicPartition tp, std::int64_t offset) const;
   friend bool operator==(const GroupHistory&, const GroupHistory&) = default;
   FIELDS(name, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors, exceptions,
          rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state, takeovers,
-         behind, committed, commits, standing, began, reads_since, last_delivery, work, done, buried, latest_done,
-         bytes_between_racks)
+         behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on, jumps,
+         latest_done, bytes_between_racks)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -205,6 +223,9 @@ struct DeadTime {
   friend bool operator==(const DeadTime&, const DeadTime&) = default;
   FIELDS(begin, noticed, end)
 };
+
+/// Offsets by the leader epoch of their records. After a truncation, an offset can hold a record of a later epoch.
+using OffsetsByEpoch = std::map<LeaderEpoch, IntervalSet>;
 
 struct PartitionHistory {
   std::int64_t elections_clean = 0;
@@ -227,10 +248,17 @@ struct PartitionHistory {
   std::map<HostIndex, std::vector<Offset>> truncations;  // log ends after each cut
   Duration under_replicated{}, under_min_isr{}, offline{};
   Instant under_replicated_since = kNever, under_min_isr_since = kNever, offline_since = kNever;
+  // Replicas can disagree on these, because each one compacts by itself and can miss a marker.
+  IntervalSet compacted;                           // offsets that compaction removed from any replica
+  std::map<ProducerId, OffsetsByEpoch> undecided;  // records of transactions that have no marker yet
+  OffsetsByEpoch aborted;                          // records for which a leader appended an abort marker
+  IntervalSet read_and_lost;                       // offsets that poll() returned and that a new leader lacked
+  DatedCount read_and_lost_dates;                  // the same, dated by the election
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(elections_clean, elections_unclean, isr_shrinks, isr_expands, unavailable, created, log_end, ends, appended,
          latest, overtaken, preloaded, preloaded_removed, preloaded_compacted, believed, leading, dead, truncations,
-         under_replicated, under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since)
+         under_replicated, under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since,
+         compacted, undecided, aborted, read_and_lost, read_and_lost_dates)
 };
 
 /// A note worth telling, with its time and teller.
@@ -295,6 +323,9 @@ class History {
     on(who, what, now);
     if constexpr (Told<std::remove_const_t<What>>) tell({now, who, event, what});
   }
+  bool has_transactions() const { return has_transactions_; }
+  /// A leader has appended this batch. Only transactional records and markers matter.
+  void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
   void polled(HostIndex member, const PollReturned& returned, Instant now);
   void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now);
   /// The same of one that the application looked at by itself.

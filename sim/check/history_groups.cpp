@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cstdint>
 
 #include "core/base/invariant.hpp"
 #include "sim/check/history.hpp"
@@ -26,6 +27,14 @@ std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_
   const std::int64_t change = std::max<std::int64_t>(0, log_end - standing->second.next) - gap.outstanding();
   renew(gap, change, now);
   return change;
+}
+
+// Call it before the range is added to `handed_out`, so that a redelivered record counts once.
+void count_aborted(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range, Instant now) {
+  const auto aborted = partition.aborted.find(range.batch->leader_epoch);
+  if (aborted == partition.aborted.end()) return;
+  each_gap(at.handed_out, range.first.value(), range.first.value() + range.count,
+           [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
 }
 
 }  // namespace
@@ -63,6 +72,32 @@ std::vector<Unworked> GroupHistory::unworked() const {
   return all;
 }
 
+std::int64_t GroupHistory::aborted_reads() const {
+  std::int64_t records = 0;
+  for (const auto& [tp, part] : partitions) records += part.aborted.total();
+  return records;
+}
+
+std::int64_t GroupHistory::abandoned() const {
+  const auto skipped = acted_on.find({WorkAct::given_up, TopicId{}});
+  if (skipped == acted_on.end()) return 0;
+  std::int64_t records = 0;
+  for (const auto& [source, numbers] : skipped->second) {
+    records += numbers.size();
+    if (const auto later = done.find(source); later != done.end())
+      for (const auto& [begin, end] : numbers.intervals()) records -= later->second.count(begin, end);
+  }
+  return records;
+}
+
+const PositionJump* GroupHistory::jump_over(TopicPartition tp, std::int64_t offset) const {
+  const auto found = jumps.find(tp);
+  if (found == jumps.end()) return nullptr;
+  for (const PositionJump& jump : found->second)
+    if (jump.from <= offset && offset < jump.to) return &jump;
+  return nullptr;
+}
+
 Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp, Instant now) {
   constexpr Duration kSilence = 5s;  // less is how long a batch may take
   if (const auto frozen = group.frozen_since.find(owner); frozen != group.frozen_since.end()) return frozen->second;
@@ -93,6 +128,7 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
     const std::int64_t end = begin + range.count;
     at.forget_cut(range.batch->leader_epoch, begin);
     if (!at.dropped.empty()) at.take_up(begin, end);
+    if (range.batch->transactional) count_aborted(at, partition(range.partition), range, now);
     group->delivered += range.count;
     group->redelivered += at.handed_out.insert(begin, end);
     at.delivered += range.count;
@@ -144,6 +180,8 @@ void History::on(HostIndex who, const PositionSet& note, Instant now) {
     const bool passes_over = !fresh && note.why == PositionSet::Why::seek;
     group->began[note.partition] = partition.created > group->reads_since || passes_over ? 0 : note.position.value();
   }
+  const std::int64_t before = standing->second.known ? standing->second.next : group->began[note.partition];
+  if (note.position.value() > before) group->jumps[note.partition].push_back({before, note.position.value(), now});
   standing->second = {note.position.value(), true};
   if (note.position.value() >= partition.log_end) note_reading(*group, who, note.partition, true, now);
   renew(group->gap, renew_partition(*group, note.partition, partition.log_end, now), now);
@@ -160,9 +198,11 @@ void History::log_ends_at(TopicPartition tp, std::int64_t end, Instant now) {
 namespace {
 
 // The first time is told with all it knows, of the others how many and until when.
-void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, const WorkIncident& first) {
+void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, std::int64_t distinct,
+               const WorkIncident& first) {
   WorkIncident& incident = group.work.try_emplace({act, tp}, first).first->second;
   incident.records += records;
+  incident.distinct += distinct;
   incident.last = first.last;
 }
 
@@ -180,13 +220,18 @@ void History::processed(HostIndex member, TopicPartition tp, Offset first, std::
   incident.first = incident.last = now;
   incident.member = member;
   incident.offset = first;
-  count_act(*group, WorkAct::again, tp, again, incident);
+  count_act(*group, WorkAct::again, tp, again, 0, incident);
 }
 
 void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Instant now, std::uint64_t event) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
-  count_act(*group, act, what.record.partition, 1,
+  // Deduplication is about copies, so each copy in a log counts as a record of its own.
+  const bool by_offset = act == WorkAct::known;
+  const RecordSource source = by_offset ? RecordSource{0, what.record.partition} : what.record.origin.source;
+  const std::int64_t number = by_offset ? what.record.offset.value() : what.record.origin.number;
+  const bool repeated = group->acted_on[{act, what.to}][source].insert(number, number + 1) > 0;
+  count_act(*group, act, what.record.partition, 1, repeated ? 0 : 1,
             {.first = now,
              .last = now,
              .event = event,
@@ -194,9 +239,7 @@ void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Ins
              .offset = what.record.offset,
              .key = what.key,
              .to = what.to});
-  const RecordOrigin& origin = what.record.origin;
-  if (act == WorkAct::dead_lettered && group->buried[origin.source].insert(origin.number, origin.number + 1) > 0)
-    acted(member, WorkAct::buried_again, what, now, event);
+  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::buried_again, what, now, event);
 }
 
 void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {

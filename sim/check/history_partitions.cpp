@@ -1,8 +1,31 @@
 #include <algorithm>
+#include <cstdint>
+#include <variant>
 
 #include "sim/check/history.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// The offset after the last record of that epoch that the group has received; 0 if it received none.
+std::int64_t received_until(const DeliveredPartition& delivered, LeaderEpoch epoch) {
+  const auto found = delivered.reached.find(epoch);
+  return found == delivered.reached.end() ? 0 : found->second;
+}
+
+// A new leader's log ends below records that the group has received. Their offsets will be assigned again.
+void count_lost_reads(PartitionHistory& at, const DeliveredPartition& delivered, const BecameLeader& note,
+                      Instant now) {
+  std::int64_t until = 0;
+  for (const auto& [epoch, reached] : delivered.reached)
+    if (epoch < note.epoch) until = std::max(until, reached);
+  for (const auto& [first, end] : delivered.handed_out.intervals()) {
+    const std::int64_t from = std::max(first, note.epoch_start.value()), to = std::min(end, until);
+    if (from < to) at.read_and_lost_dates.add(now, to - from - at.read_and_lost.insert(from, to));
+  }
+}
+
+}  // namespace
 
 void History::from_the_start(TopicPartition tp, BrokerId leader, Offset log_end) {
   PartitionHistory& at = partitions_[tp];
@@ -96,6 +119,10 @@ void History::on(HostIndex who, const BecameLeader& note, Instant now) {
   // What was cut off is read no more; others lie there soon.
   const std::int64_t end = note.epoch_start.value();
   at.preloaded = std::min(at.preloaded, end);
+  if (at.compacted.end_value() > end) at.compacted.erase(end, at.compacted.end_value());
+  for (const auto& [name, group] : groups_)
+    if (const auto delivered = group.partitions.find(note.partition); delivered != group.partitions.end())
+      count_lost_reads(at, delivered->second, note, now);
   for (auto& [name, group] : groups_)
     if (const auto standing = group.standing.find(note.partition); standing != group.standing.end())
       standing->second.next = std::min(standing->second.next, end);
@@ -112,6 +139,36 @@ void History::on(HostIndex who, const BrokerStateChanged& note, Instant now) {
 void History::on(HostIndex who, const BecameFollower& note, Instant now) {
   PartitionHistory& at = partitions_[note.partition];
   if (at.leading.erase(who) > 0) follow_service(at, now);
+}
+
+// The first marker of a producer decides its open records. A replica that misses the marker may later disagree.
+void History::leader_appended(TopicPartition tp, const Batch& batch, Instant now) {
+  if (batch.kind == Batch::Kind::data) {
+    if (batch.transactional && batch.payload.client >= 0)
+      partitions_[tp].undecided[batch.producer_id][batch.leader_epoch].insert(batch.base_offset.value(),
+                                                                              batch.next_offset().value());
+    return;
+  }
+  const TransactionMarker* marker = batch.contents ? std::get_if<TransactionMarker>(&*batch.contents) : nullptr;
+  PartitionHistory& at = partitions_[tp];
+  const auto open = at.undecided.find(batch.producer_id);
+  if (marker == nullptr || open == at.undecided.end()) return;
+  const auto abort_records = [&](LeaderEpoch epoch, std::int64_t begin, std::int64_t end) {
+    at.aborted[epoch].insert(begin, end);
+    for (auto& entry : groups_) {
+      const auto found = entry.second.partitions.find(tp);
+      if (found == entry.second.partitions.end()) continue;
+      DeliveredPartition& delivered = found->second;
+      const std::int64_t until = std::min(end, received_until(delivered, epoch));
+      if (begin < until) delivered.aborted.add(now, delivered.handed_out.count(begin, until));
+    }
+  };
+  // A deposed leader's marker does not decide records that its successor has appended.
+  OffsetsByEpoch& records = open->second;
+  for (; !records.empty() && records.begin()->first <= batch.leader_epoch; records.erase(records.begin()))
+    if (!marker->commit)
+      for (const auto& range : records.begin()->second.intervals())
+        abort_records(records.begin()->first, range.first, range.second);
 }
 
 void History::on(HostIndex who, const LogAppended& note, Instant now) {

@@ -158,7 +158,8 @@ void History::on(HostIndex who, const BatchFailed& note, Instant now) {
   payload.error = note.error;
   at.counts.failed += payload.records;
   at.by_partition[payload.partition].failed += payload.records;
-  at.exceptions[note.error] += payload.records;
+  note.each_outcome(payload.records,
+                    [&](std::int32_t, std::int32_t count, ErrorCode error) { at.exceptions[error] += count; });
 }
 
 void History::on(HostIndex who, const BatchError& note, Instant) {
@@ -250,6 +251,9 @@ void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
 // Each replica compacts by itself: what is missing in a log may have been taken when another one was the leader's.
 void History::on(HostIndex, const LogCompacted& note, Instant) {
   for (const CompactedRecords& taken : note.records) {
+    for (const OffsetRun& run : taken.records)
+      partitions_[note.partition].compacted.insert(taken.base_offset.value() + run.first,
+                                                   taken.base_offset.value() + run.end());
     const Payload* known = payload(taken.batch);
     if (known == nullptr) {
       for (const OffsetRun& run : taken.records)

@@ -87,7 +87,7 @@ const core::Partition* View::leader_replica(TopicPartition tp) const {
 
 const core::GroupCoordinator* View::coordinator(GroupId group) const {
   const TopicId offsets = names().offsets_topic;
-  if (!offsets.known()) return nullptr;
+  if (!offsets.known() || !group.known()) return nullptr;
   const std::int32_t count = metadata().partition_count(offsets);
   if (count == 0) return nullptr;
   const TopicPartition tp{offsets, core::GroupCoordinator::partition_for(names().group(group), count)};

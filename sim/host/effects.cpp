@@ -1,6 +1,8 @@
 // What a process wants done, done in its order. The only way from the system into the world.
 #include <algorithm>
 
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
 #include "sim/host/life_cycle.hpp"
 #include "sim/host/runtime.hpp"
 #include "sim/host/storage.hpp"
@@ -101,6 +103,15 @@ struct Performer {
     std::visit([&](auto& what) { tell(what, note); }, note);
   }
 
+  // The note does not say whether the batch is a transaction marker, so the history gets the batch itself.
+  void report_append(const LogAppended& appended) {
+    const core::Broker* broker = host.broker();
+    const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(appended.partition);
+    if (replica == nullptr || !replica->is_leader() || appended.from < replica->log().first_held()) return;
+    if (const Batch* batch = replica->log().batch_at(appended.from))
+      world.history.leader_appended(appended.partition, *batch, world.now());
+  }
+
   // `what` is what `note` holds.
   template <class What>
   void tell(What& what, const Note& note) {
@@ -119,6 +130,8 @@ struct Performer {
                                            static_cast<std::uint64_t>(what.log_start.value()),
                                            std::uint64_t{what.leader});
     if constexpr (!closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
+    if constexpr (std::is_same_v<What, LogAppended>)
+      if (world.history.has_transactions()) report_append(what);
     world.invariants.note(world, host.index, what);
     world.splits.note(host.index, what, world.now(), world.history);
     if (world.observer != nullptr) world.observer->noted(world, host.index, note);

@@ -1,6 +1,7 @@
 // Looks the names, arguments and entries of a line up in its scenario.
 #include <algorithm>
 #include <iterator>
+#include <string>
 #include <string_view>
 
 #include "sim/measure/compiled.hpp"
@@ -8,6 +9,7 @@
 #include "sim/measure/dimensions.hpp"
 #include "sim/measure/lexer.hpp"
 #include "sim/scenario/faulty_names.hpp"
+#include "sim/verdict/verdict.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -43,6 +45,47 @@ bool is_own_name(const Scenario& scenario, const std::string& word) {
 bool is_constant(const Expression& of) {
   return of.kind != Expression::Kind::name && of.kind != Expression::Kind::function &&
          std::all_of(of.children.begin(), of.children.end(), is_constant);
+}
+
+// The first statistic in the term, if it holds no metric that has a value at each instant. Null otherwise.
+const Term* lone_statistic(const Term& term) {
+  const Term* statistic = nullptr;
+  bool changes = false;
+  each_name(term, true, [&](const Term& node, bool) {
+    if (node.name.name->measure != Measure::statistic)
+      changes = true;
+    else if (statistic == nullptr)
+      statistic = &node;
+  });
+  return changes ? nullptr : statistic;
+}
+
+// Why a function over time has no meaningful value. Empty if it has one.
+std::string function_problem(const Term& call) {
+  if (call.function == "count") return "";
+  if (const Term* statistic = lone_statistic(call))
+    return call.function + "() follows a value over time, but " + statistic->key +
+           " is a statistic of the whole run; use it without " + call.function + "(), as in " + statistic->key + " > 0";
+  if (call.function != "max" && call.function != "min") return "";
+  const Term& inner = call.children.front();
+  const Dimension dimension = dimension_of(inner);
+  if (dimension != Dimension::list && dimension != Dimension::flag && dimension != Dimension::word) return "";
+  const std::string problem = call.function + "() follows a number over time, but " +
+                              (inner.key.empty() ? "its argument" : inner.key) + " is " +
+                              std::string{text_of(dimension)};
+  if (dimension != Dimension::list) return problem + "; use the time scope 'ever', 'never' or 'always' instead";
+  if (inner.kind == Expression::Kind::name && is_each(inner.name.name->dimension))
+    return problem + "; name one partition, such as " + inner.name.subject.topic + "-0";
+  return problem + "; write " + call.function + "(count(...)) for its length";
+}
+
+// Whether the term's value can differ from one instant to the next.
+bool varies(const Term& term) {
+  bool found = false;
+  each_name(term, false, [&found](const Term& node, bool over_time) {
+    found = found || (!over_time && node.name.name->measure != Measure::statistic);
+  });
+  return found;
 }
 
 class Compiler {
@@ -132,7 +175,27 @@ class Compiler {
       warnings_.push_back({from.left.column,
                            "nothing is measured here, so no run can change it; a metric takes parentheses, "
                            "such as lag(billing)"});
+    if (asks && watched && !varies(made.left))
+      throw Mistake{{from.left.column,
+                     "'unchanged after' needs a state or a counter on the left; this side has one value for the "
+                     "whole run, so compare it and write 'after'"}};
     return made;
+  }
+
+  // A line of `show` cannot fail the run, so its problem is only a warning.
+  void check_function(const Term& call, std::size_t column) {
+    std::string problem = function_problem(call);
+    if (problem.empty()) return;
+    if (!shown_) throw Mistake{{column, std::move(problem)}};
+    warnings_.push_back({column, std::move(problem)});
+  }
+
+  void check_anomaly(const std::string& id, std::size_t column) {
+    if (std::find(std::begin(kDetectedAnomalies), std::end(kDetectedAnomalies), id) != std::end(kDetectedAnomalies))
+      return;
+    std::string detected;
+    for (const std::string_view one : kDetectedAnomalies) detected += (detected.empty() ? "" : ", ") + std::string{one};
+    warnings_.push_back({column, "the anomaly " + id + " is not detected, so its count is always 0; use " + detected});
   }
 
   Term node(const Expression& from) {
@@ -149,11 +212,13 @@ class Compiler {
       if (!bound) throw Mistake{error};
       made.name = std::move(*bound);
       made.key = key_of(from);
+      if (from.text == "anomalies") check_anomaly(made.name.subject.word, from.column);
     }
     const bool counts = from.kind != Expression::Kind::list;  // differences, products and functions want measures
     for (const Expression& child : from.children) made.children.push_back(node(counts ? measured(child) : child));
     for (const Comparison& inner : from.condition) made.condition.push_back(test(inner));
     if (!from.id.empty()) made.entry = entry(from.id);
+    if (from.kind == Expression::Kind::function) check_function(made, from.column);
     return made;
   }
 
@@ -164,9 +229,9 @@ class Compiler {
 
 bool uses_faulty_name(const std::string& text, const FaultyNames& faulty) {
   std::optional<std::pair<std::size_t, std::string>> bad;
-  return std::ranges::any_of(tokenize(text, bad), [&](const Token& token) {
-    return token.kind == Token::Kind::word && faulty.covers(token.text);
-  });
+  const std::vector<Token> tokens = tokenize(text, bad);
+  return std::any_of(tokens.begin(), tokens.end(),
+                     [&](const Token& token) { return token.kind == Token::Kind::word && faulty.covers(token.text); });
 }
 
 Condition compiled(const std::string& text, const Place& place, const Scenario& scenario,

@@ -143,8 +143,9 @@ class Comparing {
 
   std::string against_list(const Term& right) const {
     if (op_ == Operator::in) {
+      const Comparing equality{left_, Operator::equal, scenario_};  // an item may be a list itself
       for (const Term& item : right.children)
-        if (std::string wrong = against(item); !wrong.empty()) return wrong;
+        if (std::string wrong = equality.against(item); !wrong.empty()) return wrong;
       return "";
     }
     if (dimension_ == Dimension::list && !orders(op_)) return "";

@@ -317,7 +317,9 @@ class Evaluator {
     return found && !has_state(test);
   }
 
+  // A comparison in the line must also hold throughout.
   bool unchanged(const Test& test, Instant from, Instant to) {
+    if (test.op != Operator::truth && first_false(test, {from, to}) != kNever) return false;
     const Value first = value(test.left, {Moment::Kind::at, from, {}});
     for (const Instant at : instants(test))
       if (at > from && at <= to && !(value(test.left, {Moment::Kind::at, at, {}}) == first)) return false;

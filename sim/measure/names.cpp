@@ -17,7 +17,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// Jepsen's ids; the judge finds the first five.
+// Jepsen's ids. The checker detects those in kDetectedAnomalies.
 constexpr std::string_view kAnomalies[] = {"lost-write",
                                            "duplicate",
                                            "nonmonotonic-send",
@@ -322,6 +322,12 @@ std::vector<std::string_view> signatures_of(const Name& row) {
   return row.signature.empty() ? std::vector<std::string_view>{""} : split(row.signature, '|');
 }
 
+// For a topic with a single partition, these give that partition's value instead of a list.
+bool takes_only_partition(const Name& row) {
+  static constexpr std::string_view kSingle[] = {"owner", "reads_from", "first_offset", "dir", "truncations"};
+  return std::find(std::begin(kSingle), std::end(kSingle), row.name) != std::end(kSingle);
+}
+
 // `p99(latency(p))` is how other tools write `latency(p, p99)`. Empty if the call is not of that form.
 std::string statistic_hint(const Expression& call) {
   if (call.arguments.empty()) return "";
@@ -400,7 +406,11 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
     for (const std::string_view signature : signatures_of(*row)) {
       Subject subject;
       std::size_t bad = 0;
-      if (fits(call, signature, scenario, subject, bad)) return BoundName{row, std::move(subject)};
+      if (fits(call, signature, scenario, subject, bad)) {
+        if (subject.partition < 0 && takes_only_partition(*row) && partitions_ever(scenario, subject.topic) == 1)
+          subject.partition = 0;
+        return BoundName{row, std::move(subject)};
+      }
       furthest = std::max(furthest, bad);
       wanted += "(" + std::string{signature} + ")";
     }

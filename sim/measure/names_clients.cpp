@@ -1,5 +1,8 @@
 // Clients: errors, batches, latencies, gaps, beliefs.
 #include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
 
 #include "sim/check/history.hpp"
 #include "sim/check/latency_split.hpp"
@@ -234,53 +237,82 @@ Value producer_epoch(const Asked& asked) {
   return Value::none();
 }
 
-const Host* process(const Asked& asked) { return asked.view.find(asked.subject.process); }
+// The process of that name, or else the members of the group or the instances of the producer.
+std::vector<const Host*> processes_of(const Asked& asked) {
+  const std::string& wanted = asked.subject.process;
+  if (const Host* host = asked.view.find(wanted)) return {host};
+  const bool group = asked.view.history().group(wanted) != nullptr;
+  const std::string prefix = wanted + "/";
+  std::vector<const Host*> all;
+  for (const Host& host : asked.view.hosts())
+    if (host.name.starts_with(prefix) && (!group || host.role == Role::consumer)) all.push_back(&host);
+  return all;
+}
 
 Value alive(const Asked& asked) {
-  const Host* host = process(asked);
-  return Value::boolean(host != nullptr && host->up());
+  const auto processes = processes_of(asked);
+  return Value::boolean(std::any_of(processes.begin(), processes.end(), [](const Host* host) { return host->up(); }));
+}
+
+BrokerId leader_known_to(const Host& host, TopicPartition tp) {
+  if (const core::Producer* producer = host.producer()) return producer->believed_leader(tp).id;
+  if (const core::Consumer* consumer = host.consumer()) return consumer->believed_leader(tp);
+  const PartitionRegistration* at = nullptr;
+  if (const core::Broker* broker = host.broker()) at = broker->image().partition(tp);
+  if (const core::Controller* controller = host.controller()) at = controller->image().partition(tp);
+  return at == nullptr ? BrokerId{} : at->leader;
 }
 
 Value believes(const Asked& asked) {
-  const Host* host = process(asked);
-  if (host == nullptr) return Value::none();
   const TopicPartition tp{asked.view.topic(asked.subject.topic), asked.subject.partition};
-  BrokerId leader;
-  if (const core::Broker* broker = host->broker()) {
-    if (const PartitionRegistration* at = broker->image().partition(tp)) leader = at->leader;
-  } else if (const core::Producer* producer = host->producer()) {
-    leader = producer->believed_leader(tp).id;
-  } else if (const core::Consumer* consumer = host->consumer()) {
-    leader = consumer->believed_leader(tp);
+  if (!tp.topic.known()) return Value::none();
+  BrokerId agreed;
+  for (const Host* host : processes_of(asked)) {
+    const BrokerId leader = leader_known_to(*host, tp);
+    if (!leader.known()) continue;
+    if (agreed.known() && agreed != leader) return Value::none();
+    agreed = leader;
   }
-  return leader.known() ? Value::integer(leader.value()) : Value::none();
+  return agreed.known() ? Value::integer(agreed.value()) : Value::none();
 }
 
 Value anomalies(const Asked& asked) {
   if (asked.verdict == nullptr) return Value::none();
-  for (const Anomaly& anomaly : asked.verdict->anomalies)
-    if (anomaly.id == asked.subject.word) return Value::integer(anomaly.count);
-  return Value::integer(0);
+  const auto found = asked.verdict->anomaly_dates.find(asked.subject.word);
+  return Value::integer(found == asked.verdict->anomaly_dates.end() ? 0 : found->second.total());
+}
+
+void anomaly_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
+  const auto found = asked.verdict->anomaly_dates.find(asked.subject.word);
+  if (found == asked.verdict->anomaly_dates.end()) return;
+  for (const auto& [when, count] : found->second.dates()) out[when] += count;
+}
+
+// Whether the subject names this partition or its topic.
+bool names_partition(const Subject& subject, TopicId topic, TopicPartition tp) {
+  return tp.topic == topic && (subject.partition < 0 || tp.partition == subject.partition);
 }
 
 Value partition_share(const Asked& asked) {
+  const TopicId topic = asked.view.topic(asked.subject.topic);
   std::int64_t here = 0, all = 0;
   for (const HostIndex host : producers_of(asked))
     for (const auto& [tp, counts] : asked.view.history().producer(host)->by_partition) {
       if (tp.partition < 0) continue;  // it never got to one
       all += counts.sent;
-      if (tp == partitions_of(asked).front()) here += counts.sent;
+      if (names_partition(asked.subject, topic, tp)) here += counts.sent;
     }
   return all == 0 ? Value::none() : Value::share(here, all);
 }
 
 Value partition_share_within(const Asked& asked, Instant from, Instant to) {
+  const TopicId topic = asked.view.topic(asked.subject.topic);
   std::int64_t here = 0, all = 0;
   each_run(asked, [&](const Payload& payload, const RecordRun& run) {
     for (std::int32_t i = 0; i < run.count; ++i) {
       if (run.timestamp(i) < from || run.timestamp(i) > to) continue;
       ++all;
-      if (payload.partition == partitions_of(asked).front()) ++here;
+      if (names_partition(asked.subject, topic, payload.partition)) ++here;
     }
   });
   return all == 0 ? Value::none() : Value::share(here, all);
@@ -338,8 +370,8 @@ constexpr Name kClientsNames[] = {
      "batch or the producer has no `key` setting.",
      partition_of, nullptr, Past::records},
     {"partition_share", "P, tp", Measure::statistic, Dimension::share, domain::producers,
-     "The percentage of the producer's records that went to this partition. It is `none` if no record went to any "
-     "partition.",
+     "The percentage of the producer's records that went to this partition or topic. It is `none` if no record went "
+     "to any partition.",
      partition_share, nullptr, Past::dates, partition_share_within},
     {"blocked", "P, statistic", Measure::statistic, Dimension::duration, domain::producers,
      "The time that send() blocked, per record, while it waited for metadata or buffer memory. It is `none` if "
@@ -377,16 +409,20 @@ constexpr Name kClientsNames[] = {
      "`none` if no record was acknowledged.",
      producer_throughput, nullptr, Past::dates, producer_throughput_within},
     {"alive", "X", Measure::state, Dimension::flag, domain::hosts,
-     "True while the process is running, even if it is frozen.", alive},
+     "True while the process is running, even if it is frozen. For a group, or a producer with instances, it is "
+     "true while at least one member or instance is running.",
+     alive},
     {"believes", "X, leader", Measure::state, Dimension::broker,
      domain::brokers | domain::producers | domain::consumers,
      "The leader of the partition according to the metadata of this broker or client, which can be stale. It is "
-     "`none` if the process knows no leader or is not running.",
+     "`none` if the process knows no leader or is not running. For a group, or a producer with instances, it is "
+     "also `none` if the members or instances know different leaders.",
      believes},
     {"anomalies", "anomaly", Measure::final, Dimension::count, domain::producers | domain::consumers,
-     "The number of anomalies of one type, by its Jepsen name. Only lost-write, duplicate, nonmonotonic-send, "
-     "poll-skip and nonmonotonic-poll are detected. The value is 0 for other names and with a time scope.",
-     anomalies},
+     "The number of anomalies of one type, by its Jepsen name. The detected types are lost-write, duplicate, "
+     "nonmonotonic-send, poll-skip, nonmonotonic-poll, aborted-read and inconsistent-offsets. Other Jepsen names "
+     "give a warning and the value 0.",
+     anomalies, anomaly_dates},
 };
 
 }  // namespace

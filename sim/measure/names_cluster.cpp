@@ -126,8 +126,10 @@ const core::StoredReplica* stored_on(const Asked& asked, BrokerId id, TopicParti
 }
 
 Value dir(const Asked& asked) {
-  const auto* stored = stored_on(asked, BrokerId{asked.subject.broker}, partitions_of(asked).front());
-  return stored == nullptr ? Value::none() : Value::integer(stored->dir + 1);
+  return per_partition(asked, [](const Asked& of, TopicPartition tp) {
+    const core::StoredReplica* stored = stored_on(of, BrokerId{of.subject.broker}, tp);
+    return stored == nullptr ? Value::none() : Value::integer(stored->dir + 1);
+  });
 }
 
 Value first_dirty(const Asked& asked) {
@@ -215,15 +217,16 @@ Value differing(const Asked& asked) {
   }
   return Value::list(std::move(list));
 }
-Value truncations(const Asked& asked) {
+Value truncations_in(const Asked& asked, TopicPartition tp) {
   std::vector<Value> list;
   const Host* host = asked.view.broker_host(BrokerId{asked.subject.broker});
-  const PartitionHistory& history = asked.view.history().partition(partitions_of(asked).front());
+  const PartitionHistory& history = asked.view.history().partition(tp);
   if (const auto found = host == nullptr ? history.truncations.end() : history.truncations.find(host->index);
       found != history.truncations.end())
     for (const Offset end : found->second) list.push_back(Value::integer(end.value()));
   return Value::list(std::move(list));
 }
+Value truncations(const Asked& asked) { return per_partition(asked, truncations_in); }
 
 // --- true or false of a partition, or how many ---------------------------------------------------------------------
 
@@ -375,7 +378,7 @@ constexpr Name kClusterNames[] = {
      "The log segments of the leader, or of the named replica, as a list of `[base offset, bytes]`.", of_log<segments>},
     {"size", "tp | replica", Measure::state, each(Dimension::size), kLogs,
      "The total size of the log segments of the leader, or of the named replica, without indexes.", of_log<size>},
-    {"dir", "replica", Measure::state, Dimension::count, kLogs,
+    {"dir", "replica", Measure::state, each(Dimension::count), kLogs,
      "The number of the log directory that holds the replica, counted from 1. It is `none` if the broker has no "
      "such replica.",
      dir},

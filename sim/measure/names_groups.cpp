@@ -175,15 +175,25 @@ Value unread(const Asked& asked) {
   return any ? Value::integer(total) : Value::none();
 }
 
-Value records_lag(const Asked& asked) {
+// The sum over the partitions for which `lag_in(consumer, partition)` has a value.
+template <class LagIn>
+Value member_lag(const Asked& asked, LagIn&& lag_in) {
   const core::Consumer* consumer = member(asked);
-  const auto value = consumer == nullptr ? std::nullopt : consumer->records_lag(partitions_of(asked).front());
-  return value ? Value::integer(*value) : Value::none();
+  if (consumer == nullptr) return Value::none();
+  std::int64_t total = 0;
+  bool any = false;
+  for (const TopicPartition tp : partitions_of(asked))
+    if (const auto value = lag_in(*consumer, tp)) {
+      total += *value;
+      any = true;
+    }
+  return any ? Value::integer(total) : Value::none();
+}
+Value records_lag(const Asked& asked) {
+  return member_lag(asked, [](const core::Consumer& consumer, TopicPartition tp) { return consumer.records_lag(tp); });
 }
 Value current_lag(const Asked& asked) {
-  const core::Consumer* consumer = member(asked);
-  const auto value = consumer == nullptr ? std::nullopt : consumer->current_lag(partitions_of(asked).front());
-  return value ? Value::integer(*value) : Value::none();
+  return member_lag(asked, [](const core::Consumer& consumer, TopicPartition tp) { return consumer.current_lag(tp); });
 }
 Value committed(const Asked& asked) {
   return per_partition(asked, [](const Asked& of, TopicPartition tp) { return offset(committed_at(of, tp)); });
@@ -196,11 +206,12 @@ Value position(const Asked& asked) {
   });
 }
 Value first_offset(const Asked& asked) {
-  const Host* host = asked.view.find(asked.subject.member);
-  for (const Delivery& one : history(asked).deliveries)
-    if (host != nullptr && one.member == host->index && one.partition == partitions_of(asked).front())
-      return offset(one.first);
-  return Value::none();
+  return per_partition(asked, [](const Asked& of, TopicPartition tp) {
+    const Host* host = of.view.find(of.subject.member);
+    for (const Delivery& one : history(of).deliveries)
+      if (host != nullptr && one.member == host->index && one.partition == tp) return offset(one.first);
+    return Value::none();
+  });
 }
 
 Value read(const Asked& asked) {
@@ -231,7 +242,9 @@ Value table(const Asked& asked) {
     }
     // It lay there at time 0.
     const auto topic = static_cast<std::size_t>(one.partition.topic.value());
-    const TopicSpec& held = asked.view.scenario().topics.at(topic);
+    const std::vector<TopicSpec>& topics = asked.view.scenario().topics;
+    if (topic >= topics.size() || !topics[topic].preload) continue;  // a broker wrote it, as in an internal topic
+    const TopicSpec& held = topics[topic];
     const KeyModel keys = preloaded_keys(asked.view.scenario(), held);
     if (!keys.keyed()) continue;
     const std::int64_t first = (std::int64_t{one.payload.serial} - 1) * held.preload->batch + one.skip;
@@ -281,7 +294,7 @@ Value owner_name(const Asked& asked, TopicPartition tp) {
   const core::Consumer* owner = owner_of(asked.view, asked.subject.group, tp);
   return owner == nullptr ? Value::none() : Value::word(owner->client_id());
 }
-Value owner(const Asked& asked) { return owner_name(asked, partitions_of(asked).front()); }
+Value owner(const Asked& asked) { return per_partition(asked, owner_name); }
 Value owners(const Asked& asked) {
   std::vector<Value> list;
   for (const TopicPartition tp : read_by(asked)) list.push_back(owner_name(asked, tp));
@@ -349,7 +362,8 @@ constexpr Name kGroupsNames[] = {
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records below the group's final position that poll() never returned. Records below the offset "
      "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
-     "it was consuming.",
+     "it was consuming. Records that compaction removed from any replica do not count. With a time scope, a record "
+     "counts when the position passes it.",
      judged<&DeliveryVerdict::skipped>, dates<&DeliveryVerdict::skipped>},
     {"out_of_order", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records that poll() returned after it had returned a higher offset of the same partition to the "
@@ -376,12 +390,13 @@ constexpr Name kGroupsNames[] = {
     {"records_lag", "M, tp", Measure::state, Dimension::count, domain::consumers,
      "The consumer's records-lag metric: the high watermark in its latest fetch response minus its position, "
      "updated only when poll() takes fetched data. With read_committed it uses the last stable offset. It is `none` "
-     "before the first update and if the member does not own the partition.",
+     "before the first update and if the member does not own the partition. For a topic, it is the sum over the "
+     "member's partitions.",
      records_lag},
     {"current_lag", "M, tp", Measure::state, Dimension::count, domain::consumers,
      "The result of the consumer's currentLag(): the high watermark in its latest fetch response minus its current "
      "position. With read_committed it uses the last stable offset. It is `none` if the member does not know both "
-     "offsets.",
+     "offsets. For a topic, it is the sum over the member's partitions.",
      current_lag},
     {"committed", "G, tp", Measure::state, each(Dimension::count), domain::groups | domain::metadata,
      "The group's committed offset at the group coordinator. While there is no coordinator, it is the last commit "
@@ -391,7 +406,7 @@ constexpr Name kGroupsNames[] = {
      "The offset of the next record that poll() will return. For a group, it is the position of the partition's "
      "owner, or of the previous owner until the new one has a position. It is `none` if there is no position.",
      position},
-    {"first_offset", "M, tp", Measure::state, Dimension::count, domain::consumers,
+    {"first_offset", "M, tp", Measure::state, each(Dimension::count), domain::consumers,
      "The offset of the first record that poll() returned to the member from this partition. It is `none` if there "
      "was no such record.",
      first_offset, nullptr, Past::deliveries},
@@ -420,7 +435,7 @@ constexpr Name kGroupsNames[] = {
      assignment_of_member},
     {"assignment", "G", Measure::state, Dimension::list, domain::consumers,
      "A list with the set of assigned partitions of each running member, ordered by member number.", assignment},
-    {"owner", "G, tp", Measure::state, Dimension::word, domain::consumers,
+    {"owner", "G, tp", Measure::state, each(Dimension::word), domain::consumers,
      "The member that owns the partition, such as billing/2. If two members claim it, the one with the later "
      "generation counts. It is `none` if no running member claims it.",
      owner},

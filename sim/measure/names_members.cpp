@@ -68,9 +68,11 @@ Value moved(const Asked& asked) {
 }
 
 Value reads_from(const Asked& asked) {
-  const core::Consumer* consumer = consumer_of(asked);
-  const BrokerId from = consumer == nullptr ? BrokerId{} : consumer->reads_from(partitions_of(asked).front());
-  return from.known() ? Value::integer(from.value()) : Value::none();
+  return per_partition(asked, [](const Asked& of, TopicPartition tp) {
+    const core::Consumer* consumer = consumer_of(of);
+    const BrokerId from = consumer == nullptr ? BrokerId{} : consumer->reads_from(tp);
+    return from.known() ? Value::integer(from.value()) : Value::none();
+  });
 }
 
 // The longest that `find` tells of the group's outages, or in those of its partitions.
@@ -125,7 +127,7 @@ const Batch* first_record(const core::Log& log, Offset from, Offset to) {
   if (from >= to) return nullptr;
   auto at = std::lower_bound(log.batches().begin(), log.batches().end(), from,
                              [](const Batch& one, Offset offset) { return one.next_offset() <= offset; });
-  while (at != log.batches().end() && at->kind == Batch::Kind::control) ++at;
+  while (at != log.batches().end() && (at->kind == Batch::Kind::control || at->record_count == 0)) ++at;
   return at == log.batches().end() || at->base_offset >= to ? nullptr : &*at;
 }
 
@@ -201,7 +203,7 @@ constexpr Name kMembersNames[] = {
      "The number of partitions that were assigned to a different member than before in the rebalance that led to "
      "this generation. It is `none` if no rebalance led to this generation.",
      moved},
-    {"reads_from", "M, tp", Measure::state, Dimension::broker, domain::consumers,
+    {"reads_from", "M, tp", Measure::state, each(Dimension::broker), domain::consumers,
      "The broker from which the member fetches the partition: its preferred read replica, or else the leader. It is "
      "`none` if the member does not own the partition or knows no leader.",
      reads_from},

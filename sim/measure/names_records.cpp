@@ -177,9 +177,10 @@ Value split_keys(const Asked& asked) {
   return Value::integer(total);
 }
 
-// Known when the logs are read: at the end.
 void split_keys_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
-  each_producer(asked, [&](const ProducerVerdict& of) { out[asked.view.now()] += of.split_keys; });
+  each_producer(asked, [&](const ProducerVerdict& of) {
+    for (const auto& [when, count] : of.split_dates.dates()) out[when] += count;
+  });
 }
 
 constexpr std::string_view kWhose = "R?, tp?";
@@ -233,7 +234,7 @@ constexpr Name kRecordsNames[] = {
      reordered_by_key, reordered_by_key_dates},
     {"split_keys", "P", Measure::final, Dimension::count, domain::producers,
      "The number of the producer's keys that have records in more than one partition of a topic at the end of the "
-     "run.",
+     "run. With a time scope, a key counts when its first record in a second partition is acknowledged.",
      split_keys, split_keys_dates},
 };
 

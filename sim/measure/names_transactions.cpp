@@ -50,18 +50,8 @@ Value client_state(const Asked& asked) {
   return Value::none();
 }
 
-bool was_aborted(const core::Log& log, Offset at) {
-  const Batch* batch = at < log.first_held() || at >= log.log_end() ? nullptr : log.batch_at(at);
-  return batch != nullptr && log.was_aborted(*batch);
-}
-
 Value aborted_reads(const Asked& asked) {
-  std::int64_t records = 0;
-  for (const Delivery& one : asked.view.history().group(asked.subject.group)->deliveries) {
-    const core::Partition* leader = asked.view.leader_replica(one.partition);
-    if (leader != nullptr && was_aborted(leader->log(), one.first)) records += one.count;
-  }
-  return Value::integer(records);
+  return Value::integer(asked.view.history().group(asked.subject.group)->aborted_reads());
 }
 
 // When the transactions of an id were decided, as the coordinator's log has it; ascending.
@@ -241,15 +231,16 @@ constexpr Name kTransactionsNames[] = {
      "per record in the group's partitions. Aborted records do not count. It is 0 s for a read_uncommitted group.",
      commit_wait},
     {"aborted_reads", "G", Measure::state, Dimension::count, domain::consumers | domain::logs | domain::metadata,
-     "The number of records that poll() returned to the group and whose transaction has been aborted.", aborted_reads,
-     nullptr, Past::deliveries},
+     "The number of distinct records that poll() returned to the group and whose transaction has been aborted.",
+     aborted_reads},
     {"torn_transactions", "P?", Measure::final, Dimension::count, domain::producers,
      "The number of transactions that were not atomic: at the end of the run, a read_committed consumer sees some "
      "of their acknowledged records, while others are aborted or missing.",
      torn_transactions, torn_dates},
     {"effects", "pipeline, effect", Measure::final, Dimension::count, domain::producers | domain::consumers,
      "The number of the pipeline's input records that have exactly one committed output record (once), more than "
-     "one (twice), or no output although the group's committed offset is past them (missing).",
+     "one (twice), or no output although the group's committed offset is past them (missing). With a time scope, "
+     "a missing input counts when its last attempt ended or the group's position passed it.",
      effects, effect_dates},
 };
 

@@ -17,11 +17,11 @@ bool is_about(const Asked& asked, TopicPartition tp) {
   return std::find(wanted.begin(), wanted.end(), tp) != wanted.end();
 }
 
-template <WorkAct wanted>
+template <WorkAct wanted, std::int64_t WorkIncident::*member = &WorkIncident::records>
 Value counted(const Asked& asked) {
   std::int64_t total = 0;
   for (const auto& [which, incident] : worker_group(asked).work)
-    if (which.first == wanted && is_about(asked, which.second)) total += incident.records;
+    if (which.first == wanted && is_about(asked, which.second)) total += incident.*member;
   return Value::integer(total);
 }
 
@@ -56,7 +56,7 @@ constexpr Name kWorkNames[] = {
      counted<WorkAct::retried>},
     {"sent_on", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application sent to a retry topic. A record counts once for each retry topic.",
-     counted<WorkAct::sent_on>},
+     counted<WorkAct::sent_on, &WorkIncident::distinct>},
     {"dead_lettered", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application sent to a dead letter topic, including records that it sent there "
      "again.",
@@ -65,7 +65,9 @@ constexpr Name kWorkNames[] = {
      "The part of `dead_lettered` that the group had already sent to the dead letter topic.",
      counted<WorkAct::buried_again>},
     {"given_up", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "The number of records that the application skipped because processing failed.", counted<WorkAct::given_up>},
+     "The number of distinct records that the application skipped because processing failed. A record that is "
+     "redelivered and skipped again counts once.",
+     counted<WorkAct::given_up, &WorkIncident::distinct>},
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of times that the group processed a record that it had already processed. With `on.failure`, "
      "`workers` or `deduplicate`, and in pipelines, processing a duplicate in the log counts too.",
@@ -76,8 +78,9 @@ constexpr Name kWorkNames[] = {
      "and in pipelines. Otherwise it is 0.",
      counted<WorkAct::overtaken>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "The number of records that the application recognized as already processed and skipped (see `deduplicate`).",
-     counted<WorkAct::known>},
+     "The number of records that the application recognized as already processed and skipped (see `deduplicate`). "
+     "Each offset counts once, however often it is redelivered.",
+     counted<WorkAct::known, &WorkIncident::distinct>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of records below the committed offset that were polled but not processed, because the member's "
      "process ended first. A record stops counting if it is redelivered.",

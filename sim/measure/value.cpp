@@ -1,6 +1,7 @@
 #include "sim/measure/value.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 
 namespace kafkasim::sim {
@@ -47,15 +48,17 @@ bool is_collection(const Value& value) { return value.kind == Value::Kind::list 
 
 bool equal_sets(const Value& left, const Value& right) {
   if (left.items.size() != right.items.size()) return false;
-  // Sets are small: a member of the one must stand opposite a member of the other, `_` opposite any.
+  // Values are paired first, so that a `_` never takes a member that a value needs.
+  const auto is_wildcard = [](const Value& item) { return item.kind == Value::Kind::anything; };
   std::vector<bool> used(right.items.size(), false);
+  std::ptrdiff_t unpaired = 0;
   for (const Value& member : left.items) {
-    bool found = false;
+    bool found = is_wildcard(member);
     for (std::size_t i = 0; i < right.items.size() && !found; ++i)
-      if (!used[i] && equal(member, right.items[i])) used[i] = found = true;
-    if (!found) return false;
+      if (!used[i] && !is_wildcard(right.items[i]) && equal(member, right.items[i])) used[i] = found = true;
+    if (!found) ++unpaired;
   }
-  return true;
+  return unpaired <= std::count_if(right.items.begin(), right.items.end(), is_wildcard);
 }
 
 // Three digits behind the point, rounded, none of them a useless 0.

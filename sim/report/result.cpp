@@ -9,7 +9,6 @@
 #include "sim/fault/timeline.hpp"
 #include "sim/measure/names.hpp"
 #include "sim/simulation.hpp"
-#include "sim/verdict/aborted_reads.hpp"
 #include "sim/verdict/positions.hpp"
 #include "sim/workload/producer_driver.hpp"
 #include "sim/workload/queue_steps.hpp"
@@ -146,7 +145,7 @@ class Filler {
       Subject subject;
       subject.group = spec.name;
       DeliveryFigures delivery{history->delivered,
-                               history->processed,
+                               measured("processed", subject, view_, verdict_),
                                history->redelivered,
                                0,
                                0,
@@ -156,7 +155,8 @@ class Filler {
         delivery.out_of_order = found->second.all.out_of_order.total();
       }
       for (const Unworked& work : history->unworked()) delivery.unworked += work.records;
-      delivery.aborted = aborted_reads(view_, *history);
+      delivery.aborted = history->aborted_reads();
+      delivery.abandoned = history->abandoned();
       delivery.comes_later = std::all_of(spec.members.begin(), spec.members.end(), [](const MemberSpec& member) {
         return member.manual_start || (member.start && member.start->low > 10s);
       });
@@ -259,9 +259,12 @@ class Filler {
         {WorkAct::known, &DeliveryFigures::deduplicated},
         {WorkAct::again, &DeliveryFigures::processed_again},
         {WorkAct::overtaken, &DeliveryFigures::overtaken}};
+    const auto counts_once = [](WorkAct act) {
+      return act == WorkAct::sent_on || act == WorkAct::given_up || act == WorkAct::known;
+    };
     for (const auto& [which, incident] : history.work)
       for (const auto& [act, figure] : rows)
-        if (act == which.first) figures.*figure += incident.records;
+        if (act == which.first) figures.*figure += counts_once(act) ? incident.distinct : incident.records;
   }
 
   Value value_of(std::string_view name, const Subject& subject) const {

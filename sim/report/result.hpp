@@ -100,6 +100,7 @@ struct DeliveryFigures {
   // ... of applications that look at each record:
   std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, buried_again = 0, given_up = 0, deduplicated = 0;
   std::int64_t processed_again = 0, overtaken = 0;
+  std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
 };
 
 /// Inputs of a pipeline with several outputs, or none, for the same reason.

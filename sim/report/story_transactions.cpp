@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/log/log.hpp"
+#include "sim/check/history.hpp"
 #include "sim/fault/timeline.hpp"
 #include "sim/host/host.hpp"
 #include "sim/record/awaited.hpp"
@@ -28,9 +30,44 @@ class TransactionTeller {
       else if (const auto* end = std::get_if<GivenUpTurn>(&one.what))
         given_up(one, *end);
     }
+    for (const GroupSpec& group : tale_.view.scenario().consumers)
+      if (group.prototype.config.read_committed) tell_aborted_reads(group.name);
   }
 
  private:
+  void tell_aborted_reads(const std::string& group) {
+    for (const auto& [tp, part] : tale_.view.history().group(group)->partitions) {
+      if (part.aborted.total() == 0) continue;
+      const std::string text = "group " + group + " receives " + grouped(part.aborted.total()) +
+                               (part.aborted.total() == 1 ? " aborted record from " : " aborted records from ") +
+                               tale_.view.names().name(tp) + " despite read_committed";
+      lines_.push_back(StoryLine{part.aborted.dates().begin()->first, StoryKind::bad, text, missed_marker(tp), 95});
+    }
+  }
+
+  // Names a replica that treats aborted records as committed. Empty if no replica does any more.
+  std::string missed_marker(TopicPartition tp) const {
+    const PartitionHistory& history = tale_.view.history().partition(tp);
+    const PartitionRegistration* registration = tale_.view.metadata().partition(tp);
+    if (registration == nullptr) return "";
+    for (const BrokerId replica : registration->replicas) {
+      const core::Log* log = tale_.view.log(tp, replica);
+      if (log == nullptr) continue;
+      const Offset decided = log->last_stable_offset(log->log_end());
+      for (const Batch& batch : log->batches()) {
+        const auto offsets = history.aborted.find(batch.leader_epoch);
+        if (batch.base_offset >= decided || batch.record_count == 0 || offsets == history.aborted.end() ||
+            !offsets->second.contains(batch.base_offset.value()) || log->was_aborted(batch))
+          continue;
+        const bool compacted = history.compacted.contains(batch.base_offset.value());
+        return brokers_text({replica}) + " missed the abort marker" +
+               (compacted ? ", which compaction removed after delete.retention.ms" : "") +
+               "; it took the producer's next commit marker as the end of that transaction";
+      }
+    }
+    return "";
+  }
+
   const ProducerSpec& spec_of(HostIndex host) const {
     return tale_.view.scenario().producers[tale_.view.producer_driver(host)->spec];
   }

@@ -15,7 +15,8 @@ namespace {
 
 // What a group did in all partitions, and where first.
 struct Sum {
-  std::int64_t records = 0;
+  std::int64_t records = 0;  // a record counts each time
+  std::int64_t distinct = 0;
   Instant last = kStart;
   TopicPartition partition;
   WorkIncident first;
@@ -32,6 +33,7 @@ class WorkTeller {
         sum.partition = which.second;
       }
       sum.records += incident.records;
+      sum.distinct += incident.distinct;
       sum.last = std::max(sum.last, incident.last);
     }
   }
@@ -71,8 +73,13 @@ class WorkTeller {
     return sum.last > sum.first.first + 1s ? ", until " + instant_text(sum.last) : "";
   }
 
+  // A record that is redelivered can be handled again.
+  static std::string repeats(const Sum& sum) {
+    return sum.records > sum.distinct ? ", " + grouped(sum.records) + " times in all" : "";
+  }
+
   std::string counted(const Sum& sum, const char* does, const char* what) const {
-    return group_.name + does + records_text(sum.records) + what + until(sum);
+    return group_.name + does + records_text(sum.distinct) + what + repeats(sum) + until(sum);
   }
 
   // "record 37 of orders-0 (key k7)".
@@ -83,7 +90,7 @@ class WorkTeller {
 
   std::string why_failed(const Sum& sum) const {
     const std::int64_t attempts = failure_.retries + 1;
-    return (sum.records == 1 ? "" : "the first is ") + record(sum) + ", which failed" +
+    return (sum.distinct == 1 ? "" : "the first is ") + record(sum) + ", which failed" +
            (attempts == 1 ? "" : " " + grouped(attempts) + " times");
   }
 
@@ -102,11 +109,13 @@ class WorkTeller {
     const std::string member = tale_.view.host(sum->first.member).name;
     const std::string behind = "; what lies behind a record that fails waits for it";
     const std::int64_t times = failure_.times;
-    if (times > 0 && sum->records > times && sum->records % times == 0)
-      return add(*sum, 94,
-                 group_.name + " fails at " + records_text(sum->records / times) + " and tries again in place",
-                 "the first is " + record(*sum) + "; each fails " + (times == 1 ? "once" : grouped(times) + " times") +
-                     until(*sum) + behind);
+    if (sum->distinct > 1) {
+      const std::string attempts = times > 0 && sum->records == sum->distinct * times
+                                       ? "each fails " + (times == 1 ? "once" : grouped(times) + " times")
+                                       : grouped(sum->records) + " attempts fail";
+      return add(*sum, 94, group_.name + " fails at " + records_text(sum->distinct) + " and tries again in place",
+                 "the first is " + record(*sum) + "; " + attempts + until(*sum) + behind);
+    }
     add(*sum, 94, member + " fails at " + record(*sum) + " and tries again in place",
         grouped(sum->records) + (sum->records == 1 ? " attempt" : " attempts") + until(*sum) + behind);
   }
@@ -119,15 +128,29 @@ class WorkTeller {
         next + (failure_.restart ? short_duration(*failure_.restart) : "") + times);
   }
 
+  // Every record passes through the first retry topic, so no other topic has more.
+  std::int64_t records_sent_on() const {
+    std::int64_t most = 0;
+    for (const auto& [which, sources] : tale_.view.history().group(group_.name)->acted_on) {
+      if (which.first != WorkAct::sent_on) continue;
+      std::int64_t records = 0;
+      for (const auto& [source, numbers] : sources) records += numbers.size();
+      most = std::max(most, records);
+    }
+    return most;
+  }
+
   void sent() {
     for (const WorkAct act : {WorkAct::sent_on, WorkAct::dead_lettered})
       if (const Sum* sum = find(act)) {
         const std::string to = act == WorkAct::sent_on && failure_.retry_topics.size() > 1
                                    ? "retry topics"
                                    : tale_.view.names().topic(sum->first.to);
-        std::string text = group_.name + " sends " + records_text(sum->records) + " to " + to + until(*sum);
+        const std::int64_t records = act == WorkAct::sent_on ? records_sent_on() : sum->distinct;
+        std::string text = group_.name + " sends " + records_text(records) + " to " + to + until(*sum);
         if (const Sum* again = act == WorkAct::dead_lettered ? find(WorkAct::buried_again) : nullptr)
-          text += "; " + grouped(again->records) + (again->records == 1 ? " lies" : " lie") + " there twice";
+          text += "; " + grouped(again->distinct) + (again->distinct == 1 ? " is" : " are") + " stored there " +
+                  (again->records == again->distinct ? "twice" : "more than once");
         add(*sum, 90, std::move(text), why_failed(*sum));
       }
   }

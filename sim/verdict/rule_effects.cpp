@@ -107,7 +107,11 @@ class Ledger {
   std::int64_t committed(TopicPartition tp) const {
     const GroupId id = view_.group(group_.name);
     const core::GroupCoordinator* coordinator = view_.coordinator(id);
-    if (coordinator == nullptr) return 0;
+    if (coordinator == nullptr) {  // the last commit that was acknowledged to a member stands
+      const auto& told = view_.history().group(group_.name)->committed;
+      const auto last = told.find(tp);
+      return last == told.end() ? 0 : last->second.value();
+    }
     const auto& all = coordinator->committed(id);
     const auto found = all.find(tp);
     return found == all.end() || !found->second.offset.known() ? 0 : found->second.offset.value();
@@ -168,8 +172,20 @@ class Ledger {
       in_a_row_ = false;
       return;
     }
-    verdict_.missing.add(view_.now(), 1);
+    verdict_.missing.add(missed_at(input, work), 1);
     harmed(input, 0, work);
+  }
+
+  // The end of the last attempt, or else the time at which the group's position passed the input.
+  Instant missed_at(const InputPlace& input, const AtWork& work) const {
+    if (work.from != kNever) return work.until == kNever ? work.from : work.until;
+    const GroupHistory& history = *view_.history().group(group_.name);
+    if (const PositionJump* jump = history.jump_over(input.partition, input.offset.value())) return jump->at;
+    // The application skipped the input or sent it to another topic. Only the first time of that is known.
+    for (const WorkAct act : {WorkAct::given_up, WorkAct::sent_on, WorkAct::dead_lettered, WorkAct::known})
+      if (const auto found = history.work.find({act, input.partition}); found != history.work.end())
+        return found->second.first;
+    return view_.now();
   }
 
   // Neighbours that one blow explains belong together.

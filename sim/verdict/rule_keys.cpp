@@ -1,11 +1,12 @@
 // Rule: the records of one key of a producer are stored in one partition, in the order in which they were handed over.
 #include <algorithm>
-#include <set>
+#include <map>
+#include <vector>
 
 #include "core/log/log.hpp"
-#include "core/replication/partition.hpp"
 #include "sim/check/history.hpp"
 #include "sim/host/host.hpp"
+#include "sim/verdict/positions.hpp"
 #include "sim/verdict/verdict.hpp"
 #include "sim/workload/producer_driver.hpp"
 
@@ -34,7 +35,7 @@ struct Keys {
   const View& view;
   const ProducerDriver& driver;
   ProducerVerdict& verdict;
-  std::map<std::pair<TopicId, std::string>, std::set<std::int32_t>> partitions{};
+  std::map<std::pair<TopicId, std::string>, std::map<std::int32_t, Instant>> partitions{};  // with the first record
   std::map<std::string, std::int64_t> latest{};  // of the partition being read
 
   void read(TopicPartition tp, const core::Log& log) {
@@ -65,7 +66,8 @@ struct Keys {
   void take(TopicPartition tp, std::int64_t index, Instant date) {
     const std::optional<std::string> key = key_of(driver, index);
     if (!key) return;
-    partitions[{tp.topic, *key}].insert(tp.partition);
+    Instant& first = partitions[{tp.topic, *key}].try_emplace(tp.partition, date).first->second;
+    first = std::min(first, date);
     std::int64_t& last = latest.try_emplace(*key, index).first->second;
     if (index < last) verdict.reordered_by_key.add(date, 1);
     last = std::max(last, index);
@@ -90,9 +92,15 @@ void judge_keys(const View& view, Verdict& verdict) {
     if (driver == nullptr || !may_differ(view, *driver, producer)) continue;
     Keys keys{view, *driver, producer};
     for (const auto& [tp, part] : producer.by_partition)
-      if (const core::Partition* leader = view.leader_replica(tp)) keys.read(tp, leader->log());
-    producer.split_keys = std::count_if(keys.partitions.begin(), keys.partitions.end(),
-                                        [](const auto& key) { return key.second.size() > 1; });
+      if (const core::Log* log = log_that_counts(view, tp)) keys.read(tp, *log);
+    for (const auto& [key, firsts] : keys.partitions) {
+      if (firsts.size() < 2) continue;
+      std::vector<Instant> dates;
+      for (const auto& [partition, date] : firsts) dates.push_back(date);
+      std::sort(dates.begin(), dates.end());
+      producer.split_dates.add(dates[1], 1);
+    }
+    producer.split_keys = producer.split_dates.total();
   }
 }
 

@@ -1,5 +1,9 @@
 #include "sim/verdict/verdict.hpp"
 
+#include <map>
+#include <string>
+#include <string_view>
+
 #include "sim/check/history.hpp"
 
 namespace kafkasim::sim {
@@ -16,6 +20,43 @@ RecordVerdict sum_of(const std::map<TopicPartition, RecordVerdict>& parts) {
   return all;
 }
 
+void list_anomalies(const View& view, Verdict& verdict) {
+  std::map<std::string, std::string, std::less<>> examples;
+  const auto add = [&](const char* id, const DatedCount& found, const std::string& example) {
+    if (found.total() == 0) return;
+    examples.try_emplace(id, example);
+    DatedCount& all = verdict.anomaly_dates[id];
+    all = DatedCount::sum([&](auto&& visit) {
+      visit(all);
+      visit(found);
+    });
+  };
+  for (const auto& [host, producer] : verdict.producers) {
+    const std::string& name = view.history().host_name(host);
+    const auto first = [&](const IntervalSet& records) {
+      return records.empty() ? name : name + "#" + std::to_string(records.intervals().begin()->first);
+    };
+    add("lost-write", producer.all.lost, first(producer.lost_records));
+    add("duplicate", producer.all.duplicated, first(producer.duplicated_records));
+    add("nonmonotonic-send", producer.all.reordered, name);
+  }
+  for (const auto& [name, group] : verdict.groups) {
+    add("poll-skip", group.all.skipped, name);
+    add("nonmonotonic-poll", group.all.out_of_order, name);
+  }
+  // A read_uncommitted consumer is meant to receive aborted records.
+  for (const GroupSpec& group : view.scenario().consumers)
+    if (group.prototype.config.read_committed)
+      for (const auto& [tp, part] : view.history().group(group.name)->partitions)
+        add("aborted-read", part.aborted, group.name);
+  for (const auto& [tp, partition] : view.history().partitions())
+    if (!partition.read_and_lost.empty())
+      add("inconsistent-offsets", partition.read_and_lost_dates, view.names().name(tp));
+  for (const std::string_view id : kDetectedAnomalies)
+    if (const auto found = verdict.anomaly_dates.find(id); found != verdict.anomaly_dates.end())
+      verdict.anomalies.push_back({found->first, found->second.total(), examples.at(found->first)});
+}
+
 }  // namespace
 
 Verdict judge(const View& view) {
@@ -25,31 +66,8 @@ Verdict judge(const View& view) {
   judge_keys(view, verdict);
   judge_delivery(view, verdict);
   judge_effects(view, verdict);
-
-  Anomaly lost{"lost-write"}, duplicate{"duplicate"}, reordered{"nonmonotonic-send"}, skipped{"poll-skip"},
-      back{"nonmonotonic-poll"};
-  for (auto& [host, producer] : verdict.producers) {
-    producer.all = sum_of(producer.by_partition);
-    const std::string& name = view.history().host_name(host);
-    const auto first = [&](const IntervalSet& records) {
-      return records.empty() ? name : name + "#" + std::to_string(records.intervals().begin()->first);
-    };
-    const auto count = [](Anomaly& anomaly, std::int64_t times, const std::string& example) {
-      if (times > 0 && anomaly.count == 0) anomaly.first = example;
-      anomaly.count += times;
-    };
-    count(lost, producer.all.lost.total(), first(producer.lost_records));
-    count(duplicate, producer.all.duplicated.total(), first(producer.duplicated_records));
-    count(reordered, producer.all.reordered.total(), name);
-  }
-  for (const auto& [name, group] : verdict.groups) {
-    if (group.all.skipped.total() > 0 && skipped.count == 0) skipped.first = name;
-    skipped.count += group.all.skipped.total();
-    if (group.all.out_of_order.total() > 0 && back.count == 0) back.first = name;
-    back.count += group.all.out_of_order.total();
-  }
-  for (Anomaly* anomaly : {&lost, &duplicate, &reordered, &skipped, &back})
-    if (anomaly->count > 0) verdict.anomalies.push_back(std::move(*anomaly));
+  for (auto& [host, producer] : verdict.producers) producer.all = sum_of(producer.by_partition);
+  list_anomalies(view, verdict);
   return verdict;
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/ids.hpp"
@@ -38,6 +39,7 @@ struct ProducerVerdict {
   IntervalSet duplicated_records;
   DatedCount reordered_by_key;  // stored after a later one of the same key, in the same partition
   std::int64_t split_keys = 0;  // keys with records in several partitions: nothing orders those
+  DatedCount split_dates;       // the same, dated by the first record in a second partition
   std::int64_t under_way = 0;   // of lost_unacked: their process runs and may yet send them
 };
 
@@ -80,6 +82,11 @@ struct PipelineVerdict {
   std::vector<HarmedInputs> harmed;  // in the order of their places
 };
 
+/// The Jepsen ids that the checker detects, in the order in which results list them.
+inline constexpr std::string_view kDetectedAnomalies[] = {
+    "lost-write",        "duplicate",    "nonmonotonic-send",   "poll-skip",
+    "nonmonotonic-poll", "aborted-read", "inconsistent-offsets"};
+
 /// A kind of error by its Jepsen id, how often, and the first example.
 struct Anomaly {
   std::string id;
@@ -96,6 +103,8 @@ struct Verdict {
   std::map<std::string, PipelineVerdict, std::less<>> pipelines;
   std::vector<Anomaly> anomalies;                    // those that happened, in a fixed order
   std::map<TopicPartition, std::int64_t> preloaded;  // records that lay in the log at time 0 and still do
+  /// When the count of each anomaly grew, by its id.
+  std::map<std::string, DatedCount, std::less<>> anomaly_dates;
 };
 
 Verdict judge(const View& view);

@@ -37,7 +37,7 @@ class ReadingCause {
     }
     for (const auto& [name, figures] : run_.result().delivery)
       if (complaint_.harm == Harm::skipped && name == complaint_.of)
-        count({"given-up-by-the-application"}, figures.given_up, run_.view().now());
+        count(given_up(), figures.abandoned, run_.view().now());
     if (complaint_.harm == Harm::skipped)
       if (const GroupHistory* group = run_.view().history().group(complaint_.of))
         for (const Unworked& work : group->unworked()) count({"committed-before-processing"}, work.records, work.at);
@@ -247,6 +247,17 @@ class ReadingCause {
   }
 
   // --- never --------------------------------------------------------------------------------------------------------
+
+  // A skipped record is redelivered if the commit after it fails.
+  Cause given_up() const {
+    bool repeated = false;
+    if (const GroupHistory* history = run_.view().history().group(complaint_.of))
+      for (const auto& [which, incident] : history->work)
+        repeated = repeated || (which.first == WorkAct::given_up && incident.records > incident.distinct);
+    return {"given-up-by-the-application",
+            {{"afterwards", repeated ? "The group did not commit past them, so it received and skipped them again"
+                                     : "Once the group commits past them, it does not receive them again"}}};
+  }
 
   void skipped(const Happening& one) {
     const auto* position = std::get_if<PositionTurn>(&one.what);

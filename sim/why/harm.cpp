@@ -58,7 +58,7 @@ std::int64_t of_group(const DeliveryFigures& figures, Harm harm) {
     case Harm::passed:
       return figures.passed_over + figures.came_late;
     case Harm::skipped:
-      return figures.skipped + figures.unworked + figures.given_up;
+      return figures.skipped + figures.unworked + figures.abandoned;
     case Harm::reordered:  // nor is what is read again
       return std::max(figures.overtaken, figures.out_of_order > figures.redelivered ? figures.out_of_order : 0);
     case Harm::duplicated: {

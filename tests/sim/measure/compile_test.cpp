@@ -237,7 +237,7 @@ TEST_CASE("names are documented and listed once", "[measure][compile]") {
       CHECK(row.doc.size() > 3);
       CHECK(row.evaluate != nullptr);
       CHECK(row.domains != 0);
-      if (row.measure == Measure::final && row.name != "anomalies") CHECK(row.dates != nullptr);
+      if (row.measure == Measure::final) CHECK(row.dates != nullptr);
     }
 }
 
