@@ -26,6 +26,10 @@ void RabbitQueue::consume(WorkerId worker, std::int32_t prefetch) {
   turns_.push_back(worker);
 }
 
+void RabbitQueue::cancel(WorkerId worker) {
+  if (const auto one = find(worker); one != consumers_.end()) one->stopping = true;
+}
+
 void RabbitQueue::close(WorkerId worker) {
   const auto leaving = find(worker);
   if (leaving == consumers_.end()) return;
@@ -95,7 +99,10 @@ std::vector<WorkerId> RabbitQueue::time_out(Instant now) {
 }
 
 std::vector<Message> RabbitQueue::fall(Instant written_until) {
-  while (!consumers_.empty()) close(consumers_.front().worker);
+  // A failed node does not count against the delivery limit (RQ-12).
+  for (const Consumer& one : std::exchange(consumers_, {}))
+    for (const Held& held : one.hands) give_back(held.stored, false);
+  turns_.clear();
   std::vector<Message> lost;
   if (settings_.quorum) return lost;
   std::erase_if(ready_, [&](const auto& entry) {
@@ -123,8 +130,9 @@ std::vector<RabbitQueue::Consumer>::iterator RabbitQueue::next_consumer() {
       if (const auto next = find(worker); next->has_room()) return next;
     return consumers_.end();
   }
-  const auto active =
-      std::find_if(consumers_.begin(), consumers_.end(), [](const Consumer& one) { return !one.cancelled; });
+  const auto active = std::find_if(consumers_.begin(), consumers_.end(), [](const Consumer& one) {
+    return !one.cancelled && !(one.stopping && one.hands.empty());
+  });
   return active != consumers_.end() && active->has_room() ? active : consumers_.end();
 }
 

@@ -30,6 +30,9 @@ class RabbitQueue {
 
   /// basic.consume. `prefetch`: most unacknowledged messages at a time, 0 = no limit (RQ-6).
   void consume(WorkerId worker, std::int32_t prefetch);
+  /// basic.cancel: the consumer gets no new messages and may acknowledge those it has. As a single active consumer
+  /// it is replaced when it has none left.
+  void cancel(WorkerId worker);
   /// Its channel or connection is closed: what it had not acknowledged returns at once (RQ-13).
   void close(WorkerId worker);
 
@@ -81,10 +84,13 @@ class RabbitQueue {
     WorkerId worker;
     std::int32_t prefetch = 0;
     bool cancelled = false;  // it may still acknowledge what it has
+    bool stopping = false;   // it has sent basic.cancel itself
     std::deque<Held> hands;  // in order of delivery
-    bool has_room() const { return !cancelled && (prefetch == 0 || hands.size() < static_cast<std::size_t>(prefetch)); }
+    bool has_room() const {
+      return !cancelled && !stopping && (prefetch == 0 || hands.size() < static_cast<std::size_t>(prefetch));
+    }
     friend bool operator==(const Consumer&, const Consumer&) = default;
-    FIELDS(worker, prefetch, cancelled, hands)
+    FIELDS(worker, prefetch, cancelled, stopping, hands)
   };
 
   std::vector<Consumer>::iterator find(WorkerId worker);

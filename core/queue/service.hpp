@@ -15,6 +15,8 @@ namespace kafkasim::queue {
 class Service {
  public:
   void join(WorkerId instance) { instances_.push_back(instance); }
+  /// The instance gets no new calls until it joins again. It may still answer its open calls.
+  void suspend(WorkerId instance) { std::erase(instances_, instance); }
   /// Its connections are gone: the calls that it had, of which nobody knows what became of them.
   std::vector<Message> leave(WorkerId instance);
 

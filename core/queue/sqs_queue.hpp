@@ -1,11 +1,12 @@
 // An SQS queue, standard or FIFO: asked by its consumers, hides what it hands out until that is deleted or its time is
-// over (SQ-2, SQ-4, SQ-6..SQ-9). It knows nothing of connections.
+// over (SQ-2, SQ-4, SQ-6..SQ-9, SQ-11). It knows nothing of connections.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -24,6 +25,22 @@ struct SqsSettings {
   FIELDS(fifo, visibility_timeout, retention, max_receive_count)
 };
 
+/// The quota of one API action on a FIFO queue: 300 calls a second, which may all come at once (SQ-11).
+class SqsQuota {
+ public:
+  /// The earliest time at which the next call is within the quota.
+  Instant next() const { return used_until_ - 1s + kPerCall; }
+  /// A call above the quota moves next() further into the future.
+  void use(Instant now) { used_until_ = std::max(used_until_, now) + kPerCall; }
+
+  friend bool operator==(const SqsQuota&, const SqsQuota&) = default;
+  FIELDS(used_until_)
+
+ private:
+  static constexpr Duration kPerCall{1'000'000'000 / 300};
+  Instant used_until_{};
+};
+
 class SqsQueue {
  public:
   /// ReceiveMessage returns no more at a time (SQ-1).
@@ -32,12 +49,18 @@ class SqsQueue {
   explicit SqsQueue(const SqsSettings& settings = {}) : settings_{settings} {}
 
   /// SendMessage. A FIFO queue accepts what it was sent within the last five minutes, and drops it (SQ-9).
-  void send(const Message& message, Instant now);
+  /// False: the call is throttled, and the message is not stored (SQ-11).
+  bool send(const Message& message, Instant now);
 
-  /// ReceiveMessage. The deliveries' tags are receipt handles.
+  /// ReceiveMessage. The deliveries' tags are receipt handles. A FIFO queue fills the response from one message group
+  /// before it takes the next (SQ-8). It returns nothing while receives or deletes are above their quota (SQ-11).
   std::vector<Delivery> receive(WorkerId worker, std::int32_t most, Instant now);
-  /// When more may be there for who waits with long polling, if nothing is sent; kNever when nothing is hidden.
-  Instant next_visible() const;
+  /// When the next hidden message becomes visible; kNever when nothing is hidden.
+  Instant next_visible() const { return deadlines_.empty() ? kNever : deadlines_.begin()->first; }
+  /// After a receive that returned nothing: when to try again if no other call comes.
+  Instant next_receive() const;
+  /// Counts one DeleteMessage call against the quota. The delete takes effect at once, and later receives wait for it.
+  void count_delete(Instant now) { deletes_.use(now); }
 
   /// DeleteMessage. False: the message stays, as it was received anew, or as its time on a FIFO queue is over (SQ-4).
   bool remove(std::int64_t handle, Instant now);
@@ -54,7 +77,8 @@ class SqsQueue {
   const std::vector<Message>& dead_letters() const { return dead_letters_; }
 
   friend bool operator==(const SqsQueue&, const SqsQueue&) = default;
-  FIELDS(settings_, next_place_, next_handle_, visible_, in_flight_, sent_ids_, ids_swept_, dead_letters_)
+  FIELDS(settings_, next_place_, next_handle_, visible_, in_flight_, deadlines_, lapsed_, groups_, heads_, sent_ids_,
+         ids_swept_, dead_letters_, sends_, receives_, deletes_)
 
  private:
   struct Stored {
@@ -64,9 +88,27 @@ class SqsQueue {
     Instant received{};
     Instant visible{};
     std::int32_t receives = 0;
+    std::int64_t handle = -1;  // of the latest receive
     friend bool operator==(const Stored&, const Stored&) = default;
-    FIELDS(place, message, sent, received, visible, receives)
+    FIELDS(place, message, sent, received, visible, receives, handle)
   };
+  /// A message group of a FIFO queue.
+  struct Group {
+    std::set<std::int64_t> places;  // of its visible messages
+    std::int32_t in_flight = 0;
+    friend bool operator==(const Group&, const Group&) = default;
+    FIELDS(places, in_flight)
+  };
+
+  /// These four are the only functions that add to or remove from `visible_` and `in_flight_`; they keep the indexes.
+  void put_visible(const Stored& stored);
+  Stored take_visible(std::int64_t place);
+  void put_in_flight(const Stored& stored);
+  Stored take_in_flight(std::int64_t handle);
+  /// Applies `change` to the message's group and updates `heads_`. Does nothing on a standard queue.
+  template <class Change>
+  void change_group(const Stored& stored, Change change);
+  Instant unthrottled_at() const { return std::max(receives_.next(), deletes_.next()); }
 
   /// What is hidden no longer goes back to its place, or to the dead letters; what is too old is gone (SQ-7).
   void catch_up(Instant now);
@@ -76,11 +118,16 @@ class SqsQueue {
   SqsSettings settings_;
   std::int64_t next_place_ = 0;
   std::int64_t next_handle_ = 0;
-  std::map<std::int64_t, Stored> visible_;                             // by place
-  std::map<std::int64_t, Stored> in_flight_;                           // by latest receipt handle
+  std::map<std::int64_t, Stored> visible_;                // by place
+  std::map<std::int64_t, Stored> in_flight_;              // by latest receipt handle
+  std::set<std::pair<Instant, std::int64_t>> deadlines_;  // of `in_flight_`: end of the visibility timeout, handle
+  std::map<std::int64_t, std::int64_t> lapsed_;           // visible again: from the latest handle to the place
+  std::map<std::int64_t, Group> groups_;                  // FIFO: by Message::group
+  std::set<std::int64_t> heads_;                          // FIFO: first place of each group with nothing in flight
   std::map<std::pair<std::int32_t, std::int64_t>, Instant> sent_ids_;  // FIFO: MessageDeduplicationId
   Instant ids_swept_{};
   std::vector<Message> dead_letters_;
+  SqsQuota sends_, receives_, deletes_;  // only a FIFO queue enforces them
 };
 
 }  // namespace kafkasim::queue

@@ -177,6 +177,7 @@ class QueueTale {
       if (reason) reason.text = tale_.view.host(who).name + " " + reason.text;
       return reason;
     };
+    if (sender.throttled >= sender.failed) return Reason{"throttled: an SQS FIFO queue accepts 300 sends a second"};
     Reason refused{"each attempt was refused"};
     for (const std::size_t server : sender.queues) {
       if (scenario_.queues[server].kind != QueueKind::service) {

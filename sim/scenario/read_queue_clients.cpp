@@ -139,6 +139,10 @@ void read_receiver(Context& context, const Field& field, std::vector<QueueGroupS
                     "'prefetch' changes nothing: who is called directly has one call in hand");
   std::string word;
   group.confirms_together = section.read("confirm", word) && word == "together";
+  if (group.confirms_together && kind == QueueKind::service) {
+    context.warning(section.field("confirm")->place, "'confirm' changes nothing: a service responds to each call");
+    group.confirms_together = false;
+  }
   group.from_start = !(section.read("from", word) && word == "new");
   section.read("claim", group.claim);
   for (const std::string_view key : {"from", "claim"})

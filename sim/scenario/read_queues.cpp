@@ -46,6 +46,10 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   section.read("delivery.limit", queue.rabbit.delivery_limit);
   section.read("fifo", queue.sqs.fifo);
   section.read("visibility.timeout", queue.sqs.visibility_timeout);
+  if (queue.kind == QueueKind::sqs && queue.sqs.visibility_timeout == Duration{} && section.has("visibility.timeout"))
+    context.warning(section.field("visibility.timeout")->place,
+                    "with a 'visibility.timeout' of 0 a received message is visible again at once, so consumers can "
+                    "receive it forever");
   section.read("max.receive.count", queue.sqs.max_receive_count);
   section.read("retention", queue.sqs.retention);
   section.read("last.save", queue.last_save);
@@ -84,7 +88,8 @@ std::string queue_problem(const Context& context, const Entry& entry, const std:
     return is_one_of(kMachine, entry.verb) ? "" : not_modelled(verb + " of a queue");
   }
   const bool works = entry.verb == Verb::slow && context.receivers.contains(name);
-  if (works || entry.verb == Verb::shutdown || is_one_of(kMachine, entry.verb)) return "";
+  const bool stops = entry.verb == Verb::shutdown || entry.verb == Verb::restart;
+  if (works || stops || is_one_of(kMachine, entry.verb)) return "";
   return not_modelled(verb + " of a client that uses a queue");
 }
 

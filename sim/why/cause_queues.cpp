@@ -45,6 +45,9 @@ Cause of_sender(const Examined& run, const QueueSender& sender, Harm harm) {
     const QueueSpec& queue = queues[lost->server];
     return about_queue(queue.kind == QueueKind::redis ? "queue-saved-later" : "queue-not-flushed", queue, lost->at);
   }
+  if (harm == Harm::failed && sender.throttled > 0 && 2 * sender.throttled >= sender.failed)
+    for (const std::size_t one : sender.queues)
+      if (queues[one].sqs.fifo) return about_queue("queue-throttled", queues[one], sender.failed_at);
   const auto service = std::find_if(sender.queues.begin(), sender.queues.end(),
                                     [&](std::size_t one) { return queues[one].kind == QueueKind::service; });
   if (harm == Harm::failed && service == sender.queues.end()) return of_machine(run, sender);

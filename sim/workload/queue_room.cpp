@@ -5,8 +5,10 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/base/invariant.hpp"
+#include "sim/fault/timeline.hpp"
 #include "sim/host/life_cycle.hpp"
 #include "sim/kernel/event_kind.hpp"
 #include "sim/view.hpp"
@@ -32,6 +34,9 @@ void QueueGroup::finish(const queue::Message& message) {
 
 namespace queues {
 namespace {
+
+// Every redelivery and retry crosses the network, so this minimum makes each of them advance the simulated time.
+constexpr Duration kLeastQueueLatency = 50us;
 
 template <class Member>
 Member* on_host(std::vector<Member>& all, HostIndex host) {
@@ -107,10 +112,59 @@ void add_group(World& world, const QueueGroupSpec& spec) {
   }
 }
 
+QueueServer& server_for(World& world, const QueueWorker& worker) {
+  return world.queues.servers[world.queues.groups[worker.group].server];
+}
+
+std::size_t worker_number(const World& world, const QueueWorker& worker) {
+  return static_cast<std::size_t>(&worker - world.queues.workers.data());
+}
+
 /// The connection of a worker that goes away.
 void part(World& world, QueueWorker& worker) {
-  QueueServer& server = world.queues.servers[world.queues.groups[worker.group].server];
-  fall_silent(world, server, static_cast<std::size_t>(&worker - world.queues.workers.data()));
+  fall_silent(world, server_for(world, worker), worker_number(world, worker));
+}
+
+/// Opens the missing connections of a server or a worker.
+void connect_all(World& world, const Host& host) {
+  for (const QueueWorker& worker : world.queues.workers)
+    if (QueueServer& server = server_for(world, worker); server.host == host.index || worker.host == host.index)
+      connect(world, server, worker_number(world, worker));
+}
+
+bool has_mail(const QueueRoom& room, HostIndex host) {
+  const auto box = room.mail.find(host);
+  return box != room.mail.end() && !box->second.empty();
+}
+
+/// A client that shuts down exits when it has processed all its messages, or has a response to all its sends.
+void exit_when_done(World& world, Host& host) {
+  if (!host.stop_begun || host.frozen || host.state != ProcessState::running) return;
+  if (const QueueSender* sender = sender_on(world, host.index); sender != nullptr && !sender->open.empty()) return;
+  if (const QueueWorker* worker = worker_on(world, host.index);
+      worker != nullptr && (!worker->hands.empty() || has_mail(world.queues, host.index)))
+    return;
+  begin_exit(world, host);
+}
+
+/// The timeline has stopped this process and will start it again before the run must end.
+bool due_to_restart(const World& world, const Host& host) {
+  if (host.start_waits) return true;
+  if (host.up() && !host.stop_begun) return false;
+  const Scenario& scenario = world.scenario();
+  const Instant bound = scenario.duration ? later(kStart + *scenario.duration, scenario.settle) : kNever;
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
+    const EntryState& state = world.timeline.entries[i];
+    const Verb verb = scenario.timeline[i].verb;
+    if (!state.active) continue;
+    if (verb == Verb::restart && state.starting &&
+        std::find(state.hosts.begin(), state.hosts.end(), host.index) != state.hosts.end())
+      return true;
+    if (verb != Verb::crash && verb != Verb::power_loss && verb != Verb::shutdown) continue;
+    for (const FaultOn& fault : state.in_force)
+      if (fault.host == host.index && fault.until < bound) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -122,7 +176,8 @@ QueueWorker* worker_on(World& world, HostIndex host) { return on_host(world.queu
 void furnish(World& world) {
   const Scenario& scenario = world.scenario();
   const NetworkSpec& network = scenario.cluster.network;
-  world.queues.latency = Duration{distribution_of(network.latency).quantile(1, 2)} + network.clients;
+  const Duration median{distribution_of(network.latency).quantile(1, 2)};
+  world.queues.latency = std::max(median + network.clients, kLeastQueueLatency);
   for (const QueueSpec& spec : scenario.queues) add_server(world, spec);
   for (const SenderSpec& spec : scenario.senders) add_sender(world, spec);
   for (const QueueGroupSpec& spec : scenario.receivers) add_group(world, spec);
@@ -144,7 +199,9 @@ void on_event(World& world, Host& host, std::uint32_t payload) {
   QueueServer* server = server_on(world, host.index);
   if (step == Step::fell) {
     INVARIANT(server != nullptr, "only a server looks back at its fall");
-    return fall(world, *server);
+    fall(world, *server);
+    for (const QueueSender& one : world.queues.senders) exit_when_done(world, world.hosts[one.host]);
+    return;
   }
   if ((payload >> 16) != host.generation || !host.up()) return;
   QueueSender* sender = sender_on(world, host.index);
@@ -164,17 +221,13 @@ void on_event(World& world, Host& host, std::uint32_t payload) {
   } else if (worker != nullptr) {
     finish_work(world, *worker);
   }
+  exit_when_done(world, host);
 }
 
 void on_started(World& world, Host& host) {
   world.touched |= domain::producers | domain::consumers;
   if (QueueSender* sender = sender_on(world, host.index)) return begin_sending(world, *sender);
-  std::vector<QueueWorker>& workers = world.queues.workers;
-  const bool server = host.role == Role::queue;
-  for (std::size_t i = 0; i < workers.size(); ++i) {
-    QueueServer& its = world.queues.servers[world.queues.groups[workers[i].group].server];
-    if (server ? its.host == host.index : workers[i].host == host.index) connect(world, its, i);
-  }
+  connect_all(world, host);
 }
 
 void on_ended(World& world, Host& host) {
@@ -184,6 +237,7 @@ void on_ended(World& world, Host& host) {
   if (QueueSender* sender = sender_on(world, host.index)) {
     sender->open.clear();
     sender->calls.clear();
+    sender->deadlines.clear();
     sender->waits_since = kNever;
   } else if (QueueWorker* worker = worker_on(world, host.index)) {
     const auto in_hand = static_cast<std::int64_t>(worker->hands.size() + worker->finished.size());
@@ -200,7 +254,9 @@ void on_ended(World& world, Host& host) {
 
 void on_shutdown(World& world, Host& host) {
   host.stop_waits = true;  // there is no program to be told
-  begin_exit(world, host);
+  if (const QueueWorker* worker = worker_on(world, host.index))
+    stop_deliveries(world, server_for(world, *worker), worker_number(world, *worker));
+  exit_when_done(world, host);
 }
 
 void on_freezing(World& world, Host& host) {
@@ -208,18 +264,10 @@ void on_freezing(World& world, Host& host) {
 }
 
 void on_thawed(World& world, Host& host) {
-  QueueWorker* worker = worker_on(world, host.index);
-  if (worker == nullptr) return;
-  QueueServer& server = world.queues.servers[world.queues.groups[worker->group].server];
-  for (QueueLink& link : server.links)
-    if (link.id == worker->link) {
-      link.silent_since = kNever;
-      return;
-    }
-  // It was given up meanwhile: what it has begun it ends, and confirms in vain.
-  if (worker->hands.size() > 1) worker->hands.resize(1);
-  worker->finished.clear();
-  connect(world, server, static_cast<std::size_t>(worker - world.queues.workers.data()));
+  if (QueueWorker* worker = worker_on(world, host.index))
+    if (worker->link.known() && !resume(world, server_for(world, *worker), worker_number(world, *worker)))
+      lose_connection(world, *worker);
+  connect_all(world, host);
 }
 
 void stop_traffic(World& world) {
@@ -237,14 +285,19 @@ std::vector<std::string> pending(const World& world) {
   const QueueRoom& room = world.queues;
   for (const QueueSender& sender : room.senders)
     if (!sender.open.empty()) found.push_back(world.hosts[sender.host].name + " has messages without an answer");
+  // An acknowledgement or a delivery in flight can change what is left to do.
+  for (const QueueServer& server : room.servers)
+    if (has_mail(room, server.host)) found.push_back(world.hosts[server.host].name + " has requests in flight");
   std::set<std::size_t> told;
   for (const QueueWorker& worker : room.workers) {
     const Host& host = world.hosts[worker.host];
-    if (!host.up()) continue;
     const std::size_t group = worker.group;
-    if (!worker.hands.empty())
+    if (due_to_restart(world, host))
+      found.push_back(host.name + " is due to restart");
+    else if (host.up() && (!worker.hands.empty() || has_mail(room, worker.host)))
       found.push_back(host.name + " is working");
-    else if (waiting_in(room.servers[room.groups[group].server], group, world.now()) > 0 && told.insert(group).second)
+    else if (host.state != ProcessState::down && !host.stop_begun && has_work_for(world, group) &&
+             told.insert(group).second)
       found.push_back(world.scenario().receivers[group].name + " has messages to come");
   }
   return found;

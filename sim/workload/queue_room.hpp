@@ -42,8 +42,11 @@ struct QueueLink {
   queue::WorkerId id;
   std::size_t worker = 0;         // in QueueRoom::workers
   Instant silent_since = kNever;  // its process has ended or stands still
+  bool stopping = false;          // the consumer is shutting down and takes no new messages
+  bool suspended = false;         // service: the instance has failed its health check
+  bool claimed_last = false;      // Redis: the latest response was to XAUTOCLAIM
   friend bool operator==(const QueueLink&, const QueueLink&) = default;
-  FIELDS(id, worker, silent_since)
+  FIELDS(id, worker, silent_since, stopping, suspended, claimed_last)
 };
 
 struct QueueServer {
@@ -76,6 +79,9 @@ struct OpenCall {
   FIELDS(call, pauses, at)
 };
 
+/// The number of a message, and the service that is called with it.
+using CallName = std::pair<std::int64_t, std::size_t>;
+
 struct QueueSender {
   HostIndex host = 0;
   std::vector<std::size_t> queues;  // in QueueRoom::servers
@@ -85,14 +91,16 @@ struct QueueSender {
   std::int64_t sent = 0, acked = 0, failed = 0;
   std::int64_t lost = 0;                                           // acknowledged, and gone with their queue's machine
   std::map<std::int64_t, OpenMessage> open;                        // by number
-  std::map<std::pair<std::int64_t, std::size_t>, OpenCall> calls;  // by number and service
+  std::map<CallName, OpenCall> calls;
+  std::set<std::pair<Instant, CallName>> deadlines;                // of `calls`, by OpenCall::at
+  std::int64_t throttled = 0;                                      // sends above the quota of an SQS FIFO queue
   Instant waits_since = kNever;                                    // for the next acknowledgement
   Duration gap{};                                                  // the longest such wait
   Instant failed_at = kNever;                                      // the first failure
   std::uint64_t failed_in = 0;                                     // ... and its event
   friend bool operator==(const QueueSender&, const QueueSender&) = default;
-  FIELDS(host, queues, traffic, keys, stopped, sent, acked, failed, lost, open, calls, waits_since, gap, failed_at,
-         failed_in)
+  FIELDS(host, queues, traffic, keys, stopped, sent, acked, failed, lost, open, calls, deadlines, throttled,
+         waits_since, gap, failed_at, failed_in)
 };
 
 struct QueueWorker {

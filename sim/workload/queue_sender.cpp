@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
+#include "core/base/invariant.hpp"
 #include "sim/workload/queue_steps.hpp"
 
 namespace kafkasim::sim::queues {
@@ -46,7 +48,15 @@ void answered(World& world, QueueSender& sender, std::size_t server, std::int64_
   if (open->second.missing.empty()) close_message(world, sender, number);
 }
 
-using OpenCalls = std::map<std::pair<std::int64_t, std::size_t>, OpenCall>;
+using OpenCalls = std::map<CallName, OpenCall>;
+
+// The end of a call's current attempt or backoff.
+void set_deadline(World& world, QueueSender& sender, OpenCalls::iterator call, Duration after) {
+  sender.deadlines.erase(std::make_pair(call->second.at, call->first));
+  call->second.at = later(world.now(), after);
+  sender.deadlines.emplace(call->second.at, call->first);
+  if (call->second.at != kNever) schedule(world, sender.host, call->second.at, Step::look);
+}
 
 void attempt(World& world, QueueSender& sender, std::size_t server, const queue::Message& message);
 
@@ -59,12 +69,12 @@ void call_ended(World& world, QueueSender& sender, OpenCalls::iterator at, Outco
   Choices& choices = world.luck.of(world.hosts[sender.host].luck);
   if (const std::optional<Duration> pause = open.call.ended(outcome, settings, choices)) {
     open.pauses = true;
-    open.at = world.now() + *pause;
-    schedule(world, sender.host, open.at, Step::look);
+    set_deadline(world, sender, at, *pause);
     return;
   }
   using State = queue::DirectCall::State;
   const State state = open.call.state();
+  sender.deadlines.erase(std::make_pair(open.at, at->first));
   sender.calls.erase(at);
   answered(world, sender, server, number,
            state == State::done     ? Outcome::done
@@ -72,11 +82,11 @@ void call_ended(World& world, QueueSender& sender, OpenCalls::iterator at, Outco
                                     : Outcome::unknown);
 }
 
-void begin_attempt(World& world, QueueSender& sender, OpenCall& open, std::size_t server) {
-  open.pauses = false;
-  open.at = world.now() + world.scenario().queues[server].call.timeout;
-  schedule(world, sender.host, open.at, Step::look);
-  attempt(world, sender, server, open.call.message());
+void begin_attempt(World& world, QueueSender& sender, OpenCalls::iterator call) {
+  const std::size_t server = call->first.second;
+  call->second.pauses = false;
+  set_deadline(world, sender, call, world.scenario().queues[server].call.timeout);
+  attempt(world, sender, server, call->second.call.message());
 }
 
 void attempt(World& world, QueueSender& sender, std::size_t server, const queue::Message& message) {
@@ -87,17 +97,33 @@ void attempt(World& world, QueueSender& sender, std::size_t server, const queue:
     answered(world, sender, server, message.number, Outcome::refused);
 }
 
+// The message group of a FIFO queue. Equal keys share one, whichever producer sends them; -1 stands for no key.
+std::int64_t message_group(const World& world, const QueueSender& sender, std::int64_t number) {
+  if (!sender.keys.keyed()) return -1;
+  const KeySpec& key = spec_of(world, sender).key;
+  if (key.kind != KeySpec::Kind::constant) return sender.keys.number(number);
+  // The other kinds of keys are k0, k1, ...
+  const std::string& text = key.constant;
+  if (text.size() >= 2 && text.size() <= 12 && text[0] == 'k' && (text[1] != '0' || text.size() == 2) &&
+      text.find_first_not_of("0123456789", 1) == std::string::npos)
+    return std::stoll(text.substr(1));
+  constexpr std::int64_t kFirstConstant = std::int64_t{1} << 62;
+  const std::vector<SenderSpec>& all = world.scenario().senders;
+  const auto first = std::find_if(all.begin(), all.end(), [&key](const SenderSpec& one) { return one.key == key; });
+  return kFirstConstant + (first - all.begin());
+}
+
 void send(World& world, QueueSender& sender) {
   const std::int64_t number = sender.sent++;
   const queue::Message message{static_cast<std::int32_t>(index_of(world, sender)), number,
-                               sender.keys.keyed() ? sender.keys.number(number) : -1};
+                               message_group(world, sender, number)};
   if (sender.waits_since == kNever) sender.waits_since = world.now();
   sender.open[number].missing = sender.queues;
   for (const std::size_t server : sender.queues) {
     if (world.scenario().queues[server].kind == QueueKind::service) {
-      OpenCall& call = sender.calls[{number, server}];
-      call.call = queue::DirectCall{message};
-      begin_attempt(world, sender, call, server);
+      const auto call = sender.calls.try_emplace(CallName{number, server}).first;
+      call->second.call = queue::DirectCall{message};
+      begin_attempt(world, sender, call);
     } else {
       attempt(world, sender, server, message);
     }
@@ -107,7 +133,7 @@ void send(World& world, QueueSender& sender) {
 bool may_send(const World& world, const QueueSender& sender) {
   const SenderSpec& spec = spec_of(world, sender);
   return !sender.stopped && (!spec.count || sender.sent < *spec.count) &&
-         world.hosts[sender.host].state == ProcessState::running;
+         world.hosts[sender.host].state == ProcessState::running && !world.hosts[sender.host].stop_begun;
 }
 
 void tick(World& world, QueueSender& sender) {
@@ -130,11 +156,11 @@ void begin_sending(World& world, QueueSender& sender) {
 }
 
 void send_what_is_due(World& world, QueueSender& sender) {
-  for (auto next = sender.calls.begin(); next != sender.calls.end();) {
-    const auto at = next++;
-    if (at->second.at > world.now()) continue;
+  while (!sender.deadlines.empty() && sender.deadlines.begin()->first <= world.now()) {
+    const auto at = sender.calls.find(sender.deadlines.begin()->second);
+    INVARIANT(at != sender.calls.end(), "each deadline belongs to an open call");
     if (at->second.pauses)
-      begin_attempt(world, sender, at->second, at->first.second);
+      begin_attempt(world, sender, at);
     else
       call_ended(world, sender, at, Outcome::unknown);
   }

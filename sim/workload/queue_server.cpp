@@ -15,8 +15,10 @@ namespace {
 using Kind = QueueMail::Kind;
 using Deliveries = std::vector<queue::Delivery>;
 
-// A connection without a heartbeat for so long is closed (RQ-13).
+// A connection without a heartbeat for so long is closed (RQ-13). A service's health check takes as long.
 constexpr Duration kPatience = 60s;
+// The longest wait of one ReceiveMessage call (SQ-1).
+constexpr Duration kLongPoll = 20s;
 // COUNT of XAUTOCLAIM; XREADGROUP has none.
 constexpr std::int32_t kClaimed = 100;
 constexpr std::int32_t kAllThereIs = 1'000'000;
@@ -52,36 +54,56 @@ void deliver(World& world, QueueServer& server, const Deliveries& deliveries) {
   }
 }
 
+// When the server acts on the silence of a consumer. SQS and Redis have no heartbeats and never do.
+Instant patience_ends(const World& world, const QueueServer& server, const QueueLink& link) {
+  return is_asked(spec_of(world, server).kind) || link.suspended ? kNever : later(link.silent_since, kPatience);
+}
+
+// A silent consumer makes no new calls: it does not renew its long poll, and it claims nothing.
+bool polls(const QueueLink& link, Instant now) { return now < later(link.silent_since, kLongPoll); }
+std::optional<Duration> claim_of(const World& world, const QueueLink& link) {
+  if (link.silent_since != kNever) return std::nullopt;
+  return group_of(world, link).claim;
+}
+
 // What an SQS queue or a stream has for somebody who asks.
-Deliveries found_for(World& world, QueueServer& server, const QueueLink& link) {
+Deliveries found_for(World& world, QueueServer& server, QueueLink& link) {
   const QueueGroupSpec& group = group_of(world, link);
   const std::int32_t number = group_number(world, link);
   if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store))
-    return sqs->receive(link.id, group.prefetch.value_or(1), world.now());
+    return polls(link, world.now()) ? sqs->receive(link.id, group.prefetch.value_or(1), world.now()) : Deliveries{};
   auto& redis = std::get<queue::RedisServer>(server.store);
-  if (group.claim && redis.stream().next_claim(number, *group.claim) <= world.now())
-    return redis.change(world.now()).claim(number, link.id, *group.claim, kClaimed, world.now());
-  if (redis.stream().unread(number) == 0) return {};
+  const std::optional<Duration> claim = claim_of(world, link);
+  const bool has_new = redis.stream().unread(number) > 0;
+  // A consumer alternates between claiming and reading, so that an entry that always fails cannot starve new ones.
+  if (claim && !(link.claimed_last && has_new) && redis.stream().next_claim(number, *claim) <= world.now()) {
+    link.claimed_last = true;
+    return redis.change(world.now()).claim(number, link.id, *claim, kClaimed, world.now());
+  }
+  if (!has_new) return {};
+  link.claimed_last = false;
   return redis.change(world.now()).read(number, link.id, group.prefetch.value_or(kAllThereIs), world.now());
 }
 
 // When somebody who waits may get something though nothing new comes.
 Instant next_for_askers(const World& world, QueueServer& server) {
-  if (server.asking.empty()) return kNever;
-  if (const auto* sqs = std::get_if<queue::SqsQueue>(&server.store)) return sqs->next_visible();
+  const auto* sqs = std::get_if<queue::SqsQueue>(&server.store);
+  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
   Instant next = kNever;
-  if (const auto* redis = std::get_if<queue::RedisServer>(&server.store))
-    for (const queue::WorkerId id : server.asking)
-      if (const QueueLink* link = link_of(server, id))
-        if (const std::optional<Duration>& claim = group_of(world, *link).claim)
-          next = std::min(next, redis->stream().next_claim(group_number(world, *link), *claim));
+  for (const queue::WorkerId id : server.asking) {
+    const QueueLink* link = link_of(server, id);
+    if (link == nullptr) continue;
+    if (sqs != nullptr && polls(*link, world.now())) return sqs->next_receive();
+    if (const std::optional<Duration> claim = claim_of(world, *link); claim && redis != nullptr)
+      next = std::min(next, redis->stream().next_claim(group_number(world, *link), *claim));
+  }
   return next;
 }
 
 void look_later(World& world, QueueServer& server) {
   Instant next = next_for_askers(world, server);
   if (const auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) next = rabbit->next_timeout();
-  for (const QueueLink& link : server.links) next = std::min(next, later(link.silent_since, kPatience));
+  for (const QueueLink& link : server.links) next = std::min(next, patience_ends(world, server, link));
   if (next >= server.look_at) return;
   server.look_at = std::max(next, world.now());
   schedule(world, server.host, server.look_at, Step::look);
@@ -106,8 +128,8 @@ void hand_out(World& world, QueueServer& server) {
   if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
     deliver(world, server, rabbit->deliver(world.now()));
   for (const queue::WorkerId id : std::exchange(server.asking, {})) {
-    const QueueLink* link = link_of(server, id);
-    if (link == nullptr) continue;
+    QueueLink* link = link_of(server, id);
+    if (link == nullptr || link->stopping) continue;
     const Deliveries found = found_for(world, server, *link);
     if (found.empty()) server.asking.push_back(id);
     deliver(world, server, found);
@@ -122,13 +144,27 @@ void take(World& world, QueueServer& server, const queue::Message& message) {
     if (!call) return tell_sender(world, server, message, Kind::refused);
     return deliver(world, server, {*call});
   }
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
-    rabbit->publish(message, world.now());
-  else if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store))
-    sqs->send(message, world.now());
-  else
-    std::get<queue::RedisServer>(server.store).change(world.now()).add(message);
+  if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store); sqs != nullptr && !sqs->send(message, world.now())) {
+    ++world.queues.senders[static_cast<std::size_t>(message.sender)].throttled;
+    return tell_sender(world, server, message, Kind::refused);
+  }
+  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->publish(message, world.now());
+  if (auto* redis = std::get_if<queue::RedisServer>(&server.store)) redis->change(world.now()).add(message);
   tell_sender(world, server, message, Kind::taken);
+}
+
+// An endless redelivery makes millions of late deletes. In a long list, those within 100 ms share one entry.
+void note_late_delete(World& world, const QueueServer& server, HostIndex who) {
+  constexpr std::size_t kLongList = 10'000;
+  std::vector<QueueTurn>& turns = world.queues.turns;
+  const auto number = static_cast<std::size_t>(&server - world.queues.servers.data());
+  if (turns.size() >= kLongList)
+    for (auto turn = turns.rbegin(); turn != turns.rend() && world.now() - turn->at < 100ms; ++turn)
+      if (turn->kind == QueueTurn::Kind::late && turn->server == number) {
+        ++turn->count;
+        return;
+      }
+  turns.push_back({QueueTurn::Kind::late, world.now(), world.scheduler.executing(), number, who, 1});
 }
 
 // done, reject, nack, discard. Who has lost his connection meanwhile is not heard.
@@ -140,11 +176,14 @@ void take_back(World& world, QueueServer& server, const QueueMail& mail) {
     if (mail.kind == Kind::nack) rabbit->nack(worker, tag);
     if (mail.kind == Kind::discard) rabbit->discard(worker, tag);
   } else if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store)) {
+    // `confirm: together` makes one DeleteMessageBatch call for each receive, so the receive quota covers it (SQ-11).
+    const QueueWorker* caller = worker_on(world, mail.from);
+    if (mail.kind != Kind::nack && caller != nullptr && !world.scenario().receivers[caller->group].confirms_together)
+      sqs->count_delete(world.now());
     if (mail.kind == Kind::nack)
       sqs->change_visibility(tag, Duration{}, world.now());
     else if (!sqs->remove(tag, world.now()))
-      world.queues.turns.push_back({QueueTurn::Kind::late, world.now(), world.scheduler.executing(),
-                                    static_cast<std::size_t>(&server - world.queues.servers.data()), mail.from, 1});
+      note_late_delete(world, server, mail.from);
   } else if (auto* service = std::get_if<queue::Service>(&server.store)) {
     if (const std::optional<queue::Message> call = service->answer(tag))
       tell_sender(world, server, *call, mail.kind == Kind::done ? Kind::taken : Kind::refused);
@@ -181,11 +220,19 @@ void serve(World& world, QueueServer& server, const QueueMail& mail) {
 void look(World& world, QueueServer& server) {
   if (world.now() >= server.look_at) server.look_at = kNever;
   std::vector<queue::WorkerId> gone;
-  for (const QueueLink& link : server.links) {
+  auto* service = std::get_if<queue::Service>(&server.store);
+  for (QueueLink& link : server.links) {
     if (link.silent_since == kNever) continue;
     const Host& host = world.hosts[world.queues.workers[link.worker].host];
     const bool reset = host.powered && !host.frozen;  // its machine has closed the socket
-    if (reset || world.now() >= later(link.silent_since, kPatience)) gone.push_back(link.id);
+    const bool overdue = world.now() >= patience_ends(world, server, link);
+    if (reset || (overdue && service == nullptr)) {
+      gone.push_back(link.id);
+    } else if (overdue) {
+      // Its open calls end with the callers' timeouts.
+      link.suspended = true;
+      service->suspend(link.id);
+    }
   }
   for (const queue::WorkerId id : gone) close(world, server, id);
   if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->time_out(world.now());
@@ -194,7 +241,15 @@ void look(World& world, QueueServer& server) {
 
 void connect(World& world, QueueServer& server, std::size_t worker) {
   QueueWorker& who = world.queues.workers[worker];
-  if (!world.hosts[server.host].up() || !world.hosts[who.host].up()) return;
+  const Host& machine = world.hosts[server.host];
+  const Host& client = world.hosts[who.host];
+  if (who.link.known() || !machine.up() || machine.frozen || !client.up() || client.frozen || client.stop_begun) return;
+  // After a power loss the machine resets its old connection at the first packet. RabbitMQ waits for its heartbeats.
+  if (!std::holds_alternative<queue::RabbitQueue>(server.store)) {
+    const auto old = std::find_if(server.links.begin(), server.links.end(),
+                                  [worker](const QueueLink& link) { return link.worker == worker; });
+    if (old != server.links.end()) close(world, server, old->id);
+  }
   who.link = queue::WorkerId{server.next_link++};
   server.links.push_back({.id = who.link, .worker = worker});
   const QueueGroupSpec& group = world.scenario().receivers[who.group];
@@ -204,14 +259,36 @@ void connect(World& world, QueueServer& server, std::size_t worker) {
   if (auto* redis = std::get_if<queue::RedisServer>(&server.store))
     if (const auto number = static_cast<std::int32_t>(who.group); !redis->stream().has_group(number))
       redis->change(world.now()).create_group(number, group.from_start);
-  if (is_asked(spec_of(world, server).kind)) server.asking.push_back(who.link);
+  // A worker that still has messages asks when it has processed them.
+  if (is_asked(spec_of(world, server).kind) && who.hands.empty()) server.asking.push_back(who.link);
   hand_out(world, server);
 }
 
 void fall_silent(World& world, QueueServer& server, std::size_t worker) {
   QueueLink* link = link_of(server, world.queues.workers[worker].link);
   if (link == nullptr || !world.hosts[server.host].up()) return;
-  link->silent_since = world.now();
+  link->silent_since = std::min(link->silent_since, world.now());
+  schedule(world, server.host, world.now() + world.queues.latency, Step::look);
+}
+
+bool resume(World& world, QueueServer& server, std::size_t worker) {
+  QueueLink* link = link_of(server, world.queues.workers[worker].link);
+  if (link == nullptr) return false;
+  link->silent_since = kNever;
+  auto* service = std::get_if<queue::Service>(&server.store);
+  if (service != nullptr && link->suspended && !link->stopping) service->join(link->id);
+  link->suspended = false;
+  schedule(world, server.host, world.now() + world.queues.latency, Step::look);
+  return true;
+}
+
+void stop_deliveries(World& world, QueueServer& server, std::size_t worker) {
+  QueueLink* link = link_of(server, world.queues.workers[worker].link);
+  if (link == nullptr) return;
+  link->stopping = true;
+  std::erase(server.asking, link->id);
+  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->cancel(link->id);
+  if (auto* service = std::get_if<queue::Service>(&server.store)) service->suspend(link->id);
   schedule(world, server.host, world.now() + world.queues.latency, Step::look);
 }
 
@@ -239,12 +316,7 @@ void fall(World& world, QueueServer& server) {
   server.asking.clear();
   server.look_at = kNever;
   for (QueueWorker& worker : world.queues.workers)
-    if (world.queues.groups[worker.group].server == number) {
-      // What it has begun it ends, and confirms in vain.
-      if (worker.hands.size() > 1) worker.hands.resize(1);
-      worker.finished.clear();
-      worker.link = {};
-    }
+    if (world.queues.groups[worker.group].server == number) lose_connection(world, worker);
   for (QueueSender& sender : world.queues.senders) lose_touch(world, sender, number);
   world.touched |= domain::producers | domain::consumers;
   if (spec_of(world, server).kind == QueueKind::quorum) start_process(world, host);
@@ -263,6 +335,17 @@ std::int64_t waiting_in(const QueueServer& server, std::size_t group, Instant no
   if (redis == nullptr) return messages_in(server, now);
   const auto number = static_cast<std::int32_t>(group);
   return redis->stream().has_group(number) ? redis->stream().unread(number) : 0;
+}
+
+bool has_work_for(const World& world, std::size_t group) {
+  const QueueServer& server = world.queues.servers[world.queues.groups[group].server];
+  if (waiting_in(server, group, world.now()) > 0) return true;
+  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
+  const auto number = static_cast<std::int32_t>(group);
+  if (redis == nullptr) return false;
+  const QueueGroupSpec& spec = world.scenario().receivers[group];
+  if (!redis->stream().has_group(number)) return spec.from_start && redis->stream().length() > 0;
+  return spec.claim && redis->stream().pending(number) > 0;
 }
 
 }  // namespace kafkasim::sim::queues

@@ -45,16 +45,22 @@ QueueWorker* worker_on(World& world, HostIndex host);
 void serve(World& world, QueueServer& server, const QueueMail& mail);
 /// Times that are over: deliveries, connections, hidden messages.
 void look(World& world, QueueServer& server);
-/// A worker opens its connection. Nothing when the queue is away.
+/// A worker opens its connection, if it has none. Does nothing while either side is down or frozen.
 void connect(World& world, QueueServer& server, std::size_t worker);
 /// The process of a worker has ended or stands still: its queue notices by the connection, or by silence.
 void fall_silent(World& world, QueueServer& server, std::size_t worker);
+/// A frozen worker continues. False: its connection was closed meanwhile.
+bool resume(World& world, QueueServer& server, std::size_t worker);
+/// A worker that shuts down takes no new messages. It can still acknowledge those it has.
+void stop_deliveries(World& world, QueueServer& server, std::size_t worker);
 /// The server's own process is gone, with or without its machine's power.
 void fall(World& world, QueueServer& server);
 /// Messages that it holds, handed out or not.
 std::int64_t messages_in(const QueueServer& server, Instant now);
 /// Of these, what nobody of the group has been handed, or can be handed again.
 std::int64_t waiting_in(const QueueServer& server, std::size_t group, Instant now);
+/// Whether the group's consumers can expect more messages: those of waiting_in(), or pending entries to claim.
+bool has_work_for(const World& world, std::size_t group);
 
 /// queue_sender.cpp
 void begin_sending(World& world, QueueSender& sender);
@@ -66,5 +72,7 @@ void lose_touch(World& world, QueueSender& sender, std::size_t server);
 /// queue_worker.cpp
 void take_in(World& world, QueueWorker& worker, const QueueMail& mail);
 void finish_work(World& world, QueueWorker& worker);
+/// The worker's connection is gone. A RabbitMQ client drops its prefetched messages; other clients keep theirs.
+void lose_connection(World& world, QueueWorker& worker);
 
 }  // namespace kafkasim::sim::queues

@@ -1,6 +1,9 @@
 // A consumer of a queue, or an instance of a service: one message after the other.
 #include <algorithm>
+#include <string>
 #include <utility>
+#include <variant>
+#include <vector>
 
 #include "core/base/invariant.hpp"
 #include "sim/workload/queue_steps.hpp"
@@ -74,6 +77,15 @@ void finish_work(World& world, QueueWorker& worker) {
       std::holds_alternative<queue::SqsQueue>(server.store) || std::holds_alternative<queue::RedisServer>(server.store);
   if (asks && worker.hands.empty() && worker.link.known()) answer(world, worker, Kind::ask, {.worker = worker.link});
   begin_next(world, worker);
+}
+
+void lose_connection(World& world, QueueWorker& worker) {
+  worker.link = {};
+  const QueueServer& server = world.queues.servers[world.queues.groups[worker.group].server];
+  if (!std::holds_alternative<queue::RabbitQueue>(server.store)) return;
+  // Delivery tags belong to the channel (RQ-7). The worker finishes its current message, and the queue ignores the ack.
+  if (worker.hands.size() > 1) worker.hands.resize(1);
+  worker.finished.clear();
 }
 
 }  // namespace kafkasim::sim::queues

@@ -89,6 +89,20 @@ TEST_CASE("a FIFO queue keeps the order of each group (SQ-8)", "[queue]") {
   CHECK(text(queue.receive(kSecond, 10, kStart + 29s)) == "2:2 2:4");
 }
 
+TEST_CASE("a FIFO queue fills a response from one group before it takes the next (SQ-8)", "[queue]") {
+  SqsQueue queue = filled(9, {.fifo = true}, 3);
+  CHECK(text(queue.receive(kFirst, 4, kStart)) == "1:0 1:3 1:6 1:1");
+  CHECK(text(queue.receive(kSecond, 10, kStart)) == "2:2 2:5 2:8");
+}
+
+TEST_CASE("a standard queue deletes a visible message by its latest receipt handle (SQ-4)", "[queue]") {
+  SqsQueue queue = filled(2);
+  const std::int64_t second = queue.receive(kFirst, 2, kStart).back().tag;
+  CHECK(text(queue.receive(kSecond, 1, kStart + 30s)) == "2:0*");
+  CHECK(queue.remove(second, kStart + 31s));
+  CHECK(queue.stored(kStart + 31s) == 1);
+}
+
 TEST_CASE("a FIFO queue drops what it was sent within five minutes (SQ-9)", "[queue]") {
   SqsQueue fifo{SqsSettings{.fifo = true}};
   SqsQueue standard;

@@ -1,0 +1,5 @@
+# warning in line 5: 'confirm' changes nothing
+name: a service does not respond in batches
+direct: { pay: {} }
+producers: { p: { queue: pay, rate: 1/s } }
+consumers: { w: { queue: pay, confirm: together } }
