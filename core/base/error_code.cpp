@@ -55,6 +55,8 @@ constexpr Row kRows[] = {
     {ErrorCode::UNKNOWN_MEMBER_ID, "UNKNOWN_MEMBER_ID", "UnknownMemberIdException", Retry::no},
     {ErrorCode::INVALID_SESSION_TIMEOUT, "INVALID_SESSION_TIMEOUT", "InvalidSessionTimeoutException", Retry::no},
     {ErrorCode::REBALANCE_IN_PROGRESS, "REBALANCE_IN_PROGRESS", "RebalanceInProgressException", Retry::no},
+    {ErrorCode::CLUSTER_AUTHORIZATION_FAILED, "CLUSTER_AUTHORIZATION_FAILED", "ClusterAuthorizationException",
+     Retry::no},
     {ErrorCode::INVALID_TIMESTAMP, "INVALID_TIMESTAMP", "InvalidTimestampException", Retry::no},
     {ErrorCode::TOPIC_ALREADY_EXISTS, "TOPIC_ALREADY_EXISTS", "TopicExistsException", Retry::no},
     {ErrorCode::INVALID_PARTITIONS, "INVALID_PARTITIONS", "InvalidPartitionsException", Retry::no},

@@ -10,6 +10,7 @@
 #include "core/base/fields.hpp"
 #include "core/broker/fetched_partitions.hpp"
 #include "core/broker/purgatory.hpp"
+#include "core/protocol/batch.hpp"
 #include "core/protocol/data_messages.hpp"
 #include "core/protocol/effects.hpp"
 
@@ -23,7 +24,7 @@ struct ParkedProduce {
     Offset base_offset;
     Offset log_start_offset;
     ErrorCode error = ErrorCode::NONE;  // final once done
-    std::int32_t record_errors = 0;
+    OffsetRunsPtr record_errors{};
     bool done = false;
     friend bool operator==(const Part&, const Part&) = default;
     FIELDS(partition, required_offset, base_offset, log_start_offset, error, record_errors, done)

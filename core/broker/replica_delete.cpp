@@ -14,7 +14,6 @@ void ReplicaManager::on_delete_records(RequestToken from, const DeleteRecordsReq
     return refuse(ErrorCode::INVALID_TOPIC_EXCEPTION);
   Partition* partition = find(tp);
   if (partition == nullptr) return refuse(missing(tp));
-  if (partition->is_leader() && !topic_config(tp.topic).deletes) return refuse(ErrorCode::POLICY_VIOLATION);
   const Offset before = partition->log().log_start();
   disturb(tp, turn);
   const Partition::RecordsDeleted done = partition->delete_records(request.before);

@@ -92,6 +92,14 @@ void Producer::on_shutdown(Turn& turn) {
   pass(turn);
 }
 
+bool Producer::quiescent() const {
+  if (!requests_.empty() || blocked_) return false;
+  if (!transactions_.on()) return accumulator_.empty();
+  bool all_refused = true;
+  accumulator_.each_batch([&](const ProducerBatch& batch) { all_refused = all_refused && batch.refused; });
+  return all_refused;
+}
+
 /// close() has nothing left to wait for: connections go down and the application's thread returns.
 void Producer::finish_closing(Turn& turn) {
   if (!closing_ || closed_) return;

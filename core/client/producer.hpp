@@ -105,8 +105,8 @@ class Producer {
   /// Produce requests written and not answered.
   std::int32_t in_flight() const { return static_cast<std::int32_t>(requests_.size()); }
   std::int64_t available_memory() const { return accumulator_.available_memory(); }
-  /// Nothing queued, nothing in flight, nobody blocked.
-  bool quiescent() const { return accumulator_.empty() && requests_.empty() && !blocked_; }
+  /// Nothing is in flight, no send() is blocked, and nothing is queued except records for which send() threw (P-67).
+  bool quiescent() const;
   bool closed() const { return closed_; }
   std::uint32_t next_serial() const { return next_serial_; }
   const Sequences& sequences() const { return sequences_; }
@@ -143,8 +143,8 @@ class Producer {
     FIELDS(call, up_to)
   };
   FIELDS(self_, config_, network_, metadata_, accumulator_, sequences_, requests_, next_tag_, next_serial_, blocked_,
-         more_to_come_, flushes_, init_in_flight_, init_not_before_, transactions_, to_coordinator_, inside_, closing_,
-         closed_, last_wake_, armed_, block_armed_)
+         more_to_come_, flushes_, init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
+         inside_, closing_, closed_, last_wake_, armed_, block_armed_)
   NOT_STATE(oldest_in_flight_, rest_)  // a bound on requests_; what a pass would find
 
  private:
@@ -159,6 +159,8 @@ class Producer {
   PartitionChoice effective(PartitionChoice choice) const;
   void block(const RecordRun& record, TopicId topic, PartitionChoice choice, Instant deadline, Turn& turn);
   void try_unblock(Turn& turn);
+  bool outside_transaction() const;
+  void append_refused(const RecordRun& run, TopicId topic, PartitionChoice choice, Instant earliest, Turn& turn);
   void unblock(Turn& turn);
   void finish_flushes(Turn& turn);
   /// flush(), a transactional call and close() end when they wait for nothing more.
@@ -221,7 +223,8 @@ class Producer {
   void split(ProducerBatch& batch, Turn& turn);
   void requeue(ProducerBatch& batch, Turn& turn);
   void succeed(const ProducerBatch& batch, Offset base_offset, Turn& turn);
-  void fail(ProducerBatch& batch, ErrorCode error, bool adjust_sequences, Turn& turn);
+  void fail(ProducerBatch& batch, ErrorCode error, bool adjust_sequences, Turn& turn,
+            const OffsetRunsPtr& invalid = {});
   bool may_retry(const ProducerBatch& batch, const ProduceResponse::Partition& reply, Instant now);
   void close_batch(ProducerBatch& batch, Turn& turn);
   PayloadId payload(const ProducerBatch& batch) const { return PayloadId{self_.value(), batch.serial}; }
@@ -256,6 +259,7 @@ class Producer {
   std::vector<Flush> flushes_;
   bool init_in_flight_ = false;
   Instant init_not_before_{};
+  ErrorCode init_error_ = ErrorCode::NONE;  // of InitProducerId: the next pass fails the queued batches with it
   Transactions transactions_;
   std::optional<Transactions::Next> to_coordinator_;  // waits for a connection, or for its time
   std::optional<TransactionCall> inside_;

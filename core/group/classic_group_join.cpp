@@ -122,7 +122,11 @@ void ClassicGroup::on_comeback_written(const Comeback& comeback, ErrorCode error
 }
 
 void ClassicGroup::join_known(RequestToken from, JoinGroupRequest&& request, GroupStep& step) {
-  if (pending_join_.contains(request.member_id)) return add_and_rebalance(from, std::move(request), step);
+  if (pending_join_.contains(request.member_id)) {
+    // Only a dynamic member is ever pending. Kafka's coordinator throws if it comes back with an instance id.
+    if (!request.group_instance_id.empty()) return refuse(from, ErrorCode::UNKNOWN_SERVER_ERROR, {}, step);
+    return add_and_rebalance(from, std::move(request), step);
+  }
   const ErrorCode error = validate(request.member_id, request.group_instance_id);
   if (error != ErrorCode::NONE) return refuse(from, error, request.member_id, step);
 

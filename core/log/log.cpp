@@ -1,6 +1,8 @@
 #include "core/log/log.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -11,15 +13,32 @@ namespace {
 constexpr std::int32_t kOffsetEntryBytes = 8;
 constexpr std::int32_t kTimeEntryBytes = 12;  // one entry is kept free for the end of the segment
 
-/// LogValidator: how many records of a batch are dated too far from the broker's clock.
-std::int32_t misdated(const Batch& batch, const TopicConfig& config, Instant wall) {
-  const auto wrong = [&](Instant at) {
-    return at - wall > config.timestamp_after_max || wall - at > config.timestamp_before_max;
+/// LogValidator: a compacted topic needs a key in each record, and a CreateTime must be near the broker's clock. A
+/// record without a key is not checked further. One invalid timestamp decides the error of the whole batch.
+void validate_records(const Batch& batch, const TopicConfig& config, std::optional<Instant> wall,
+                      AppendResult& result) {
+  const auto misdated = [&](Instant at) {
+    return at - *wall > config.timestamp_after_max || *wall - at > config.timestamp_before_max;
   };
-  if (!wrong(batch.max_timestamp) && !wrong(batch.oldest_timestamp())) return 0;
-  std::int32_t count = 0;
-  for (std::int32_t i = 0; i < batch.record_count; ++i) count += wrong(batch.timestamp(i)) ? 1 : 0;
-  return count;
+  const bool check_keys = config.compacts && batch.lacks_keys;
+  const bool check_times =
+      wall && !config.log_append_time && (misdated(batch.max_timestamp) || misdated(batch.oldest_timestamp()));
+  if (!check_keys && !check_times) return;
+  OffsetRuns invalid;
+  for (std::int32_t i = 0; i < batch.record_count; ++i) {
+    if (check_keys && (!batch.keys || batch.keys->at(static_cast<std::size_t>(i)).key == kNoKey)) {
+      if (result.error == ErrorCode::NONE) result.error = ErrorCode::INVALID_RECORD;
+    } else if (check_times && misdated(batch.timestamp(i))) {
+      result.error = ErrorCode::INVALID_TIMESTAMP;
+    } else {
+      continue;
+    }
+    if (!invalid.empty() && invalid.back().end() == i)
+      ++invalid.back().count;
+    else
+      invalid.push_back({i, 1});
+  }
+  if (!invalid.empty()) result.record_errors = OffsetRunsPtr{std::move(invalid)};
 }
 
 /// The batch's part in what a segment knows of its records.
@@ -61,16 +80,8 @@ AppendResult Log::append_as_leader(Batch& batch, LeaderEpoch epoch, std::optiona
     result.error = ErrorCode::MESSAGE_TOO_LARGE;
     return result;
   }
-  if (config_.compacts && batch.lacks_keys) {
-    result.error = ErrorCode::INVALID_RECORD;
-    result.record_errors = batch.record_count;
-    return result;
-  }
-  if (wall && !config_.log_append_time) result.record_errors = misdated(batch, config_, *wall);
-  if (result.record_errors > 0) {
-    result.error = ErrorCode::INVALID_TIMESTAMP;
-    return result;
-  }
+  validate_records(batch, config_, wall, result);
+  if (result.error != ErrorCode::NONE) return result;
   if (batch.size_bytes > config_.segment_bytes) {
     result.error = ErrorCode::RECORD_LIST_TOO_LARGE;
     return result;

@@ -55,8 +55,8 @@ struct Deletion {
 struct AppendResult {
   /// MESSAGE_TOO_LARGE, INVALID_RECORD, INVALID_TIMESTAMP, RECORD_LIST_TOO_LARGE, R4.2; then nothing was written.
   ErrorCode error = ErrorCode::NONE;
-  std::int32_t record_errors = 0;  // INVALID_RECORD, INVALID_TIMESTAMP: how many records are to blame
-  Offset first_offset;             // of a duplicate: where the original is
+  OffsetRunsPtr record_errors{};  // INVALID_RECORD, INVALID_TIMESTAMP: the records that failed validation
+  Offset first_offset;            // of a duplicate: where the original is
   Offset last_offset;
   bool duplicate = false;  // nothing was written, the producer is told success (R4.2 a)
   bool rolled = false;

@@ -12,7 +12,7 @@ constexpr std::int64_t kJitterUnit = 1'000'000;
 Duration ExponentialBackoff::base(std::int32_t attempt) const {
   if (max <= initial) return std::min(initial, max);
   Duration wait = initial;
-  for (std::int32_t i = 0; i < attempt && wait < max; ++i) wait *= 2;
+  for (std::int32_t i = 0; i < attempt && wait > Duration::zero() && wait < max; ++i) wait *= 2;
   return std::min(wait, max);
 }
 

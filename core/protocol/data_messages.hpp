@@ -49,7 +49,7 @@ struct ProduceResponse {
     Offset base_offset;
     Offset log_start_offset;
     CurrentLeader current_leader;
-    std::int32_t record_errors = 0;  // INVALID_RECORD, INVALID_TIMESTAMP: records to blame (KIP-467)
+    OffsetRunsPtr record_errors{};  // INVALID_RECORD, INVALID_TIMESTAMP: the invalid records of the batch (KIP-467)
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(partition, error, base_offset, log_start_offset, current_leader, record_errors)
   };

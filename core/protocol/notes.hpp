@@ -46,13 +46,28 @@ struct BatchAcked {
   friend bool operator==(const BatchAcked&, const BatchAcked&) = default;
   FIELDS(payload, partition, base_offset)
 };
-/// The application's futures failed with exception_name(error).
+/// The application's futures failed with exception_name(error). If the broker named the invalid records, only those
+/// fail with it, and the other records of the batch fail with a plain KafkaException (KIP-467).
 struct BatchFailed {
   PayloadId payload;
   TopicPartition partition;
   ErrorCode error = ErrorCode::NONE;
+  OffsetRunsPtr invalid{};
+
+  /// Calls use(first, count, error) for all `records` of the batch, in their order.
+  template <class Use>
+  void each_outcome(std::int32_t records, Use&& use) const {
+    if (!invalid) return use(0, records, error);
+    std::int32_t next = 0;
+    for (const OffsetRun& run : *invalid) {
+      if (next < run.first) use(next, run.first - next, ErrorCode::KAFKA_EXCEPTION);
+      use(run.first, run.count, error);
+      next = run.end();
+    }
+    if (next < records) use(next, records - next, ErrorCode::KAFKA_EXCEPTION);
+  }
   friend bool operator==(const BatchFailed&, const BatchFailed&) = default;
-  FIELDS(payload, partition, error)
+  FIELDS(payload, partition, error, invalid)
 };
 /// An error for one batch: in a reply that the client read, or made by the client itself
 /// (NETWORK_EXCEPTION, REQUEST_TIMED_OUT).

@@ -7,6 +7,7 @@ namespace kafkasim::core {
 
 Partition::RecordsDeleted Partition::delete_records(Offset before) {
   if (!is_leader()) return {ErrorCode::NOT_LEADER_OR_FOLLOWER, {}};
+  if (settings().topic.compacts && !settings().topic.deletes) return {ErrorCode::POLICY_VIOLATION, {}};
   const Offset up_to = before.known() ? before : hw_;
   if (up_to > hw_) return {ErrorCode::OFFSET_OUT_OF_RANGE, {}};
   log_.increment_log_start(up_to);  // what is deleted already stays so

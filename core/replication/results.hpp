@@ -9,6 +9,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/rules.hpp"
 #include "core/base/time.hpp"
+#include "core/protocol/batch.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/data_messages.hpp"
 #include "core/protocol/metadata_records.hpp"
@@ -43,7 +44,7 @@ struct MetadataChange {
 /// Leader: outcome of a produce (R2.39).
 struct ProduceAppend {
   ErrorCode error = ErrorCode::NONE;
-  std::int32_t record_errors = 0;  // records to blame for it
+  OffsetRunsPtr record_errors{};  // the records that failed validation
   Offset base_offset;
   Offset required_offset;  // acks=all is satisfied when the high watermark gets there (R2.40)
   bool duplicate = false;

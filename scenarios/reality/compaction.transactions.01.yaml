@@ -28,7 +28,11 @@ timeline:
     within: 5s
   - expect:
       - segments(t-0) == [[0, 602], [11, 652]]                           # 683 before: 3, 4 are gone, the three markers (78 bytes each) are there
-  - wait: 5.5s                                                           # 8.2 s from a marker to its horizon: its time takes 3 bytes
+  # The recording has no times for its own steps, but its 452 bytes show that they took time. A stamped marker stores
+  # its timestamp as a varint relative to the delete horizon, in 3 bytes only if they are more than 8.192 s apart. The
+  # idle time, one cleaner backoff and delete.retention.ms add up to 7.5 s at most.
+  - wait: 1.5s
+  - wait: 4s
   - { send: x, batches: [[[a, c3], [b, c3], [d, c3]]], transaction: commit }
   - wait: log_end(t-0) == 24
   - send: w

@@ -294,7 +294,15 @@ void Chronicle::noted(const World& world, HostIndex who, const Note& note) {
     turn.count = payload == nullptr ? 1 : payload->records;
     turn.bytes = payload == nullptr ? 0 : payload->size_bytes;
     turn.alone = turn.count == 1;
+    FailureTurn valid = turn;  // records that fail only because their batch holds an invalid one
+    valid.exception = exception_name(ErrorCode::KAFKA_EXCEPTION);
+    if (batch->invalid) {
+      turn.count = 0;
+      for (const OffsetRun& run : *batch->invalid) turn.count += run.count;
+    }
+    valid.count -= turn.count;
     failed(who, std::move(turn));
+    if (valid.count > 0) failed(who, std::move(valid));
   } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
     failed(who, {.what = FailureTurn::What::sends,
                  .exception = std::string{exception_name(rejected->error)},

@@ -322,14 +322,18 @@ class RecordTeller {
     std::map<std::string, Same> by_reason;
     // Of several that failed together the oldest were stored: what came behind them was refused.
     std::map<std::pair<TopicPartition, Instant>, Instant> sent;
+    std::set<std::pair<TopicPartition, Instant>> outside_transaction;
     tale_.view.history().producer(host)->payloads.each([&](PayloadId, const Payload& payload) {
       if (payload.state != Payload::State::failed) return;
+      if (payload.error == ErrorCode::ILLEGAL_STATE) outside_transaction.emplace(payload.partition, payload.done);
       Instant& first = sent.try_emplace({payload.partition, payload.done}, payload.closed).first->second;
       first = std::min(first, payload.closed);
     });
     for (const auto& [tp, part] : verdict.by_partition)
       for (const auto& [at, records] : part.failed_in_log.dates()) {
-        const Reason reason = no_answer(host, tp, sent.at({tp, at}), at);
+        const Reason reason = outside_transaction.contains({tp, at})
+                                  ? Reason{"send() threw outside a transaction, but the records stayed in the buffer"}
+                                  : no_answer(host, tp, sent.at({tp, at}), at);
         Same& same = by_reason[reason.text];
         same.reason = reason;
         same.records += records;

@@ -277,8 +277,12 @@ class RecordCause {
   }
 
   Cause refusal(const ProducerSpec& spec, const ProducerHistory& history, ErrorCode error) const {
-    if (error == ErrorCode::INVALID_TIMESTAMP) return {"time-refused"};
-    if (error == ErrorCode::INVALID_RECORD) return {"key-missing"};
+    // These exceptions do not tell why a batch was invalid (KIP-467). The broker's error code does.
+    const bool invalid_batch = error == ErrorCode::INVALID_RECORD || error == ErrorCode::KAFKA_EXCEPTION;
+    if (invalid_batch && history.errors.contains(ErrorCode::INVALID_RECORD)) return {"key-missing"};
+    if (error == ErrorCode::INVALID_TIMESTAMP ||
+        (invalid_batch && history.errors.contains(ErrorCode::INVALID_TIMESTAMP)))
+      return {"time-refused"};
     if (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode::UNKNOWN_PRODUCER_ID)
       return {"sequence-gap", {{"partition", partition_of_failure(spec.name)}}};
     if (error == ErrorCode::BUFFER_EXHAUSTED) {

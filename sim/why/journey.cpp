@@ -77,8 +77,12 @@ void Journey::on(const World&, HostIndex, const BatchError& note) {
 }
 
 void Journey::on(const World&, HostIndex, const BatchFailed& note) {
-  if (is_mine(note.payload))
-    add(record_.producer + " is told that it failed: " + std::string{exception_name(note.error)});
+  if (!is_mine(note.payload)) return;
+  const auto up_to_mine = static_cast<std::int32_t>(delta_ + 1);
+  note.each_outcome(up_to_mine, [&](std::int32_t first, std::int32_t count, ErrorCode error) {
+    if (first <= delta_ && delta_ < first + count)
+      add(record_.producer + " is told that it failed: " + std::string{exception_name(error)});
+  });
 }
 
 void Journey::on(const World& world, HostIndex who, const RecordsRejected& note) {

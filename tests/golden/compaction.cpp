@@ -61,6 +61,9 @@ class CompactedLog {
       log_.roll();
     } else if (op == "high_watermark") {
       set_high_watermark(step.at("offset") == "leo" ? log_.log_end() : offset(step.at("offset")));
+    } else if (op == "log_start") {
+      log_.increment_log_start(offset(step.at("offset")));
+      set_high_watermark(std::max(high_watermark_, log_.log_start()));
     } else if (op == "advance") {
       advance(integer(step.at("ms")));
     } else if (op == "restart") {
@@ -69,7 +72,7 @@ class CompactedLog {
     } else if (op == "clean") {
       clean(step);
     } else if (op == "cleanable") {
-      look(step.at("expected"));
+      look(step);
     } else if (op == "aborted") {
       aborted(step.at("expected"));
     } else {
@@ -165,8 +168,11 @@ class CompactedLog {
     same("batches", expected.at("batches"), batches_left());
   }
 
-  void look(const Json& expected) {
-    const core::Cleanable part = core::cleanable(log_, cleaned_, high_watermark_, now());
+  void look(const Json& step) {
+    const Json& expected = step.at("expected");
+    const Json checkpoint = step.value("last_clean", Json());
+    const Offset cleaned = checkpoint.is_null() ? cleaned_ : offset(checkpoint);
+    const core::Cleanable part = core::cleanable(log_, cleaned, high_watermark_, now());
     same("first_dirty", expected.at("first_dirty"), part.first_dirty.value());
     same("first_uncleanable", expected.at("first_uncleanable"), part.first_uncleanable.value());
     same("clean_bytes", expected.at("clean_bytes"), part.clean_bytes);

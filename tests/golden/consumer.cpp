@@ -179,10 +179,7 @@ class ReaderScript {
     });
     if (answered == fetches_.end()) return;
     FetchResponse response;
-    std::vector<std::string> order = event.value("order", std::vector<std::string>{});
-    for (const auto& [name, unused] : event.at("partitions").items())
-      if (!event.contains("order")) order.push_back(name);
-    for (const std::string& name : order) {
+    for (const std::string& name : event.at("order").get<std::vector<std::string>>()) {
       const Json& part = event.at("partitions").at(name);
       FetchResponse::Partition answer;
       answer.partition = id(name);
@@ -412,11 +409,6 @@ bool reads_transactions(const Json& golden_case) {
 bool reads_from_a_follower(const Json& golden_case) {
   return golden_case.at("kind") == "fetcher" && golden_case.dump().find("preferred_replica") != std::string::npos;
 }
-// Partitions of one answer are handed out in its order, which a case does not keep.
-bool goes_by_order(const Json& golden_case) {
-  const std::string source = golden_case.at("source").get<std::string>();
-  return source.ends_with("testCompletedFetchRemoval") || source.ends_with("testFetchPositionAfterException");
-}
 bool has_rotten_records(const Json& golden_case) {
   return golden_case.at("source").get<std::string>().ends_with("testParseCorruptedRecord");
 }
@@ -480,7 +472,6 @@ Adapter consumer_adapter() {
        {knows_no_epochs, "a broker older than leader epochs"},
        {reads_transactions, "transactions"},
        {reads_from_a_follower, "whether the preferred replica is in service is not told"},
-       {goes_by_order, "the order of partitions within an answer is not told"},
        {has_rotten_records, "rotten bytes"},
        {has_own_policy, "the reset policy of that test is not told"}}};
 }

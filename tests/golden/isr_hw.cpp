@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <stdexcept>
+#include <string>
 #include <utility>
 
 #include "tests/golden/compare.hpp"
@@ -28,6 +29,9 @@ class LeaderScript {
                    Offset{golden_case.value("initial_hw", std::int64_t{0})}} {
     const Json& config = golden_case.at("config");
     settings_.topic.min_insync_replicas = config.at("min.insync.replicas").get<std::int32_t>();
+    const std::string policy = config.value("cleanup.policy", "delete");
+    settings_.topic.deletes = policy.find("delete") != std::string::npos;
+    settings_.topic.compacts = policy.find("compact") != std::string::npos;
     settings_.replica_lag_time_max = std::chrono::milliseconds{integer(config.at("replica.lag.time.max.ms"))};
   }
 
@@ -74,9 +78,8 @@ class LeaderScript {
     }
     if (op == "list_offset") return list_offset(step);
     if (op == "end_offset_for_epoch") return end_offset_for_epoch(step);
-    if (op == "low_watermark") return;  // what DeleteRecords is answered with
-    // Nobody can ask for it here; its effect on the log is what later steps look at.
-    if (op == "delete_records") return partition_.log().increment_log_start(offset(step.at("offset")));
+    if (op == "low_watermark") return compare_low_watermark(expected);
+    if (op == "delete_records") return delete_records(step);
     throw std::invalid_argument("step " + op);
   }
 
@@ -103,8 +106,9 @@ class LeaderScript {
 
   void append(const Json& step) {
     const Json& expected = step.at("expected");
-    const auto result = partition_.append(batch({}, {}, step.at("count").get<std::int32_t>(), serial_++),
-                                          static_cast<Acks>(integer(step.at("acks"))), view());
+    Batch next = batch({}, {}, step.at("count").get<std::int32_t>(), serial_++);
+    next.max_timestamp = kStart + std::chrono::milliseconds{now_ms_};
+    const auto result = partition_.append(std::move(next), static_cast<Acks>(integer(step.at("acks"))), view());
     same("error", expected.value("error", "NONE"), error_text(result.error));
     if (result.error != ErrorCode::NONE) return;
     told(expected, "first_offset", result.base_offset.value());
@@ -162,6 +166,18 @@ class LeaderScript {
     send_alter();
   }
 
+  void delete_records(const Json& step) {
+    const Json& expected = step.at("expected");
+    const auto done = partition_.delete_records(offset(step.at("offset")));
+    same("error", expected.value("error", "NONE"), error_text(done.error));
+    if (done.error != ErrorCode::NONE) return;
+    told(expected, "requested", done.up_to.value());
+    compare_low_watermark(expected);
+  }
+  void compare_low_watermark(const Json& expected) {
+    told(expected, "low_watermark", partition_.low_watermark(image_).value());
+  }
+
   void change_broker(const Json& step) {
     if (!step.value("alive", true)) {
       image_.brokers.edit().erase(broker(step.at("id")));
@@ -181,10 +197,11 @@ class LeaderScript {
     request.timestamp = Instant{} + std::chrono::milliseconds{ts};
     if (step.contains("current_leader_epoch"))
       request.current_leader_epoch = leader_epoch(step.at("current_leader_epoch"));
-    const auto answer = partition_.list_offset(request, step.at("isolation") == "replica");
+    const Json& isolation = step.at("isolation");
+    const auto answer = partition_.list_offset(request, isolation == "replica", isolation == "read_committed");
     same("error", expected.value("error", "NONE"), error_text(answer.error));
     if (answer.error != ErrorCode::NONE) return;
-    if (!expected.value("offset", Json()).is_null()) told(expected, "offset", answer.offset.value());
+    told(expected, "offset", answer.offset.known() ? Json(answer.offset.value()) : Json());
     if (!expected.value("leader_epoch", Json()).is_null()) told(expected, "leader_epoch", answer.leader_epoch.value());
   }
 
@@ -286,16 +303,8 @@ class LeaderScript {
 
 Verdict judge_isr_hw(const Json& golden_case) { return LeaderScript{golden_case}.run(); }
 
-bool refused_deletion(const Json& golden_case) {
-  return any_step(golden_case, [](const Json& step) {
-    return step.at("op") == "delete_records" && step.at("expected").contains("error");
-  });
-}
-
 }  // namespace
 
-Adapter isr_hw_adapter() {
-  return {"isr-hw", judge_isr_hw, {{refused_deletion, "refusals of DeleteRecords, which is not modelled"}}};
-}
+Adapter isr_hw_adapter() { return {"isr-hw", judge_isr_hw, {}}; }
 
 }  // namespace kafkasim::golden

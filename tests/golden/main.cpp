@@ -7,6 +7,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tests/golden/adapter.hpp"
@@ -71,6 +72,29 @@ void judge(const Adapter& adapter, const std::string& id, const Json& golden_cas
   std::cout << id << "\n  expected " << verdict.expected << "\n  seen     " << verdict.seen << '\n';
 }
 
+// A consumer returns records in the order of the partitions in a Fetch response, but Json sorts the keys of an object.
+// Each such response therefore gets the list "order", with its partitions as the line has them.
+Json parse_case(const std::string& text) {
+  if (text.find("\"Fetch\"") == std::string::npos) return Json::parse(text, nullptr, false);
+  struct Open {
+    std::vector<std::string> keys;
+    std::vector<std::string> partitions;
+  };
+  std::vector<Open> objects;
+  const auto keep_order = [&objects](int, Json::parse_event_t event, Json& parsed) {
+    if (event == Json::parse_event_t::object_start) objects.emplace_back();
+    if (event == Json::parse_event_t::key) objects.back().keys.push_back(parsed.get<std::string>());
+    if (event != Json::parse_event_t::object_end) return true;
+    const Open closed = std::move(objects.back());
+    objects.pop_back();
+    if (!objects.empty() && objects.back().keys.back() == "partitions") objects.back().partitions = closed.keys;
+    const bool response = parsed.value("op", Json{}) == "receive" && parsed.value("api", Json{}) == "Fetch";
+    if (response && !parsed.contains("order")) parsed["order"] = closed.partitions;
+    return true;
+  };
+  return Json::parse(text, keep_order, false);
+}
+
 // False: the file cannot be judged at all.
 bool judge_file(const std::string& file, bool list_skipped, Tally& tally) {
   const Adapter* const adapter = adapter_for(file);
@@ -83,7 +107,7 @@ bool judge_file(const std::string& file, bool list_skipped, Tally& tally) {
   std::string text;
   for (int line = 1; std::getline(in, text); ++line) {
     if (text.empty()) continue;
-    const Json golden_case = Json::parse(text, nullptr, false);
+    const Json golden_case = parse_case(text);
     if (!golden_case.is_object()) {
       std::cerr << file << ':' << line << ": error: not a JSON object\n";
       return false;

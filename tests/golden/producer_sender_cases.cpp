@@ -193,7 +193,9 @@ bool has_unknown_errors(const Json& golden_case) {
     for (const Json& one : inner(event)) {
       const Json partitions = one.value("partitions", Json::object());  // items() only refers to it
       for (const auto& [name, told] : partitions.items())
-        if (ErrorCode error{}; !parse_error_code(told.at("error").get<std::string>(), error)) return true;
+        if (ErrorCode error{}; !parse_error_code(told.at("error").get<std::string>(), error) ||
+                               error == ErrorCode::CLUSTER_AUTHORIZATION_FAILED)
+          return true;
     }
   return false;
 }

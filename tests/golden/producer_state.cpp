@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <stdexcept>
+#include <string>
 
 #include "core/log/log.hpp"
 #include "tests/golden/compare.hpp"
@@ -17,10 +18,15 @@ constexpr Duration kExpiryCheck = std::chrono::minutes{10};  // producer.id.expi
 
 Duration ms(std::int64_t count) { return Duration{count * 1'000'000}; }
 
+/// A case gives the setting as a number or as text.
+Duration expiration_of(const Json& config) {
+  const Json given = config.value("producer.id.expiration.ms", Json(86'400'000));
+  return ms(given.is_string() ? std::int64_t{std::stoll(given.get<std::string>())} : integer(given));
+}
+
 class ProducerLog {
  public:
-  ProducerLog(Comparison& comparison, const Json& config)
-      : compare_{comparison}, expiration_{ms(config.value("producer.id.expiration.ms", std::int64_t{86'400'000}))} {}
+  ProducerLog(Comparison& comparison, const Json& config) : compare_{comparison}, expiration_{expiration_of(config)} {}
 
   void perform(const Json& step, const std::string& where) {
     where_ = where;

@@ -53,7 +53,7 @@ bool ClassicMembership::heartbeat_step(MembershipHost& host) {
     return true;
   }
   if (now < heartbeat_.heartbeat_due) return false;
-  heartbeat_.heartbeat_due = later(now, host.config.heartbeat_interval);
+  heartbeat_.heartbeat_due = later(now, std::max<Duration>(host.config.heartbeat_interval, 1ms));  // 0 is allowed
   host.ask_coordinator(
       HeartbeatRequest{host.group, identity_.generation, identity_.member_id, host.config.group_instance_id},
       host.config.client.request_timeout);

@@ -30,7 +30,7 @@ std::int32_t appendable(const ProducerBatch& batch, const ProducerBatch::Fit& ea
 Accumulator::Accumulator(const ProducerConfig& config) : config_{config}, available_{config.buffer_memory} {}
 
 std::int64_t Accumulator::upper_bound(std::int32_t record_bytes) {
-  return kBatchHeaderBytes + record_bytes + unused_overhead(record_bytes);
+  return std::int64_t{kBatchHeaderBytes} + record_bytes + unused_overhead(record_bytes);
 }
 
 Accumulator::Sticky& Accumulator::sticky(TopicId topic, const ClientMetadata& metadata) {
@@ -90,7 +90,8 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
       continue;
     }
     ProducerBatch::Fit each = last == nullptr || last->append_closed ? ProducerBatch::Fit{} : last->fit(run);
-    if (last != nullptr && !last->has_room(each)) {
+    // The first test keeps has_room() from overflowing with records of a gigabyte.
+    if (last != nullptr && (each.bytes > last->write_limit - last->size_bytes || !last->has_room(each))) {
       last->append_closed = true;  // counts as full from now on (P-8)
       seen_.ready_until = Instant::min();
       result.wake = true;

@@ -40,6 +40,9 @@ class Accumulator {
   /// begin at the hand-over of their first record, but not before `earliest` (send() was blocked until then).
   Appended append(TopicId topic, PartitionChoice choice, RecordRun run, Instant earliest,
                   const ClientMetadata& metadata, Turn& turn);
+  /// No queued batch takes another record. Returns the batches numbered above `newer_than`; they keep only the memory
+  /// that their records use.
+  std::vector<ProducerBatch*> seal(std::uint64_t newer_than);
   /// How many keyless records like `next`, handed over as far apart, fit into the open batch without filling it,
   /// needing another, or switching the partition. One less at most.
   std::int64_t silent_room(RecordRun next, TopicId topic) const;
@@ -94,11 +97,13 @@ class Accumulator {
     for (const auto& [tp, queue] : queues_)
       for (const ProducerBatch& batch : queue.batches) visit(batch);
   }
-  /// Partitions with a batch that still takes records, or was never sent: visit(partition).
+  /// Partitions with a batch that still takes records, or was never sent: visit(partition). Refused batches do not
+  /// count.
   template <class Visit>
   void each_fresh(Visit&& visit) const {
     for (const auto& [tp, queue] : queues_)
-      if (queue.length() > 0 && !queue.batches.back().has_sequence()) visit(tp);
+      if (const ProducerBatch* last = queue.last(); last != nullptr && !last->has_sequence() && !last->refused)
+        visit(tp);
   }
   /// Some queue holds more than one batch: every further send() wakes the sender (P-1).
   bool backlog() const { return seen_.backlogged > 0; }

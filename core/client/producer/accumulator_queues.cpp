@@ -1,5 +1,6 @@
 // The queues: looked up, joined and left, with what is known of them at hand.
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
 #include <utility>
 
@@ -55,6 +56,24 @@ void Accumulator::requeue(ProducerBatch batch) {
     while (at != queue->batches.end() && at->has_sequence() && at->base_sequence < batch.base_sequence) ++at;
   queue->batches.insert(at.index(), std::move(batch));
   entered(*queue);
+}
+
+std::vector<ProducerBatch*> Accumulator::seal(std::uint64_t newer_than) {
+  std::vector<ProducerBatch*> newer;
+  for (auto& [tp, queue] : queues_) {
+    if (ProducerBatch* last = queue.last()) last->append_closed = true;
+    for (std::size_t i = queue.batches.size(); i > 0 && queue.batches[i - 1].number > newer_than; --i)
+      newer.push_back(&queue.batches[i - 1]);
+  }
+  std::sort(newer.begin(), newer.end(),
+            [](const ProducerBatch* a, const ProducerBatch* b) { return a->number < b->number; });
+  for (ProducerBatch* batch : newer) {
+    const std::int64_t unused = std::max<std::int64_t>(0, batch->pool_bytes - batch->size_bytes);
+    batch->pool_bytes -= unused;
+    release(unused);
+  }
+  seen_.ready_until = Instant::min();
+  return newer;
 }
 
 std::vector<ProducerBatch> Accumulator::take_expired(Instant now) {

@@ -70,6 +70,7 @@ void Producer::on_init_response(const InitProducerIdResponse& response, Turn& tu
   init_in_flight_ = false;
   if (response.error != ErrorCode::NONE) {
     init_not_before_ = later(turn.now, config_.client.retry_backoff);
+    if (response.error == ErrorCode::CLUSTER_AUTHORIZATION_FAILED) init_error_ = response.error;
     turn.out.note(ClientError{"InitProducerId", response.error});
     return;
   }
@@ -91,7 +92,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
     succeed(batch, error == ErrorCode::NONE ? reply.base_offset : Offset{}, turn);
     return;
   }
-  const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done;
+  const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done && !batch.refused;
   const bool retried = !splits && may_retry(batch, reply, turn.now);
   turn.out.note(BatchError{payload(batch), batch.partition, error, splits || retried});
   if (splits) {
@@ -101,11 +102,12 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
   } else {
     const bool adjust = batch.attempts < config_.retries;  // else nobody knows whether the sequence was used (P-42)
     // The code tells for which reason a record was refused only when it is one alone.
-    const ErrorCode told = reply.record_errors > 1 ? ErrorCode::INVALID_RECORD : error;
+    const OffsetRunsPtr& invalid = reply.record_errors;
+    const bool several = invalid && (invalid->size() > 1 || invalid->front().count > 1);
     const bool open = transactions_.on() && !batch.done;
-    fail(batch, told, adjust, turn);
+    fail(batch, several ? ErrorCode::INVALID_RECORD : error, adjust, turn, invalid);
     if (open) {
-      transactions_.on_batch_failed(told);
+      transactions_.on_batch_failed(error);
       if (adjust && error != ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER) close_hole(batch);
     }
   }
@@ -135,17 +137,18 @@ void Producer::requeue(ProducerBatch& batch, Turn& turn) {
 void Producer::succeed(const ProducerBatch& batch, Offset base_offset, Turn& turn) {
   if (batch.has_sequence()) sequences_.acked(batch, base_offset);
   accumulator_.release(batch.pool_bytes);
-  if (batch.done) return;  // expired before: its futures failed already (P-30)
+  if (batch.done || batch.refused) return;  // its records have failed already (P-30, P-67)
   turn.out.note(BatchAcked{payload(batch), batch.partition, base_offset});
 }
 
-/// The batch's futures fail. `adjust_sequences`: see Sequences::failed.
-void Producer::fail(ProducerBatch& batch, ErrorCode error, bool adjust_sequences, Turn& turn) {
+/// The batch's futures fail. `adjust_sequences`: see Sequences::failed. `invalid`: see BatchFailed.
+void Producer::fail(ProducerBatch& batch, ErrorCode error, bool adjust_sequences, Turn& turn,
+                    const OffsetRunsPtr& invalid) {
   accumulator_.release(batch.pool_bytes);
   if (batch.done) return;  // expired before: a late error changes nothing, not even the epoch
   sequences_.failed(batch, error, adjust_sequences);
   close_batch(batch, turn);
-  turn.out.note(BatchFailed{payload(batch), batch.partition, error});
+  if (!batch.refused) turn.out.note(BatchFailed{payload(batch), batch.partition, error, invalid});
 }
 
 /// From here on the batch's records are fixed: it gets its serial.

@@ -40,6 +40,7 @@ struct ProducerBatch {
   std::int32_t base_sequence = -1;
   bool renumbered = false;  // its sequence was given anew by an epoch bump since it was last drained (P-40)
   bool done = false;        // its futures are complete; only a reply is awaited (P-30)
+  bool refused = false;     // send() threw for its records, so the application hears no more of them (P-67)
 
   bool full() const { return append_closed || (record_count > 0 && size_bytes >= write_limit); }
   /// What the run's next record takes here, and how many of the run's records in a row take as much. Times and offsets
@@ -87,7 +88,7 @@ struct ProducerBatch {
   friend bool operator==(const ProducerBatch&, const ProducerBatch&) = default;
   FIELDS(partition, serial, runs, record_count, size_bytes, write_limit, pool_bytes, created, newest, number,
          append_closed, split, attempts, last_attempt, backoff, leader_epoch, attempts_at_leader_change, producer_id,
-         producer_epoch, base_sequence, renumbered, done)
+         producer_epoch, base_sequence, renumbered, done, refused)
 };
 
 /// `run` without its first `count` records.

@@ -24,6 +24,31 @@ ErrorCode Producer::never_fits(const RecordRun& record) const {
   return config_.batch_size > config_.buffer_memory ? ErrorCode::ILLEGAL_ARGUMENT : ErrorCode::NONE;
 }
 
+/// send() throws IllegalStateException, and the sender leaves the queued batches alone. In an error state and during an
+/// abort the sender drops them at once, so there it makes no difference that send() appends first.
+bool Producer::outside_transaction() const {
+  return transactions_.on() && !transactions_.has_error() && transactions_.state() != Transactions::State::aborting &&
+         transactions_.refuses_send() != ErrorCode::NONE;
+}
+
+/// P-67: send() appends a record before it checks the transaction. The records fail for the application now, and stay
+/// queued. They get batches of their own, because a batch has one result.
+void Producer::append_refused(const RecordRun& run, TopicId topic, PartitionChoice choice, Instant earliest,
+                              Turn& turn) {
+  std::int32_t kept = 0;
+  if (never_fits(run) == ErrorCode::NONE) {
+    const std::uint64_t before = accumulator_.last_batch();
+    accumulator_.seal(before);
+    kept = accumulator_.append(topic, choice, run, earliest, metadata_, turn).count;
+    for (ProducerBatch* batch : accumulator_.seal(before)) {
+      batch->refused = true;
+      close_batch(*batch, turn);
+      turn.out.note(BatchFailed{payload(*batch), batch->partition, ErrorCode::ILLEGAL_STATE});
+    }
+  }
+  if (kept < run.count) reject(after(run, kept), topic, choice, ErrorCode::ILLEGAL_STATE, turn);
+}
+
 std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoice choice, Turn& turn, bool more) {
   RecordRun run = given;
   run.time_offset += turn.wall - turn.now;  // CreateTime is the machine's clock
@@ -31,7 +56,8 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   INVARIANT(!closing_, "nothing is sent after close()");
   INVARIANT(run.count > 0, "a run has records");
   INVARIANT(run.timestamp(run.count - 1) <= turn.now, "records are handed over at or before now");
-  if (transactions_.on())
+  const bool outside = outside_transaction();
+  if (transactions_.on() && !outside)
     if (const ErrorCode error = transactions_.refuses_send(); error != ErrorCode::NONE) {
       reject(run, topic, choice, error, turn);
       return run.count;
@@ -43,6 +69,11 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   if (!metadata_known(topic, choose)) {
     block(first_of(run, 1), topic, choose, deadline, turn);
     return 1;
+  }
+  if (outside) {
+    append_refused(run, topic, choose, Instant::min(), turn);
+    if (!more) pass(turn);
+    return run.count;
   }
   if (const ErrorCode error = never_fits(run); error != ErrorCode::NONE) {  // fails this record alone (P-3)
     reject(run, topic, choose, error, turn);
@@ -102,6 +133,14 @@ void Producer::try_unblock(Turn& turn) {
     blocked_->record.time_offset = turn.wall - blocked_->record.handed_over;
   blocked_->for_memory = known;
   const Blocked waiting = *blocked_;
+  if (outside_transaction() && (known || turn.now >= waiting.deadline)) {
+    if (known)
+      append_refused(waiting.record, waiting.topic, waiting.choice, turn.now, turn);
+    else
+      reject(waiting.record, waiting.topic, waiting.choice, ErrorCode::ILLEGAL_STATE, turn);
+    unblock(turn);
+    return;
+  }
   if (known) {
     if (const ErrorCode error = never_fits(waiting.record); error != ErrorCode::NONE) {
       reject(waiting.record, waiting.topic, waiting.choice, error, turn);

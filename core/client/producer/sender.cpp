@@ -119,6 +119,7 @@ bool Producer::identity_ready(Turn& turn) {
     renumber();
   }
   if (sequences_.has_producer_id()) return true;
+  if (init_error_ != ErrorCode::NONE) drop_batches(false, std::exchange(init_error_, ErrorCode::NONE), turn);
   if (init_in_flight_ || turn.now < init_not_before_ || metadata_.due(turn)) return false;
   const std::optional<NodeId> node = network_.least_loaded(metadata_.nodes(), turn);
   if (!node || !network_.ready(*node, turn)) return false;
@@ -151,7 +152,10 @@ bool Producer::expire_batches(Turn& turn) {
     const bool leaves_hole = config_.enable_idempotence && batch.attempts > 0 && batch.has_sequence();
     if (leaves_hole) sequences_.unresolved(batch);  // holds the partition back (P-41)
     fail(batch, ErrorCode::REQUEST_TIMED_OUT, false, turn);
-    if (transactions_.on()) transactions_.on_batch_failed(ErrorCode::REQUEST_TIMED_OUT);
+    if (!transactions_.on()) return;
+    // P-67: between transactions there is none to abort, and the invalid state transition is fatal.
+    const bool between = transactions_.state() == Transactions::State::ready;
+    transactions_.on_batch_failed(between ? ErrorCode::ILLEGAL_STATE : ErrorCode::REQUEST_TIMED_OUT);
   };
   for (ProducerBatch& batch : accumulator_.take_expired(turn.now)) expire(batch);
   if (turn.now < later(oldest_in_flight_.created, config_.delivery_timeout)) return any;

@@ -369,7 +369,9 @@ void Transactions::reset_transaction() {
 }
 
 void Transactions::on_batch_failed(ErrorCode error) {
-  if (error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING) return fatal(error);
+  if (error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING ||
+      error == ErrorCode::ILLEGAL_STATE)
+    return fatal(error);
   const bool tried_enough = retriable(error) || error == ErrorCode::INVALID_TXN_STATE;
   if (!version_2() && !completing()) bump_wanted_ = true;
   if (state_ == State::aborting || state_ == State::fatal_error) return;

@@ -201,7 +201,7 @@ TEST_CASE("which record times a leader takes (LogValidator)", "[log]") {
     next.max_timestamp = wall + row.newest;
     next.spacing = row.spacing;
     const auto result = log.append_as_leader(next, LeaderEpoch{0}, wall);
-    CHECK(result.record_errors == row.refused);
+    CHECK((result.record_errors ? result.record_errors->front().count : 0) == row.refused);
     CHECK(result.error == (row.refused > 0 ? ErrorCode::INVALID_TIMESTAMP : ErrorCode::NONE));
   }
 }
