@@ -285,9 +285,12 @@ struct Builder {
     const BrokerConfig& config = scenario.cluster.config;
     const auto add_internal = [&](std::string_view name, TopicConfig settings, std::int32_t partitions,
                                   std::int32_t replicas) {
-      make_coordinators_topic(settings, config, name == kTransactionsTopic);
+      const TopicId id{next++};
+      const bool transactions = name == kTransactionsTopic;
+      if (transactions ? scenario.cluster.lacks_transactions_topic : scenario.cluster.lacks_offsets_topic) return;
+      make_coordinators_topic(settings, config, transactions);
       const auto factor = std::min<std::int32_t>(replicas, scenario.cluster.brokers);
-      add_topic(TopicId{next++}, settings, placed(name, partitions, factor));
+      add_topic(id, settings, placed(name, partitions, factor));
     };
     if (world.plan->names->offsets_topic == TopicId{next}) {
       TopicConfig offsets;
@@ -341,6 +344,7 @@ struct Builder {
   // --- processes --------------------------------------------------------------------------------------------------
 
   Duration drawn(const Host& host, Choice what, Duration below) {
+    if (below <= Duration::zero()) return {};  // an interval of 0 has no phase
     const auto bound = static_cast<std::uint64_t>(nanoseconds(below));
     return Duration{static_cast<std::int64_t>(world.luck.of(host.luck).below(what, bound))};
   }

@@ -6,6 +6,7 @@
 #include "core/controller/controller.hpp"
 #include "core/controller/placement.hpp"
 #include "core/controller/reassignment.hpp"
+#include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
 
 namespace kafkasim::core {
@@ -57,6 +58,13 @@ void clear_elr(const MetadataImage& image, TopicId topic, Write& write) {
   }
 }
 
+/// LogConfig.validate: the topic's own settings count together with the defaults in force.
+bool consistent_topic(const MetadataImage& image, const TopicConfig& topic) {
+  const auto on_all = image.settings.find(BrokerId{});
+  const TopicConfig config = on_all == image.settings.end() ? topic : following(topic, on_all->second);
+  return config.min_compaction_lag <= config.max_compaction_lag;
+}
+
 /// Who is under a new minimum stays in service until its ISR changes. What a topic is told for the first time counts as
 /// new, whatever its value.
 ErrorCode alter_topic(const MetadataImage& image, const IncrementalAlterConfigsRequest& request, Write& write) {
@@ -64,6 +72,7 @@ ErrorCode alter_topic(const MetadataImage& image, const IncrementalAlterConfigsR
   if (topic == image.topics.end()) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
   if (request.invalid_config) return ErrorCode::INVALID_CONFIG;
   const TopicConfig config = with_settings(topic->second, request.set, request.set.own);
+  if (!consistent_topic(image, config)) return ErrorCode::INVALID_CONFIG;
   write.push_back({TopicRecord{request.topic, config}});
   const std::uint32_t minimum = own_bit("min.insync.replicas");
   const bool said_before = (topic->second.own & minimum) != 0;
@@ -117,7 +126,7 @@ void Controller::on_create_topic(RequestToken from, const CreateTopicsRequest& r
   CreateTopicsResponse response;
   if (log_.latest().topics.contains(request.topic)) {
     response.error = ErrorCode::TOPIC_ALREADY_EXISTS;
-  } else if (request.invalid_config) {
+  } else if (request.invalid_config || !consistent_topic(log_.latest(), request.config)) {
     response.error = ErrorCode::INVALID_CONFIG;
   } else {
     // The first assignment says how many replicas each partition has.

@@ -14,9 +14,9 @@ struct DynamicRow {
   std::string_view of_topics{};  // the topic setting that it is the default of
 };
 
-template <auto Member>
+template <auto... Members>
 void take_member(BrokerConfig& to, const BrokerConfig& from) {
-  to.*Member = from.*Member;
+  ((to.*Members = from.*Members), ...);
 }
 
 constexpr DynamicRow kDynamicRows[] = {
@@ -52,7 +52,11 @@ constexpr DynamicRow kDynamicRows[] = {
     {"num.replica.fetchers", take_member<&BrokerConfig::num_replica_fetchers>},
     {"num.recovery.threads.per.data.dir", take_member<&BrokerConfig::num_recovery_threads_per_data_dir>},
     {"producer.id.expiration.ms", take_member<&BrokerConfig::producer_id_expiration>},
+    {"log.cleanup.policy", take_member<&BrokerConfig::log_deletes, &BrokerConfig::log_compacts>, "cleanup.policy"},
+    {"transaction.partition.verification.enable",
+     take_member<&BrokerConfig::transaction_partition_verification_enable>},
 };
+static_assert(std::size(kDynamicRows) <= 32, "DynamicSettings::own has a bit for each row");
 
 constexpr std::int32_t BrokerConfig::*kPools[] = {&BrokerConfig::num_io_threads, &BrokerConfig::num_network_threads,
                                                   &BrokerConfig::num_replica_fetchers,

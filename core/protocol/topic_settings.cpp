@@ -9,7 +9,6 @@ namespace {
 struct TopicRow {
   std::string_view name;
   void (*take)(TopicConfig& to, const TopicConfig& from);
-  bool has_broker_default = true;  // else what the topic holds counts, said or not
 };
 
 template <auto... Members>
@@ -32,7 +31,7 @@ constexpr TopicRow kTopicRows[] = {
     {"segment.index.bytes", take_over<&TopicConfig::segment_index_bytes>},
     {"index.interval.bytes", take_over<&TopicConfig::index_interval_bytes>},
     {"flush.ms", take_over<&TopicConfig::flush_interval>},
-    {"cleanup.policy", take_over<&TopicConfig::deletes, &TopicConfig::compacts>, false},
+    {"cleanup.policy", take_over<&TopicConfig::deletes, &TopicConfig::compacts>},
     {"min.cleanable.dirty.ratio", take_over<&TopicConfig::min_cleanable_dirty_ratio>},
     {"delete.retention.ms", take_over<&TopicConfig::delete_retention>},
     {"min.compaction.lag.ms", take_over<&TopicConfig::min_compaction_lag>},
@@ -71,6 +70,8 @@ TopicConfig topic_defaults(const BrokerConfig& broker) {
   config.timestamp_after_max = broker.timestamp_after_max;
   config.segment_index_bytes = broker.log_index_size_max_bytes;
   config.index_interval_bytes = broker.log_index_interval_bytes;
+  config.deletes = broker.log_deletes;
+  config.compacts = broker.log_compacts;
   config.min_cleanable_dirty_ratio = broker.log_cleaner_min_cleanable_ratio;
   config.delete_retention = broker.log_cleaner_delete_retention;
   config.min_compaction_lag = broker.log_cleaner_min_compaction_lag;
@@ -82,7 +83,7 @@ void make_coordinators_topic(TopicConfig& topic, const BrokerConfig& broker, boo
   topic.segment_bytes = 100 << 20;  // offsets.topic.segment.bytes, transaction.state.log.segment.bytes (R5.1, R4.8)
   topic.deletes = false;
   topic.compacts = true;
-  topic.own |= own_bit("segment.bytes");
+  topic.own |= own_bit("segment.bytes") | own_bit("cleanup.policy");
   if (!of_transactions) return;
   topic.min_insync_replicas = broker.transaction_state_log_min_isr;
   topic.unclean_leader_election_enable = false;
@@ -100,7 +101,7 @@ TopicConfig on_broker(const TopicConfig& topic, const BrokerConfig& broker) {
   const TopicConfig defaults = topic_defaults(broker);
   TopicConfig merged = topic;
   for (const TopicRow& row : kTopicRows)
-    if (row.has_broker_default && (topic.own & bit_of(row)) == 0) row.take(merged, defaults);
+    if ((topic.own & bit_of(row)) == 0) row.take(merged, defaults);
   return merged;
 }
 

@@ -26,6 +26,14 @@ BrokerConfig broker_settings(const World& world, const Host& host) {
   return config;
 }
 
+std::int32_t broker_setting(const World& world, const Host& host, std::string_view name,
+                            std::int32_t BrokerConfig::*member) {
+  if (changed(host, name)) return broker_settings(world, host).*member;
+  const ClusterSpec& cluster = world.scenario().cluster;
+  const auto own = cluster.broker_configs.find(host.node.value());
+  return (own == cluster.broker_configs.end() ? cluster.config : own->second).*member;
+}
+
 // What follows from the other settings follows anew (P-31, P-43).
 ProducerConfig producer_settings(const Host& host, const ProducerSpec& spec) {
   ProducerConfig config = spec.config;

@@ -1,6 +1,9 @@
 // The settings a process runs with: the scenario's, and what a `start` or `restart` has changed since.
 #pragma once
 
+#include <cstdint>
+#include <string_view>
+
 #include "core/protocol/config.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/world.hpp"
@@ -9,6 +12,9 @@ namespace kafkasim::sim {
 
 /// Of a broker or controller.
 BrokerConfig broker_settings(const World& world, const Host& host);
+/// One member of broker_settings(), with Kafka's `name` for it. It is cheap enough to call for every request.
+std::int32_t broker_setting(const World& world, const Host& host, std::string_view name,
+                            std::int32_t BrokerConfig::*member);
 ProducerConfig producer_settings(const Host& host, const ProducerSpec& spec);
 ConsumerConfig consumer_settings(const Host& host, const MemberSpec& member);
 

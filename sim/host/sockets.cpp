@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/host/runtime.hpp"
+#include "sim/host/settings.hpp"
 #include "sim/kernel/event_kind.hpp"
 
 namespace kafkasim::sim {
@@ -12,8 +13,10 @@ using Writing = RequestStream::Writing;
 constexpr std::int64_t kSystemBuffer = 6 << 20;  // Linux: the most that tcp_rmem grows to by default
 
 // Up to where the requests lie in the server's machine: what its process does not read fills its socket.
-std::int64_t taken(const World& world, const RequestStream& stream) {
-  const std::int32_t buffer = world.scenario().cluster.config.socket_receive_buffer;
+std::int64_t taken(const World& world, const Connection& on) {
+  const RequestStream& stream = on.requests;
+  const std::int32_t buffer = broker_setting(world, world.hosts[on.server], "socket.receive.buffer.bytes",
+                                             &BrokerConfig::socket_receive_buffer);
   return std::min(stream.arrived, stream.read + (buffer < 0 ? kSystemBuffer : buffer));
 }
 
@@ -33,7 +36,7 @@ void wrote_request(World& world, ConnectionId id, Correlation correlation, std::
 }
 
 void look_for_room(World& world, ConnectionId id, Connection& on) {
-  if (on.requests.writing != Writing::partly || taken(world, on.requests) < on.requests.from) return;
+  if (on.requests.writing != Writing::partly || taken(world, on) < on.requests.from) return;
   on.requests.writing = Writing::wholly;
   world.scheduler.schedule(world.now(), on.client, event_kind::written, id);
 }

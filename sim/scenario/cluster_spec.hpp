@@ -53,6 +53,8 @@ struct ClusterSpec {
   BrokerConfig config;
   std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
   bool elr = true;                             // eligible.leader.replicas.version 1
+  bool lacks_offsets_topic = false;            // its replication factor is set above the number of brokers
+  bool lacks_transactions_topic = false;       // the same
   NetworkSpec network;
   HostSpec host;
   DiskSpec disk;

@@ -125,6 +125,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     return;
   }
   settings.places[field.key] = field.place;
+  settings.texts[field.key] = *text;
   if (section == Section::consumer && field.key == "group.id") {
     context.warning(field.place, "'group.id' changes nothing: the key under 'consumers' is the group's name");
     return;
@@ -135,6 +136,23 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     context.warning(field.place,
                     in_quotes(field.key) +
                         " is a real Kafka setting that is not modelled: it changes nothing (see docs/accuracy.md)");
+}
+
+/// Rules of ProducerConfig and ConsumerConfig that involve unmodelled settings.
+void check_unmodelled_client_settings(Context& context, const Node& map, const UserSettings& user) {
+  const auto text_of = [&](std::string_view name) {
+    const auto found = user.texts.find(name);
+    return found == user.texts.end() ? std::string{} : found->second;
+  };
+  const std::string two_phases = text_of("transaction.two.phase.commit.enable");
+  if ((two_phases.starts_with('t') || two_phases.starts_with('T')) && user.has("transaction.timeout.ms"))
+    context.error(user.place("transaction.timeout.ms", map.place),
+                  "two-phase commit does not allow 'transaction.timeout.ms': the client refuses to start");
+  if (map.find("group.protocol") != nullptr && !user.has("group.protocol")) return;  // another protocol, reported
+  for (const auto& [name, text] : user.texts)
+    if (needs_another_protocol(name) && !text.empty())
+      context.error(user.place(name, map.place),
+                    in_quotes(name) + " cannot be set with group.protocol: classic: the client refuses to start");
 }
 
 /// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.
@@ -154,6 +172,8 @@ UserSettings read_config(Context& context, const Node* node, Section section, Co
       if (fineness(field.key) == unit)
         read_setting(context, field, section, config, may_be_refused, settings, surroundings);
   sum_up(context, surroundings);
+  if (section == Section::producer || section == Section::consumer)
+    check_unmodelled_client_settings(context, *node, settings);
   if constexpr (std::is_same_v<Config, TopicConfig>)
     for (const auto& [name, place] : settings.places) config.own |= own_bit(name);
   return settings;

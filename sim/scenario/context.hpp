@@ -1,14 +1,17 @@
 // What the readers of the parts share: where messages go, and who is named in the scenario.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/scenario/tree.hpp"
 
@@ -17,6 +20,21 @@ namespace kafkasim::sim {
 struct Declared {
   std::string what;  // "topic", "producer", ...
   Place place;
+};
+
+/// Kafka settings by name, as written. An empty text of an unmodelled setting may stand for a value that was not kept.
+using SettingTexts = std::map<std::string, std::string, std::less<>>;
+
+/// The valid settings of one `config:` map, for the rules between settings.
+struct UserSettings {
+  std::map<std::string, Place, std::less<>> places;
+  SettingTexts texts;
+  bool refused = false;  // holds what Kafka answers INVALID_CONFIG to
+  bool has(std::string_view name) const { return places.contains(name); }
+  Place place(std::string_view name, const Place& otherwise) const {
+    const auto found = places.find(name);
+    return found == places.end() ? otherwise : found->second;
+  }
 };
 
 struct Context {
@@ -41,10 +59,17 @@ struct Context {
   TopicConfig topic_defaults{};  // what the brokers' settings make of a topic without its own
   int partitions = 1;            // of topics that do not say how many (num.partitions)
   int replicas = 0;              // the same (default.replication.factor); 0: 3, or as many as there are brokers
-  std::string cleanup_policy{};  // the same (log.cleanup.policy); "" = delete
   int brokers = 0;
   int dirs = 1;              // log directories of a broker
   bool in_pipeline = false;  // a pipeline is being read: its clients' settings stand side by side
+  InputUsage usage{};        // what counts against the limits so far
+
+  UserSettings cluster_settings{};                  // cluster.config
+  std::vector<UserSettings> own_broker_settings{};  // the maps under cluster.brokers.config
+  std::map<int, SettingTexts> broker_settings{};    // both together, for every broker
+  SettingTexts altered_broker_settings{};           // from the `alter_config` entries read so far
+  /// The `config` of each `start` and `restart`, by the line and column of its entry.
+  std::map<std::pair<int, int>, UserSettings> changed_settings{};
 
   /// What stands beside Kafka: a queue, or who uses one.
   bool beside_kafka(const std::string& name) const {

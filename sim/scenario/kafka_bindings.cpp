@@ -1,5 +1,8 @@
 // The modelled settings: Kafka's name, the member it sets, what it does.
+#include <algorithm>
 #include <cmath>
+#include <limits>
+#include <utility>
 #include <variant>
 
 #include "core/base/invariant.hpp"
@@ -42,6 +45,52 @@ std::int64_t unit_of(std::string_view name) {
   return name.ends_with(".minutes") ? 60'000'000'000 : name.ends_with(".seconds") ? 1'000'000'000 : 1'000'000;
 }
 
+/// Whether a negative time turns the limit or the periodic task off. Any other negative time acts like 0.
+bool negative_is_endless(std::string_view name) {
+  return name == "retention.ms" || name == "connections.max.idle.ms" || name == "log.flush.scheduler.interval.ms" ||
+         name == "replica.high.watermark.checkpoint.interval.ms";
+}
+
+/// The longest time that is stored for a setting. Backoffs and periods are doubled and added to the current time, so
+/// they need room below the end of the clock. Kafka itself limits linger.ms to 32 bits.
+Duration longest_stored(std::string_view name) {
+  constexpr Duration kTenYears = 3650 * 24h;
+  if (name == "linger.ms") return std::chrono::milliseconds{std::numeric_limits<std::int32_t>::max()};
+  const bool grows = name.find("backoff") != std::string_view::npos || name.starts_with("socket.connection.setup.");
+  const bool period = name == "leader.imbalance.check.interval.seconds" || name == "replica.lag.time.max.ms" ||
+                      name == "unclean.leader.election.interval.ms" || name.ends_with(".check.interval.ms");
+  return grows || period ? kTenYears : kNever.time_since_epoch();
+}
+
+/// Kafka's validators accept smaller values, but no broker or client works with them.
+constexpr std::pair<std::string_view, std::int64_t> kLeastUsable[] = {
+    {"broker.heartbeat.interval.ms", 0},
+    {"broker.session.timeout.ms", 1},
+    {"heartbeat.interval.ms", 0},
+    {"initial.broker.registration.timeout.ms", 0},
+    {"log.flush.interval.ms", 0},
+    {"replica.lag.time.max.ms", 0},
+    {"replica.socket.timeout.ms", 1},
+    {"request.timeout.ms", 1},
+    {"session.timeout.ms", 1},
+    {"socket.connection.setup.timeout.max.ms", 1},
+    {"socket.connection.setup.timeout.ms", 1},
+};
+
+/// Why the simulator cannot run with this number; empty if it can.
+std::string unusable_number(Section section, std::string_view name, std::string_view text) {
+  const KafkaSetting* setting = find_setting(section, name);
+  if (setting == nullptr || !is_modelled(section, name)) return {};
+  const std::optional<std::int64_t> number = setting_number(*setting, text);
+  if (!number) return {};
+  if ((name == "socket.receive.buffer.bytes" || name == "send.buffer.bytes") && *number < 1 && *number != -1)
+    return "'" + std::string(name) + "' must be at least 1, or -1 for the system default: Java rejects other sizes";
+  for (const auto& [bounded, least] : kLeastUsable)
+    if (name == bounded && *number < least)
+      return "'" + std::string(name) + "' must be at least " + std::to_string(least) + " in the simulator";
+  return {};
+}
+
 template <class Config>
 void store(Config& config, const Binding<Config>& binding, const KafkaSetting& setting, std::string_view text) {
   if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) {
@@ -54,8 +103,13 @@ void store(Config& config, const Binding<Config>& binding, const KafkaSetting& s
   if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member)) config.*(*large) = number;
   if (const auto* span = std::get_if<Duration Config::*>(&binding.member)) {
     const std::int64_t unit = unit_of(setting.name);
-    const bool endless = number < 0 || number > kNever.time_since_epoch().count() / unit;  // -1: no limit
-    config.*(*span) = endless ? kNever.time_since_epoch() : Duration{number * unit};
+    const Duration longest = longest_stored(setting.name);
+    if (number < 0)
+      config.*(*span) = negative_is_endless(setting.name) ? kNever.time_since_epoch() : Duration{};
+    else
+      config.*(*span) = number > longest.count() / unit ? longest : Duration{number * unit};
+    // Kafka's clients compare whole milliseconds, so they do not rebootstrap twice within one.
+    if (number == 0 && setting.name == "metadata.recovery.rebootstrap.trigger.ms") config.*(*span) = 1ms;
   }
 }
 
@@ -145,6 +199,7 @@ std::string_view setting_doc(Section section, std::string_view name) {
 }
 
 std::string apply_setting(BrokerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::broker, name, text); !problem.empty()) return problem;
   const auto in_ms = [&](std::int64_t unit) {
     const auto value = read_integer(text);
     return !value.ok() || value.value < 0 ? std::int64_t{-1} : value.value * unit;
@@ -153,6 +208,10 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
   if (name == "log.retention.hours") config.log_retention_ms = in_ms(3'600'000);
   if (name == "log.roll.hours") config.log_roll_ms = in_ms(3'600'000);
   if (name == "log.message.timestamp.type") config.log_append_time = text == "LogAppendTime";
+  if (name == "log.cleanup.policy") {
+    config.log_deletes = text.find("delete") != std::string_view::npos;
+    config.log_compacts = text.find("compact") != std::string_view::npos;
+  }
   if (name == "replica.selector.class") {
     config.rack_aware_selector = text == kRackAwareSelector;
     if (!config.rack_aware_selector && !text.empty() && text != "null")
@@ -163,7 +222,7 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
   if (name == "log.cleaner.io.max.bytes.per.second") {
     constexpr double kAll = 9e18;
     const double most = read_java_double(text).value_or(kAll);
-    config.log_cleaner_io_max_bytes = most >= kAll ? kUnlimited : static_cast<std::int64_t>(most);
+    config.log_cleaner_io_max_bytes = most < kAll ? static_cast<std::int64_t>(std::max(most, 0.0)) : kUnlimited;
   }
   store_if_bound(config, kBroker, Section::broker, name, text);
   if (name == "num.replica.fetchers" && config.num_replica_fetchers > core::kMaxFetchers)
@@ -183,6 +242,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
 }
 
 std::string apply_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::producer, name, text); !problem.empty()) return problem;
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
   if (name == "partitioner.class" && text != kRoundRobinPartitioner)  // the reader of producers sees to it
@@ -196,6 +256,7 @@ std::string apply_setting(ProducerConfig& config, std::string_view name, std::st
 }
 
 std::string apply_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::consumer, name, text); !problem.empty()) return problem;
   if (name == "auto.offset.reset") {
     constexpr std::string_view kByDuration = "by_duration:";
     if (text.starts_with(kByDuration)) {

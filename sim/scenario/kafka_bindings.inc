@@ -31,6 +31,8 @@ constexpr Binding<BrokerConfig> kBroker[] = {
     {"broker.session.timeout.ms", &BrokerConfig::broker_session_timeout,
      "The time without a heartbeat after which the controller fences a broker and elects new leaders for its "
      "partitions."},
+    {"controller.quorum.append.linger.ms", &BrokerConfig::controller_append_linger,
+     "The time for which the controller collects metadata records before it writes them to its disk as one batch."},
     {"initial.broker.registration.timeout.ms", &BrokerConfig::initial_broker_registration_timeout,
      "The time for which a starting broker tries to register with the controller before it exits."},
     {"controlled.shutdown.enable", &BrokerConfig::controlled_shutdown_enable,
@@ -108,8 +110,9 @@ constexpr Binding<BrokerConfig> kBroker[] = {
     {"transaction.state.log.num.partitions", &BrokerConfig::transaction_state_log_num_partitions,
      "The number of partitions of `__transaction_state`."},
     {"transaction.state.log.replication.factor", &BrokerConfig::transaction_state_log_replication_factor,
-     "The replication factor of `__transaction_state`. Unlike Kafka, the simulator lowers it to the number of "
-     "brokers if there are fewer."},
+     "The replication factor of `__transaction_state`. If it is set above the number of brokers, the topic cannot be "
+     "created and initTransactions() times out. Unlike Kafka, the simulator lowers the default to the number of "
+     "brokers."},
     {"transaction.state.log.min.isr", &BrokerConfig::transaction_state_log_min_isr,
      "The min.insync.replicas of `__transaction_state`."},
     {"transaction.max.timeout.ms", &BrokerConfig::transaction_max_timeout,
@@ -127,8 +130,9 @@ constexpr Binding<BrokerConfig> kBroker[] = {
     {"offsets.topic.num.partitions", &BrokerConfig::offsets_topic_num_partitions,
      "The number of partitions of `__consumer_offsets`."},
     {"offsets.topic.replication.factor", &BrokerConfig::offsets_topic_replication_factor,
-     "The replication factor of `__consumer_offsets`. Unlike Kafka, the simulator lowers it to the number of "
-     "brokers if there are fewer."},
+     "The replication factor of `__consumer_offsets`. If it is set above the number of brokers, the topic cannot be "
+     "created and no consumer group can form. Unlike Kafka, the simulator lowers the default to the number of "
+     "brokers."},
     {"offsets.commit.timeout.ms", &BrokerConfig::offsets_commit_timeout,
      "The time that a group coordinator waits for an offset commit to be replicated before the commit fails."},
     {"offsets.retention.minutes", &BrokerConfig::offsets_retention,

@@ -37,6 +37,10 @@ std::string lower(std::string_view text) {
 /// `[1,...]` and `[1,...,9]` as numbers.
 std::string check_range(const KafkaSetting& setting, std::int64_t value) {
   std::string_view valid = setting.valid;
+  if (constexpr std::string_view kOrDefault = " or -1"; valid.ends_with(kOrDefault)) {
+    if (value == -1) return {};
+    valid.remove_suffix(kOrDefault.size());
+  }
   const std::size_t dots = valid.find(",...");
   if (!valid.starts_with('[') || dots == std::string_view::npos || !valid.ends_with(']')) return {};
   const auto low = read_integer(valid.substr(1, dots - 1));

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sim/scenario/config_rules.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/parts.hpp"
 
@@ -100,18 +101,14 @@ void read_racks(Context& context, const SectionReader& section, std::map<int, st
   for (const Node* name : names) context.racks.insert(name->text);
 }
 
-/// Rules that a broker checks when it starts.
-void check_broker(Context& context, const BrokerConfig& config, const UserSettings& user, const Place& place) {
-  const Place at = user.place("replica.fetch.wait.max.ms", place);
-  if (config.replica_fetch_wait_max > config.replica_lag_time_max)
-    context.error(at,
-                  "'replica.fetch.wait.max.ms' must not be above 'replica.lag.time.max.ms': brokers refuse to start");
-  if (config.replica_fetch_wait_max > config.replica_socket_timeout)
-    context.error(at,
-                  "'replica.fetch.wait.max.ms' must not be above 'replica.socket.timeout.ms': brokers refuse to start");
-  if (config.group_min_session_timeout > config.group_max_session_timeout)
-    context.error(user.place("group.min.session.timeout.ms", place),
-                  "'group.min.session.timeout.ms' is above 'group.max.session.timeout.ms'");
+/// Brokers start with such bounds, and then reject every JoinGroup request.
+void warn_of_session_bounds(Context& context, const BrokerConfig& config, const UserSettings& user) {
+  if (config.group_min_session_timeout <= config.group_max_session_timeout) return;
+  for (const std::string_view name : {"group.min.session.timeout.ms", "group.max.session.timeout.ms"})
+    if (user.has(name))
+      return context.warning(user.place(name, {}),
+                             "'group.min.session.timeout.ms' is above 'group.max.session.timeout.ms': no consumer "
+                             "can join a group (INVALID_SESSION_TIMEOUT)");
 }
 
 void read_broker_configs(Context& context, const Node* node, ClusterSpec& cluster) {
@@ -125,23 +122,27 @@ void read_broker_configs(Context& context, const Node* node, ClusterSpec& cluste
     }
     BrokerConfig config = cluster.config;
     const UserSettings user = read_config(context, &field.value, Section::broker, config);
-    check_broker(context, config, user, field.place);
+    start_broker(context, context.broker_settings[id], user);
+    warn_of_session_bounds(context, config, user);
+    warn_of_cluster_settings(context, user);
+    context.own_broker_settings.push_back(user);
     cluster.broker_configs[id] = config;
   }
 }
 
-/// What topics get that say nothing of it. Values that are none were reported.
-void read_topic_numbers(Context& context, const Node* config) {
-  if (config == nullptr) return;
-  const auto read = [&](std::string_view name, std::int64_t most, int& number) {
-    const Node* node = config->find(name);
-    const auto value = read_integer(node != nullptr && node->is_text() ? node->text : "");
-    if (value.ok() && value.value >= 1 && value.value <= most) number = static_cast<int>(value.value);
+/// The defaults of topics. They have the same limits as the keys of a topic.
+void read_topic_numbers(Context& context, const UserSettings& user) {
+  const auto read = [&](std::string_view name, std::string_view key, int& number) {
+    if (!user.has(name)) return;
+    const std::int64_t most = find_option(key)->high;
+    const auto value = read_integer(user.texts.find(name)->second);
+    if (value.ok() && value.value >= 1 && value.value <= most)
+      number = static_cast<int>(value.value);
+    else
+      context.error(user.place(name, {}), in_quotes(name) + " must be from 1 to " + std::to_string(most));
   };
-  read("num.partitions", 10'000, context.partitions);
-  read("default.replication.factor", 100, context.replicas);
-  const Node* policy = config->find("log.cleanup.policy");
-  if (policy != nullptr && policy->is_text()) context.cleanup_policy = policy->text;
+  read("num.partitions", "topics/*/partitions", context.partitions);
+  read("default.replication.factor", "topics/*/replication.factor", context.replicas);
 }
 
 void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
@@ -158,7 +159,10 @@ void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
 
 void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   context.brokers = cluster.brokers;
-  if (node == nullptr) return;
+  if (node == nullptr) {
+    for (int id = 1; id <= cluster.brokers; ++id) context.broker_settings[id] = {};
+    return;
+  }
   const SectionReader section(context, *node, "cluster", "cluster");
   section.read("brokers", cluster.brokers);
   context.brokers = cluster.brokers;
@@ -171,8 +175,12 @@ void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   }
   read_racks(context, section, cluster.racks);
   const UserSettings user = read_config(context, section.map("config"), Section::broker, cluster.config);
-  read_topic_numbers(context, section.map("config"));
-  check_broker(context, cluster.config, user, section.place());
+  read_topic_numbers(context, user);
+  SettingTexts common;
+  start_broker(context, common, user);
+  warn_of_session_bounds(context, cluster.config, user);
+  context.cluster_settings = user;
+  for (int id = 1; id <= cluster.brokers; ++id) context.broker_settings[id] = common;
   read_broker_configs(context, section.map("brokers.config"), cluster);
   read_features(context, section.map("features"), cluster);
   read_network(context, section.map("network"), cluster.network);

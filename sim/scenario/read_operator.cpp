@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/protocol/broker_settings.hpp"
+#include "sim/scenario/config_rules.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/timeline_parts.hpp"
@@ -48,15 +49,38 @@ void alter_brokers(ActionReader& in, const Node* set) {
   entry.topic.invalid_config = user.refused;
   for (const auto& [name, place] : user.places) {
     entry.settings.push_back(name);
-    const std::uint32_t bit = dynamic_bit(name);
-    entry.set_on_brokers.own |= bit;
-    if (bit != 0 || !is_modelled(Section::broker, name)) continue;
+    entry.set_on_brokers.own |= dynamic_bit(name);
+    if (is_dynamic(name)) continue;
     entry.topic.invalid_config = true;
     if (!refusal)
       in.context.error(place, in_quotes(name) + " cannot change while a broker runs: it answers INVALID_REQUEST; " +
                                   "'restart' with 'config' sets it");
   }
   entry.set_on_brokers.values = SharedValue{values};
+  if (entry.topic.invalid_config) return;
+  SettingTexts all = in.context.broker_settings[std::max(1, *entry.broker)];
+  for (const auto& [name, text] : in.context.altered_broker_settings) all[name] = text;
+  for (const Violation& violation : change_broker(all, user, BrokerCheck::while_running)) {
+    entry.topic.invalid_config = true;
+    if (!refusal) in.context.error(violation.place, violation.text + ": the broker returns INVALID_REQUEST");
+  }
+  if (entry.topic.invalid_config) return;
+  for (const auto& [name, text] : user.texts) in.context.altered_broker_settings[name] = text;
+}
+
+/// The settings of a new topic (`complete`) or of a change. Invalid ones are an error unless the entry expects that.
+UserSettings read_topic_settings(ActionReader& in, const Node* map, bool complete) {
+  TopicSpec& topic = in.entry.topic;
+  const bool refusal = wants_refusal(in.section);
+  topic.config = in.context.topic_defaults;
+  UserSettings user = read_config(in.context, map, Section::topic, topic.config, refusal);
+  // After a change of the brokers' defaults, only the controller knows the topic's other settings.
+  const auto violation =
+      topic_violation(in.context, user, topic.config, complete && in.context.altered_broker_settings.empty());
+  if (violation && !refusal)
+    in.context.error(violation->place, violation->text + ": the controller returns INVALID_CONFIG");
+  topic.invalid_config = user.refused || violation.has_value();
+  return user;
 }
 
 }  // namespace
@@ -102,9 +126,7 @@ void create_topic(ActionReader& in) {
         section.field("replication.factor")->value.place,
         "there are " + std::to_string(in.context.brokers) + " brokers: this gets INVALID_REPLICATION_FACTOR");
   read_assignment(in.context, section, topic);
-  topic.config = in.context.topic_defaults;
-  topic.invalid_config =
-      read_config(in.context, section.map("config"), Section::topic, topic.config, wants_refusal(section)).refused;
+  read_topic_settings(in, section.map("config"), true);
 }
 
 void abort_transaction(ActionReader& in) {
@@ -132,9 +154,7 @@ void alter_config(ActionReader& in) {
   if (whose == nullptr) return;
   if (whose->text.find(' ') != std::string::npos) return alter_brokers(in, set);  // no name of a topic has a blank
   known_topic(in.context, *whose, topic.name);
-  topic.config = in.context.topic_defaults;
-  const UserSettings user = read_config(in.context, set, Section::topic, topic.config, wants_refusal(in.section));
-  topic.invalid_config = user.refused;
+  const UserSettings user = read_topic_settings(in, set, false);
   for (const auto& [name, place] : user.places) in.entry.settings.push_back(name);
 }
 

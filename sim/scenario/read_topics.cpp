@@ -1,7 +1,10 @@
 #include <algorithm>
+#include <map>
+#include <string>
 
 #include "core/protocol/batch.hpp"
 #include "core/protocol/topic_settings.hpp"
+#include "sim/scenario/config_rules.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/parts.hpp"
 
@@ -54,13 +57,8 @@ void read_assignment(Context& context, const SectionReader& section, TopicSpec& 
 
 namespace {
 
-/// What the logs of brokers would refuse, or memory could not hold, is a mistake of the file.
+/// Preloaded data that a broker's log would reject is an error in the file.
 void check_preload(const SectionReader& section, const PreloadSpec& preload, const TopicConfig& config) {
-  constexpr std::int64_t kMostBatches = 20'000'000;
-  if (preload.records / preload.batch > kMostBatches)
-    section.error("records", std::to_string(preload.records) + " records in batches of " +
-                                 std::to_string(preload.batch) + " are too many batches for a run's memory; write a " +
-                                 "larger 'batch'");
   if (preload.spacing > Duration{} && preload.records > kNever.time_since_epoch() / 2 / preload.spacing)
     section.error("spacing", "the first of these records would be older than time itself; write a smaller 'spacing'");
   const std::int64_t key = preload.key.kind == KeySpec::Kind::none ? 0
@@ -95,10 +93,8 @@ void read_preload(Context& context, const Node* node, const std::string& shown, 
 
 void check_compaction(Context& context, const UserSettings& user, const TopicSpec& topic) {
   const TopicConfig& config = topic.config;
-  if (config.min_compaction_lag > config.max_compaction_lag)
-    context.error(
-        user.place(user.has("min.compaction.lag.ms") ? "min.compaction.lag.ms" : "max.compaction.lag.ms", topic.place),
-        "min.compaction.lag.ms is above max.compaction.lag.ms: Kafka refuses the topic");
+  if (const auto violation = topic_violation(context, user, config, true))
+    context.error(violation->place, violation->text + ": Kafka refuses the topic");
   if (config.compacts) return;
   for (const std::string_view key :
        {"min.cleanable.dirty.ratio", "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms"})
@@ -127,30 +123,27 @@ void read_topic(Context& context, const Field& field, const ClusterSpec& cluster
 }
 
 /// Kafka makes one name of both for its metrics, and refuses the second topic.
-void check_collision(Context& context, const Field& field) {
-  const auto metric = [](std::string name) {
-    std::replace(name.begin(), name.end(), '.', '_');
-    return name;
-  };
-  if (field.key.find_first_of("._") == std::string::npos) return;
-  for (const auto& [other, partitions] : context.topics)
-    if (other != field.key && metric(other) == metric(field.key))
-      context.error(field.place, "Kafka refuses the topic '" + field.key + "' beside '" + other +
-                                     "': they differ in '.' and '_' alone");
+void check_collision(Context& context, const Field& field, std::map<std::string, std::string>& by_metric) {
+  std::string metric = field.key;
+  std::replace(metric.begin(), metric.end(), '.', '_');
+  const std::string& other = by_metric.try_emplace(metric, field.key).first->second;
+  if (other != field.key)
+    context.error(field.place, "Kafka refuses the topic '" + field.key + "' beside '" + other +
+                                   "': they differ in '.' and '_' alone");
 }
 
 }  // namespace
 
 void read_topics(Context& context, const Node* node, const ClusterSpec& cluster, std::vector<TopicSpec>& topics) {
   context.topic_defaults = topic_defaults(cluster.config);
-  if (!context.cleanup_policy.empty()) apply_setting(context.topic_defaults, "cleanup.policy", context.cleanup_policy);
   if (node == nullptr) return;
+  std::map<std::string, std::string> by_metric;  // topics by their names in metrics
   for (const Field& field : node->fields) {
     TopicSpec topic;
     topic.name = field.key;
     topic.place = field.place;
     declare_name(context, field.key, "topic", field.place);
-    check_collision(context, field);
+    check_collision(context, field, by_metric);
     read_topic(context, field, cluster, topic);
     context.topics[topic.name] = topic.partitions;
     topics.push_back(std::move(topic));

@@ -108,6 +108,14 @@ Json config_schema(std::string_view section) {
   return {{"type", "object"}, {"properties", properties}, {"additionalProperties", false}};
 }
 
+/// The `config` of a pipeline takes the settings of both of its clients.
+Json pipeline_config_schema() {
+  Json both = config_schema("producer");
+  const Json consumer = config_schema("consumer");
+  both["properties"].update(consumer.at("properties"));
+  return both;
+}
+
 Json section_schema(const std::string& path);
 
 /// What stands behind the names of a map: sections, or settings.
@@ -171,6 +179,7 @@ Json value_schema(const Option& option) {
     case ValueKind::entries:
       return {{"type", "array"}, {"items", section_schema(path + "/*")}};
     case ValueKind::config:
+      if (path == "pipelines/*/config") return reference("pipeline_config");
       return reference((std::string(option.words) + "_config").c_str());
     case ValueKind::text:
       return reference("scalar");
@@ -240,6 +249,8 @@ std::string schema() {
   for (const char* section : {"broker", "topic", "producer", "consumer"})
     root["definitions"][std::string(section) + "_config"] =
         any_of({config_schema(section), {{"type", "string"}}, {{"type", "array"}}});  // a map, or files of Kafka's own
+  root["definitions"]["pipeline_config"] =
+      any_of({pipeline_config_schema(), {{"type", "string"}}, {{"type", "array"}}});
   root["definitions"]["altered_config"] = any_of({reference("topic_config"), reference("broker_config")});
   return root.dump(1) + "\n";
 }

@@ -77,17 +77,6 @@ std::vector<const Node*> sound_items(Context& context, const Node& list);
 /// True (and reported) when a bracket of `node` is not closed.
 bool cut_by_comma(Context& context, const Node& node);
 
-/// A user setting that was read: for the rules between settings.
-struct UserSettings {
-  std::map<std::string, Place, std::less<>> places;
-  bool refused = false;  // holds what Kafka answers INVALID_CONFIG to
-  bool has(std::string_view name) const { return places.contains(name); }
-  Place place(std::string_view name, const Place& otherwise) const {
-    const auto found = places.find(name);
-    return found == places.end() ? otherwise : found->second;
-  }
-};
-
 /// Reads a `config:` map: sets what is modelled, warns of what is not, reports what does not exist. `may_be_refused`:
 /// an unknown setting or a value out of its range is what the scenario wants to try.
 template <class Config>

@@ -8,6 +8,7 @@
 namespace kafkasim::sim {
 
 std::string unmodelled_value(Section section, std::string_view name, std::string_view value) {
+  if (needs_another_protocol(name)) return "it belongs to a group protocol that is not modelled";
   BrokerConfig broker;
   TopicConfig topic;
   ProducerConfig producer;
@@ -65,6 +66,10 @@ bool is_about_surroundings(std::string_view name) {
                                               "config.providers"};
   return name == "log.dir" || std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
                                           [&](std::string_view beginning) { return name.starts_with(beginning); });
+}
+
+bool needs_another_protocol(std::string_view name) {
+  return name == "group.remote.assignor" || name == "share.acknowledgement.mode" || name == "share.acquire.mode";
 }
 
 bool was_removed(std::string_view name) {

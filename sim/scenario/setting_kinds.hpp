@@ -21,6 +21,9 @@ bool is_about_surroundings(std::string_view name);
 /// `listener.name.internal.ssl.keystore.location`: a setting for one listener, with that listener's name in it.
 bool is_of_a_listener(std::string_view name);
 
+/// A consumer setting that the client rejects together with the classic group protocol.
+bool needs_another_protocol(std::string_view name);
+
 /// Kafka 4.0 knows it no more.
 bool was_removed(std::string_view name);
 

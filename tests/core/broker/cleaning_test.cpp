@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocol/topic_settings.hpp"
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
@@ -15,6 +16,7 @@ TopicConfig compacted() {
   TopicConfig config;
   config.compacts = true;
   config.deletes = false;
+  config.own |= own_bit("cleanup.policy");
   config.segment_bytes = 200;
   return config;
 }

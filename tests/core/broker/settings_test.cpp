@@ -84,7 +84,7 @@ void compact(Cluster& cluster, std::int32_t segment_bytes = 200) {
   compacted.compacts = true;
   compacted.deletes = false;
   compacted.segment_bytes = segment_bytes;
-  compacted.own = own_bit("segment.bytes");
+  compacted.own = own_bit("segment.bytes") | own_bit("cleanup.policy");
   cluster.commit(TopicRecord{kOffsets.topic, compacted});
   cluster.run_for(5ms);
 }
@@ -133,6 +133,10 @@ std::string fetchers(Cluster& cluster) {
   cluster.commit(PartitionRecord{{kOrders.topic, 1}, registration});  // beside partition 0: it goes to the next one
   cluster.run_for(1s);
   return std::to_string(cluster.broker(2).fetchers().threads().size());
+}
+std::string cleanup_policy(Cluster& cluster) { return kept(cluster).config().compacts ? "compact" : "delete"; }
+std::string verification(Cluster& cluster) {
+  return cluster.broker(1).replicas().config().transaction_partition_verification_enable ? "on" : "off";
 }
 std::string recovery_threads(Cluster& cluster) {  // they work at a start, before a broker hears of settings
   return std::to_string(cluster.broker(1).replicas().config().num_recovery_threads_per_data_dir);
@@ -186,6 +190,9 @@ TEST_CASE("what each setting does on brokers that run", "[broker][settings]") {
       {"num.replica.fetchers", [](BrokerConfig& c) { c.num_replica_fetchers = 2; }, fetchers, "1", "2"},
       {"num.recovery.threads.per.data.dir", [](BrokerConfig& c) { c.num_recovery_threads_per_data_dir = 4; },
        recovery_threads, "2", "4"},
+      {"log.cleanup.policy", [](BrokerConfig& c) { c.log_compacts = true; }, cleanup_policy, "delete", "compact"},
+      {"transaction.partition.verification.enable",
+       [](BrokerConfig& c) { c.transaction_partition_verification_enable = false; }, verification, "on", "off"},
   };
   std::uint32_t seen = 0;
   for (const Case& row : cases) {

@@ -20,7 +20,7 @@ TEST_CASE("what a topic does not say each broker says by its own settings") {
   CHECK(here.retention == 1min);
   CHECK(here.max_message_bytes == 1'000);
   CHECK(here.segment_ms == kNever.time_since_epoch());
-  CHECK_FALSE(here.deletes);  // cleanup.policy: no broker says otherwise
+  CHECK(here.deletes);  // the topic has no cleanup.policy of its own
 }
 
 TEST_CASE("a change of settings makes them the topic's own, and only those") {

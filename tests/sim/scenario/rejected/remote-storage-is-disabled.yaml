@@ -1,0 +1,3 @@
+# error in line 3: needs remote.log.storage.system.enable
+name: remote storage is disabled
+topics: { t: { config: { remote.storage.enable: true } } }
