@@ -5,6 +5,8 @@
 #include <cctype>
 #include <string_view>
 
+#include "sim/scenario/limits.hpp"
+
 namespace kafkasim::sim {
 namespace {
 
@@ -38,13 +40,33 @@ class Lexer {
   explicit Lexer(const std::string& text) : text_{text} {}
 
   std::vector<Token> run(std::optional<std::pair<std::size_t, std::string>>& error) {
-    while (skip_space(), at_ < text_.size() && !error_) next();
+    while (skip_space(), at_ < text_.size() && !error_) {
+      next();
+      check_limits();
+    }
     add(Token::Kind::end, at_, "");
     error = error_;
     return std::move(tokens_);
   }
 
  private:
+  // These limits bound the size and the height of the tree, and so the recursion of the parser and of every later pass.
+  void check_limits() {
+    if (error_) return;
+    const Token& last = tokens_.back();
+    if (last.kind == Token::Kind::symbol) {
+      if (last.text == "(" || last.text == "[") ++depth_;
+      if ((last.text == ")" || last.text == "]") && depth_ > 0) --depth_;
+      if (last.text == "-" || last.text == "*") ++operators_;
+    }
+    if (depth_ > limit_of(InputLimit::expression_depth))
+      error_ = {last.column, "the expression is nested deeper than " + std::to_string(depth_ - 1) + " levels"};
+    else if (operators_ > limit_of(InputLimit::expression_operators))
+      error_ = {last.column, limit_problem(InputLimit::expression_operators)};
+    else if (static_cast<std::int64_t>(at_) > limit_of(InputLimit::expression_length))
+      error_ = {last.column, limit_problem(InputLimit::expression_length)};
+  }
+
   void skip_space() {
     while (at_ < text_.size() && std::isspace(static_cast<unsigned char>(text_[at_])) != 0) ++at_;
   }
@@ -143,15 +165,20 @@ class Lexer {
 
   // `1/3` is a share, `2000/s` a rate.
   static Value quotient(std::int64_t numerator, std::int64_t denominator, std::string_view per) {
-    if (const UnitSuffix* unit = unit_named(per); unit != nullptr && unit->duration)
-      return Value::ratio(numerator * (1'000'000'000 / std::min<std::int64_t>(unit->factor, 1'000'000'000)),
-                          denominator * std::max<std::int64_t>(1, unit->factor / 1'000'000'000));
+    if (const UnitSuffix* unit = unit_named(per); unit != nullptr && unit->duration) {
+      const std::int64_t per_second = 1'000'000'000 / std::min<std::int64_t>(unit->factor, 1'000'000'000);
+      const std::int64_t seconds = std::max<std::int64_t>(1, unit->factor / 1'000'000'000);
+      const bool overflows = __builtin_mul_overflow(numerator, per_second, &numerator) ||
+                             __builtin_mul_overflow(denominator, seconds, &denominator);
+      return overflows ? Value::none() : Value::ratio(numerator, denominator);
+    }
     std::int64_t whole = 0;
     for (const char c : per) {
       if (!is_digit(c) || whole > 1'000'000'000) return Value::none();
       whole = whole * 10 + (c - '0');
     }
-    return whole == 0 ? Value::none() : Value::share(numerator, denominator * whole);
+    if (whole == 0 || __builtin_mul_overflow(denominator, whole, &denominator)) return Value::none();
+    return Value::share(numerator, denominator);
   }
 
   void finish_number(std::size_t from, std::int64_t numerator, std::int64_t denominator, const std::string& unit) {
@@ -202,6 +229,7 @@ class Lexer {
 
   const std::string& text_;
   std::size_t at_ = 0;
+  std::int64_t depth_ = 0, operators_ = 0;
   std::vector<Token> tokens_;
   std::optional<std::pair<std::size_t, std::string>> error_;
 };

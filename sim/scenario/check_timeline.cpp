@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/parts.hpp"
 
 namespace kafkasim::sim {
@@ -55,7 +56,7 @@ std::optional<DurationRange> instant(const Entry& entry, const std::optional<Dur
 
 /// All members that may ever join are built before the run, so their number must be known and stay small.
 void check_repeated_join(Context& context, const Entry& entry, const std::optional<Duration>& duration) {
-  constexpr std::int64_t kMostMembers = 1000;  // as for the members of one join
+  const std::int64_t most = limit_of(InputLimit::group_members);
   const When& when = entry.when;
   if (when.until == Duration{} && !duration) {
     context.error(entry.place, "'every' with 'join' needs an end: write 'every: ... until 60s', or a 'duration'");
@@ -64,10 +65,9 @@ void check_repeated_join(Context& context, const Entry& entry, const std::option
   const Duration end = when.until == Duration{} ? *duration : when.until;
   if (when.period <= Duration{} || end < when.from) return;  // told elsewhere
   const std::int64_t times = (end - when.from) / when.period + 1;
-  if (times > kMostMembers / std::max(1, entry.members))
-    context.error(entry.place, "this entry would add more than " + std::to_string(kMostMembers) +
-                                   " members (it happens " + std::to_string(times) +
-                                   " times); choose a longer 'every' or an earlier 'until'");
+  if (times > most / std::max(1, entry.members))
+    context.error(entry.place, "this entry would add more than " + std::to_string(most) + " members (it happens " +
+                                   std::to_string(times) + " times); choose a longer 'every' or an earlier 'until'");
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // Distributions: constants, named laws, samples from a file.
 #include <algorithm>
 #include <fstream>
-#include <sstream>
+#include <string>
 
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/model_text.hpp"
@@ -35,12 +35,13 @@ Read<DistributionSpec> read_empirical(std::string_view name, Quantity quantity, 
   const std::string path =
       folder.empty() || name.starts_with('/') ? std::string(name) : folder + "/" + std::string(name);
   std::ifstream file(path, std::ios::binary);
-  std::ostringstream text;
-  if (file) text << file.rdbuf();
-  if (!file || text.str().size() > kMaxFileBytes)
+  std::string text(kMaxFileBytes + 1, '\0');  // a larger file is not read to its end
+  file.read(text.data(), static_cast<std::streamsize>(text.size()));
+  text.resize(static_cast<std::size_t>(file.gcount()));
+  if (!file.is_open() || file.bad() || text.size() > kMaxFileBytes)
     return unreadable<DistributionSpec>("cannot read " + in_quotes(std::string_view{path}) +
                                         " (a file of at most 1 MiB beside the scenario)");
-  auto samples = read_samples(text.str(), quantity);
+  auto samples = read_samples(text, quantity);
   if (!samples.ok()) return unreadable<DistributionSpec>(path + ": " + samples.problem);
   DistributionSpec spec;
   spec.kind = DistributionSpec::Kind::empirical;

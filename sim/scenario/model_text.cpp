@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/tree.hpp"
 
 namespace kafkasim::sim {
@@ -16,8 +17,9 @@ std::string arguments_problem(std::string_view text, std::string_view form) {
 /// `N` of sequence(N), uniform(N), await(N), ...
 Read<std::int64_t> read_count(std::string_view text) {
   auto value = read_integer(text);
-  if (value.ok() && (value.value < 1 || value.value > 1'000'000'000))
-    return unreadable<std::int64_t>(in_quotes(text) + " is not a number from 1 to 1000000000");
+  const std::int64_t most = limit_of(InputLimit::keys);
+  if (value.ok() && (value.value < 1 || value.value > most))
+    return unreadable<std::int64_t>(in_quotes(text) + " is not a number from 1 to " + std::to_string(most));
   return value;
 }
 
@@ -95,8 +97,9 @@ Read<RateSpec> read_rate(std::string_view text) {
   if (name == "await") {
     spec.kind = Kind::await;
     const auto loops = arguments.size() == 1 ? read_count(arguments[0]) : unreadable<std::int64_t>("x");
-    if (!loops.ok() || loops.value > 10'000)
-      return unreadable<RateSpec>(arguments_problem(text, "await(4), at most 10000 loops"));
+    const std::int64_t most = limit_of(InputLimit::producer_loops);
+    if (!loops.ok() || loops.value > most)
+      return unreadable<RateSpec>(arguments_problem(text, "await(4), at most " + std::to_string(most) + " loops"));
     spec.loops = static_cast<int>(loops.value);
     return {spec, {}};
   }

@@ -110,6 +110,8 @@ std::string unit_hint(std::string_view number, std::string_view unit, std::span<
 /// "1min 30s", "00:01:30", "2s-3s": no single number with a unit, yet everybody knows what is meant. Empty: none of
 /// them.
 std::string compound_duration(std::string_view text) {
+  constexpr std::size_t kLongest = 40;  // bounds the recursion through read_duration()
+  if (text.size() > kLongest) return {};
   const auto seconds = [&](std::int64_t count) {
     return in_quotes(text) + ": a duration is one number with one unit; write " + std::to_string(count) + "s";
   };
@@ -121,6 +123,7 @@ std::string compound_duration(std::string_view text) {
       std::int64_t value = 0;
       for (const char c : part) value = value * 10 + (c - '0');
       sum = sum * 60 + value;
+      if (sum > 1'000'000'000'000) return {};
       if (part.size() == rest.size()) return seconds(sum);
       rest.remove_prefix(part.size() + 1);
     }

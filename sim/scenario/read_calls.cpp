@@ -91,13 +91,14 @@ std::optional<Section> settings_of(const Context& context, const Target& target,
 }
 
 /// `transactional`: one of the producers is.
-void check_settings(Context& context, const Node& map, Section section, bool transactional) {
+UserSettings check_settings(Context& context, const Node& map, Section section, bool transactional) {
+  UserSettings user;
   if (section == Section::broker) {
     BrokerConfig config;
-    read_config(context, &map, section, config);
+    user = read_config(context, &map, section, config);
   } else if (section == Section::producer) {
     ProducerConfig config;
-    const UserSettings user = read_config(context, &map, section, config);
+    user = read_config(context, &map, section, config);
     if (user.has("transactional.id"))
       context.error(user.place("transactional.id", map.place),
                     "'transactional.id' cannot change; a producer with another one is another producer");
@@ -107,8 +108,9 @@ void check_settings(Context& context, const Node& map, Section section, bool tra
       context.error(map.place, "a transactional.id needs the idempotent producer: the client refuses to start");
   } else {
     ConsumerConfig config;
-    read_config(context, &map, section, config);
+    user = read_config(context, &map, section, config);
   }
+  return user;
 }
 
 bool names_producer(const ActionReader& in) {
@@ -326,7 +328,8 @@ void start(ActionReader& in) {
   const bool transactional = std::any_of(targets.begin(), targets.end(), [&](const Target& target) {
     return context.transactional.contains(target.name.substr(0, target.name.find('/')));
   });
-  check_settings(in.context, *map, *whose, transactional);
+  in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] =
+      check_settings(in.context, *map, *whose, transactional);
   for (const Field& field : map->fields) {
     if (names_unmodelled(field.key)) continue;
     std::string text = field.value.text;

@@ -1,8 +1,11 @@
 #include <algorithm>
-#include <regex>
+#include <set>
 
+#include "sim/scenario/check_limits.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/parts.hpp"
+#include "sim/scenario/topic_pattern.hpp"
 
 namespace kafkasim::sim {
 
@@ -67,21 +70,21 @@ void match_topics(Context& context, const SectionReader& section, MemberSpec& me
     section.error("pattern", "a member subscribes to topics by name or by 'pattern', not both");
   if (member.pattern.empty()) return;
   member.topics.clear();
-  try {
-    auto how = std::regex::ECMAScript;
-#ifdef __GLIBCXX__
-    how |= std::regex_constants::__polynomial;  // no pattern takes for ever
-#endif
-    const std::regex pattern{member.pattern, how};
-    for (const auto& [topic, partitions] : context.topics)
-      if (std::regex_match(topic, pattern) && !(internal(topic) && member.config.exclude_internal_topics))
-        member.topics.push_back(topic);
-  } catch (const std::regex_error&) {  // what it says depends on the library
-    section.error("pattern", in_quotes(member.pattern) +
-                                 " is no regular expression: look for a bracket that is not closed, or a * + ? that "
-                                 "follows nothing");
+  const TopicPattern pattern{member.pattern};
+  const Place& place = node != nullptr ? node->place : section.place();
+  if (!pattern.problem().empty()) {
+    if (node != nullptr) section.error("pattern", pattern.problem());
+    member.pattern = "[";  // members inherit it: it is still invalid, and quick to reject
     return;
   }
+  constexpr std::int64_t kStepsPerElement = 10;  // of compiling
+  const std::int64_t allowed = context.usage.left(InputLimit::pattern_work);
+  std::int64_t budget = allowed - kStepsPerElement * pattern.size();
+  for (const auto& [topic, partitions] : context.topics)
+    if (pattern.matches(topic, budget) && !(internal(topic) && member.config.exclude_internal_topics))
+      member.topics.push_back(topic);
+  if (budget < 0) throw InputTooLarge{place, limit_problem(InputLimit::pattern_work)};
+  context.usage.add(InputLimit::pattern_work, allowed - budget, place);
   if (member.topics.empty() && node != nullptr)
     context.warning(node->place,
                     in_quotes(member.pattern) + " matches no topic of the scenario: the whole name counts");
@@ -117,23 +120,28 @@ void read_subscription(Context& context, const SectionReader& section, GroupSpec
 /// `members: 2`, or a map from number to what differs; the largest number is the size of the group.
 void read_members(Context& context, const SectionReader& section, GroupSpec& group) {
   const Field* field = section.field("members");
+  const std::int64_t most = limit_of(InputLimit::group_members);
   std::int64_t size = 1;
   const bool map = field != nullptr && field->value.is_map();
   if (map) {
     for (const Field& member : field->value.fields) {
       const auto number = read_integer(member.key);
-      if (number.ok() && number.value >= 1 && number.value <= 1000)
+      if (number.ok() && number.value >= 1 && number.value <= most)
         size = std::max(size, number.value);
       else
         context.error(member.place, "'" + member.key + "' is not the number of a member (1, 2, ...)");
     }
   } else if (const Node* text = section.text("members")) {
     const auto number = read_integer(text->text);
-    if (number.ok() && number.value >= 0 && number.value <= 1000)
+    if (number.ok() && number.value >= 0 && number.value <= most)
       size = number.value;
     else
-      context.error(text->place, "'members' is a number up to 1000, or a map from number to what differs");
+      context.error(text->place,
+                    "'members' is a number up to " + std::to_string(most) + ", or a map from number to what differs");
   }
+  const Place& place = field != nullptr ? field->place : group.place;
+  context.usage.add(InputLimit::members, size, place);
+  count_member_copies(context, group.prototype, size, place);
   for (int number = 1; number <= size; ++number) {
     MemberSpec member = group.prototype;
     member.number = number;
@@ -169,8 +177,10 @@ void note_used_groups(Scenario& scenario) {
 }
 
 void add_topics(GroupSpec& group, const MemberSpec& member) {
+  if (member.topics == group.topics) return;
+  std::set<std::string> known(group.topics.begin(), group.topics.end());
   for (const std::string& topic : member.topics)
-    if (std::find(group.topics.begin(), group.topics.end(), topic) == group.topics.end()) group.topics.push_back(topic);
+    if (known.insert(topic).second) group.topics.push_back(topic);
 }
 
 void read_member(Context& context, const SectionReader& section, MemberSpec& member) {
@@ -202,6 +212,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
                   "'process: manual' works through a poll's records before the next poll: write sync or async");
   check_record_work(section, member);
   subscribe_to_retries(member);
+  count_member_copies(context, member, 1, section.place());
 }
 
 void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& groups) {

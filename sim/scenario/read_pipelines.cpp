@@ -8,7 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/check_limits.hpp"
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/parts.hpp"
 
 namespace kafkasim::sim {
@@ -187,17 +189,18 @@ void add_instance(std::vector<ProducerSpec>& producers, const PipelineSpec& pipe
 
 /// Records that come back to the pipeline that has made them go round for ever.
 void warn_of_circles(Context& context, const std::vector<GroupSpec>& groups) {
-  std::multimap<std::string, const MemberSpec*> readers;  // by topic
+  std::multimap<std::string, const MemberSpec*> readers;  // by topic, one instance of each pipeline
+  std::set<std::string> listed;
   for (const GroupSpec& group : groups)
     for (const MemberSpec& member : group.members)
-      for (const std::string& topic : member.topics)
-        if (member.pipeline.on()) readers.emplace(topic, &member);
+      if (member.pipeline.on() && listed.insert(member.pipeline.name).second)
+        for (const std::string& topic : member.topics) readers.emplace(topic, &member);
   std::set<std::string> told;
   for (const GroupSpec& group : groups)
     for (const MemberSpec& member : group.members) {
       const bool by_itself =  // has been refused
           std::find(member.topics.begin(), member.topics.end(), member.pipeline.to) != member.topics.end();
-      if (!member.pipeline.on() || by_itself || told.contains(member.pipeline.name)) continue;
+      if (!member.pipeline.on() || by_itself || !told.insert(member.pipeline.name).second) continue;
       std::set<std::string> reached{member.pipeline.to};
       std::vector<std::string> next{member.pipeline.to};
       while (!next.empty()) {
@@ -244,6 +247,9 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     section.read("group", name);
     GroupSpec& group = group_of(context, section, name, member, scenario);
     add_topics(group, member);
+    context.usage.add(InputLimit::members, std::max(1, instances), field.place);
+    count_member_copies(context, member, std::max(1, instances), field.place);
+    count_producer_copies(context, sender, std::max(1, instances), field.place);
     const std::string id = sender.transactional_id;
     for (int number = 1; number <= std::max(1, instances); ++number) {
       const std::string suffix = std::to_string(number);
@@ -268,7 +274,9 @@ void add_joining_instances(Scenario& scenario) {
     for (const MemberSpec& member : group.members) number = std::max(number, member.number);
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)
-        for (int i = 0; entry.verb == Verb::join && target.name == group.name && i < entry.members; ++i) {
+        for (int i = 0;
+             entry.verb == Verb::join && target.name == group.name && i < joining_members(entry, scenario.duration);
+             ++i) {
           const PipelineSpec& pipeline = (entry.targets.size() == 1 ? entry.member : group.prototype).pipeline;
           ++number;
           if (pipeline.on()) add_instance(scenario.producers, pipeline, group.name + "/" + std::to_string(number));

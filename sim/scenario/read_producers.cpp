@@ -1,5 +1,7 @@
 #include <algorithm>
 
+#include "sim/scenario/check_limits.hpp"
+#include "sim/scenario/config_rules.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/parts.hpp"
@@ -146,9 +148,7 @@ void read_transaction(Context& context, const SectionReader& section, const User
 
 /// P-31: only defaults that clash are put right.
 void settle_delivery_timeout(Context& context, ProducerConfig& config, const UserSettings& user, const Place& place) {
-  const Duration sum = config.linger > kNever.time_since_epoch() - config.client.request_timeout
-                           ? kNever.time_since_epoch()
-                           : config.linger + config.client.request_timeout;
+  const Duration sum = least_delivery_timeout(config);
   if (config.delivery_timeout >= sum) return;
   if (user.has("delivery.timeout.ms"))
     context.error(user.place("delivery.timeout.ms", place),
@@ -238,6 +238,7 @@ void read_producers(Context& context, const Node* node, std::vector<ProducerSpec
     int instances = 0;
     section.read("instances", instances);
     read_producer(context, section, producer);
+    count_producer_copies(context, producer, std::max(1, instances), field.place);
     context.producers[field.key] = instances;
     if (instances > 1 && !producer.transactional_id.empty())
       context.warning(section.field("instances")->value.place, "all instances have the transactional.id " +

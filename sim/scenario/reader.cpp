@@ -4,10 +4,14 @@
 
 #include <algorithm>
 #include <fstream>
+#include <iterator>
 #include <map>
 #include <sstream>
 
+#include "sim/scenario/check_limits.hpp"
 #include "sim/scenario/config_files.hpp"
+#include "sim/scenario/config_rules.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/parts.hpp"
@@ -17,8 +21,6 @@
 namespace kafkasim::sim {
 
 namespace {
-
-constexpr std::size_t kMostVariants = 10'000;
 
 /// Top-level keys with one value each.
 void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
@@ -62,11 +64,14 @@ Scenario read_scenario(Context& context, const Node& root) {
   scenario.variant = context.variant;
   const SectionReader top(context, root, "", "");
   if (!root.is_map()) return scenario;
+  check_sizing_settings(root);
   read_head(context, top, scenario);
   read_cluster(context, top.map("cluster"), scenario.cluster);
   const Node* topics = top.map("topics");
   if (!top.wrote("queues") && !top.wrote("direct")) need_topics(context, top, topics);
+  if (topics != nullptr) require_within(InputLimit::topics, std::ssize(topics->fields), topics->place);
   read_topics(context, topics, scenario.cluster, scenario.topics);
+  check_internal_topics(context, scenario.cluster);
   read_queues(context, top.map("queues"), top.map("direct"), scenario.queues);
   count_partitions_of(scenario, "__consumer_offsets", &BrokerConfig::offsets_topic_num_partitions);
   count_partitions_of(scenario, "__transaction_state", &BrokerConfig::transaction_state_log_num_partitions);
@@ -81,6 +86,8 @@ Scenario read_scenario(Context& context, const Node& root) {
   read_pipelines(context, top.map("pipelines"), scenario);
   read_queue_clients(context, top.map("producers"), top.map("consumers"), scenario);
   read_timeline(context, entries, scenario.consumers, scenario.timeline);
+  count_joins_and_senders(context, scenario);
+  check_changed_settings(context, scenario);
   add_joining_instances(scenario);
   note_used_groups(scenario);
   check_queue_entries(context, scenario.timeline);
@@ -96,6 +103,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   warn_of_failing_keys(context, scenario);
   warn_of_missing_client_rack(context, scenario);
   add_senders(scenario);
+  count_scenario(context, root, scenario);
   return scenario;
 }
 
@@ -124,8 +132,7 @@ std::vector<const Field*> variants_of(Diagnostics& diagnostics, const Node& root
         "'variants' wants a map from name to settings, such as { acks-1: { producers.p.config: { acks: 1 } } }");
     return {nullptr};
   }
-  if (all->fields.size() > kMostVariants)
-    diagnostics.error(all->place, "more than " + std::to_string(kMostVariants) + " variants");
+  require_within(InputLimit::variants, std::ssize(all->fields), all->place);
   std::vector<const Field*> variants;
   for (const Field& field : all->fields) {
     if (!field.value.is_map())
@@ -148,6 +155,13 @@ class ExpectLines {
     }
   }
 
+  /// The YAML values that every variant gets.
+  std::int64_t common_values() const {
+    std::int64_t count = 0;
+    for (const std::size_t line : common_) count += count_yaml_values(items_[line]);
+    return count;
+  }
+
   void put_into(Node& root, const std::string& variant, bool first) const {
     if (items_.empty()) return;
     if (first) {
@@ -167,6 +181,50 @@ class ExpectLines {
   std::vector<std::size_t> common_;
   std::map<std::string, std::vector<std::size_t>> own_;  // by variant
 };
+
+/// Reads one scenario for each variant. Throws InputTooLarge.
+void read_variants(Diagnostics& diagnostics, const Node& base, const std::string& path, std::string_view text,
+                   const LoadOptions& options, Loaded& loaded) {
+  const std::vector<const Field*> variants = variants_of(diagnostics, base);
+  const bool several = variants.front() != nullptr;
+  static const std::vector<const Field*> kNoVariants;
+  Node common = base;  // to all variants: without their settings, which are many when they are
+  if (several) common.find("variants")->fields.resize(1);
+  const ExpectLines expect{common.find("expect")};
+  if (several) {
+    constexpr std::int64_t kValuesPerEntry = 20;  // an entry takes as much memory as so many values
+    const Node* timeline = common.find("timeline");
+    const std::int64_t entries = timeline == nullptr ? 0 : std::ssize(timeline->items);
+    const std::int64_t each = count_yaml_values(common) + expect.common_values() + kValuesPerEntry * entries;
+    require_within(InputLimit::variant_values, each * std::ssize(variants), base.find_field("variants")->place);
+  }
+  InputUsage usage;
+  std::vector<Node> trees;
+  for (const Field* variant : variants) {
+    Node root = common;
+    expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
+    if (variant != nullptr) apply_variant(diagnostics, root, *variant);
+    for (const std::string& setting : options.sets) apply_set(diagnostics, root, setting, folder_of(path));
+    Context context{.diagnostics = diagnostics,
+                    .folder = folder_of(path),
+                    .variants = several ? variants : kNoVariants,
+                    .variant = variant != nullptr ? variant->key : "",
+                    .first = variant == variants.front(),
+                    .usage = usage};
+    Scenario scenario = read_scenario(context, root);
+    usage = context.usage.for_next_variant();
+    scenario.file = path;
+    scenario.question = question_of(text);
+    if (options.seed) scenario.seed = *options.seed;
+    loaded.scenarios.push_back(std::move(scenario));
+    trees.push_back(std::move(root));
+  }
+  if (diagnostics.has_errors()) {
+    const std::vector<Diagnostic> findings = diagnostics.sorted();
+    for (const Node& tree : trees) loaded.faulty.add(tree, findings);
+  }
+  find_traits(loaded.scenarios, trees, variants);
+}
 
 }  // namespace
 
@@ -189,36 +247,11 @@ Loaded load_scenario(const std::string& path, std::string_view text, const LoadO
   if (malformed) loaded.faulty.add_all();
   if (base.kind == Node::Kind::nothing && !diagnostics.has_errors())
     diagnostics.error({path, 1, 1}, "the file is empty; a scenario needs a name and a topic");
-  if (base.kind != Node::Kind::nothing) {
-    const std::vector<const Field*> variants = variants_of(diagnostics, base);
-    const bool several = variants.front() != nullptr;
-    static const std::vector<const Field*> kNoVariants;
-    Node common = base;  // to all variants: without their settings, which are many when they are
-    if (several) common.find("variants")->fields.resize(1);
-    const ExpectLines expect{common.find("expect")};
-    std::vector<Node> trees;
-    for (const Field* variant : variants) {
-      Node root = common;
-      expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
-      if (variant != nullptr) apply_variant(diagnostics, root, *variant);
-      for (const std::string& setting : options.sets) apply_set(diagnostics, root, setting, folder_of(path));
-      Context context{.diagnostics = diagnostics,
-                      .folder = folder_of(path),
-                      .variants = several ? variants : kNoVariants,
-                      .variant = variant != nullptr ? variant->key : "",
-                      .first = variant == variants.front()};
-      Scenario scenario = read_scenario(context, root);
-      scenario.file = path;
-      scenario.question = question_of(text);
-      if (options.seed) scenario.seed = *options.seed;
-      loaded.scenarios.push_back(std::move(scenario));
-      trees.push_back(std::move(root));
-    }
-    if (diagnostics.has_errors()) {
-      const std::vector<Diagnostic> findings = diagnostics.sorted();
-      for (const Node& tree : trees) loaded.faulty.add(tree, findings);
-    }
-    find_traits(loaded.scenarios, trees, variants);
+  try {
+    if (base.kind != Node::Kind::nothing) read_variants(diagnostics, base, path, text, options, loaded);
+  } catch (const InputTooLarge& excess) {
+    diagnostics.error(excess.place, excess.message);
+    loaded.scenarios.clear();
   }
   loaded.diagnostics = diagnostics.sorted();
   if (has_errors(loaded.diagnostics)) loaded.drafts = std::exchange(loaded.scenarios, {});

@@ -1,7 +1,9 @@
 // The values of a section by their kinds.
 #include <algorithm>
+#include <iterator>
 
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/limits.hpp"
 #include "sim/scenario/section.hpp"
 
 namespace kafkasim::sim {
@@ -130,6 +132,7 @@ bool SectionReader::read(std::string_view key, DistributionSpec& out) const {
                             : known->kind == ValueKind::offset_distribution ? Quantity::offset
                                                                             : Quantity::duration;
   auto value = read_distribution(node->text, quantity, context_.folder);
+  context_.usage.add(InputLimit::samples, std::ssize(value.value.samples), node->place);
   if (!value.ok()) context_.error(node->place, value.problem);
   if (value.ok()) out = std::move(value.value);
   return value.ok();

@@ -1,9 +1,11 @@
 # Bad input. kafkasim_mutations reads damaged copies of scenarios; without --most it reads all of them, which takes
 # minutes. fuzz_read and fuzz_run are libFuzzer targets (preset `fuzz`, see tests/fuzz/run).
+# With --parsers it reads generated expressions and subscription patterns.
 kafkasim_executable(kafkasim_mutations)
-kafkasim_sources(kafkasim_mutations PCH world SOURCES attempt.cpp mutations.cpp)
+kafkasim_sources(kafkasim_mutations PCH world SOURCES attempt.cpp mutations.cpp parsers.cpp)
 add_test(NAME mutations COMMAND kafkasim_mutations --most 6000 ${PROJECT_SOURCE_DIR}/scenarios
                                 ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
+add_test(NAME parser_mutations COMMAND kafkasim_mutations --parsers --most 4000)
 
 if(KAFKASIM_FUZZ)
   kafkasim_executable(fuzz_read)

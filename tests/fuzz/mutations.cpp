@@ -4,6 +4,8 @@
 // the same ones, is begun to run (its first events; whole runs are the other tests').
 //   kafkasim_mutations [--most N] [--jobs N] FILE-OR-FOLDER...
 // --most: only so many of the mutants, evenly spread.
+//   kafkasim_mutations --parsers [--most N] [--seed N] [--jobs N]
+// tries N generated expressions and subscription patterns instead (parsers.hpp), under the same rules.
 #include <sys/mman.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -12,17 +14,20 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <csignal>
+#include <cstdint>
 #include <cstdio>
 #include <cstring>
 #include <exception>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <sstream>
 #include <string>
 #include <vector>
 
 #include "sim/report/ordered_work.hpp"
 #include "tests/fuzz/attempt.hpp"
+#include "tests/fuzz/parsers.hpp"
 
 namespace kafkasim::sim::fuzz {
 namespace {
@@ -98,7 +103,7 @@ struct Tally {
   std::int64_t tried = 0, refused = 0, taken = 0, begun = 0, failed = 0;
 };
 
-void attempt(const Mutant& mutant, const std::string& name, bool run, Tally& tally) {
+void attempt(const Mutant& mutant, const std::string& name, bool run, Tally& tally, std::uint64_t events = kEvents) {
   std::snprintf(current, sizeof current, "%s: %s", name.c_str(), mutant.what.c_str());
   second_from_now();
   ++tally.tried;
@@ -108,7 +113,7 @@ void attempt(const Mutant& mutant, const std::string& name, bool run, Tally& tal
     if (!taken || !run) return;
     second_from_now();
     ++tally.begun;
-    read_and_run(mutant.text, kEvents);
+    read_and_run(mutant.text, events);
   } catch (const std::exception& error) {
     ++tally.failed;
     if (tally.failed <= 20) std::printf("%s: %s\n", current, error.what());
@@ -153,19 +158,29 @@ void share(const std::vector<Source>& sources, std::size_t step, std::size_t job
     }
 }
 
-int run(const std::vector<std::string>& arguments, std::size_t most, std::size_t jobs) {
-  const std::vector<Source> sources = sources_of(arguments);
-  std::size_t all = 0;
-  for (const Source& source : sources) all += source.mutants();
-  // Not a multiple of 3: each kind of damage has its turn.
-  std::size_t step = most == 0 ? 1 : std::max<std::size_t>(1, (all + most - 1) / most);
-  if (step > 1 && step % 3 == 0) ++step;
+// The share of one process of the parser inputs. Expressions that compile are evaluated on a whole, very short run.
+void parser_share(std::uint64_t seed, std::size_t count, std::size_t job, std::size_t jobs, Tally& tally) {
+  constexpr std::uint64_t kWholeRun = 100'000;
+  watch();
+  for (std::size_t number = job; number < count; number += jobs) {
+    const ParserInput input = parser_input(seed, number);
+    attempt({input.scenario, input.text}, "input " + std::to_string(number), !input.pattern, tally, kWholeRun);
+    try {
+      if (input.pattern) compare_with_std_regex(input.text);
+    } catch (const std::exception& error) {
+      if (++tally.failed <= 20) std::printf("%s: %s\n", current, error.what());
+    }
+  }
+}
+
+// Runs `work` in `jobs` processes and prints the sum. `all` is the number of inputs that exist.
+int in_processes(std::size_t jobs, std::size_t all, const std::function<void(std::size_t, Tally&)>& work) {
   void* const memory = mmap(nullptr, jobs * sizeof(Tally), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) return 1;
   auto* const tallies = static_cast<Tally*>(memory);
   for (std::size_t job = 0; job < jobs; ++job)
     if (fork() == 0) {
-      share(sources, step, job, jobs, *new (tallies + job) Tally);
+      work(job, *new (tallies + job) Tally);
       std::fflush(stdout);
       _exit(0);
     }
@@ -182,6 +197,21 @@ int run(const std::vector<std::string>& arguments, std::size_t most, std::size_t
   return sum.tried > 0 && sum.failed == 0 && !crashed ? 0 : 1;
 }
 
+int run(const std::vector<std::string>& arguments, std::size_t most, std::size_t jobs) {
+  const std::vector<Source> sources = sources_of(arguments);
+  std::size_t all = 0;
+  for (const Source& source : sources) all += source.mutants();
+  // Not a multiple of 3: each kind of damage has its turn.
+  std::size_t step = most == 0 ? 1 : std::max<std::size_t>(1, (all + most - 1) / most);
+  if (step > 1 && step % 3 == 0) ++step;
+  return in_processes(jobs, all, [&](std::size_t job, Tally& tally) { share(sources, step, job, jobs, tally); });
+}
+
+int run_parsers(std::uint64_t seed, std::size_t most, std::size_t jobs) {
+  const std::size_t count = most == 0 ? 200'000 : most;
+  return in_processes(jobs, count, [&](std::size_t job, Tally& tally) { parser_share(seed, count, job, jobs, tally); });
+}
+
 }  // namespace
 }  // namespace kafkasim::sim::fuzz
 
@@ -189,9 +219,14 @@ int main(int argc, char** argv) {
   CLI::App app{"Damaged copies of scenarios: none may crash, throw or take more than a second."};
   std::vector<std::string> files;
   std::size_t most = 0, jobs = kafkasim::sim::all_cores();
-  app.add_option("files", files, "Scenario files, or folders of them")->required();
+  std::uint64_t seed = 1;
+  bool parsers = false;
+  app.add_option("files", files, "Scenario files, or folders of them");
+  app.add_flag("--parsers", parsers, "Try generated expressions and patterns instead of files; 200,000 without --most");
+  app.add_option("--seed", seed, "The random seed of --parsers");
   app.add_option("--most", most, "Try only so many, evenly spread; 0 = all");
   app.add_option("--jobs", jobs, "Processes")->check(CLI::Range(1, 1024));
   CLI11_PARSE(app, argc, argv);
+  if (parsers) return kafkasim::sim::fuzz::run_parsers(seed, most, jobs);
   return kafkasim::sim::fuzz::run(files, most, jobs);
 }
