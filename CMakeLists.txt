@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
-project(kafkasim VERSION 0.2.0 LANGUAGES CXX
+project(kafkasim VERSION 0.3.0 LANGUAGES CXX
         DESCRIPTION "Deterministic discrete-event simulator of an Apache Kafka cluster")
 
 option(KAFKASIM_WERROR "Enable compiler warnings and treat them as errors" OFF)

@@ -15,7 +15,7 @@ add_subdirectory(measure)
 add_subdirectory(fault)
 kafkasim_module(simulation HOT PCH world
   DEPENDS fault
-  SOURCES build_world.cpp catalogue_of.cpp keepers.cpp retire.cpp settled.cpp simulation.cpp world.cpp)
+  SOURCES build_world.cpp catalogue_of.cpp keepers.cpp retire.cpp settled.cpp simulation.cpp watchdog.cpp world.cpp)
 add_subdirectory(record)
 add_subdirectory(report)
 add_subdirectory(why)

@@ -1,4 +1,6 @@
 #include "sim/keepers.hpp"
+#include "core/protocol/broker_settings.hpp"
+#include "core/protocol/topic_settings.hpp"
 
 #include <algorithm>
 
@@ -77,12 +79,26 @@ Duration longest(const Scenario& scenario) {
   return all;
 }
 
+// Whether log.cleanup.policy includes compact on some broker at some time, other than through cluster.config.
+bool brokers_may_compact(const Scenario& scenario) {
+  for (const auto& [broker, config] : scenario.cluster.broker_configs)
+    if (config.log_compacts) return true;
+  for (const Entry& entry : scenario.timeline) {
+    if (entry.broker && with_settings(BrokerConfig{}, entry.set_on_brokers).log_compacts) return true;
+    for (const SettingText& one : entry.differing)
+      if (one.name == "log.cleanup.policy" && one.text.find("compact") != std::string::npos) return true;
+  }
+  return false;
+}
+
 // Calls visit(name, where that is said) for the topics of clients that are compacted at some time.
 template <class Visit>
 void each_compacted(const Scenario& scenario, Visit&& visit) {
+  const bool by_default = brokers_may_compact(scenario);
   const auto look = [&](const TopicSpec& topic, const Place& place) {
     const bool internal = topic.name == kOffsetsTopic || topic.name == kTransactionsTopic;
-    if (topic.config.compacts && !topic.name.empty() && !internal) visit(topic.name, place);
+    const bool inherits = by_default && (topic.config.own & own_bit("cleanup.policy")) == 0;
+    if ((topic.config.compacts || inherits) && !topic.name.empty() && !internal) visit(topic.name, place);
   };
   for (const TopicSpec& topic : scenario.topics) look(topic, topic.place);
   for (const Entry& entry : scenario.timeline)

@@ -1,5 +1,7 @@
 // Is anything left to do? What a settling run waits for, in words a person understands.
 #include <algorithm>
+#include <set>
+#include <string_view>
 
 #include "core/group/coordinator.hpp"
 #include "sim/verdict/positions.hpp"
@@ -49,6 +51,42 @@ struct Pending {
       if (const core::Producer* producer = host.producer();
           producer != nullptr && !producer->closed() && !producer->quiescent())
         found.push_back(host.name + " has records without an answer");
+    for (const ProducerDriver& driver : world.producers)
+      if (!driver.queue.empty() && driver.queue.front().again)
+        found.push_back(world.hosts[driver.host].name + " has records to resend");
+  }
+
+  // A fault that ends before the run must end, or a restart, will start this member again.
+  bool will_restart(const Host& host) const {
+    const Scenario& scenario = world.scenario();
+    const Instant bound = scenario.duration ? later(kStart + *scenario.duration, scenario.settle) : kNever;
+    for (std::size_t i = 0; i < scenario.timeline.size(); ++i) {
+      const Verb verb = scenario.timeline[i].verb;
+      const EntryState& state = world.timeline.entries[i];
+      if (verb == Verb::restart && state.starting)
+        for (std::size_t h = 0; h < std::min<std::size_t>(state.restarted, state.hosts.size()); ++h)
+          if (state.hosts[h] == host.index) return true;
+      if (verb != Verb::crash && verb != Verb::power_loss && verb != Verb::shutdown) continue;
+      for (const FaultOn& fault : state.in_force)
+        if (fault.host == host.index && fault.until >= world.now() && fault.until < bound) return true;
+    }
+    return false;
+  }
+
+  // A partition that a running member subscribes to and that no running member has. Its next owner may get records
+  // again that the last one had polled.
+  void unowned(const GroupSpec& spec, const std::vector<const ConsumerDriver*>& running) {
+    if (spec.used_by_timeline) return;  // the timeline may have changed the subscriptions
+    std::set<TopicPartition> owned;
+    std::set<std::string_view> topics;
+    for (const ConsumerDriver* driver : running) {
+      for (const TopicPartition tp : world.hosts[driver->host].consumer()->assignment()) owned.insert(tp);
+      if (!driver->member.manual) topics.insert(driver->member.topics.begin(), driver->member.topics.end());
+    }
+    for (const TopicPartition tp : partitions_read(view, spec))
+      if (!owned.contains(tp) && topics.contains(world.plan->names->topic(tp.topic)) &&
+          (position_of(view, spec.name, tp).known() || unread_of(view, spec.name, tp) > 0))
+        return found.push_back(world.plan->names->name(tp) + " has no owner in group " + spec.name);
   }
 
   // A member reads on while its partitions hold records it has not handed out, or has not worked through.
@@ -74,19 +112,25 @@ struct Pending {
     for (std::size_t g = 0; g < world.scenario().consumers.size(); ++g) {
       const GroupSpec& spec = world.scenario().consumers[g];
       bool any = false;
+      std::vector<const ConsumerDriver*> running;
       for (const ConsumerDriver& driver : world.consumers) {
         if (driver.group != g) continue;
         const Host& host = world.hosts[driver.host];
         const core::Consumer* consumer = host.consumer();
-        // Nobody said when it starts: somewhen in its first heartbeat interval.
-        if (host.state == ProcessState::starting && !driver.member.start && !driver.joins_later)
-          found.push_back(host.name + " is starting");
+        if (host.state == ProcessState::starting && !driver.joins_later)
+          found.push_back(host.name + (host.generation == 0 ? " is starting" : " is due to restart"));
+        else if (host.state != ProcessState::running && will_restart(host))
+          found.push_back(host.name + " is due to restart");
         if (consumer == nullptr || !host.up() || consumer->closed()) continue;
+        running.push_back(&driver);
         if (driver.member.manual) continue;  // it does nothing by itself
         any = true;
         member(host, *consumer);
       }
-      if (any && spec.assign.empty()) group(spec);
+      if (!any || !spec.assign.empty()) continue;
+      const std::size_t known = found.size();
+      group(spec);
+      if (found.size() == known) unowned(spec, running);
     }
   }
 

@@ -47,6 +47,7 @@ Simulation::Simulation(std::shared_ptr<const Scenario> scenario) : world_{build_
   // The state at time 0 is known, not only what the first event touches.
   world_.touched = domain::all;
   world_.recorder.observe(view());
+  patience_ = patience_of(world_);
   if (world_.scenario().duration)
     world_.scheduler.schedule(kStart + *world_.scenario().duration, kDurationOver, event_kind::end, 0);
 }
@@ -65,6 +66,7 @@ bool Simulation::step() {
     world_.phase = Phase::over;
     return false;
   }
+  watchdog_.watch(world_, event);
   if (world_.recorder.grows()) world_.recorder.observe_growth(world_);
   if (Scheduler::looks(event)) {
     on_entry(world_, entry_of(world_, event), event.target);
@@ -77,8 +79,7 @@ bool Simulation::step() {
     if ((world_.touched & world_.awaited) != 0 || world_.awaited == domain::all) observe_timeline(world_);
   }
   if (tidies_at(world_, events())) retire_verified(world_);
-  if (world_.phase == Phase::traffic && !world_.scenario().duration && world_.timeline.unfinished == 0 &&
-      !world_.timeline.over) {
+  if (world_.phase == Phase::traffic && !world_.scenario().duration && !world_.timeline.over && timeline_is_over()) {
     world_.timeline.over = true;
     const Instant end = end_of_traffic(world_);
     if (end > world_.now()) {
@@ -89,6 +90,14 @@ bool Simulation::step() {
     }
   }
   return true;
+}
+
+bool Simulation::timeline_is_over() const {
+  if (world_.timeline.unfinished == 0 || now() >= timeline_ends_by_) return true;
+  return now() >= patience_ &&
+         std::none_of(world_.timeline.entries.begin(), world_.timeline.entries.end(), [this](const EntryState& entry) {
+           return entry.status == EntryStatus::started && entry.deadline != kNever && entry.deadline >= now();
+         });
 }
 
 void Simulation::run() {
@@ -115,6 +124,7 @@ const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
   plan->scenario = std::move(scenario);
   world_.awaited = domain::all;
   world_.plan = std::move(plan);
+  patience_ = patience_of(world_);
   return *world_.plan;
 }
 
@@ -175,6 +185,7 @@ void Simulation::end_step(std::uint16_t step) {
     world_.scheduler.schedule(world_.now() + kLookEvery, kLook, event_kind::end, 0);
     world_.scheduler.schedule(world_.now() + world_.scenario().settle, kBound, event_kind::end, 0);
   } else if (world_.phase == Phase::settling) {
+    complete_restarts(world_);
     if (step == kBound || view().pending().empty())
       world_.phase = Phase::over;
     else

@@ -1,11 +1,13 @@
 // A run as a value: build it from a scenario, advance it one event at a time, copy it half way.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <string>
 
 #include "sim/observer.hpp"
 #include "sim/view.hpp"
+#include "sim/watchdog.hpp"
 #include "sim/world.hpp"
 
 namespace kafkasim::sim {
@@ -18,7 +20,8 @@ class Simulation {
   /// Before the first step: nobody will ask for parts of latency, unless a line of the scenario does.
   void leave_out_latency_parts();
 
-  /// Executes the next event. False, and nothing happens, when the run is over.
+  /// Executes the next event. False, and nothing happens, when the run is over. Throws RunStopped, after which the
+  /// run cannot go on.
   bool step();
   /// To the end.
   void run();
@@ -28,6 +31,9 @@ class Simulation {
   void strike(std::shared_ptr<const Scenario> scenario, std::size_t entry);
   /// The entry has not struck yet, and when it does is the same in both: what it does then is for `scenario` to say.
   void change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry);
+
+  /// A run without a duration stops waiting for its timeline at this instant, or earlier.
+  void end_timeline_by(Instant at) { timeline_ends_by_ = std::min(timeline_ends_by_, at); }
 
   bool over() const { return world_.phase == Phase::over; }
   Instant now() const { return world_.now(); }
@@ -45,7 +51,12 @@ class Simulation {
   void dispatch(const Event& event);
   void end_step(std::uint16_t step);
 
+  bool timeline_is_over() const;
+
   World world_;
+  Watchdog watchdog_;
+  Instant patience_ = kNever;  // see patience_of()
+  Instant timeline_ends_by_ = kNever;
 };
 
 }  // namespace kafkasim::sim

@@ -83,6 +83,7 @@ set(program $<TARGET_FILE:kafkasim>)
 set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
 add_test(NAME schema COMMAND ${KAFKASIM_PYTHON} ${here}/schema_check.py ${program} ${scenarios})
 add_test(NAME docs COMMAND ${KAFKASIM_PYTHON} ${here}/docs/refresh --check --program ${program})
+add_test(NAME chaos_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 1..40)
 add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --program ${program})
 add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} ${scenarios} --some)
 add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
@@ -99,7 +100,8 @@ add_test(NAME page_sources COMMAND ${here}/page/check)  # .ci/run calls it with 
 add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
 add_test(NAME mutants COMMAND ${KAFKASIM_PYTHON} ${here}/determinism mutants)
 add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
-set_tests_properties(page_sources answers mutants install_from_git PROPERTIES LABELS long)
+add_test(NAME lesson_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/lessons ${program})
+set_tests_properties(page_sources lesson_commands answers mutants install_from_git PROPERTIES LABELS long)
 
 set_tests_properties(page_sources pages live_pages install_from_git PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first

@@ -240,9 +240,10 @@ void Broker::settle_dirs(Turn& turn) {
 void Broker::settle(Turn& turn) {
   if (!replicas_.sound()) settle_dirs(turn);
   if (terminated_) return;
-  if (replicas_.has_touched() || !coordinators_.at_rest() || !verifier_.settled()) {
+  while (replicas_.has_touched() || !coordinators_.at_rest() || !verifier_.settled()) {
     settle_coordinators(turn);
-    if (!replicas_.sound()) settle_dirs(turn);  // a coordinator's own write may have found one broken
+    if (replicas_.sound()) break;
+    settle_dirs(turn);  // one of these writes failed; the coordinators that resign have requests to complete
     if (terminated_) return;
   }
   replicas_.alter_partition().set_epoch(life_cycle_.epoch());

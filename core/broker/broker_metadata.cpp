@@ -58,6 +58,8 @@ void Broker::follow_settings(Turn& turn) {
   const BrokerConfig next = image().settings_of(id_, file_);
   if (next == now || !may_resize(now, next)) return;
   replicas_.set(next, turn);
+  verifies_ = next.transaction_partition_verification_enable;
+  coordinators_.set_verification(verifies_);
   if (next.num_replica_fetchers != now.num_replica_fetchers) {
     FetcherTurn in = with_fetchers(turn);
     fetchers_.resize(next.num_replica_fetchers, life_cycle_.state() == BrokerLifecycle::State::pending_shutdown, in);

@@ -39,6 +39,8 @@ class CoordinatorHost {
   /// The offsets of a transaction, with what its coordinator said of them (KIP-890).
   void on_txn_offset_commit(RequestToken from, const TxnOffsetCommitRequest& request,
                             const ReplicaManager::Verified& verified, Turn& turn);
+  /// A new value of transaction.partition.verification.enable.
+  void set_verification(bool enabled) { verifies_ = enabled; }
   /// Markers for the groups' partitions; ReplicaManager::marker_written() hears of them.
   void write_markers(const std::vector<ReplicaManager::GroupMarker>& markers, Turn& turn);
   /// The partition of the offsets topic that the group belongs to.

@@ -90,7 +90,7 @@ FetcherThread& FetcherManager::thread_of(ChannelId channel) {
 }
 
 Duration FetcherManager::first_wait(const Key& key, Turn& turn) const {
-  if (!draw_phases_) return config_.replica_fetch_wait_max;
+  if (!draw_phases_ || config_.replica_fetch_wait_max == Duration::zero()) return config_.replica_fetch_wait_max;
   const auto span = static_cast<std::uint64_t>(nanoseconds(config_.replica_fetch_wait_max));
   const std::string thread = "fetcher " + std::to_string(key.second) + " of " + std::to_string(key.first.value());
   return Duration{static_cast<std::int64_t>(turn.choices.about(thread).below(Choice::timer_phase, span))};

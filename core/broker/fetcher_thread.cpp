@@ -89,7 +89,7 @@ void FetcherThread::on_timer(FetcherTurn& in) {
 void FetcherThread::run(FetcherTurn& in) {
   if (!build_fetch(in)) {
     state_ = State::asleep;
-    wake_at_ = later(in.turn.now, config_.replica_fetch_backoff);
+    wake_at_ = later(in.turn.now, std::max<Duration>(config_.replica_fetch_backoff, 1ms));  // 0 is allowed
     arm(in.turn);
     return;
   }

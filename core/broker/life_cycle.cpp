@@ -105,7 +105,7 @@ void BrokerLifecycle::act(ControllerChannel::Signal signal, Turn& turn) {
   if (signal == ControllerChannel::Signal::transmit) transmit(turn);
   if (signal == ControllerChannel::Signal::timed_out && state_ != State::stopped) {
     send_at_once_ = false;  // whatever happened meanwhile: after a failure it waits
-    schedule(config_.broker_heartbeat_interval, turn);
+    schedule(heartbeat_interval(), turn);
   }
 }
 
@@ -132,7 +132,7 @@ void BrokerLifecycle::schedule(Duration in, Turn& turn) {
 void BrokerLifecycle::on_registration_response(const BrokerRegistrationResponse& response, Turn& turn) {
   if (response.error != ErrorCode::NONE) {
     if (response.error == ErrorCode::DUPLICATE_BROKER_REGISTRATION) ++refusals_;
-    schedule(config_.broker_heartbeat_interval, turn);  // a fixed wait since 4.0 (R3.11)
+    schedule(heartbeat_interval(), turn);  // a fixed wait since 4.0 (R3.11)
     return;
   }
   epoch_ = response.broker_epoch;
@@ -143,11 +143,11 @@ void BrokerLifecycle::on_registration_response(const BrokerRegistrationResponse&
 void BrokerLifecycle::on_heartbeat_response(const BrokerHeartbeatResponse& response, Turn& turn) {
   if (response.error != ErrorCode::NONE) {
     send_at_once_ = false;
-    schedule(config_.broker_heartbeat_interval, turn);
+    schedule(heartbeat_interval(), turn);
     return;
   }
   INVARIANT(state_ != State::stopped, "a stopped broker hears no answer");
-  Duration next = config_.broker_heartbeat_interval;
+  Duration next = heartbeat_interval();
   switch (state_) {
     case State::starting:
       if (response.is_caught_up) enter(State::recovery, turn);

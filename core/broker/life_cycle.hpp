@@ -1,6 +1,7 @@
 // A broker's registration, heartbeats and controlled shutdown (R3.11-R3.14, R3.18).
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -54,7 +55,8 @@ class BrokerLifecycle {
   BrokerEpoch epoch() const { return epoch_; }
   /// Once unfenced, until the very end: Kafka opens its listeners then.
   bool serving() const { return state_ == State::running || state_ == State::pending_shutdown; }
-  Duration heartbeat_interval() const { return config_.broker_heartbeat_interval; }
+  /// At least 1 ms, so that time passes between heartbeats when broker.heartbeat.interval.ms is 0.
+  Duration heartbeat_interval() const { return std::max<Duration>(config_.broker_heartbeat_interval, 1ms); }
   /// Registrations refused with DUPLICATE_BROKER_REGISTRATION so far.
   std::int32_t refusals() const { return refusals_; }
 

@@ -46,10 +46,7 @@ void ReplicaManager::fail_dir(std::size_t dir, Turn& turn) {
     partitions_.erase(tp);
     went_offline_.push_back(tp);
   }
-  for (const TopicPartition tp : gone) {
-    recheck_produces(tp, turn);
-    recheck_fetches(tp, turn);
-  }
+  for (const TopicPartition tp : gone) recheck_all(tp, turn);
 }
 
 }  // namespace kafkasim::core

@@ -106,16 +106,18 @@ void ReplicaManager::recheck_all(TopicPartition tp, Turn& turn) {
 }
 
 void ReplicaManager::start(bool formed, Turn& turn) {
-  const auto first = [&](Duration period) {
-    if (!formed) return later(turn.now, period);
-    return later(turn.now, Duration{static_cast<std::int64_t>(turn.choices.below(
-                               Choice::timer_phase, static_cast<std::uint64_t>(nanoseconds(period))))});
+  // Kafka's scheduler runs a task whose period is 0 ms only once, at the start, when it has nothing to do.
+  const auto schedule = [&](TimerKey key, Duration period) {
+    if (period < 1ms) return;
+    const auto span = static_cast<std::uint64_t>(nanoseconds(period));
+    const Duration first =
+        formed ? Duration{static_cast<std::int64_t>(turn.choices.below(Choice::timer_phase, span))} : period;
+    turn.out.timer(key, later(turn.now, first));
   };
-  turn.out.timer(kIsrTimer, first(config_.replica_lag_time_max / 2));
-  turn.out.timer(kHighWatermarkTimer, first(config_.replica_high_watermark_checkpoint_interval));
-  if (config_.log_flush_offset_checkpoint_interval > Duration::zero())  // 0: once, when there is nothing to write
-    turn.out.timer(kRecoveryPointTimer, first(config_.log_flush_offset_checkpoint_interval));
-  turn.out.timer(kProducerExpiryTimer, first(config_.producer_id_expiration_check_interval));
+  schedule(kIsrTimer, config_.replica_lag_time_max / 2);
+  schedule(kHighWatermarkTimer, config_.replica_high_watermark_checkpoint_interval);
+  schedule(kRecoveryPointTimer, config_.log_flush_offset_checkpoint_interval);
+  schedule(kProducerExpiryTimer, config_.producer_id_expiration_check_interval);
   start_flusher(formed, turn);
   if (!formed) cleaner_.since = turn.now;
   if (!formed) arm_retention(false, turn);

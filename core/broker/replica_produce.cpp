@@ -50,11 +50,6 @@ void ReplicaManager::on_produce(RequestToken from, ProduceRequest&& request, Tur
     terms.guard = said.guard;
     produce.partitions.push_back(append_part(request.partitions[i], request.acks, terms, appended, turn));
   }
-  for (ParkedProduce::Part& part : produce.partitions) {  // a later part may have broken an earlier one's directory
-    if (part.done || find(part.partition) != nullptr) continue;
-    part.done = true;
-    part.error = ErrorCode::KAFKA_STORAGE_ERROR;
-  }
   if (request.acks == Acks::none) {
     const bool failed = std::any_of(produce.partitions.begin(), produce.partitions.end(),
                                     [](const auto& part) { return part.error != ErrorCode::NONE; });
@@ -70,6 +65,12 @@ void ReplicaManager::on_produce(RequestToken from, ProduceRequest&& request, Tur
 }
 
 void ReplicaManager::answer_or_park(ParkedProduce&& produce, Turn& turn) {
+  // A later part may have taken an earlier part's directory offline. The group coordinator completes its own markers.
+  for (ParkedProduce::Part& part : produce.partitions) {
+    if (part.done || !part.required_offset.known() || find(part.partition) != nullptr) continue;
+    part.done = true;
+    part.error = ErrorCode::KAFKA_STORAGE_ERROR;
+  }
   if (produce.complete())
     answer_produce(produce, turn);
   else

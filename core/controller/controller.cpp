@@ -23,6 +23,16 @@ constexpr std::size_t kMaxElections = 1000;
 /// The stale-broker check runs this often (R3.15).
 Duration session_check_period(const BrokerConfig& config) { return config.broker_session_timeout / 8; }
 
+/// When the records of a batch that begins `now` reach the brokers (R3.7).
+Instant batch_end(const BrokerConfig& config, Duration fsync, Instant now) {
+  return later(later(now, config.controller_append_linger), fsync);
+}
+
+/// The log may hold records that no broker may see yet.
+bool withholds(const BrokerConfig& config, Instant linger_end) {
+  return linger_end != kNever && config.controller_append_linger > Duration::zero();
+}
+
 }  // namespace
 
 Controller::Controller(NodeId id, const BrokerConfig& config, CataloguePtr catalogue, bool elr_enabled,
@@ -88,7 +98,7 @@ void Controller::on_connection_closed(std::uint32_t connection, Turn& turn) {
 }
 
 void Controller::on_timer(TimerKey key, Turn& turn) {
-  INVARIANT(active_, "only an active controller has timers");
+  if (!active_) return;  // the process is about to end
   if (key == kStaleBrokerCheck) return check_sessions(turn);
   if (key == kCommit) return finish_commit(turn);
   if (key == kLeaderBalance) return balance_leaders(turn);
@@ -103,6 +113,8 @@ void Controller::on_shutdown(Turn& turn) {
 }
 
 void Controller::append(Write&& write, Turn& turn) {
+  if (write.empty()) return;
+  if (linger_end_ == kNever) linger_end_ = batch_end(config_, commit_delay_, turn.now);
   for (PendingRecord& next : write) {
     if (const auto* registered = std::get_if<RegisterBrokerRecord>(&next.record))
       registry_.registered(registered->broker, registered->registration.fenced, log_.end());
@@ -114,26 +126,36 @@ void Controller::append(Write&& write, Turn& turn) {
 }
 
 void Controller::reply_when_committed(RequestToken to, Response&& response, Turn& turn) {
-  if (log_.end() == image().end)
+  if (linger_end_ == kNever)
     turn.out.reply(to, std::move(response));
   else
     replies_.push_back({log_.end(), to, std::move(response)});
 }
 
+/// One timer serves both the write and the end of the batch. A write that is in progress is awaited first.
 void Controller::begin_commit(Turn& turn) {
-  if (log_.begin_write()) turn.out.timer(kCommit, turn.now + commit_delay_);
+  if (log_.begin_write())
+    turn.out.timer(kCommit, later(turn.now, commit_delay_));
+  else if (!log_.writing() && linger_end_ != kNever)
+    turn.out.timer(kCommit, linger_end_);
 }
 
+/// R3.7. Each decision enters the log at its own time, as the timestamps in a real metadata log show. Brokers and
+/// clients learn of all decisions of a batch together, when its linger time and its fsync are over.
 void Controller::finish_commit(Turn& turn) {
-  INVARIANT(log_.writing(), "a write is under way");
-  log_.finish_write([&](const MetadataRecord& record, Clean clean) { note_commit(record, clean, turn); });
-  const auto waits = [&](const PendingReply& reply) { return reply.end > image().end; };
-  const auto first_waiting = std::find_if(replies_.begin(), replies_.end(), waits);
-  for (auto reply = replies_.begin(); reply != first_waiting; ++reply)
-    turn.out.reply(reply->to, std::move(reply->response));
-  replies_.erase(replies_.begin(), first_waiting);
-  for (const ParkedFetch& fetch : std::exchange(fetches_, {})) answer_fetch(fetch.from, fetch.offset, turn);
-  arm_fetch_timer(turn);
+  if (log_.writing())
+    log_.finish_write([&](const MetadataRecord& record, Clean clean) { note_commit(record, clean, turn); });
+  if (turn.now >= linger_end_) {
+    linger_end_ = kNever;
+    const auto waits = [&](const PendingReply& reply) { return reply.end > image().end; };
+    const auto first_waiting = std::find_if(replies_.begin(), replies_.end(), waits);
+    for (auto reply = replies_.begin(); reply != first_waiting; ++reply)
+      turn.out.reply(reply->to, std::move(reply->response));
+    replies_.erase(replies_.begin(), first_waiting);
+    for (const ParkedFetch& fetch : std::exchange(fetches_, {})) answer_fetch(fetch.from, fetch.offset, turn);
+    arm_fetch_timer(turn);
+    if (log_.end() > image().end) linger_end_ = batch_end(config_, commit_delay_, turn.now);
+  }
   begin_commit(turn);
 }
 
@@ -156,8 +178,21 @@ void Controller::note_commit(const MetadataRecord& record, Clean clean, Turn& tu
   }
 }
 
+/// R3.34: a commit answers parked fetches with records and the new high watermark at once (KIP-1166, 4.1).
+void Controller::on_metadata_fetch(RequestToken from, const MetadataFetchRequest& request, Turn& turn) {
+  const bool has_records = request.fetch_offset < image().end && !withholds(config_, linger_end_);
+  if (has_records || request.max_wait <= Duration::zero()) {
+    answer_fetch(from, request.fetch_offset, turn);
+    return;
+  }
+  INVARIANT(request.fetch_offset <= image().end, "no reader is ahead of the committed metadata log");
+  fetches_.push_back({from, request.fetch_offset, later(turn.now, request.max_wait)});
+  arm_fetch_timer(turn);
+}
+
 void Controller::answer_fetch(RequestToken to, std::int64_t offset, Turn& turn) const {
   MetadataFetchResponse response{.base_offset = offset, .records = {}, .snapshot = {}, .high_watermark = image().end};
+  if (withholds(config_, linger_end_)) return turn.out.reply(to, std::move(response));
   if (offset < log_.start()) {
     response.base_offset = image().end;
     response.snapshot = SharedValue<MetadataImage>{image()};

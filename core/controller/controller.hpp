@@ -22,15 +22,15 @@ namespace kafkasim::core {
 /// The single durable controller of the cluster. A copyable value; its host calls the entry points below.
 ///
 /// Every request is handled at once against the newest state, uncommitted records included; its reply waits until
-/// everything that state rests on is committed (R3.7, R3.8). Records written while an earlier write is on its way to
-/// the disk form the next write (group commit). Refusals by exception (STALE_BROKER_EPOCH,
-/// DUPLICATE_BROKER_REGISTRATION) do not wait.
+/// everything that state rests on is committed (R3.7, R3.8). The first record of a batch starts the linger time.
+/// The batch is written when that time is over and the previous write is durable. Refusals by exception
+/// (STALE_BROKER_EPOCH, DUPLICATE_BROKER_REGISTRATION) do not wait.
 class Controller {
  public:
   SPECIAL_MEMBERS(Controller);
 
   /// A controller that never ran: call form() before on_start(). `elr_enabled`: eligible.leader.replicas.version >= 1
-  /// (R3.28). `commit_delay` > 0: from append to commit.
+  /// (R3.28). `commit_delay` > 0: the time that the disk takes for one write.
   Controller(NodeId id, const BrokerConfig& config, CataloguePtr catalogue, bool elr_enabled, Duration commit_delay);
 
   /// A restarted controller: the committed log is what the disk kept; sessions of unfenced brokers start afresh at
@@ -52,6 +52,7 @@ class Controller {
   void on_connection_closed(std::uint32_t connection, Turn& turn);
   void on_timer(TimerKey key, Turn& turn);
   /// SIGTERM: Terminate at once. Uncommitted records are lost as in a crash; nobody was told of them.
+  /// Until the process is gone, it ignores its timers and closes each connection that brings a request.
   void on_shutdown(Turn& turn);
 
   // A controller opens no connections.
@@ -67,7 +68,8 @@ class Controller {
   bool active() const { return active_; }
   NodeId id() const { return id_; }
 
-  FIELDS(id_, config_, rules_, commit_delay_, active_, formed_, log_, sessions_, registry_, replies_, fetches_)
+  FIELDS(id_, config_, rules_, commit_delay_, active_, formed_, log_, linger_end_, sessions_, registry_, replies_,
+         fetches_)
   NOT_STATE(catalogue_)
   friend bool operator==(const Controller&, const Controller&) = default;
 
@@ -133,6 +135,7 @@ class Controller {
   bool active_ = false;
   bool formed_ = false;
   MetadataLog log_;
+  Instant linger_end_ = kNever;  // of the batch that is being collected; never: there is none
   SessionTracker sessions_;
   BrokerRegistry registry_;
   std::vector<PendingReply> replies_;  // by `end`

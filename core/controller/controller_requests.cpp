@@ -1,14 +1,13 @@
-// The controller's answers: registration, heartbeat, AlterPartition, producer id blocks, metadata fetch.
+// The controller's answers: registration, heartbeat, AlterPartition, producer id blocks.
 #include <utility>
 
-#include "core/base/invariant.hpp"
 #include "core/controller/alter_partition.hpp"
 #include "core/controller/controller.hpp"
 
 namespace kafkasim::core {
 
 void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
-  INVARIANT(active_, "only a running controller reads requests");
+  if (!active_) return turn.out.drop(from);  // the process is about to end
   if (const auto* registration = std::get_if<BrokerRegistrationRequest>(&request))
     on_registration(from, *registration, turn);
   else if (const auto* heartbeat = std::get_if<BrokerHeartbeatRequest>(&request))
@@ -122,17 +121,6 @@ void Controller::on_allocate_producer_ids(RequestToken from, const AllocateProdu
   write.push_back({ProducerIdsRecord{first + kProducerIdBlock}});
   append(std::move(write), turn);
   reply_when_committed(from, AllocateProducerIdsResponse{ErrorCode::NONE, first, kProducerIdBlock}, turn);
-}
-
-/// R3.34: a commit answers parked fetches with records and the new high watermark at once (KIP-1166, 4.1).
-void Controller::on_metadata_fetch(RequestToken from, const MetadataFetchRequest& request, Turn& turn) {
-  if (request.fetch_offset < image().end || request.max_wait <= Duration::zero()) {
-    answer_fetch(from, request.fetch_offset, turn);
-    return;
-  }
-  INVARIANT(request.fetch_offset == image().end, "no reader is ahead of the committed metadata log");
-  fetches_.push_back({from, request.fetch_offset, later(turn.now, request.max_wait)});
-  arm_fetch_timer(turn);
 }
 
 }  // namespace kafkasim::core

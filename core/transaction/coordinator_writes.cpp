@@ -162,6 +162,10 @@ bool TransactionCoordinator::on_marker(const MarkerOrder& order, TopicPartition 
       // Somebody newer has ended it there: this coordinator does not finish it.
       at.shard->endings.erase(order.transactional_id);
       return false;
+    case ErrorCode::MESSAGE_TOO_LARGE:
+    case ErrorCode::RECORD_LIST_TOO_LARGE:
+      // The topic's size limit is below the size of a marker. Kafka does not retry, so the transaction never completes.
+      return false;
     default:
       INVARIANT(retriable(error), "a marker is written, refused for now or overtaken");
       return true;

@@ -20,7 +20,7 @@ variants:                               # ids batching.r1000.l5.01, r1000.l0.01,
   r100-l0: { producers.load: { rate: 100/s, count: 300, config: { linger.ms: 0 } } }
 expect:
   - r1000-l5: batch_records(load, mode) == 6
-  - r1000-l5: batch_records(load, mean) between 5 and 6   # the mean is cut to a whole number
+  - r1000-l5: batch_records(load, mean) between 5.5 and 6.7
   - r1000-l5: batch_bytes(load, mode) == 715            # 61 + 6 x 109
   - r1000-l0: batch_records(load, mode) == 1
   - r1000-l0: batch_bytes(load, mode) == 170
@@ -28,8 +28,8 @@ expect:
   - r1000-p6-l5: batch_records(load, mode) == 6
   - r5000-l5: batch_records(load, mode) between 26 and 28    # 26 by the rule; recorded 27 and 28 on a busy machine
   - r100-l5: batch_records(load, mode) == 1               # the gap of 10 ms exceeds linger
-  - r100-l5: batch_records(load, mean) == 1
+  - r100-l5: batch_records(load, mean) between 1 and 1.2
   - r100-l0: batch_records(load, mode) == 1
-  - r100-l0: batch_records(load, mean) == 1
+  - r100-l0: batch_records(load, mean) between 1 and 1.05
   - failed(load) == 0
   # left out: r1000.l50.lz4 (51 records in a batch): compression is not modelled

@@ -49,8 +49,7 @@ expect:
   - lost(acksall) == 0
   - lost(plain) == 0
   - lost(keyed) == 0
-  - lost(acks1) <= 4                                               # of each change: what the old leader accepts after the new one has begun its epoch. They hear of it up to some
-                                                                   # 50 ms apart, a record comes every 25 ms: none, one (3 changes in 12 as recorded), seldom two
+  - lost(acks1) <= 2                                               # one per leader change: the old leader accepts writes for some ms after the new one has begun its epoch
   - errors(acks1, NOT_LEADER_OR_FOLLOWER) >= 2                     # that is how clients hear of a change
   - errors(acksall, NOT_LEADER_OR_FOLLOWER) >= 2
   - gap(acks1) < 0.5s

@@ -26,7 +26,7 @@ producers:                                           # several topics: in turn, 
   f: { topics: [u0, u1, ux, q0, q1, qx], start: manual, config: { acks: all } }
 timeline:
   - { send: a, records: 60 }
-  - { id: left3, shutdown: broker 3 }
+  - { id: left3, shutdown: broker 3 }                # the id marks the signal: the next entry starts only when the process has ended
   - wait: isr(q0-0) == [1, 2]
   - wait: fenced(broker 3)
   - expect:

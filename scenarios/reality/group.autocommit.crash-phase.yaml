@@ -10,6 +10,7 @@ topics:
   t: { partitions: 1 }
 producers:
   load: { topic: t, rate: 100/s, burst: 10 }
+# start: 0s, because the recorded members started together in one process
 consumers:                                     # a short session: the replacement gets the partition when the dead member's session ends
   old: { topics: [t], start: 0s, process.poll: 100ms, config: { session.timeout.ms: 6000, auto.offset.reset: earliest } }
   mid: { topics: [t], start: 0s, process.poll: 100ms, config: { session.timeout.ms: 6000, auto.offset.reset: earliest } }

@@ -12,6 +12,7 @@ topics:
   __consumer_offsets: { assignment: [[3, 1, 2], [3, 1, 2], [3, 1, 2], [3, 1, 2]] }                         # and coordinates
 producers:
   load: { topic: t, rate: 100/s, burst: 12, partition: round_robin, config: { acks: all } }
+# start: 0s, because the recorded members started together in one process
 consumers:
   m: { topics: [t], start: 0s, members: 3, process.poll: 100ms, config: { partition.assignment.strategy: range } }
 timeline:
@@ -28,7 +29,7 @@ expect:
   - elapsed(t0, generation(m) == 2) between 11.9s and 15.8s
   - elapsed(kill, leader(__consumer_offsets-1) != 3) between 6.95s and 10.2s
   - rebalance_pause(m, t-0) between 7.6s and 14.9s     # since the heartbeat 1 to 4.2 s after the sleep began
-  - generation(m) in [2, 3]                          # 3: the newcomer found the new coordinator last, as one in four does
+  - generation(m) in [2, 3]                          # 3: the new member found the coordinator last, as in 2 of 10 real groups
   - members(m) == 4                                    # no trace of the newcomer's first member id
   - callbacks(m/1, lost) == 0
   - callbacks(m/3, lost) == 0

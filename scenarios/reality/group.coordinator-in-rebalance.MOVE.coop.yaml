@@ -12,6 +12,7 @@ topics:
   __consumer_offsets: { assignment: [[3, 1, 2], [3, 1, 2], [3, 1, 2], [3, 1, 2]] }                         # and coordinates
 producers:
   load: { topic: t, rate: 100/s, burst: 12, partition: round_robin, config: { acks: all } }
+# start: 0s, because the recorded members started together in one process
 consumers:
   m: { topics: [t], start: 0s, members: 3, process.poll: 100ms, config: { partition.assignment.strategy: cooperative-sticky } }
 timeline:

@@ -10,6 +10,7 @@ topics:
   t: { partitions: 6 }
 producers:
   load: { topic: t, rate: 200/s, burst: 30, partition: round_robin }
+# start: 0s, because the recorded members started together in one process
 consumers:
   m: { topics: [t], start: 0s, members: 3, process.poll: 100ms, config: { partition.assignment.strategy: range, session.timeout.ms: 10000 } }
 timeline:
@@ -27,7 +28,7 @@ expect:
   - any:
       - rebalance_pause(m, t-0) between 6.4s and 7.4s              # 10 s - 3.03 s, a step of 0.1 s, 0.1 s of drift per beat
       - rebalance_pause(m, t-0) between 3.3s and 4.6s              # 10 s - 6.06 s: the beat at 3.03 s came before the newcomer
-      - rebalance_pause(m, t-0) between 5.8s and 6.1s              # it died before its second beat, at 12.04 s: the auto-commit at 11 s counts as one
+      - rebalance_pause(m, t-0) between 5.8s and 6.1s              # the auto-commit at 11 s counts as a heartbeat: six real members that committed were removed 9.2 to 10.0 s after the kill
   - generation(m) == 2
   - rebalances(m) == 1
   - reason(m, 2) == join

@@ -10,6 +10,7 @@ topics:
   t: { partitions: 6 }
 producers:
   load: { topic: t, rate: 200/s, burst: 30, partition: round_robin }
+# start: 0s, because the recorded members started together in one process
 consumers:
   m: { topics: [t], start: 0s, members: 3, process.poll: 100ms, config: { partition.assignment.strategy: cooperative-sticky, max.poll.interval.ms: 8000 } }
 timeline:
@@ -22,7 +23,7 @@ expect:
   - elapsed(stuck, generation(m) == 3) between 19.9s and 23.6s
   - elapsed(back, generation(m) == 4) between 3s and 3.6s          # one whole heartbeat interval
   - callbacks(m/2, lost) == 1
-  - generation(m) in [4, 5]                                      # 5: one was busy with records until others had begun round 2
+  - generation(m) in [4, 5]                                      # 5: a member was busy and missed the second round, as in 2 of 48 real groups
   - reason(m, 2) == leave
   - reason(m, 3) == join
   - reason(m, 4) == rejoin

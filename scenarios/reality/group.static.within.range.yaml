@@ -10,6 +10,7 @@ topics:
   t: { partitions: 6 }
 producers:
   load: { topic: t, rate: 200/s, burst: 30, partition: round_robin }
+# start: 0s, because the recorded members started together in one process
 consumers:
   m: { topics: [t], start: 0s, members: 4, static: true, process.poll: 100ms, config: { partition.assignment.strategy: range, session.timeout.ms: 10000 } }
 timeline:

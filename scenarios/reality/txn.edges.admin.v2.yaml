@@ -3,6 +3,7 @@ name: an administrator fences a producer, and aborts half a transaction of anoth
 about: |
   A fence aborts what is open and raises the epoch twice, so the application can only close. A marker written to one partition ends the transaction there and nowhere
   else: its coordinator does not hear of it, the application goes on, and what it sends later is committed.
+# The two administrator steps of the recording txn.edges.v2.
 cluster: { brokers: 3, controllers: 1, features: { transaction.version: 2 } }
 topics:
   t: { assignment: [[1, 2, 3]] }

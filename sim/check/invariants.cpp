@@ -29,9 +29,14 @@ std::size_t batch_with(const core::HeldBatches& batches, Offset offset) {
   return at < batches.size() && batches[at].base_offset <= offset ? at : batches.size();
 }
 
+// The replica that a note is about. Notes are read after the broker's step. Null: a later write of the same step has
+// taken the replica's log directory offline.
 const core::Partition* replica_of(const World& world, HostIndex who, TopicPartition tp) {
   const core::Broker* broker = world.hosts[who].broker();
-  return broker == nullptr ? nullptr : broker->partition(tp);
+  INVARIANT(broker != nullptr, "only a broker reports on replicas");
+  const core::Partition* replica = broker->partition(tp);
+  INVARIANT(replica != nullptr || broker->disk().offline(tp), "a broker reports on its own replicas");
+  return replica;
 }
 
 }  // namespace
@@ -103,8 +108,7 @@ void Invariants::on(const World& world, HostIndex who, const BecameLeader& note)
 void Invariants::on(const World& world, HostIndex who, const HighWatermarkMoved& note) {
   const TopicPartition tp = note.partition;
   const core::Partition* replica = replica_of(world, who, tp);
-  INVARIANT(replica != nullptr, "a broker speaks of its own replicas");
-  if (!replica->is_leader()) return;
+  if (replica == nullptr || !replica->is_leader()) return;
   const core::Log& log = replica->log();
   if (note.to > log.log_end()) breach(world, tp, "HighWatermark: it is above the log end");
   if (note.to < log.log_start()) breach(world, tp, "HighWatermark: it is below the log start");
@@ -150,7 +154,7 @@ void Invariants::on(const World& world, HostIndex, const PartitionChanged& note)
 void Invariants::on(const World& world, HostIndex who, const LogAppended& note) {
   const TopicPartition tp = note.partition;
   const core::Partition* replica = replica_of(world, who, tp);
-  INVARIANT(replica != nullptr, "a broker speaks of its own replicas");
+  if (replica == nullptr) return;
   if (replica->high_watermark() > replica->log().log_end()) breach(world, tp, "HighWatermark: it is above the log end");
   const View view{world};
   for (const BrokerId other : replica->replicas()) {

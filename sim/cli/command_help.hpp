@@ -40,7 +40,7 @@ inline constexpr std::string_view kProgramDescription =
 
 inline constexpr std::string_view kProgramStatuses =
     "0 success, 1 an expectation failed (see each command), 2 an error in the command line or the scenario, 3 a bug in "
-    "kafkasim (please report it), 130 interrupted.";
+    "kafkasim (please report it), 4 stopped by --max-events or --timeout, 130 interrupted.";
 
 /// In the order of `kafkasim --help`. A test runs the examples in this order, in one directory.
 std::span<const CommandText> command_texts();

@@ -14,9 +14,11 @@
 #include <new>
 
 #include "sim/cli/command_help.hpp"
+#include "sim/cli/interrupt.hpp"
 #include "sim/kernel/trace.hpp"
 #include "sim/report/version.hpp"
 #include "sim/scenario/diagnostics.hpp"
+#include "sim/scenario/number_text.hpp"
 #include "sim/scenario/option_table.hpp"
 #include "sim/text/number_text.hpp"
 
@@ -101,6 +103,8 @@ struct Arguments {
   std::string left, right;  // of compare
   std::string seeds;
   bool all_hits = false;
+  std::optional<std::uint64_t> max_events;
+  std::string timeout;
 };
 
 constexpr const char* kOneScenario = "A scenario file, the name of a lesson, or a result directory.";
@@ -127,6 +131,22 @@ void add_jobs(CLI::App& command, std::size_t& jobs) {
   add(command, "--jobs", "N", jobs, "The number of threads (default: all cores). It does not change the results.")
       ->check(check_number)
       ->check(CLI::Range(1, 1024));
+}
+
+// A number without a unit is in seconds.
+Read<Duration> read_timeout(const std::string& text) {
+  return read_duration(text.find_first_not_of("0123456789.") == std::string::npos ? text + "s" : text);
+}
+
+void add_limits(CLI::App& command, Arguments& arguments) {
+  add(command, "--max-events", "N", arguments.max_events, "Stop with exit status 4 if a run needs more than N events.")
+      ->check(check_number);
+  add(command, "--timeout", "TIME", arguments.timeout,
+      "Stop with exit status 4 after this real time, such as 30s or 5min.")
+      ->check([](const std::string& text) -> std::string {
+        const Read<Duration> time = read_timeout(text);
+        return time.ok() && time.value > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
+      });
 }
 
 void describe_run(CLI::App& run, Arguments& arguments) {
@@ -236,6 +256,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   command("report").add_flag("--what-if,--cures", arguments.report.cures, kWhatIf);
   command("compare").add_option("DIR1", arguments.left, kResultDirectory)->required();
   command("compare").add_option("DIR2", arguments.right, "Another result directory.")->required();
+  for (const char* name : {"run", "why", "state", "explore", "report", "drill"}) add_limits(command(name), arguments);
 }
 
 CommandHelp help_of(const CLI::App& command) {
@@ -268,6 +289,9 @@ void take_seeds(Arguments& arguments) {
 
 int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal) {
   take_seeds(arguments);
+  const CommandLimits limits{arguments.max_events, arguments.timeout.empty()
+                                                       ? std::nullopt
+                                                       : std::optional{read_timeout(arguments.timeout).value}};
   if (app.got_subcommand("run")) return run_command(arguments.run, terminal);
   if (app.got_subcommand("why")) return why_command(arguments.why, terminal);
   if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
@@ -283,6 +307,19 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("assign")) return assign_command(arguments.assign, terminal);
   terminal.out << schema();
   return exit_code::holds;
+}
+
+int tell_stop(const RunStopped& stopped, std::ostream& err) {
+  const StopReason reason = stopped.reason();
+  std::string text = reason == StopReason::interrupt     ? "interrupted"
+                     : reason == StopReason::timeout     ? "--timeout was reached"
+                     : reason == StopReason::no_progress ? "error"
+                                                         : "";
+  if (!text.empty() && *stopped.what() != '\0') text += reason == StopReason::interrupt ? "; " : ": ";
+  err << "kafkasim: " << printable(text + stopped.what()) << "\n";
+  return reason == StopReason::interrupt     ? exit_code::interrupted
+         : reason == StopReason::no_progress ? exit_code::usage
+                                             : exit_code::limit;
 }
 
 // CLI11 would say that a command is missing. Empty: the first word is a command or an option.
@@ -352,6 +389,8 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     return exit_code::holds;
   } catch (const CLI::ParseError& error) {
     return app.exit(error, out, err) == 0 ? exit_code::holds : exit_code::usage;
+  } catch (const RunStopped& stopped) {
+    return tell_stop(stopped, err);
   } catch (const OutputError& error) {
     err << "kafkasim: error: " << printable(error.what()) << "\n";
     return exit_code::usage;

@@ -19,6 +19,7 @@ inline constexpr int holds = 0;   // every expectation holds
 inline constexpr int fails = 1;   // one does not
 inline constexpr int usage = 2;   // a mistake on the command line, in a scenario, or with its files
 inline constexpr int broken = 3;  // an invariant of the simulator itself
+inline constexpr int limit = 4;   // --max-events or --timeout stopped it
 inline constexpr int interrupted = 130;
 }  // namespace exit_code
 

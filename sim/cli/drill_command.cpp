@@ -87,7 +87,7 @@ class Drill {
       goes_on = ask(*questions_[next - 1].scenario, questions_[next - 1].number);
     }
     terminal_.out << text_.summary(asked_, wrong_);
-    if (interrupted()) return exit_code::interrupted;
+    stop_if_interrupted();
     if (next > 1 && next <= all) terminal_.out << text_.to_copy(go_on(next), 0);
     return wrong_.empty() ? exit_code::holds : exit_code::fails;
   }

@@ -67,10 +67,7 @@ class Explorer {
       directory_.emplace(options_.out);
     }
     for (const ScenarioPtr& scenario : variants)
-      if (!explore_one(*scenario)) {
-        terminal_.err << "kafkasim: interrupted\n";
-        return exit_code::interrupted;
-      }
+      if (!explore_one(*scenario)) stop_if_interrupted();
     if (directory_) {
       directory_->claim(names_);
       directory_->publish();
@@ -110,9 +107,14 @@ class Explorer {
     file_ = {run.files.front(), texts.front(), run.sets, "", 0, false};
     std::vector<ScenarioPtr> variants = std::move(files.front());
     const std::vector<std::string> known = workers_of(variants);
+    for (const QueueGroupSpec& group : variants.front()->receivers)
+      if (group.name == options_.crash)
+        throw OutputError{"--crash " + options_.crash +
+                          ": the consumers of a queue cannot be explored; explore takes " +
+                          "a pipeline or a Kafka consumer group"};
     if (known.empty())
       throw OutputError{options_.file +
-                        ": has no 'pipelines' and no 'consumers', whose work a crash could repeat or lose"};
+                        ": has no pipeline and no Kafka consumer group whose work a crash could repeat or lose"};
     if (std::find(known.begin(), known.end(), options_.crash) == known.end())
       throw OutputError{"--crash " + options_.crash + ": there is no such pipeline or group" +
                         hint(options_.crash, known)};

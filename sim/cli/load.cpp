@@ -76,11 +76,12 @@ void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::st
   std::vector<std::string> names;
   for (const ScenarioPtr& scenario : variants) names.push_back(scenario->variant);
   for (const std::string& name : wanted)
-    if (name.empty() || std::ranges::find(names, name) == names.end())
+    if (name.empty() || std::find(names.begin(), names.end(), name) == names.end())
       throw OutputError{"there is no variant '" + name + "'" +
                         (names.front().empty() ? ": the scenario has none" : hint(name, names))};
-  std::erase_if(variants,
-                [&](const ScenarioPtr& one) { return std::ranges::find(wanted, one->variant) == wanted.end(); });
+  std::erase_if(variants, [&](const ScenarioPtr& one) {
+    return std::find(wanted.begin(), wanted.end(), one->variant) == wanted.end();
+  });
 }
 
 std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,

@@ -111,10 +111,7 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
     const JsonValue data = checked(file, directory);
     if (i == 0) title = data["scenario"].string(), seed = data["seed"].string();
     contents.runs.push_back({runs[i], read_file(file), tries ? cures_of(directory, runs[i], data, terminal) : ""});
-    if (interrupted()) {
-      terminal.err << "kafkasim: interrupted\n";
-      return exit_code::interrupted;
-    }
+    stop_if_interrupted();
   }
   add_sources(directory, seed, contents);
   if (live && contents.sources.empty())

@@ -64,9 +64,11 @@ class Runner {
       const bool whole =
           options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
                          : variants(files);
-      if (!whole) return stopped();
+      if (!whole) stop_if_interrupted();
       if (output_) tell(output_->publish(results_));
       if (page_) write_page(files.front().front(), texts);
+    } catch (const RunStopped& stopped) {
+      throw RunStopped{stopped.reason(), stopped.what() + what_is_kept(stopped)};
     } catch (const OutputError& error) {
       throw OutputError{output_ ? output_->in_place(error.what()) : error.what()};
     }
@@ -125,10 +127,13 @@ class Runner {
     return file + (scenario.variant.empty() ? "" : "." + scenario.variant);
   }
 
-  int stopped() {
-    tell("interrupted; " +
-         (output_ ? output_->publish_finished(results_) : "nothing was kept (--out DIR keeps the runs that are done)"));
-    return exit_code::interrupted;
+  std::string what_is_kept(const RunStopped& stopped) {
+    const WritingResults writing;
+    const std::string separator = *stopped.what() == '\0' ? "" : "\n  ";
+    if (output_) return separator + output_->publish_finished(results_);
+    return stopped.reason() == StopReason::interrupt
+               ? separator + "nothing was kept (--out DIR keeps the runs that are done)"
+               : "";
   }
 
   std::string what_next() const {
@@ -270,20 +275,28 @@ class Runner {
     };
     const ProgressLine line{progress_};
     bool whole = true;
-    if (watched_closely()) {
-      for (std::size_t i = 0; whole && i < all.size(); ++i) {
-        run_variant(all[i], i < pages, waiting, runs[i]);
-        whole = take(i);
+    const auto keep_unfinished_file = [&] {
+      share_stories(results);
+      keep(results);
+    };
+    try {
+      if (watched_closely()) {
+        for (std::size_t i = 0; whole && i < all.size(); ++i) {
+          run_variant(all[i], i < pages, waiting, runs[i]);
+          whole = take(i);
+        }
+      } else {
+        const auto go_on = [] { return !interrupted(); };
+        const auto work = [&](std::size_t i) { run_variant(all[i], i < pages, go_on, runs[i]); };
+        // Three variants on two cores end sooner side by side than when the third has one to itself.
+        const bool few = options_.jobs == 0 && all.size() < 2 * threads();
+        whole = run_ordered(all.size(), few ? all.size() : threads(), {work, take, waiting});
       }
-    } else {
-      const auto go_on = [] { return !interrupted(); };
-      const auto work = [&](std::size_t i) { run_variant(all[i], i < pages, go_on, runs[i]); };
-      // Three variants on two cores end sooner side by side than when the third has one to itself.
-      const bool few = options_.jobs == 0 && all.size() < 2 * threads();
-      whole = run_ordered(all.size(), few ? all.size() : threads(), {work, take, waiting});
+    } catch (const RunStopped&) {
+      keep_unfinished_file();
+      throw;
     }
-    share_stories(results);  // of a file that was not finished
-    keep(results);
+    keep_unfinished_file();
     return whole;
   }
 
@@ -356,9 +369,14 @@ class Runner {
       return !interrupted();
     };
     const ProgressLine line{progress_};
-    const bool whole = run_ordered(runs.size(), threads(), pieces);
-    keep(results);
-    return whole;
+    try {
+      const bool whole = run_ordered(runs.size(), threads(), pieces);
+      keep(results);
+      return whole;
+    } catch (const RunStopped&) {
+      keep(results);
+      throw;
+    }
   }
 
   void tell_seeds(const Scenario& scenario, std::vector<Result>& results) {

@@ -425,10 +425,7 @@ int why_command(const WhyOptions& options, const Terminal& terminal) {
     if (!asked) return exit_code::usage;
     Inquiry inquiry{options, std::move(*asked), terminal};
     const std::optional<Answer> answer = inquiry.answer();
-    if (interrupted()) {
-      terminal.err << "kafkasim: interrupted\n";
-      return exit_code::interrupted;
-    }
+    stop_if_interrupted();
     if (!answer)
       terminal.out << (options.json ? "{\n  \"harm\": null\n}\n" : inquiry.nothing() + "\n");
     else
@@ -454,9 +451,9 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
     terminal.out << beliefs_json(*beliefs);
     return exit_code::holds;
   }
-  terminal.out << scenario->name << " at " << clock_text(beliefs->at) << "  ("
+  terminal.out << printable_line(scenario->name) << " at " << clock_text(beliefs->at) << "  ("
                << (scenario->variant.empty() ? "" : scenario->variant + ", ") << "seed " << scenario->seed << ")\n"
-               << beliefs_text(*beliefs, static_cast<std::size_t>(terminal.columns));
+               << printable(beliefs_text(*beliefs, static_cast<std::size_t>(terminal.columns)));
   return exit_code::holds;
 }
 

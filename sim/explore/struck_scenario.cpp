@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/base/invariant.hpp"
+#include "sim/kernel/trace.hpp"
 #include "sim/scenario/config_files.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/overrides.hpp"
@@ -122,7 +122,10 @@ StruckScenario::StruckScenario(const ExploredFile& file) : path_{file.path}, eac
 
 std::shared_ptr<const Scenario> StruckScenario::read(const Node& root) const {
   Loaded loaded = load_scenario(path_, yaml_text(root));
-  INVARIANT(!loaded.scenarios.empty(), "a legal scenario stays one with another timeline");
+  for (const Diagnostic& finding : loaded.diagnostics)
+    if (finding.severity == Diagnostic::Severity::error)
+      throw OutputError{path_ + ": explore replaces the faults of the timeline by one crash, and the scenario is not " +
+                        "valid then: " + finding.message};
   loaded.scenarios.front().wakes_for_each_record = each_record_;
   return std::make_shared<const Scenario>(std::move(loaded.scenarios.front()));
 }

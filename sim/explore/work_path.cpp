@@ -156,19 +156,23 @@ class PathWatch : public EventObserver {
 class Parties {
  public:
   Parties(const View& view, const WorkRound& round, const PathWatch& watch) : view_{view} {
-    all_.push_back({round.member, view.host(round.sender).name, {}});
+    // A pipeline has the name of its producer. A member that writes dead letters keeps its own.
+    const bool pipeline = view.consumer_driver(round.member)->member.pipeline.on();
+    all_.push_back({round.member, view.host(pipeline ? round.sender : round.member).name, {}});
     for (const auto& [tp, range] : round.inputs) add(tp, "leads " + view.names().name(tp));
     for (const TopicPartition tp : watch.outputs()) add(tp, "leads " + view.names().name(tp));
     const GroupId group = watch.group();
-    if (const TopicId topic = view.names().offsets_topic; topic.known())
+    if (const TopicId topic = view.names().offsets_topic; exists(topic))
       add(coordinators(topic, view.names().group(group)), "coordinates " + std::string{view.names().group(group)});
     const TransactionalId id = watch.transactional_id();
-    if (const TopicId topic = view.names().transactions_topic; topic.known() && id.known())
+    if (const TopicId topic = view.names().transactions_topic; exists(topic) && id.known())
       add(coordinators(topic, view.names().transactional_id(id)), "coordinates its transactions");
   }
   std::vector<Party> take() { return std::move(all_); }
 
  private:
+  bool exists(TopicId topic) const { return topic.known() && view_.metadata().partition_count(topic) > 0; }
+
   TopicPartition coordinators(TopicId topic, std::string_view whose) const {
     return {topic, core::coordinator_partition(whose, view_.metadata().partition_count(topic))};
   }

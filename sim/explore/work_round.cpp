@@ -121,8 +121,12 @@ std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& sc
       instances.emplace_back(driver.host, driver.sender.value_or(driver.host), group.one_by_one());
   }
   std::vector<WorkRound> rounds;
-  while (rounds.size() < kEnough && simulation.step())
+  std::uint64_t traffic_events = 0;
+  while (rounds.size() < kEnough && simulation.step()) {
+    if (simulation.world().phase == Phase::traffic) traffic_events = simulation.events();
     for (InstanceWatch& one : instances) one.look(simulation.view(), simulation.events(), rounds);
+  }
+  std::erase_if(rounds, [&](const WorkRound& round) { return round.begins > traffic_events; });  // no fault fires then
   if (rounds.empty()) return std::nullopt;
   const auto first = rounds.begin() + (rounds.size() > 1 ? 1 : 0);
   return *std::max_element(first, rounds.end(),

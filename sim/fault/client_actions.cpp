@@ -81,7 +81,7 @@ bool slow(World& world, std::size_t entry) {
 }
 
 bool sleep(World& world, std::size_t entry) {
-  const Duration span = world.scenario().timeline[entry].lasts->low;
+  const Duration span = draw_instant(world, entry, *world.scenario().timeline[entry].lasts);
   each_member(world, entry, [&](ConsumerDriver& driver) { sleep_between_polls(world, driver, span); });
   return true;
 }

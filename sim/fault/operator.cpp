@@ -142,7 +142,7 @@ bool ask(World& world, std::size_t index, std::vector<Request> requests) {
       std::find_if(world.hosts.begin(), world.hosts.end(), [](const Host& host) { return host.role == Role::admin; });
   INVARIANT(tool != world.hosts.end(), "a scenario with operator's actions has the operator's tool");
   if (requests.empty()) return true;  // of a topic that is not there
-  world.timeline.entries[index].unanswered = static_cast<std::int64_t>(requests.size());
+  world.timeline.entries[index].unanswered += static_cast<std::int64_t>(requests.size());
   call_process(world, *tool, [&](auto& program, Turn& turn) {
     if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Admin>)
       for (Request& request : requests) program.call(static_cast<std::int32_t>(index), std::move(request), turn);

@@ -10,6 +10,8 @@
 namespace kafkasim::sim {
 namespace {
 
+bool restarts_while_settling(const Host& host) { return host.role == Role::consumer || host.role == Role::worker; }
+
 void schedule_restart(World& world, std::size_t entry, Duration after, std::uint16_t step) {
   schedule_entry(world, world.now() + after, entry, step);
 }
@@ -37,6 +39,19 @@ void stop_next(World& world, std::size_t index) {
   stop_one(world, index, state.hosts[state.restarted++]);
 }
 
+void start_the_stopped(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  for (std::size_t i = 0; i < state.stopping.size();) {
+    const auto [host, generation] = state.stopping[i];
+    if (world.hosts[host].generation == generation) {
+      ++i;
+      continue;
+    }
+    state.stopping.erase(state.stopping.begin() + static_cast<std::ptrdiff_t>(i));
+    start_after(world, index, host);
+  }
+}
+
 bool all_started(const World& world, const EntryState& state) {
   return std::all_of(state.hosts.begin(), state.hosts.end(),
                      [&](HostIndex host) { return world.hosts[host].state == ProcessState::running; });
@@ -60,7 +75,9 @@ bool strikes::restart(World& world, std::size_t index) {
 }
 
 void on_restart_step(World& world, std::size_t index, std::uint16_t step) {
-  if (world.phase != Phase::traffic) return;
+  if (world.phase != Phase::traffic &&
+      (step == entry_step::next || !restarts_while_settling(world.hosts[step - entry_step::start])))
+    return;
   if (step == entry_step::next) {
     stop_next(world, index);
   } else {
@@ -75,15 +92,7 @@ void observe_restart(World& world, std::size_t index) {
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
   if (!state.starting || state.hosts.empty()) return;
-  for (std::size_t i = 0; i < state.stopping.size();) {
-    const auto [host, generation] = state.stopping[i];
-    if (world.hosts[host].generation == generation) {
-      ++i;
-      continue;
-    }
-    state.stopping.erase(state.stopping.begin() + static_cast<std::ptrdiff_t>(i));
-    start_after(world, index, host);
-  }
+  start_the_stopped(world, index);
   if (!state.stopping.empty()) return;
   if (!entry.one_by_one) {
     if (!all_started(world, state)) return;
@@ -100,6 +109,16 @@ void observe_restart(World& world, std::size_t index) {
   }
   end_entry(world, index);
   finish(world, index);
+}
+
+void complete_restarts(World& world) {
+  for (const std::size_t index : world.plan->watchful) {
+    const EntryState& state = world.timeline.entries[index];
+    const bool consumers = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
+      return restarts_while_settling(world.hosts[process.first]);
+    });
+    if (world.scenario().timeline[index].verb == Verb::restart && consumers) start_the_stopped(world, index);
+  }
 }
 
 }  // namespace kafkasim::sim

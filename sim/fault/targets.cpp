@@ -83,8 +83,10 @@ struct Resolver {
 
   void coordinator(const Target& target) {
     const View view{world};
+    // The producer that writes a group's dead letters has the group's name too, but no transactional id.
     for (const ProducerSpec& producer : world.scenario().producers)
-      if (producer.name == target.name || producer.name.starts_with(target.name + "/"))
+      if (!producer.transactional_id.empty() &&
+          (producer.name == target.name || producer.name.starts_with(target.name + "/")))
         return coordinator(view.transactional_id(producer.transactional_id));
     const std::int32_t count = View{world}.metadata().partition_count(world.plan->names->offsets_topic);
     if (count == 0) return;
@@ -96,7 +98,7 @@ struct Resolver {
   void coordinator(TransactionalId id) {
     const Catalogue& names = *world.plan->names;
     const std::int32_t count = View{world}.metadata().partition_count(names.transactions_topic);
-    INVARIANT(count > 0, "transactional producers have a topic for their coordinators");
+    if (count == 0) return;  // the topic could not be created
     const std::int32_t number = core::coordinator_partition(names.transactional_id(id), count);
     if (const PartitionRegistration* at = View{world}.metadata().partition({names.transactions_topic, number}))
       add_node(at->leader);

@@ -272,6 +272,23 @@ Instant traffic_needs(const World& world, Instant end) {
 
 }  // namespace
 
+Instant patience_of(const World& world) {
+  Instant end = kStart;
+  bool conditions = false;
+  for (const Entry& entry : world.scenario().timeline) {
+    const bool waits = entry.when.kind == When::Kind::condition || entry.verb == Verb::restart;
+    conditions = conditions || waits;
+    for (const Duration span : {entry.when.at.high, entry.when.lasting, entry.when.from, entry.when.until,
+                                entry.lasts.value_or(DurationRange{}).high, entry.call.timeout,
+                                entry.verb == Verb::wait ? entry.within : Duration{},
+                                entry.wait_draw.value_or(DurationRange{}).high, waits ? Duration{1h} : Duration{}})
+      end = later(end, span);
+    for (std::size_t i = 0; entry.verb == Verb::restart && i < world.hosts.size(); ++i)
+      end = later(later(end, entry.down.high), entry.between.high);
+  }
+  return conditions ? end : kNever;
+}
+
 Instant end_of_traffic(const World& world) {
   const auto& entries = world.scenario().timeline;
   const Timeline& timeline = world.timeline;
@@ -329,6 +346,9 @@ void fail_entry(World& world, std::size_t index, std::string why) {
 void finish(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
   state.status = EntryStatus::done;
+  const Verb verb = world.scenario().timeline[index].verb;
+  const bool without_call = verb == Verb::shutdown || verb == Verb::start || verb == Verb::join || verb == Verb::leave;
+  if (without_call && state.got.empty() && !world.scenario().timeline[index].gets.empty()) state.got = "ok";
   if (in_passing(world.scenario().timeline[index])) return;
   if (!only_looks(world.scenario().timeline[index].verb)) {
     world.timeline.latest = index;

@@ -72,4 +72,10 @@ bool draws_instants(const std::vector<Entry>& timeline);
 /// A draw within the range, once per use.
 Duration draw_instant(World& world, std::size_t entry, const DurationRange& range);
 
+/// When a run without a duration stops waiting for conditions: after all times that the timeline names, plus an hour
+/// for each condition.
+Instant patience_of(const World& world);
+/// After the traffic, a restart stops no more processes, but it still starts the consumers that it has stopped.
+void complete_restarts(World& world);
+
 }  // namespace kafkasim::sim

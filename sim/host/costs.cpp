@@ -25,8 +25,13 @@ Duration HostCosts::serve(const Request& message, std::int64_t bytes, Choices& c
 }
 
 Duration HostCosts::handle(const Response& response, std::int64_t bytes, Choices& choices) const {
-  if (const auto* metadata = std::get_if<MetadataFetchResponse>(&response))
-    return metadata->records.empty() ? Duration{} : draw(publish, choices);
+  if (const auto* metadata = std::get_if<MetadataFetchResponse>(&response)) {
+    if (metadata->records.empty()) return {};
+    // The mean of two draws keeps the recorded range, but two brokers are rarely at opposite ends of it. No recorded
+    // leader change lost more than one record at 40 records/s.
+    const Duration first = draw(publish, choices);
+    return (first + draw(publish, choices)) / 2;
+  }
   Duration cost{};
   for (std::int64_t i = batches_in(response); i > 0; --i) cost += draw(append, choices);
   return cost + Duration{bytes * 1'000'000'000 / copy_bytes_per_second};

@@ -10,9 +10,9 @@
 
 namespace kafkasim::sim {
 
-/// Service times of brokers and controllers. Estimates, but for the publication of metadata: on a real cluster
-/// partitions led by others went on 33, 36, 38, 46, 47, 58, 68, 72 ms after a fencing (the commit and one fetch take
-/// some 3 ms of that).
+/// Service times of brokers and controllers. All are estimates except `publish`. On a real cluster, partitions resumed
+/// 33 to 72 ms after a fencing (mean 50 ms). The controller's linger time, its fsync and one fetch take 28 ms of that,
+/// which is the same for all brokers. Two brokers applied a record 1 to 36 ms apart (median 8 to 10 ms).
 struct HostCosts {
   struct Share {
     std::int64_t numerator;
@@ -20,11 +20,11 @@ struct HostCosts {
   };
   static constexpr Share kP99{99, 100};
 
-  Distribution network_thread = Distribution::constant(5'000);                   // per message, ns
-  Distribution request = Distribution::lognormal(50'000, kP99, 300'000);         // per request, io thread
-  Distribution append = Distribution::lognormal(20'000, kP99, 200'000);          // per batch written
-  Distribution publish = Distribution::lognormal(43'000'000, kP99, 90'000'000);  // metadata change applied
-  std::int64_t copy_bytes_per_second = 2'000'000'000;                            // memory copies, checksums
+  Distribution network_thread = Distribution::constant(5'000);            // per message, ns
+  Distribution request = Distribution::lognormal(50'000, kP99, 300'000);  // per request, io thread
+  Distribution append = Distribution::lognormal(20'000, kP99, 200'000);   // per batch written
+  Distribution publish = Distribution::uniform(5'000'000, 39'000'000);    // a broker applies a metadata change
+  std::int64_t copy_bytes_per_second = 2'000'000'000;                     // memory copies, checksums
 
   friend bool operator==(const HostCosts&, const HostCosts&) = default;
 

@@ -1,4 +1,6 @@
 // The process that a machine starts, at time 0 and later.
+#include <algorithm>
+
 #include "sim/host/life_cycle.hpp"
 #include "sim/host/settings.hpp"
 #include "sim/host/storage.hpp"
@@ -67,9 +69,8 @@ Program make_program(World& world, Host& host, bool formed) {
       return broker;
     }
     case Role::controller: {
-      // Appends are committed after the linger's usual wait (R3.7) and an fsync; one controller needs nobody else
-      // (R3.8).
-      const Duration commit = Duration{world.plan->fsync.quantile(1, 2)};
+      // A single controller commits a batch with one fsync (R3.8). Even the fastest disk takes some time for it.
+      const Duration commit = std::max(Duration{1}, Duration{world.plan->fsync.quantile(1, 2)});
       if (host.metadata) {
         core::DurableMetadata disk = std::move(*host.metadata);
         host.metadata.reset();

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/host/runtime.hpp"
+#include "sim/host/settings.hpp"
 #include "sim/host/storage.hpp"
 #include "sim/kernel/event_kind.hpp"
 
@@ -12,7 +13,7 @@ bool listens(const World& world, const Host& server, HostIndex from) {
   if (!server.up()) return false;
   if (const core::Broker* broker = server.broker())
     return world.hosts[from].role == Role::broker ? broker->accepts_brokers() : broker->accepts_clients();
-  return server.role == Role::controller;
+  return server.role == Role::controller && server.state == ProcessState::running;
 }
 
 bool server_end_alive(const World& world, const Connection& on) {
@@ -132,8 +133,7 @@ void try_read(World& world, ConnectionId id, Connection& on) {
     server_end_lost(world, id);
     return;
   }
-  const BrokerConfig& config = world.scenario().cluster.config;
-  if (server.queued >= config.queued_max_requests) {
+  if (server.queued >= broker_setting(world, server, "queued.max.requests", &BrokerConfig::queued_max_requests)) {
     if (std::find(server.waiting.begin(), server.waiting.end(), id) == server.waiting.end())
       server.waiting.push_back(id);
     return;
@@ -161,7 +161,8 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
                          turn);
     envelopes.drop(handle);  // before an answer takes its place
   });
-  while (!host.waiting.empty() && host.queued < world.scenario().cluster.config.queued_max_requests) {
+  while (!host.waiting.empty() &&
+         host.queued < broker_setting(world, host, "queued.max.requests", &BrokerConfig::queued_max_requests)) {
     const ConnectionId next = host.waiting.front();
     host.waiting.erase(host.waiting.begin());
     try_read(world, next);

@@ -242,9 +242,20 @@ QuantileTable QuantileTable::pareto(std::int64_t minimum, std::int64_t numerator
 std::vector<std::uint64_t> zipf_thresholds(std::int64_t values, std::int64_t numerator, std::int64_t denominator) {
   using Precise = boost::multiprecision::cpp_bin_float_50;
   const Precise exponent = Precise{numerator} / Precise{denominator};
-  std::vector<Precise> weights;
+  // pow() is slow, and only primes need it: the weight of a product is the product of the weights.
+  const auto count = static_cast<std::size_t>(values);
+  std::vector<Precise> weights(count, Precise{1});
+  std::vector<std::size_t> factor(count + 1, 0);
+  for (std::size_t k = 2; k <= count; ++k) {
+    if (factor[k] != 0) {
+      weights[k - 1] = weights[factor[k] - 1] * weights[k / factor[k] - 1];
+      continue;
+    }
+    weights[k - 1] = pow(Precise{static_cast<std::int64_t>(k)}, -exponent);
+    for (std::size_t multiple = 2 * k; multiple <= count; multiple += k) factor[multiple] = k;
+  }
   Precise total = 0;
-  for (std::int64_t k = 1; k <= values; ++k) weights.push_back(total += pow(Precise{k}, -exponent));
+  for (Precise& weight : weights) weight = total += weight;
   std::vector<std::uint64_t> thresholds;
   const Precise scale = ldexp(Precise{1}, 64);
   for (const Precise& weight : weights) {

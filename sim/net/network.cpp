@@ -29,17 +29,23 @@ std::int32_t segments(std::int64_t bytes) {
   return static_cast<std::int32_t>((bytes + kSegmentBytes - 1) / kSegmentBytes);
 }
 
+// 18 years. A longer transfer or draw is cut to this, so that sums of delays cannot overflow.
+constexpr std::int64_t kLongestDelay = std::int64_t{1} << 59;
+
 // bytes * 8 * 1e9 / bits per second, rounded up to a nanosecond; 0 bits: unlimited.
 Duration serialisation(std::int64_t bytes, std::int64_t bits) {
-  // A message is far below the 1.1 GB that would overflow.
-  INVARIANT(bytes < 1'000'000'000, "a message fits into the arithmetic");
+  if (bytes >= 1'000'000'000 && bits != 0) [[unlikely]] {  // the product below would overflow
+    __extension__ using Bits = __int128;
+    const Bits nanos = (Bits{bytes} * 8'000'000'000 + bits - 1) / bits;
+    return Duration{static_cast<std::int64_t>(std::min<Bits>(nanos, kLongestDelay))};
+  }
   return bits == 0 ? Duration{} : Duration{(bytes * 8'000'000'000 + bits - 1) / bits};
 }
 
 // Both draw from one stream: in an order that is not the compiler's to choose.
 inline Duration delay(const Distribution& latency, const Distribution& jitter, Choices& choices) {
-  const std::int64_t first = jitter.draw(choices, Choice::network_delay);
-  return Duration{first + latency.draw(choices, Choice::network_delay)};
+  const std::int64_t first = std::min(jitter.draw(choices, Choice::network_delay), kLongestDelay);
+  return Duration{first + std::min(latency.draw(choices, Choice::network_delay), kLongestDelay)};
 }
 
 bool is_reset(Envelope::Kind kind) { return kind == Envelope::Kind::reset || kind == Envelope::Kind::refuse; }

@@ -8,6 +8,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/scenario/utf8.hpp"
+#include "sim/text/csv.hpp"
 #include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
@@ -42,6 +43,7 @@ Csv parse_csv(std::string_view text) {
   std::vector<std::string> row(1);
   bool quoted = false;
   const auto end_row = [&] {
+    for (std::string& field : row) field = csv_text(std::move(field));
     if (row.size() > 1 || !row.front().empty()) (csv.names.empty() ? csv.names : csv.rows.emplace_back()) = row;
     row.assign(1, "");
   };

@@ -8,6 +8,8 @@
 #include <thread>
 #include <vector>
 
+#include "sim/kernel/run_limits.hpp"
+
 namespace kafkasim::sim {
 namespace {
 
@@ -84,8 +86,11 @@ class Threads {
 
 bool run_ordered(std::size_t count, std::size_t jobs, const OrderedWork& pieces) {
   Bench bench{pieces, count};
-  const Threads threads{bench, std::min(count, std::max<std::size_t>(1, jobs))};
-  return bench.collect();
+  if (const Threads threads{bench, std::min(count, std::max<std::size_t>(1, jobs))}; bench.collect()) return true;
+  if (run_limits.requested == StopReason::timeout)  // a stopped run knows what was pending
+    for (const std::exception_ptr& error : bench.errors)
+      if (error) std::rethrow_exception(error);
+  return false;
 }
 
 std::size_t all_cores() { return std::max(1U, std::thread::hardware_concurrency()); }

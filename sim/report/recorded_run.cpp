@@ -15,6 +15,7 @@
 #include "sim/report/story_parts.hpp"
 #include "sim/report/trace_log.hpp"
 #include "sim/simulation.hpp"
+#include "sim/text/csv.hpp"
 #include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
@@ -41,7 +42,7 @@ std::string split_csv(const View& view) {
   for (const auto& [host, producer] : view.splits().producers())
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       const LatencyHistogram& part = producer.parts[i];
-      text += view.history().host_name(host) + "," + std::string{name(static_cast<LatencyPart>(i))} + "," +
+      text += csv_field(view.history().host_name(host)) + "," + std::string{name(static_cast<LatencyPart>(i))} + "," +
               std::to_string(part.count());
       for (const Duration value : {part.mean(), part.percentile(50, 100), part.percentile(99, 100), part.max()})
         text += "," + millis_text(value);
@@ -57,9 +58,9 @@ std::string pauses_csv(const View& view) {
   text += "\n";
   for (const auto& [group, history] : view.history().groups())
     for (const PauseSplit& split : pause_splits(history, view.now())) {
-      text += group + "," + view.names().name(split.partition) + "," +
-              (split.member ? view.history().host_name(*split.member) : "") + "," + seconds_text(split.begin - kStart) +
-              "," + seconds_text(split.end - kStart);
+      text += csv_field(group) + "," + csv_field(view.names().name(split.partition)) + "," +
+              csv_field(split.member ? view.history().host_name(*split.member) : "") + "," +
+              seconds_text(split.begin - kStart) + "," + seconds_text(split.end - kStart);
       for (const Duration part : split.parts) text += "," + seconds_text(part);
       text += "\n";
     }

@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "core/base/invariant.hpp"
+#include "sim/kernel/run_limits.hpp"
 #include "sim/kernel/trace.hpp"
 #include "sim/report/artefacts.hpp"
 
@@ -210,6 +211,7 @@ FileList ResultDirectory::staged() const {
 
 void ResultDirectory::put_in_place(bool replace) {
   const Lock lock{directory_};
+  const WritingResults writing;
   const FileList old = listed();
   FileList next = staged();
   try {

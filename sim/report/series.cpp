@@ -6,6 +6,7 @@
 #include "sim/record/serving.hpp"
 #include "sim/report/story.hpp"
 #include "sim/scenario/verbs.hpp"
+#include "sim/text/csv.hpp"
 #include "sim/text/number_text.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
@@ -50,16 +51,6 @@ Duration sampling_interval(Duration length) {
       if (unit * factor >= wanted) return Duration{unit * factor};
     unit *= 10;
   }
-}
-
-std::string csv_field(std::string_view text) {
-  if (text.find_first_of(",\"\n") == std::string_view::npos) return std::string{text};
-  std::string quoted = "\"";
-  for (const char c : text) {
-    if (c == '"') quoted += '"';
-    quoted += c;
-  }
-  return quoted + '"';
 }
 
 SeriesRecorder::SeriesRecorder(const World& world)

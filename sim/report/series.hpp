@@ -19,9 +19,6 @@ class View;
 /// least.
 Duration sampling_interval(Duration length);
 
-/// A field of a CSV file, quoted where that is needed.
-std::string csv_field(std::string_view text);
-
 /// Samples just before the first event behind each instant. A row at t speaks of (t - interval, t].
 class SeriesRecorder : public EventObserver {
  public:

@@ -25,7 +25,7 @@ bool is_metric_of(const ShownValue& shown, std::initializer_list<std::string_vie
   if (!line || line->scope.kind != TimeScope::Kind::plain) return false;
   const Expression& left = line->comparison.left;
   const Expression& call = left.kind == Expression::Kind::function && left.text == "max" ? left.children.front() : left;
-  return call.kind == Expression::Kind::name && std::ranges::find(metrics, call.text) != metrics.end() &&
+  return call.kind == Expression::Kind::name && std::find(metrics.begin(), metrics.end(), call.text) != metrics.end() &&
          (call.arguments.empty() || call.arguments.front().words == std::vector{client});
 }
 
@@ -50,7 +50,8 @@ std::optional<std::size_t> shown_as(const std::vector<Result>& variants,
       return i < result.shown.size() && result.shown[i].measured.is_number() &&
              result.shown[i].measured.number == value;
     };
-    if (std::ranges::equal(variants, values, has_value) && is_metric_of(variants.front().shown[i], metrics, client))
+    if (std::equal(variants.begin(), variants.end(), values.begin(), has_value) &&
+        is_metric_of(variants.front().shown[i], metrics, client))
       return i;
   }
   return std::nullopt;

@@ -40,7 +40,8 @@ constexpr Option kClientsRows[] = {
      "100/s..900/s", "100/s or 100/s..900/s"},
     {"producers/*/on.failure", K::words, "ignore",
      "What the application does when the producer reports that a record has failed. `ignore` continues with the next "
-     "record. `resend` passes the record to `send()` again, which can duplicate it. `stop` sends no more records. A "
+     "record. `resend` passes the record to `send()` again, which can duplicate it. It waits 100 ms first if `send()` "
+     "failed at once, and it does not resend a record that is too large or invalid. `stop` sends no more records. A "
      "transactional producer cannot use `resend`.", "resend", "ignore resend stop"},
     {"producers/*/burst", K::count, "1",
      "The number of records that the application sends at once. The bursts are spaced so that the average rate is "
@@ -123,8 +124,7 @@ constexpr Option kClientsRows[] = {
      "The time that the application needs to process one record. With `manual` the member has no poll loop and polls "
      "only at `poll` entries in the timeline.", "2ms"},
     {"consumers/*/process.poll", K::duration_distribution, "0s",
-     "Additional processing time for each `poll()` that returns records, such as one database write per batch. Do "
-     "not combine it with `commit: sync.record`, which adds it to every record.", "20ms"},
+     "Additional processing time for each `poll()` that returns records, such as one database write per batch.", "20ms"},
     {"consumers/*/poll.every", K::duration, "0s",
      "The minimum time from the start of one `poll()` to the start of the next.", "1s"},
     {"consumers/*/commit", K::words, "auto",
@@ -149,7 +149,8 @@ constexpr Option kClientsRows[] = {
      "Records fail only between these two times of the run, for example during a database outage. This range is an "
      "interval, not a random value.", "10s..40s"},
     {"consumers/*/on.failure/fail.times", K::count, "",
-     "A record fails this many times and then succeeds. Without this key, it fails at every attempt.", "2", "", 1},
+     "A record fails this many times and then succeeds. Without this key, it fails at every attempt. The member keeps "
+     "the count in memory, so it starts again after a crash or a redelivery.", "2", "", 1},
     {"consumers/*/on.failure/then", K::free_form, "retry",
      "What the application does with a failed record after its `retries`. `retry` retries it forever and blocks the "
      "records behind it. `skip` drops it. `crash` kills the process. `close` ends the poll loop and closes the "
@@ -161,7 +162,8 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/on.failure/retries", K::count, "",
      "The number of blocking retries before `then` applies. It needs a `then` other than `retry`.",
      "3", "", 1, kMillion},
-    {"consumers/*/on.failure/backoff", K::duration, "1s", "The wait before each blocking retry.", "200ms"},
+    {"consumers/*/on.failure/backoff", K::duration, "1s", 
+     "The wait before each blocking retry. After 100 failures of one record, it is at least 1 ms.", "200ms"},
     {"consumers/*/on.failure/backoff.max", K::duration, "",
      "Enables exponential backoff: the wait doubles after each failure, up to this limit.", "30s"},
     {"consumers/*/on.failure/keep.polling", K::boolean, "false",

@@ -26,7 +26,8 @@ constexpr Option kQueuesRows[] = {
      "and by a lost consumer count, returns by `nack` do not. -1 means no limit.", "5", "", -1, 1'000'000},
     {"queues/*/fifo", K::boolean, "false",
      "For `sqs`. Makes it a FIFO queue, which keeps the order of the messages with the same key (the message group). "
-     "It also drops a duplicate of a message that was sent in the last 5 minutes.", "true"},
+     "It also drops a duplicate of a message that was sent in the last 5 minutes. Sends above 300 a second are "
+     "throttled and fail. Messages without a key form one message group.", "true"},
     {"queues/*/visibility.timeout", K::duration, "30s",
      "For `sqs`. How long a received message stays hidden. If the consumer has not deleted it by then, it is "
      "redelivered.", "2min", "", 0, kDays / 2},

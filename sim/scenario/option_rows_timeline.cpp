@@ -13,8 +13,7 @@ constexpr std::string_view kCommon = "common";
 constexpr std::string_view kForStop =
     "Starts the process again after this time. A broker or the controller then needs the time `cluster.host.start` "
     "to come up. Without `for`, the process stays down.";
-constexpr std::string_view kNoResult =
-    "Do not use this key. The verb has no result, so every value makes the run fail.";
+constexpr std::string_view kNoResult = "The result that the entry must have. It is `ok` when the entry completes.";
 constexpr std::string_view kNewConfig =
     "Kafka settings to change at this start. They also apply to later starts. The targets must be of one kind: "
     "brokers and the controller, producers, or consumers. A producer's `transactional.id` cannot change.";
@@ -26,8 +25,7 @@ constexpr std::string_view kDirection =
 constexpr std::string_view kSenders = "Affects only messages that these machines send.";
 constexpr std::string_view kReceivers = "Affects only messages that are sent to these machines.";
 constexpr std::string_view kDir =
-    "The log directory: its number, starting at 1, or a partition that it holds. Leave the key out to affect all "
-    "directories.";
+    "The log directory: its number, starting at 1, a partition that it holds, or `all`.";
 constexpr std::string_view kForDisk =
     "Repairs the disk after this time. An offline directory stays offline until the broker restarts, and a halted "
     "broker needs a `start`.";
@@ -47,8 +45,8 @@ constexpr Option kTimelineRows[] = {
      "Runs the entry at this time, counted from the start of the run. With a range, the random seed selects the time.",
      "10s", kCommon},
     {"timeline/*/when", K::condition, "",
-     "Runs the entry once, as soon as this condition is true. If it might never become true, the scenario needs a "
-     "`duration`, or the run does not end.", "lag(billing) > 1000", kCommon},
+     "Runs the entry once, as soon as this condition is true. A scenario without a `duration` waits one hour for each "
+     "such condition, beyond the times that its timeline names. Then it ends without the entry.", "lag(billing) > 1000", kCommon},
     {"timeline/*/lasting", K::duration, "0s",
      "With `when`. The condition must stay true for this long before the entry runs.", "5s", kCommon},
     {"timeline/*/every", K::free_form, "",
@@ -304,12 +302,12 @@ constexpr Option kTimelineRows[] = {
      "Blocks the application thread of a consumer once, before its next `poll()`. The heartbeat thread keeps "
      "running. Use it to exceed `max.poll.interval.ms`.", "{ at: 10s, sleep: billing/1, for: 20s }"},
     {"timeline/*/sleep/for", K::draw, "",
-     "How long the thread is blocked. It is required. Of a range, only the lower bound is used.", "20s"},
+     "How long the thread is blocked. It is required.", "20s"},
     {"timeline/*/rate", K::targets, "",
      "Changes the send rate of a producer. A producer that restarts returns to the rate in its definition.",
      "{ at: 10s, rate: checkout, to: 5000/s, for: 10s }"},
     {"timeline/*/rate/to", K::rate, "",
-     "The new rate. It is required. Changing from or to `await(N)` is not supported.", "5000/s"},
+     "The new rate. It is required.", "5000/s"},
     {"timeline/*/rate/for", K::draw, "", "Restores the previous rate after this time.", "10s"},
     {"timeline/*/join", K::names, "",
      "Adds new members to a consumer group, or to each group in a list. They get the next free member numbers and "

@@ -1,6 +1,7 @@
 // consumers: on.failure, workers, deduplicate: what an application does with its records one by one.
 #include <algorithm>
 
+#include "sim/scenario/check_limits.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
 #include "sim/scenario/parts.hpp"
@@ -258,7 +259,7 @@ void add_senders(Scenario& scenario) {
     int members = static_cast<int>(group.members.size());
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)
-        if (entry.verb == Verb::join && target.name == group.name) members += entry.members;
+        if (entry.verb == Verb::join && target.name == group.name) members += joining_members(entry, scenario.duration);
     const FailureSpec& failure = group.prototype.failure;
     ProducerSpec sender;
     sender.manual_start = true;  // with its consumer

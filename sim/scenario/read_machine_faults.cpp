@@ -26,7 +26,7 @@ std::optional<AssignedPartition> read_one_partition(Context& context, const Node
 /// `dir: 2` or `dir: orders-0`.
 void read_dir(Context& context, const SectionReader& section, DiskFaultSpec& disk) {
   const Node* node = section.field("dir") == nullptr ? nullptr : section.text("dir");
-  if (node == nullptr) return;
+  if (node == nullptr || node->text == "all") return;
   const auto number = read_integer(node->text);
   if (!number.ok()) {
     disk.dir_of = read_one_partition(context, *node);

@@ -1,3 +1,3 @@
 kafkasim_module(text WARM PCH base
   DEPENDS scenario
-  SOURCES number_text.cpp)
+  SOURCES csv.cpp number_text.cpp)

@@ -3,6 +3,7 @@
 
 Usage: pack.py MODULE.js VERSION TEMPLATE.html SCENARIOS OUT-DIRECTORY     (the .wasm stands beside the module)
 """
+
 from __future__ import annotations
 
 import base64
@@ -22,7 +23,9 @@ def packed(file: pathlib.Path) -> str:
 def lessons(root: pathlib.Path) -> list[dict[str, str]]:
     """The lessons in the order of chapters.txt."""
     found = []
-    for folder, topic, names in re.findall(r"^\[(\w+)\] (.+)\n([^[]*)", (root / "chapters.txt").read_text(), re.MULTILINE):
+    for folder, topic, names in re.findall(
+        r"^\[(\w+)\] (.+)\n([^[]*)", (root / "chapters.txt").read_text(), re.MULTILINE
+    ):
         for name in names.split():
             text = (root / folder / f"{name}.yaml").read_text()
             question = text.split("\n", 1)[0].lstrip("# ")
@@ -39,10 +42,20 @@ def main() -> None:
     module, version, template, scenarios, out = sys.argv[1], sys.argv[2], *map(pathlib.Path, sys.argv[3:])
     script = pathlib.Path(module)
     engine = for_script({"version": version, "script": packed(script), "wasm": packed(script.with_suffix(".wasm"))})
-    data = {"format": 1, "command": "", "sources": [], "live": {"sets": [], "data": []}, "runs": [],
-            "lessons": lessons(scenarios), "synonyms": (scenarios / "synonyms.txt").read_text()}
-    marks = {"TITLE": TITLE, "DATA": for_script(data),
-             "ENGINE": f'<script type="application/json" id="engine">{engine}</script>'}
+    data = {
+        "format": 1,
+        "command": "",
+        "sources": [],
+        "live": {"sets": [], "data": []},
+        "runs": [],
+        "lessons": lessons(scenarios),
+        "synonyms": (scenarios / "synonyms.txt").read_text(),
+    }
+    marks = {
+        "TITLE": TITLE,
+        "DATA": for_script(data),
+        "ENGINE": f'<script type="application/json" id="engine">{engine}</script>',
+    }
     page = re.sub(r"\{\{(TITLE|DATA|ENGINE)\}\}", lambda mark: marks[mark[1]], template.read_text())
     out.mkdir(exist_ok=True)
     (out / "kafkasim-engine.json").write_text(engine)

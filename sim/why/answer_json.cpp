@@ -5,7 +5,8 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr const char* kOutcomes[] = {"saves", "sometimes", "no_help", "other_harm", "no_test", "refused", "in_force"};
+constexpr const char* kOutcomes[] = {"saves",   "sometimes",  "no_help", "other_harm",
+                                     "no_test", "unfinished", "refused", "in_force"};
 
 void write_amount(JsonWriter& json, const char* key, Harm harm, std::int64_t amount) {
   if (is_time(harm))

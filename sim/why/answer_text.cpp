@@ -69,6 +69,8 @@ std::string outcome(const Trial& trial, Harm harm) {
     case Trial::Outcome::other_harm:
       return "brings another harm instead: " + std::string{name(trial.instead)} + ", " +
              amount_text(trial.instead, trial.more);
+    case Trial::Outcome::unfinished:
+      return "unknown: the trial needed too many events and was stopped";
     case Trial::Outcome::no_test:
       return "tells nothing: less was sent or struck";
     case Trial::Outcome::in_force:

@@ -113,6 +113,11 @@ constexpr Text kTexts[] = {
      "Records that cannot be sent lie in buffer.memory; when it is full send() blocks for max.block.ms at most."},
     {"application-stood-still", "The application of {who} stood still in {in} and came to send nothing more.",
      "What was due meanwhile was never handed to the producer, so that no setting of it helps."},
+    {"no-offsets-topic", "{who} found no group coordinator, because __consumer_offsets could not be created.",
+     "offsets.topic.replication.factor must not be above the number of brokers."},
+    {"no-transactions-topic",
+     "{who} found no transaction coordinator, because __transaction_state could not be created.",
+     "transaction.state.log.replication.factor must not be above the number of brokers."},
     {"group-is-full", "{who} is full: its coordinator takes {most} members, and turned others away.",
      "group.max.size bounds every group; a member that is refused ends and reads nothing."},
     {"record-too-large", "Records were larger than they may be and were refused.",
@@ -195,6 +200,8 @@ constexpr Text kTexts[] = {
      "Redis confirms at once; how it saves decides what is on its disk by then."},
     {"queue-away", "{queue} {was}, and nobody else took its messages.",
      "A queue that lives on one machine is away with it; what is sent meanwhile fails unless the sender tries again."},
+    {"queue-throttled", "The FIFO queue {queue} throttled the sends of {who}.",
+     "An SQS FIFO queue accepts 300 calls a second unless high throughput mode is enabled."},
     {"hidden-for-too-short", "{who} worked on messages for longer than {queue} hides them, {hidden}.",
      "When its visibility time-out is over SQS hands a message out again, whoever still works on it."},
     {"nobody-to-call", "Nobody took what {who} sent to {queue}.",
@@ -249,7 +256,7 @@ constexpr Text kTexts[] = {
     {"ended-by-a-record", "A record that {who} cannot work through ended the member that tried it.",
      "Whoever takes over begins at the last commit and meets the same record."},
     {"given-up-by-the-application", "{who} left out records that it could not work through.",
-     "Its offsets go past them, so nobody will see them again; a dead letter topic would keep them."},
+     "{afterwards}. A dead letter topic would keep them."},
     {"member-slowed", "{slow} has taken longer for each record since {since}, and its partitions waited.",
      "A partition is read by one member, however long it takes: nobody helps it while it polls in time."},
     {"small-fetches", "Each fetch of {who} brought little.",
@@ -265,6 +272,17 @@ constexpr Text kTexts[] = {
     {"fetch-waits-for-bytes", "Brokers held the fetches of {who} back until more had come.",
      "A fetch is answered when fetch.min.bytes are there or fetch.max.wait.ms is over."},
 };
+
+/// A client that needs a coordinator does nothing at all if the coordinator's internal topic does not exist.
+std::string_view missing_internal_topic(const Scenario& scenario, const std::string& client) {
+  for (const GroupSpec& group : scenario.consumers)
+    if (scenario.cluster.lacks_offsets_topic && group.name == client && group.assign.empty()) return "no-offsets-topic";
+  for (const ProducerSpec& producer : scenario.producers)
+    if (scenario.cluster.lacks_transactions_topic && belongs(producer.name, client) &&
+        !producer.transactional_id.empty())
+      return "no-transactions-topic";
+  return {};
+}
 
 std::string filled(std::string_view text, const Cause& cause) {
   std::string out;
@@ -327,7 +345,10 @@ Cause cause_in_kafka(const Examined& run, const Complaint& complaint) {
 
 }  // namespace
 
-bool was_seen(const Cause& cause) { return cause.id == "application-stood-still" || cause.id == "reader-came-late"; }
+bool was_seen(const Cause& cause) {
+  return cause.id == "application-stood-still" || cause.id == "reader-came-late" || cause.id == "no-offsets-topic" ||
+         cause.id == "no-transactions-topic";
+}
 
 std::array<std::string, 2> sentences(const Cause& cause) {
   const auto* const text =
@@ -353,7 +374,9 @@ Cause find_cause(const Examined& run, const Complaint& complaint) {
   };
   const bool effect = complaint.harm == Harm::duplicated || complaint.harm == Harm::skipped;
   Cause cause;
-  if (effect && is_one_of(result.effects))
+  if (const std::string_view missing = missing_internal_topic(run.scenario(), complaint.of); !missing.empty())
+    cause.id = missing;
+  else if (effect && is_one_of(result.effects))
     cause = cause_of_effects(run, complaint);
   else if (is_one_of(result.senders) || is_one_of(result.receivers))
     cause = cause_of_messages(run, complaint);

@@ -53,6 +53,8 @@ constexpr Row kRows[] = {
     {"unclean-election unclean-election-by-hand last-in-sync-replica-away min-isr-not-met",
      "cluster.config.replica.lag.time.max.ms>60000"},
     {"min-isr-not-met last-in-sync-replica-away leader-dead-until-session-ends", "timeline.{roll}.between=15s"},
+    {"no-offsets-topic", "cluster.config.offsets.topic.replication.factor=1"},
+    {"no-transactions-topic", "cluster.config.transaction.state.log.replication.factor=1"},
     {"group-is-full", "cluster.config.group.max.size>1000"},
 
     {"data-deleted", "topics.{t}.replication.factor=3"},

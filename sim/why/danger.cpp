@@ -33,7 +33,7 @@ std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vecto
 class Edge {
  public:
   Edge(const Scenario& scenario, std::size_t fault, const Result& before, const Complaint& complaint)
-      : beginning_{SharedBeginning::waiting_for(scenario, fault)},
+      : beginning_{SharedBeginning::waiting_for(scenario, fault, bound_of(before))},
         fault_{fault},
         before_{before},
         complaint_{complaint} {}
@@ -50,10 +50,15 @@ class Edge {
 
   bool harms(Duration at) {
     const TriedRun run = beginning_.struck(fault_, kStart + at, complaint_);
+    unknown_ = unknown_ || run.unfinished;
     return complaint_.expectation ? !is_over(complaint_, 0, run) : run.left > amount(before_, complaint_) / 20;
   }
 
+  // Some trial reached its bound.
+  bool unknown() const { return unknown_; }
+
  private:
+  bool unknown_ = false;
   SharedBeginning beginning_;
   std::size_t fault_;
   const Result& before_;
@@ -72,14 +77,16 @@ std::optional<Danger> danger_window(const TrialPlan& plan, const Result& before,
   const Duration end = scenario->duration.value_or(at + kReach);
   const std::array<Duration, 2> limits = {std::max(Duration{}, at - kReach), std::max(at, std::min(end, at + kReach))};
   std::array<std::pair<Duration, bool>, 2> edges;
-  std::array<bool, 2> always = {true, true};
+  std::array<bool, 2> always = {true, true}, unknown = {false, false};
   const auto find = [&](std::size_t i) {
     Edge edge{*scenario, *fault, before, complaint};
     edges[i] = edge.find(at, limits[i]);
     for (int k = 1; k <= kBetween && always[i]; ++k)
       always[i] = edge.harms(at + (edges[i].first - at) * k / (kBetween + 1));
+    unknown[i] = edge.unknown();
   };
   if (!run_ordered(2, plan.jobs, {find, [](std::size_t) { return true; }, plan.go_on})) return std::nullopt;
+  if (unknown[0] || unknown[1]) return std::nullopt;
   Danger danger{entry_text(entry), kStart + at,     kStart + edges[0].first,   kStart + edges[1].first,
                 edges[0].second,   edges[1].second, kReach / (1 << kHalvings), always[0] && always[1]};
   return danger;

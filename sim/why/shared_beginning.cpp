@@ -19,15 +19,16 @@ std::shared_ptr<const Scenario> with_entry_at(const Scenario& scenario, std::siz
 
 }  // namespace
 
-SharedBeginning::SharedBeginning(std::shared_ptr<const Scenario> scenario) : scenario_{std::move(scenario)} {
+SharedBeginning::SharedBeginning(std::shared_ptr<const Scenario> scenario, const TrialBound& bound)
+    : scenario_{std::move(scenario)}, bound_{bound} {
   Simulation run{scenario_};
   run.leave_out_latency_parts();
   LagMeter lag{run.world()};
   stages_.emplace(kStart, Stage{std::move(run), std::move(lag)});
 }
 
-SharedBeginning SharedBeginning::waiting_for(const Scenario& scenario, std::size_t entry) {
-  return SharedBeginning{with_entry_at(scenario, entry, kNotInTime)};
+SharedBeginning SharedBeginning::waiting_for(const Scenario& scenario, std::size_t entry, const TrialBound& bound) {
+  return SharedBeginning{with_entry_at(scenario, entry, kNotInTime), bound};
 }
 
 void SharedBeginning::advance(Stage& stage, Instant at) {
@@ -52,13 +53,13 @@ TriedRun SharedBeginning::without(std::size_t entry, Instant at, const Complaint
   auto quiet = std::make_shared<Scenario>(*scenario_);
   be_quiet(quiet->timeline[entry]);
   stage.run.change_entry(std::move(quiet), entry);
-  return finish_run(stage.run, stage.lag, complaint);
+  return finish_run(stage.run, stage.lag, complaint, bound_);
 }
 
 TriedRun SharedBeginning::struck(std::size_t entry, Instant at, const Complaint& complaint) {
   Stage stage = before(at);
   stage.run.strike(with_entry_at(*scenario_, entry, at - kStart), entry);
-  return finish_run(stage.run, stage.lag, complaint);
+  return finish_run(stage.run, stage.lag, complaint, bound_);
 }
 
 }  // namespace kafkasim::sim

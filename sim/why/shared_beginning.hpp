@@ -14,9 +14,9 @@ namespace kafkasim::sim {
 /// Belongs to one thread, as copies of a run do: they share what does not change.
 class SharedBeginning {
  public:
-  explicit SharedBeginning(std::shared_ptr<const Scenario> scenario);
+  explicit SharedBeginning(std::shared_ptr<const Scenario> scenario, const TrialBound& bound = {});
   /// The entry `entry`, whose instant is fixed, strikes at an instant that each run is told.
-  static SharedBeginning waiting_for(const Scenario& scenario, std::size_t entry);
+  static SharedBeginning waiting_for(const Scenario& scenario, std::size_t entry, const TrialBound& bound = {});
 
   /// The entry, which takes effect at `at`, does nothing.
   TriedRun without(std::size_t entry, Instant at, const Complaint& complaint);
@@ -34,6 +34,7 @@ class SharedBeginning {
   Stage before(Instant at);
 
   std::shared_ptr<const Scenario> scenario_;
+  TrialBound bound_;
   std::map<Instant, Stage> stages_;  // by the instant before which they stand
 };
 

@@ -60,8 +60,13 @@ std::int64_t stored_behind(const Result& result, const Complaint& complaint) {
 // was handed out a second time may have been worked through once.
 std::int64_t undone(const Result& result) {
   std::int64_t all = 0;
-  for (const auto& [name, delivery] : result.delivery)
-    all += delivery.unread + std::max<std::int64_t>(0, delivery.delivered - delivery.redelivered - delivery.processed);
+  for (const auto& [name, delivery] : result.delivery) {
+    // The application has also finished with records that it sent to another topic, skipped or deduplicated.
+    const std::int64_t finished = delivery.processed + delivery.sent_on + delivery.dead_lettered -
+                                  delivery.buried_again + delivery.abandoned +
+                                  std::max<std::int64_t>(0, delivery.deduplicated - delivery.redelivered);
+    all += delivery.unread + std::max<std::int64_t>(0, delivery.delivered - delivery.redelivered - finished);
+  }
   return all;
 }
 
@@ -93,7 +98,7 @@ class Trials {
     std::vector<char> all_well(entries.size());
     const std::size_t pieces = std::clamp<std::size_t>(plan_.jobs, 1, std::max<std::size_t>(1, entries.size()));
     const auto leave_out = [&](std::size_t piece) {
-      SharedBeginning beginning{std::make_shared<const Scenario>(scenario)};
+      SharedBeginning beginning{std::make_shared<const Scenario>(scenario), bound_of(before_)};
       for (std::size_t i = piece; i < entries.size(); i += pieces) {
         const TriedRun after = beginning.without(entries[i], *before_.timeline[entries[i]].at, complaint_);
         const bool gone = is_over(complaint_, had_, after) && !reads_nothing(after.result);
@@ -128,7 +133,7 @@ class Trials {
   std::optional<TriedRun> result(const std::string& set, std::uint64_t seed) const {
     std::optional<Scenario> scenario = planned(plan_, set, seed);
     if (!scenario) return std::nullopt;
-    return try_run(std::make_shared<const Scenario>(std::move(*scenario)), complaint_);
+    return try_run(std::make_shared<const Scenario>(std::move(*scenario)), complaint_, bound_of(before_));
   }
 
   Trial judge(const Change& change, const std::optional<TriedRun>& after) const {
@@ -137,6 +142,10 @@ class Trials {
     trial.before = price_of(before_, complaint_.of);
     if (!after) {
       trial.outcome = change.in_force ? Trial::Outcome::in_force : Trial::Outcome::refused;
+      return trial;
+    }
+    if (after->unfinished) {
+      trial.outcome = Trial::Outcome::unfinished;
       return trial;
     }
     trial.after = price_of(after->result, complaint_.of);
@@ -256,6 +265,7 @@ class Trials {
   }
 
   bool occurs(const TriedRun& run) const {
+    if (run.unfinished) return false;
     const ExpectationResult* const expected = expectation_of(run.result, complaint_);
     return expected == nullptr ? run.left > had_ / 10 : !expected->holds;
   }
@@ -282,6 +292,7 @@ bool spared(const Complaint& complaint, std::int64_t had, std::int64_t left) {
 }
 
 bool is_over(const Complaint& complaint, std::int64_t had, const TriedRun& after) {
+  if (after.unfinished) return false;
   if (!complaint.expectation)
     return (spared(complaint, had, after.left) ||
             (complaint.harm == Harm::lag && keeps_up(after.result, complaint.of, after.left))) &&

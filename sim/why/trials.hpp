@@ -26,6 +26,7 @@ struct Trial {
     no_help,
     other_harm,  // ... as grave came instead
     no_test,     // nothing was sent, or nothing was struck any more
+    unfinished,  // the run reached its bound
     refused,     // the scenario does not take it
     in_force     // it is so already
   } outcome = Outcome::no_help;

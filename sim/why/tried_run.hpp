@@ -9,6 +9,7 @@
 
 #include "sim/report/result.hpp"
 #include "sim/why/complaint.hpp"
+#include "sim/why/trial_bound.hpp"
 
 namespace kafkasim::sim {
 
@@ -19,10 +20,11 @@ struct TrialPlan;
 struct TriedRun {
   Result result;
   std::int64_t left = 0;  // of the harm that is asked about
+  bool unfinished = false;  // it reached its bound, so it proves nothing; `result` is empty
 };
-TriedRun try_run(std::shared_ptr<const Scenario> scenario, const Complaint& complaint);
+TriedRun try_run(std::shared_ptr<const Scenario> scenario, const Complaint& complaint, const TrialBound& bound = {});
 /// The same of a run that is under way; `lag` has watched it so far.
-TriedRun finish_run(Simulation& simulation, LagMeter& lag, const Complaint& complaint);
+TriedRun finish_run(Simulation& simulation, LagMeter& lag, const Complaint& complaint, const TrialBound& bound);
 /// The harm is gone, or the expectation holds. `had`: how much of it there was before.
 bool is_over(const Complaint& complaint, std::int64_t had, const TriedRun& after);
 

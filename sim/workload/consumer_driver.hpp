@@ -55,6 +55,7 @@ struct ConsumerDriver {
   boost::container::deque<std::size_t> calls;     // timeline entries whose call comes before the next poll
   std::optional<std::size_t> calling;             // the entry whose call is being made
   std::map<std::int32_t, std::size_t> unheard;    // commitAsync() of the timeline without an answer: call -> entry
+  bool first_of_poll = false;                     // process.poll is still to be spent
   bool asleep = false;                            // process: manual: inside a `sleep`
   bool commit_due = false;          // `commit: before`: what was handed out is committed, then worked through
   std::int32_t unanswered = 0;      // commits it asked for
@@ -78,8 +79,8 @@ struct ConsumerDriver {
 
   friend bool operator==(const ConsumerDriver&, const ConsumerDriver&) = default;
   FIELDS(host, group, member, process, process_poll, stream, step, wake, next_call, awaited_call, poll_began,
-         processing_began, sleep, to_process, done_of_front, finish, calls, calling, unheard, asleep, commit_due,
-         unanswered, joins_later, close_after, per_record, able_from, work, sender, listener)
+         processing_began, sleep, to_process, done_of_front, finish, calls, calling, unheard, first_of_poll, asleep,
+         commit_due, unanswered, joins_later, close_after, per_record, able_from, work, sender, listener)
 };
 
 struct Host;

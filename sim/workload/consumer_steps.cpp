@@ -109,15 +109,22 @@ void begin_processing(World& world, ConsumerDriver& driver) {
   driver.processing_began = world.now();
   const std::int64_t count =
       driver.member.commit == CommitMode::sync_record ? 1 : records_in(driver.to_process) - driver.done_of_front;
-  Instant at = world.now() + drawn_time(driver, driver.process_poll);
+  Instant at = world.now();
+  if (std::exchange(driver.first_of_poll, false)) at += drawn_time(driver, driver.process_poll);
   driver.finish.clear();
   driver.per_record = driver.process.is_constant() ? drawn_time(driver, driver.process) : Duration{};
+  // Processing ends after 146 years of the run at the latest, so that the sums cannot overflow.
+  constexpr Instant kLatestEnd = at_nanoseconds(nanoseconds(kNever) / 2);
+  at = std::min(at, kLatestEnd);
   if (driver.process.is_constant()) {
+    if (driver.per_record > 1s && count > 0) driver.per_record = std::min(driver.per_record, (kLatestEnd - at) / count);
     at += driver.per_record * count;
     driver.finish.emplace_back(count, at);
   } else {
-    for (std::int64_t i = 0; i < count; ++i)
-      driver.finish.emplace_back(1, at += driver.process.draw_duration(driver.stream.word()));
+    for (std::int64_t i = 0; i < count; ++i) {
+      at = std::min(at + driver.process.draw_duration(driver.stream.word()), kLatestEnd);
+      driver.finish.emplace_back(1, at);
+    }
   }
   wake_for_records(world, driver);
 }
@@ -203,6 +210,7 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   if (one_by_one) leave_what_is_not_due(world, *driver, polled);
   if (!polled.next_offsets.empty()) world.history.polled(host.index, polled, world.now());
   follow_takeovers(world, host, polled);
+  driver->first_of_poll = true;
   if (one_by_one)
     take_in(world, *driver, polled);
   else

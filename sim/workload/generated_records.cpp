@@ -1,5 +1,6 @@
 // What the records of a producer's traffic are like: sizes, keys, times, and where they go.
 #include <algorithm>
+#include <limits>
 
 #include "core/protocol/record_size.hpp"
 #include "sim/view.hpp"
@@ -11,11 +12,14 @@ namespace {
 // Sets the draws of record times apart from those of sizes.
 constexpr std::uint64_t kTimes = 0x9e37'79b9'7f4a'7c15;
 
-// Sizes of key and value, -1 for null; as the first of a batch.
+// Sizes of key and value, -1 for null; as the first of a batch. A draw that does not fit into 32 bits saturates, and
+// send() then rejects the record as too large.
 std::int32_t record_bytes(std::int64_t key, std::int64_t value) {
+  constexpr std::int64_t kLargest = std::numeric_limits<std::int32_t>::max();
+  if (key >= kLargest || value >= kLargest) return std::numeric_limits<std::int32_t>::max();
   const auto part = [](std::int64_t size) { return size < 0 ? 1 : varint_bytes(size) + size; };
   const std::int64_t body = 3 + part(key) + part(value) + 1;
-  return static_cast<std::int32_t>(varint_bytes(body) + body);
+  return static_cast<std::int32_t>(std::min<std::int64_t>(varint_bytes(body) + body, kLargest));
 }
 
 const GivenText* given_of(const ProducerDriver& driver, std::int64_t index) {

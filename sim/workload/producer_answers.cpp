@@ -13,13 +13,32 @@ bool answers_matter(const World& world, const ProducerDriver& driver) {
          world.scenario().producers[driver.spec].on_failure != OnSendFailure::ignore;
 }
 
+// The record itself is at fault, so sending it again cannot help.
+bool is_permanent(ErrorCode error) {
+  return error == ErrorCode::MESSAGE_TOO_LARGE || error == ErrorCode::RECORD_LIST_TOO_LARGE ||
+         error == ErrorCode::INVALID_RECORD || error == ErrorCode::INVALID_TIMESTAMP;
+}
+
+bool resends(const World& world, const ProducerDriver& driver, ErrorCode error) {
+  return error != ErrorCode::NONE && !is_permanent(error) &&
+         world.scenario().producers[driver.spec].on_failure == OnSendFailure::resend;
+}
+
+// send() can fail without any time passing. An application that reacts with another send() must take some.
+void pause_after_rejection(World& world, ProducerDriver& driver, ErrorCode error) {
+  constexpr Duration kBeforeResend = 100ms, kLoopTurn = 1ms;
+  if (resends(world, driver, error) || driver.closed_loop)
+    driver.sleeps_until = world.now() + (resends(world, driver, error) ? kBeforeResend : kLoopTurn);
+}
+
 void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error) {
   const OnSendFailure on_failure = world.scenario().producers[driver.spec].on_failure;
-  if (driver.closed_loop) driver.free_loops += run.count;
+  if (driver.closed_loop && run.first >= driver.loops_from && !resends(world, driver, error))
+    driver.free_loops += run.count;
   if (driver.member)
     for (std::int64_t i = run.first; i < run.first + run.count; ++i) sent_on(world, driver, i, error);
   if (error != ErrorCode::NONE && on_failure == OnSendFailure::stop) end_loop(driver);
-  if (error != ErrorCode::NONE && on_failure == OnSendFailure::resend)
+  if (resends(world, driver, error))
     driver.queue.push_back({.first = run.first, .count = run.count, .due = world.now(), .again = true});
   // A record that was sent twice gets two answers: each is for the hand-over before the others.
   for (auto at = driver.answers_wanted.lower_bound(run.first);
@@ -62,6 +81,7 @@ void on_producer_note(World& world, Host& host, const Note& note) {
   } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
     error = rejected->error;
     driver->batch_open = false;  // it never came to one
+    pause_after_rejection(world, *driver, error);
     if (answers_matter(world, *driver)) runs.push_back(rejected->run);
   }
   if (runs.empty()) return;

@@ -22,7 +22,8 @@ const ProducerSpec& spec_of(const World& world, const ProducerDriver& driver) {
 }
 
 bool can_send(const Host& host, const ProducerDriver& driver) {
-  return host.state == ProcessState::running && !host.stop_begun && !host.frozen && !driver.blocked;
+  return host.state == ProcessState::running && !host.stop_begun && !host.frozen && !driver.blocked &&
+         driver.sleeps_until == kNever;
 }
 
 // A record at a time, one like the other: those that are due can be counted.
@@ -193,6 +194,7 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     driver.traffic.advance(ticks);
     hand_over_new(world, driver, ticks * driver.traffic.burst(), next, even ? spacing : Duration{});
   }
+  if (driver.closed_loop && past_stop(world, driver, world.now())) driver.stopped = true;
   while (driver.free_loops > 0 && !driver.stopped && can_send(world, driver)) {
     const std::int64_t room = room_in_transaction(world, driver, world.now());
     if (room == 0) continue;
@@ -228,7 +230,7 @@ std::int64_t held_up(const Host& host, const ProducerSpec& spec, const ProducerD
   std::int64_t records = 0;
   for (const HandOver& waiting : driver.queue) records += waiting.again ? 0 : waiting.count;
   // A loop does not fall behind: what it could have sent does not exist.
-  const bool falls_behind = (driver.gave_up || !can_send(host, driver)) && spec.rate.kind != RateSpec::Kind::max;
+  const bool falls_behind = (driver.gave_up || !can_send(host, driver)) && !driver.full_speed;
   return records + (falls_behind ? records_due(spec, driver, until) : 0);
 }
 
@@ -244,6 +246,11 @@ void catch_up(World& world, Host& host) {
 
 void drive_producer(World& world, ProducerDriver& driver) {
   driver.wake.due = kNever;
+  if (driver.sleeps_until <= world.now()) {
+    driver.sleeps_until = kNever;
+    driver.able_from = world.now();
+    loop_goes_on(world, driver);
+  }
   go_on_after_a_hang(world, driver);
   hand_over_due(world, driver, world.now());
   plan_wake(world, driver);
@@ -288,9 +295,7 @@ namespace {
 // could have sent does not exist, and a transaction takes its own.
 void line_up_due(World& world, ProducerDriver& driver) {
   const ProducerSpec& spec = spec_of(world, driver);
-  if (world.hosts[driver.host].state != ProcessState::running || spec.rate.kind == RateSpec::Kind::max ||
-      spec.transaction)
-    return;
+  if (world.hosts[driver.host].state != ProcessState::running || driver.full_speed || spec.transaction) return;
   while (!driver.stopped && driver.traffic.next_at() < world.now()) {
     const Instant due = driver.traffic.next_at();
     const bool even = is_even(driver);
@@ -311,7 +316,11 @@ void line_up_due(World& world, ProducerDriver& driver) {
 void begin_traffic(World& world, ProducerDriver& driver, const RateSpec& rate) {
   const ProducerSpec& spec = spec_of(world, driver);
   RateSpec shape = rate;
-  if (shape.kind == RateSpec::Kind::max) {
+  driver.closed_loop = rate.kind == RateSpec::Kind::await;
+  driver.free_loops = driver.closed_loop ? rate.loops : 0;
+  driver.loops_from = driver.next_index;
+  driver.full_speed = rate.kind == RateSpec::Kind::max;
+  if (driver.full_speed) {
     shape.kind = RateSpec::Kind::even;
     shape.per_second = kMaxRate;
   }
@@ -344,8 +353,7 @@ void start_producer(World& world, ProducerDriver& driver) {
   driver.transaction.stands_until = kNever;
   driver.wake = {};
   driver.able_from = world.now();
-  driver.closed_loop = spec.rate.kind == RateSpec::Kind::await;
-  if (driver.closed_loop) driver.free_loops = spec.rate.loops;
+  driver.sleeps_until = kNever;
   begin_traffic(world, driver, spec.rate);
   if (world.hosts[driver.host].state == ProcessState::running) drive_producer(world, driver);
 }
@@ -363,7 +371,7 @@ void on_send_unblocked(World& world, Host& host) {
 
 // `rate: max` is a loop: what it could have sent meanwhile does not exist.
 void loop_goes_on(World& world, ProducerDriver& driver) {
-  if (spec_of(world, driver).rate.kind != RateSpec::Kind::max || driver.stopped) return;
+  if (!driver.full_speed || driver.stopped) return;
   RateSpec loop;
   loop.kind = RateSpec::Kind::even;
   loop.per_second = kMaxRate;

@@ -118,6 +118,9 @@ struct ProducerDriver {
   bool gave_up = false;         // ... by an error: what is due from then on is never taken
   bool closed_loop = false;     // max or await: records follow answers, not the clock
   std::int64_t free_loops = 0;  // await(N): loops without a record under way
+  std::int64_t loops_from = 0;  // ... and the index of the first record that such a loop has sent
+  bool full_speed = false;      // rate: max
+  Instant sleeps_until = kNever;  // after send() has failed at once; kNever: it is awake
   Ring<HandOver> queue;         // held up by a blocked send(), or to be sent again (on.failure: resend)
   Ring<ManualRecord> manual;
   bool batch_open = false;              // an own_batch record was handed over and its batch has not left yet
@@ -132,8 +135,9 @@ struct ProducerDriver {
 
   friend bool operator==(const ProducerDriver&, const ProducerDriver&) = default;
   FIELDS(host, spec, topics, traffic, keys, value_seed, value_size, key_size, time_offset, next_index, able_from,
-         blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, queue, manual, batch_open, calling,
-         initialized, transaction, given, under_way, answers_wanted, member, sent_on)
+         blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed, sleeps_until,
+         queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted, member,
+         sent_on)
   NOT_STATE(likeness)  // follows from the rest
 };
 

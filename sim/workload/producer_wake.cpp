@@ -41,6 +41,7 @@ void plan_wake(World& world, ProducerDriver& driver) {
   driver.wake.due = kNever;
   driver.wake.in_bulk = false;
   if (driver.transaction.stands_until != kNever) wake_producer(world, driver, driver.transaction.stands_until);
+  wake_producer(world, driver, driver.sleeps_until);
   // Asked after every step of the producer: each may close a batch or make room.
   if (!can_send(world, driver) || driver.stopped) return;
   const ProducerSpec& spec = world.scenario().producers[driver.spec];

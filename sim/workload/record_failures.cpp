@@ -62,9 +62,11 @@ bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin&
 
 Duration back_off(const FailureSpec& failure, std::int32_t failures) {
   Duration wait = failure.backoff;
-  for (std::int32_t i = 1; i < failures && wait < failure.backoff_max; ++i)
+  for (std::int32_t i = 1; i < failures && wait > Duration{} && wait < failure.backoff_max; ++i)
     wait = std::min(2 * wait, failure.backoff_max);
-  return wait;
+  // Endless retries without a pause would stop simulated time.
+  constexpr std::int32_t kFreeAttempts = 100;
+  return failures > kFreeAttempts ? std::max<Duration>(wait, 1ms) : wait;
 }
 
 TopicId next_topic(const World& world, const FailureSpec& failure, TopicId from) {

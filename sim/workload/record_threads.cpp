@@ -252,7 +252,7 @@ void sent_on(World& world, const ProducerDriver& sender, std::int64_t number, Er
     if (thread.doing != Doing::sending || thread.number != number) continue;
     const bool stored = error == ErrorCode::NONE;
     thread.doing = stored ? Doing::sent : Doing::unsent;
-    thread.until = world.now() + (stored ? Duration{} : driver->member.failure.backoff);
+    thread.until = world.now() + (stored ? Duration{} : std::max<Duration>(driver->member.failure.backoff, 1ms));
     Shift{world, *driver}.plan();
     return;
   }

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <vector>
 
 #include "core/base/invariant.hpp"
 #include "sim/kernel/quantile_table.hpp"
@@ -143,8 +147,22 @@ std::uint64_t index_word(std::uint64_t seed, std::int64_t index) {
 
 KeyModel::KeyModel(const KeySpec& spec, std::uint64_t seed) : spec_{spec}, seed_{seed} {
   if (spec_.kind != KeySpec::Kind::zipf) return;
-  cumulative_ = std::make_shared<std::vector<std::uint64_t>>(
-      zipf_thresholds(spec_.keys, spec_.shape.numerator, spec_.shape.denominator));
+  // A table takes long to compute and is a pure function of its parameters, so all producers and runs share it.
+  static constexpr std::int64_t kKeptKeys = 4'000'000;
+  static std::mutex mutex;
+  static std::map<std::array<std::int64_t, 3>, std::shared_ptr<const std::vector<std::uint64_t>>> tables;
+  static std::int64_t kept_keys = 0;
+  const std::array<std::int64_t, 3> of{spec_.keys, spec_.shape.numerator, spec_.shape.denominator};
+  const std::lock_guard lock{mutex};
+  if (!tables.contains(of)) {
+    if (kept_keys > kKeptKeys) {
+      tables.clear();
+      kept_keys = 0;
+    }
+    tables.emplace(of, std::make_shared<const std::vector<std::uint64_t>>(zipf_thresholds(of[0], of[1], of[2])));
+    kept_keys += spec_.keys;
+  }
+  cumulative_ = tables.at(of);
 }
 
 std::int64_t KeyModel::number(std::int64_t index) const {
@@ -167,7 +185,7 @@ std::int64_t KeyModel::number(std::int64_t index) const {
       // Key 0 has the share; the others are equally likely.
       const auto share = static_cast<std::uint64_t>(
           (static_cast<Wide>(spec_.shape.numerator) << 64) / static_cast<Wide>(spec_.shape.denominator) - 1);
-      if (index_word(seed_, index) <= share || spec_.keys == 1) return 0;
+      if ((spec_.shape.numerator > 0 && index_word(seed_, index) <= share) || spec_.keys == 1) return 0;
       return 1 + below(index_word(~seed_, index), spec_.keys - 1);
     }
   }

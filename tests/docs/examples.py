@@ -1,4 +1,5 @@
 """Runs the examples of a Markdown page and puts their output into it. docs/architecture.md describes the notation."""
+
 import os
 import pathlib
 import re
@@ -42,8 +43,17 @@ class Shell:
         self.environment = {**os.environ, "PATH": f"{program.parent}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8"}
 
     def run(self, command, statuses=(0,)):
-        done = subprocess.run(["sh", "-c", command], cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=120, check=False)
+        done = subprocess.run(
+            ["sh", "-c", command],
+            cwd=self.folder,
+            env=self.environment,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=120,
+            check=False,
+        )
         if done.returncode not in statuses:
             raise ExampleError(f"`{command}` ended with status {done.returncode}:\n{done.stdout}")
         output = done.stdout.replace(f"{self.folder}/", "").replace(f"{self.root}/", "")
@@ -67,6 +77,7 @@ def session(shell, text, directives):
 
 def refreshed(page, shell, untested_commands=None):
     """The page with today's output. If `untested_commands` is a set, any other code that is not run is an error."""
+
     def replace(block):
         comments, language, text = block.groups()
         if language == "console":
@@ -74,11 +85,14 @@ def refreshed(page, shell, untested_commands=None):
         elif name := FILE_NAME.match(text):
             shell.write(name[1], text)
             # A console block may show the errors of a file that is wrong on purpose.
-            if name[1].endswith(".yaml") and not re.search(rf"status: 2 -->\s+(<!--.*\s+)?```console\n.*{name[1]}", page):
+            if name[1].endswith(".yaml") and not re.search(
+                rf"status: 2 -->\s+(<!--.*\s+)?```console\n.*{name[1]}", page
+            ):
                 shell.run(f"kafkasim check {name[1]}")
         elif untested_commands is not None:
             for line in text.splitlines():
                 if line.split("#")[0].strip() not in untested_commands:
                     raise ExampleError(f"no test runs this line: {line}")
         return f"{comments}```{language}\n{text}```"
+
     return BLOCK.sub(replace, page)

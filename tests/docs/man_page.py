@@ -1,4 +1,5 @@
 """Turns the program's help texts into its manual page."""
+
 import re
 import textwrap
 
@@ -24,14 +25,16 @@ def command_section(command):
 
 
 def man_page(tables):
-    return ('.\\" tests/docs/refresh generates this file from the help texts of the program.\n'
-            '.TH KAFKASIM 1 "" kafkasim "User Commands"\n'
-            ".SH NAME\nkafkasim \\- a deterministic simulator of an Apache Kafka cluster\n"
-            ".SH SYNOPSIS\n.B kafkasim\n.I COMMAND\n.RI [ ARGUMENTS ]\n"
-            f".SH DESCRIPTION\n{paragraph(tables['description'])}"
-            f".SH COMMANDS\n{''.join(command_section(command) for command in tables['commands'])}"
-            f".SH EXIT STATUS\n{paragraph(tables['statuses'])}"
-            ".SH FILES\n"
-            ".TP\n.I /usr/share/doc/kafkasim/docs\nThe manual.\n"
-            ".TP\n.I /usr/share/kafkasim/scenarios\nThe lessons.\n"
-            ".TP\n.I /usr/share/kafkasim/live/kafkasim\\-playground.html\nAll lessons in one HTML file that runs them.\n")
+    return (
+        '.\\" tests/docs/refresh generates this file from the help texts of the program.\n'
+        '.TH KAFKASIM 1 "" kafkasim "User Commands"\n'
+        ".SH NAME\nkafkasim \\- a deterministic simulator of an Apache Kafka cluster\n"
+        ".SH SYNOPSIS\n.B kafkasim\n.I COMMAND\n.RI [ ARGUMENTS ]\n"
+        f".SH DESCRIPTION\n{paragraph(tables['description'])}"
+        f".SH COMMANDS\n{''.join(command_section(command) for command in tables['commands'])}"
+        f".SH EXIT STATUS\n{paragraph(tables['statuses'])}"
+        ".SH FILES\n"
+        ".TP\n.I /usr/share/doc/kafkasim/docs\nThe manual.\n"
+        ".TP\n.I /usr/share/kafkasim/scenarios\nThe lessons.\n"
+        ".TP\n.I /usr/share/kafkasim/live/kafkasim\\-playground.html\nAll lessons in one HTML file that runs them.\n"
+    )

@@ -1,4 +1,5 @@
 """Turns the program's tables (the output of kafkasim_tables) into the generated blocks of the manual."""
+
 import collections
 import re
 import textwrap
@@ -13,8 +14,9 @@ def wrap(text, first="", rest=""):
     """Markdown lines of at most WIDTH characters. A code span is split only if it is too long for a line."""
     glued = re.sub(r"`[^`]{1,100}`", lambda span: span[0].replace(" ", "\0"), text)
     glued = re.sub(r" (?=[-+*>#=]+ |\d+\. )", "\0", glued)  # at the start of a line these would be markup
-    lines = textwrap.wrap(glued, WIDTH, initial_indent=first, subsequent_indent=rest, break_long_words=False,
-                          break_on_hyphens=False)
+    lines = textwrap.wrap(
+        glued, WIDTH, initial_indent=first, subsequent_indent=rest, break_long_words=False, break_on_hyphens=False
+    )
     return "".join(line.replace("\0", " ") + "\n" for line in lines)
 
 
@@ -27,7 +29,9 @@ def value_or_prose(text):
 
 
 def key_item(option, name):
-    facts = [" | ".join(f"`{word}`" for word in option["words"].split()) if option["type"] == "words" else option["type"]]
+    facts = [
+        " | ".join(f"`{word}`" for word in option["words"].split()) if option["type"] == "words" else option["type"]
+    ]
     if option["type"] == "integer" and option["high"] != NO_LIMIT:
         low, high = option["low"], option["high"]
         facts.append(f"only {low}" if low == high else f"{low:,} to {high:,}")
@@ -52,12 +56,15 @@ class References:
     def problems(self):
         """Each key, verb and lesson must be in the manual exactly once."""
         names = [option["path"] for option in self.options] + [lesson["name"] for lesson in self.tables["lessons"]]
-        return [f"{name} is in {self.shown[name]} generated blocks, not in one" for name in names if self.shown[name] != 1]
+        return [
+            f"{name} is in {self.shown[name]} generated blocks, not in one" for name in names if self.shown[name] != 1
+        ]
 
     def fill(self, page):
         def replace(block):
             text = getattr(self, block[1].replace("-", "_"))(*block[2].split())
             return f"<!-- generated: {(block[1] + ' ' + block[2]).strip()} -->\n\n{text}\n<!-- end generated -->"
+
         return BLOCK.sub(replace, page)
 
     def keys(self, *sections):
@@ -80,9 +87,14 @@ class References:
         return "\n".join(sections)
 
     def targets(self):
-        return "".join(item(f"**`{target['form']}`**", target["doc"],
-                            f"Example: `{target['example']}`" if target["example"] != target["form"] else "")
-                       for target in self.tables["targets"])
+        return "".join(
+            item(
+                f"**`{target['form']}`**",
+                target["doc"],
+                f"Example: `{target['example']}`" if target["example"] != target["form"] else "",
+            )
+            for target in self.tables["targets"]
+        )
 
     def unmodelled(self):
         names = [dotted(option["path"]) for option in self.tables["options"] if not option["modelled"]]
@@ -96,15 +108,20 @@ class References:
         return "\n".join(f"### {subject}\n\n{items}" for subject, items in sections.items())
 
     def settings(self, section):
-        return "".join(item(f"**`{setting['name']}`** (default `{setting['default'] or 'none'}`)", setting["doc"])
-                       for setting in self.tables["settings"] if setting["section"] == section and setting["modelled"])
+        return "".join(
+            item(f"**`{setting['name']}`** (default `{setting['default'] or 'none'}`)", setting["doc"])
+            for setting in self.tables["settings"]
+            if setting["section"] == section and setting["modelled"]
+        )
 
     def ignored_settings(self):
         sections = collections.defaultdict(list)
         for setting in self.tables["settings"]:
             if not setting["modelled"]:
                 sections[setting["section"]].append(f"`{setting['name']}`")
-        return "\n".join(f"### Ignored {section} settings\n\n{wrap(', '.join(names))}" for section, names in sections.items())
+        return "\n".join(
+            f"### Ignored {section} settings\n\n{wrap(', '.join(names))}" for section, names in sections.items()
+        )
 
     def lessons(self, folder):
         lessons = [lesson for lesson in self.tables["lessons"] if lesson["folder"] == folder]
@@ -117,8 +134,10 @@ class References:
             paragraphs = "".join(f"{wrap(paragraph)}\n" for paragraph in command["description"].split("\n\n"))
             options = "".join(item(f"**`{option['names']}`**", option["text"]) for option in command["options"])
             examples = "".join(f"# {example['comment']}\n{example['command']}\n" for example in command["examples"])
-            sections.append(f"## {command['name']}\n\n`{command['usage']}`\n\n{paragraphs}{options}{options and chr(10)}"
-                            f"```sh\n{examples}```\n\n{wrap('Exit status: ' + command['statuses'])}")
+            sections.append(
+                f"## {command['name']}\n\n`{command['usage']}`\n\n{paragraphs}{options}{options and chr(10)}"
+                f"```sh\n{examples}```\n\n{wrap('Exit status: ' + command['statuses'])}"
+            )
         return "\n".join(sections)
 
 
@@ -135,4 +154,4 @@ def flow_items(text):
         if character == "{" and depth == 2:
             start = position
         elif character == "}" and depth == 1:
-            yield text[start:position + 1]
+            yield text[start : position + 1]

@@ -138,9 +138,19 @@ bool comes_and_goes(const Json& c) {
   const Json partition = c.value("partition", Json::object());
   if (!partition.is_object()) return false;
   const Json adding = partition.value("adding", Json::array()), removing = partition.value("removing", Json::array());
-  return std::any_of(adding.begin(), adding.end(), [&](const Json& replica) {
-    return std::find(removing.begin(), removing.end(), replica) != removing.end();
-  });
+  const auto has = [](const Json& list, const Json& replica) {
+    return std::find(list.begin(), list.end(), replica) != list.end();
+  };
+  if (std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return has(removing, replica); }))
+    return true;
+  // A new target without new replicas keeps the old `adding` list, even if it removes one of them. Before KAFKA-19975
+  // such a reassignment could complete at once.
+  const Json target = c.at("request").value("target", Json());
+  const Json after = c.at("expected").value("after", Json());
+  if (!target.is_array() || !after.is_object() || !after.at("adding").empty()) return false;
+  const auto present = [&](const Json& replica) { return has(partition.at("replicas"), replica); };
+  return std::all_of(target.begin(), target.end(), present) &&
+         std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return !has(target, replica); });
 }
 bool unregisters(const Json& c) { return c.at("request").value("event", "") == "unregister"; }
 

@@ -64,6 +64,14 @@ bool remembers_a_present_leader(const Json& c) {
   const bool remembered = !after.at("last_known_elr").empty() && after.at("last_known_elr") != c.at("last_known_elr");
   return remembered && after.at("isr").empty() && after.at("leader") == c.at("leader");
 }
+/// Kafka writes a record if only the order of the ELR changes. The cases list the ELR sorted, so they lack that order.
+bool only_reorders_elr(const Json& c) {
+  const Json& expected = c.at("expected");
+  if (!expected.value("changed", false) || c.at("elr").size() < 2 || moves_directory(c)) return false;
+  Json before = partition_text(partition_of(c));
+  before["partition_epoch"] = expected.at("partition_epoch");
+  return before == partition_text(partition_of(expected));
+}
 bool test_only_setting(const Json& c) { return !c.at("use_last_known_leader").get<bool>(); }
 }  // namespace
 
@@ -72,6 +80,7 @@ Adapter election_adapter() {
           judge_election,
           {{test_only_setting, "a setting that only Kafka's unit tests use"},
            {remembers_a_present_leader, "4.3 remembers a leader when it is lost, not when the ISR empties around it"},
+           {only_reorders_elr, "only the order of the ELR changes, and the case does not record that order"},
            {over_since_4, "4.3 ends a reassignment when its new replicas are in sync, whatever the others are"}}};
 }
 

@@ -91,11 +91,12 @@ def searches(browser: Browser, program: Program) -> list[str]:
     """The playground ranks lessons as `kafkasim list` does."""
     wrong = []
     for query in ("DLQ", "consumer is laging behind", "kafka vs rabbitmq"):
-        listed = subprocess.run([program.path, "list", "--all", query], check=True, capture_output=True, text=True).stdout
+        listed = subprocess.run([program.path, "list", "--all", query],
+                                check=True, capture_output=True, text=True).stdout
         wanted = " ".join(line.rsplit("/", 1)[1] for line in listed.splitlines() if line.endswith(".yaml"))
         browser.open(PLAYGROUND)
-        browser.run("const a = document.querySelector('#words'); a.value = arguments[0]; a.dispatchEvent(new Event('input'))",
-                   query)
+        browser.run("const a = document.querySelector('#words'); "
+                    "a.value = arguments[0]; a.dispatchEvent(new Event('input'))", query)
         found = "[...document.querySelectorAll('.found .flat .question')].map(one => one.dataset.file).join(' ')"
         if not wanted or not wait(browser, f"{found} === '{wanted}'"):
             wrong.append(f"{query}: the playground does not find {wanted}")

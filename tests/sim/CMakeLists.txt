@@ -11,7 +11,8 @@ kafkasim_unit_tests(sim
   SOURCES cli/command_line_test.cpp cli/compare_test.cpp cli/drill_test.cpp cli/explore_test.cpp
     cli/ordered_work_test.cpp cli/output_errors_test.cpp cli/progress_test.cpp explore/exploration_test.cpp
     import/import_test.cpp plot/axis_test.cpp plot/columns_test.cpp why/asked_test.cpp why/causes_test.cpp
-    why/described_group_test.cpp why/shared_beginning_test.cpp cli/usability_test.cpp search/search_test.cpp
+    why/described_group_test.cpp why/shared_beginning_test.cpp
+    cli/stopping_test.cpp cli/usability_test.cpp search/search_test.cpp
   SOURCES disk/disk_queue_test.cpp kernel/chooser_test.cpp kernel/default_tables_test.cpp kernel/distribution_test.cpp
     kernel/event_queue_test.cpp kernel/fingerprint_test.cpp kernel/luck_test.cpp
     kernel/scheduler_test.cpp kernel/slab_test.cpp kernel/state_test.cpp kernel/trace_test.cpp net/network_test.cpp

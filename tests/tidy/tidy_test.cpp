@@ -168,6 +168,13 @@ TEST_CASE("state has a fixed order and is made of integers", "[tidy]") {
   CHECK(hits(files_below({"sim/check", "sim/measure"}, kCode), R"(std::unordered_|\bfloat\b|\bdouble\b)") == "");
 }
 
+TEST_CASE("the playground's standard library has no std::ranges", "[tidy]") {
+  CHECK(hits(files_below({"core", "sim/check", "sim/fault", "sim/host", "sim/kernel", "sim/measure", "sim/record",
+                          "sim/report", "sim/scenario", "sim/search", "sim/verdict", "sim/why", "sim/workload"},
+                         kCode),
+             "std::ranges::") == "");
+}
+
 TEST_CASE("nothing is left half done", "[tidy]") {
   const std::regex mark{
       "\\b(TO"

@@ -11,6 +11,9 @@ namespace {
 // ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
 constexpr std::int32_t kMaxInFlight = 100;
 constexpr std::int64_t kMetadataTag = 0;
+// Asynchronous commits pile up by the thousand while the coordinator is slow. They wait for one connection and expire in
+// their order, so a scan stops after this many. Requests of the data link are placed before such a backlog.
+constexpr std::int32_t kScannedBacklog = 64;
 
 auto ends(ChannelId channel) {
   return [channel](const Transport::Arrival& arrival) {
@@ -31,7 +34,8 @@ void Transport::send(Link link, NodeId node, Request request, Duration timeout, 
 }
 
 PendingRequest& Transport::begin_request(Link link, NodeId node, Duration timeout, const Turn& turn) {
-  Outcome& fresh = pending_.emplace_back();
+  Outcome& fresh =
+      link == Link::data && unwritten_ >= kScannedBacklog ? pending_.emplace_front() : pending_.emplace_back();
   ++unwritten_;
   fresh.tag = next_tag_++;
   fresh.request.link = link;
@@ -82,13 +86,17 @@ void Transport::disconnect(Link link, NodeId node, ClientMetadata& metadata, Tur
 /// A connection whose end lies unread in the inbox takes no more: the request fails when the end is read, as one that
 /// was written to a socket that the peer had closed.
 void Transport::write_queued(Turn& turn) {
+  std::int32_t backlog = 0;
   for (Outcome& pending : pending_) {
     PendingRequest& request = pending.request;
     if (request.written) continue;
     if (!inbox_.empty() && std::any_of(inbox_.begin(), inbox_.end(), ends(channel_of(request.link, request.node))))
       continue;
     NetworkClient& by = client(request.link);
-    if (!by.ready(request.node, turn)) continue;
+    if (!by.ready(request.node, turn)) {
+      if (request.link == Link::coordinator && ++backlog > kScannedBacklog) break;
+      continue;
+    }
     request.written = true;
     --unwritten_;
     if (const auto* const fetch = std::get_if<FetchRequest>(&request.request))
@@ -101,12 +109,15 @@ void Transport::write_queued(Turn& turn) {
 /// ConsumerNetworkClient.checkDisconnects and failExpiredRequests.
 void Transport::fail_unsendable(Turn& turn) {
   std::vector<std::pair<std::int64_t, ErrorCode>> failed;
+  std::int32_t backlog = 0;
   for (const auto& [tag, request, result] : pending_) {
     if (request.written) continue;
     if (client(request.link).state(request.node) == ConnectionState::disconnected)
       failed.emplace_back(tag, ErrorCode::NETWORK_EXCEPTION);
     else if (turn.now >= later(request.created, request.timeout))
       failed.emplace_back(tag, ErrorCode::REQUEST_TIMED_OUT);
+    else if (request.link == Link::coordinator && ++backlog > kScannedBacklog)
+      break;
   }
   for (const auto& [tag, error] : failed) finish(tag).result = error;
 }
@@ -182,9 +193,12 @@ Instant Transport::next_deadline(const ClientMetadata& metadata, Instant now, In
   consider(data_.next_deadline(horizon));
   consider(coordinator_.next_deadline(horizon));
   consider(metadata.next_deadline(data_, now));
-  if (unwritten_ > 0)
-    for (const Outcome& pending : pending_)
-      if (!pending.request.written) consider(later(pending.request.created, pending.request.timeout));
+  std::int32_t backlog = 0;
+  for (auto at = pending_.begin(); unwritten_ > 0 && backlog <= kScannedBacklog && at != pending_.end(); ++at) {
+    if (at->request.written) continue;
+    consider(later(at->request.created, at->request.timeout));
+    if (at->request.link == Link::coordinator) ++backlog;
+  }
   return next;
 }
 

@@ -12,18 +12,18 @@ _kafkasim() {
     --metrics | --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
     --report) COMPREPLY=($(compgen -f -- "$current")); return ;;
     --out) COMPREPLY=($(compgen -d -- "$current")); return ;;
-    --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant) return ;;
+    --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-events | --timeout) return ;;
   esac
   case $command in
     run)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --variant --events --metrics --out --report --what-if --log --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --variant --events --metrics --out --report --what-if --log --max-events --timeout --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
     why | state)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--at --group --variant --seed --set --of --seeds --jobs --json --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--at --group --variant --seed --set --of --seeds --jobs --json --max-events --timeout --help" -- "$current"))
       elif [ "$COMP_CWORD" -eq 3 ]; then
         COMPREPLY=($(compgen -W "lost failed skipped reordered duplicated outage pause lag latency" -- "$current"))
       else
@@ -31,7 +31,7 @@ _kafkasim() {
       fi ;;
     explore)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--crash --variant --seed --set --jobs --out --json --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--crash --variant --seed --set --jobs --out --json --max-events --timeout --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

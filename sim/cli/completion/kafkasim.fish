@@ -27,7 +27,7 @@ end
 complete -c kafkasim -n "__fish_seen_subcommand_from explore" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from explore" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l seed -x
-for option in seed seeds jobs set variant
+for option in seed seeds jobs set variant max-events timeout
   complete -c kafkasim -n "__fish_seen_subcommand_from run" -l $option -x
 end
 for option in json quiet stats

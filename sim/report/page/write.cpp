@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/text/csv.hpp"
+
 namespace kafkasim::sim::page {
 namespace {
 
@@ -75,7 +77,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> columns_of(std::st
   while (!csv.empty()) {
     std::string field = take_field(csv);
     if (head)
-      columns.emplace_back(std::move(field), std::vector<std::string>{});
+      columns.emplace_back(csv_text(std::move(field)), std::vector<std::string>{});
     else if (column < columns.size())
       columns[column].second.push_back(short_number(field));
     ++column;

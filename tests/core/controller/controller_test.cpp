@@ -37,6 +37,22 @@ TEST_CASE("records written during a write form the next one; replies wait for al
   CHECK(host.replies.size() == 5);  // nothing uncommitted: at once
 }
 
+TEST_CASE("the first record of a batch starts the linger time, and later records join the batch (R3.7)") {
+  Host host = quiet_host(image_of(3, {bs({1, 2, 3})}));
+  host.controller = Controller{b(101), BrokerConfig{}, topics(), true, kCommitDelay};
+  host.controller.form(image_of(3, {bs({1, 2, 3})}), 1000, host.now);
+  host.start();
+  host.send(b(1), ids(1));
+  host.run_until(at(20ms));
+  host.send(b(2), ids(2));
+  host.run_until(at(30ms));
+  host.send(b(3), ids(3));
+  host.run_until(at(100ms));
+  REQUIRE(host.replies.size() == 3);
+  const Duration want[] = {26ms, 26ms, 56ms};
+  for (std::size_t i = 0; i < 3; ++i) CHECK(host.replies[i].first == at(want[i]));
+}
+
 TEST_CASE("a stale broker gets no producer ids and changes no ISR") {
   Host host = quiet_host(image_of(3, {bs({1, 2, 3})}));
   host.start();
@@ -55,7 +71,7 @@ TEST_CASE("a crash loses what was not committed, and only that") {
   DurableMetadata disk = std::move(host.controller).take_disk();
   CHECK(disk.next_producer_id == 2000);
   CHECK(disk.records.size() == 1);
-  host.controller = Controller{b(101), BrokerConfig{}, nullptr, true, kCommitDelay, std::move(disk)};
+  host.controller = Controller{b(101), without_linger(), nullptr, true, kCommitDelay, std::move(disk)};
   host.start();
   host.send(b(3), ids(3));
   host.run_until(at(3ms));
@@ -158,7 +174,7 @@ MetadataImage imbalanced() {
 }
 
 TEST_CASE("preferred leaders come back every interval, where they are in sync (R2.47, S-34)") {
-  BrokerConfig config;
+  BrokerConfig config = without_linger();
   config.leader_imbalance_check_interval = 20s;
   Host formed{imbalanced(), true, config};
   formed.choices.script[Choice::timer_phase] = {0, 5'000'000'000};

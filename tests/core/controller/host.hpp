@@ -74,6 +74,11 @@ inline MetadataImage image_of(std::int32_t brokers, const std::vector<std::vecto
 inline CataloguePtr topics() { return std::make_shared<const Catalogue>(Catalogue{{"t0", "t1", "t2", "t3"}, {}, {}}); }
 
 inline constexpr Duration kCommitDelay = 1ms;
+/// The tests count time from an append to its commit as kCommitDelay alone.
+inline BrokerConfig without_linger(BrokerConfig config = {}) {
+  config.controller_append_linger = {};
+  return config;
+}
 inline Instant at(Duration since_start) { return kStart + since_start; }
 
 class Host {
@@ -88,7 +93,7 @@ class Host {
   std::map<BrokerId, Instant> next_heartbeat;
 
   explicit Host(MetadataImage image, bool elr = true, const BrokerConfig& config = {})
-      : controller{b(101), config, topics(), elr, kCommitDelay} {
+      : controller{b(101), without_linger(config), topics(), elr, kCommitDelay} {
     for (const auto& [id, broker] : image.brokers) alive.insert(id);
     controller.form(std::move(image), 1000, now);
   }

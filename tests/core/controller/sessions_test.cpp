@@ -180,7 +180,7 @@ TEST_CASE("after a controller restart unfenced brokers have a fresh session, fen
   host.run_until(at(11s));
   const MetadataImage before = host.controller.image();
   DurableMetadata disk = std::move(host.controller).take_disk();
-  host.controller = Controller{b(101), BrokerConfig{}, nullptr, true, kCommitDelay, std::move(disk)};
+  host.controller = Controller{b(101), without_linger(), nullptr, true, kCommitDelay, std::move(disk)};
   host.timers.clear();
   host.alive = {};
   host.run_until(at(12s));

@@ -40,7 +40,8 @@ TEST_CASE("partition: a bridge reaches both sides, a ring its neighbours", "[fau
               "x: { topic: n, rate: 10/s, config: { acks: all } }, y: { topic: o, rate: 10/s, config: { acks: all } },"
               "z: { topic: m, rate: 10/s, config: { acks: all } }",
               "  - at: 5050ms\n    partition: [[broker 1, broker 2], [broker 2, broker 3], [broker 3, broker 4], "
-              "[broker 4, broker 1]]\n    for: 20s\n"),
+              "[broker 4, broker 1], [controller, broker 1], [controller, broker 2], [controller, broker 3], "
+              "[controller, broker 4]]\n    for: 20s\n"),
           {"gap(x) < 0.5s", "gap(z) < 0.5s", "gap(y) > 19s", "lost() == 0"}) == "");
 }
 

@@ -17,8 +17,7 @@ namespace {
 using Parameters = std::array<std::int64_t, 4>;
 
 // Service times of every broker: see HostCosts.
-constexpr Parameters kDefaults[] = {
-    {50'000, 99, 100, 300'000}, {20'000, 99, 100, 200'000}, {43'000'000, 99, 100, 90'000'000}};
+constexpr Parameters kDefaults[] = {{50'000, 99, 100, 300'000}, {20'000, 99, 100, 200'000}};
 
 QuantileTable computed(const Parameters& of) { return QuantileTable::lognormal(of[0], of[1], of[2], of[3]); }
 
@@ -74,7 +73,7 @@ TEST_CASE("stored tables are what would be computed", "[kernel][distribution]") 
 
 TEST_CASE("a run's own service times are stored tables", "[kernel][distribution]") {
   const HostCosts costs;
-  const Distribution* const used[] = {&costs.request, &costs.append, &costs.publish};
+  const Distribution* const used[] = {&costs.request, &costs.append};
   for (std::size_t i = 0; i < std::size(kDefaults); ++i) {
     const Parameters& of = kDefaults[i];
     CHECK(*used[i] == Distribution::lognormal(of[0], HostCosts::Share{of[1], of[2]}, of[3]));

@@ -1,6 +1,7 @@
 #include "sim/report/series.hpp"
 
 #include "sim/report/hgrm.hpp"
+#include "sim/text/csv.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -15,6 +16,11 @@ TEST_CASE("samples are a round distance apart, about 400 of them", "[report]") {
 }
 
 TEST_CASE("fields of CSV files are quoted where that is needed", "[report]") {
+  for (const std::string formula : {"=1+1", "+1", "-1", "@SUM(A1)", " =1", "'=1"}) {
+    CHECK(csv_field(formula) == "'" + formula);
+    CHECK(csv_text(csv_field(formula)) == formula);
+  }
+  CHECK(csv_field("a\x1b[31m\r").find_first_of("\x1b\r") == std::string::npos);
   CHECK(csv_field("plain") == "plain");
   CHECK(csv_field("a,b") == "\"a,b\"");
   CHECK(csv_field("a\"b") == "\"a\"\"b\"");

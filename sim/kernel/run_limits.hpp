@@ -1,0 +1,44 @@
+// What stops a run from outside: Ctrl-C, --timeout and --max-events. They belong to the process, because a signal
+// handler can reach nothing else, and every simulation of a command obeys them.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <limits>
+#include <stdexcept>
+#include <string>
+
+namespace kafkasim::sim {
+
+enum class StopReason : std::uint8_t { none, interrupt, timeout, event_limit, no_progress };
+
+struct RunLimits {
+  static constexpr std::uint64_t kUnlimited = std::numeric_limits<std::uint64_t>::max();
+
+  std::atomic<StopReason> requested{StopReason::none};  // by a signal
+  std::atomic<std::uint64_t> max_events{kUnlimited};    // of each run
+  std::atomic<int> writers{0};                          // see WritingResults
+};
+
+inline constinit RunLimits run_limits;
+
+/// While one exists, a signal does not end the process, so no result is left half-written.
+class WritingResults {
+ public:
+  WritingResults() { ++run_limits.writers; }
+  ~WritingResults() { --run_limits.writers; }
+  WritingResults(const WritingResults&) = delete;
+  WritingResults& operator=(const WritingResults&) = delete;
+};
+
+/// Simulation::step() throws this. The message is for the user.
+class RunStopped : public std::runtime_error {
+ public:
+  RunStopped(StopReason reason, const std::string& message) : std::runtime_error{message}, reason_{reason} {}
+  StopReason reason() const { return reason_; }
+
+ private:
+  StopReason reason_;
+};
+
+}  // namespace kafkasim::sim
