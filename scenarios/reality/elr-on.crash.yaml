@@ -39,7 +39,6 @@ timeline:
       - elr(u0-0) == []
       - isr(q0-0) == [1]
       - elr(q0-0) == [2]
-  - wait: 0.5s                                       # the recording went on when its admin client had seen the fencing; for some 70 ms broker 1 would still take D for q0
   - { send: c, records: 60 }
   - { send: d, records: 40 }                         # q0 refuses: one in-sync replica, two wanted
   - { id: dead1, crash: broker 1 }

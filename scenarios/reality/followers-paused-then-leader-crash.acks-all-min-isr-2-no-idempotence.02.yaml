@@ -35,11 +35,7 @@ expect:
   - lost(app) == 0
   - failed(app) == 0
   - errors(app, NETWORK_EXCEPTION) == 5                     # the five requests in flight, all of them come back
-  - any:
-      - reordered(app) == 4                                 # all but the youngest of the five
-      -                                                     # seldom: another broker tells of the election before broker 2 has heard of it, which refuses
-        - errors(app, NOT_LEADER_OR_FOLLOWER) > 0           # all that was sent; the first batch of the backlog (16 KiB) may change places as well
-        - reordered(app) < 720
+  - reordered(app) == 4                                     # all but the youngest of the five
   - duplicated(app) <= 1                                    # the parked request, if it had reached the new leader
   - leader(t-0) == 2
   - leader_epoch(t-0) == 1

@@ -38,7 +38,6 @@ expect:
   - any:
       - leader(l1-0) == 1
       - lost(to-l1) between 1 and 900                # from a few (fenced while waking; 6 recorded) to the whole pause, 800, and what the waking broker takes
-      - elapsed(pause, fenced(broker 1)) > 7.92s     # fenced so shortly before waking that the followers still fetched from it all that it took
   - gap(to-l1) between 7.95s and 8.3s                # its client waits for the old leader, fenced or not
   - gap(to-la) between 7.95s and 9.2s                # fenced before waking: NOT_LEADER_OR_FOLLOWER first, then the new leader
   - gap(to-f1) between 6.9s and 8.15s                # until the fencing or the waking, whichever comes first

@@ -42,11 +42,7 @@ expect:
   - failed(app) == 0
   - lost(app) == 0
   - duplicated(app) <= 1                                    # a request written but not yet answered at the crash
-  - any:
-      - reordered(app) <= 4                                 # requests in flight when the connection broke (5 at most), less the youngest
-      -                                                     # one run in fifty: another broker tells of the election before broker 1 has heard of it, which refuses
-        - errors(app, NOT_LEADER_OR_FOLLOWER) > 0           # all that was sent; the first batch of the backlog (16 KiB) changes places as well
-        - reordered(app) < 720
+  - reordered(app) <= 4                                     # requests in flight when the connection broke (5 at most), less the youngest
   - leader(t-0) == 1
   - leader_epoch(t-0) == 2
   # not said: leaderRecoveryState stays RECOVERING (no name for it)
