@@ -73,8 +73,24 @@ struct Pending {
     return false;
   }
 
-  // A partition that a running member subscribes to and that no running member has. Its next owner may get records
-  // again that the last one had polled.
+  void restarts() {
+    for (const Host& host : world.hosts)
+      if ((host.role == Role::consumer || host.role == Role::worker) &&
+          (host.start_waits || ((host.state == ProcessState::down || host.stop_begun) && will_restart(host))))
+        found.push_back(host.name + " is due to restart");
+  }
+
+  // The next owner of the partition will get records: unread ones, or those after the last commit.
+  bool has_work(const GroupSpec& spec, TopicPartition tp) const {
+    const GroupId id = view.group(spec.name);
+    const core::Partition* leader = view.leader_replica(tp);
+    if (unread_of(view, spec.name, tp) > 0 || leader == nullptr) return true;
+    const auto& committed = view.coordinator(id)->committed(id);
+    const auto at = committed.find(tp);
+    return position_of(view, spec.name, tp) > (at == committed.end() ? leader->log().log_start() : at->second.offset);
+  }
+
+  // A partition that a running member subscribes to and that no running member has. The group is stable.
   void unowned(const GroupSpec& spec, const std::vector<const ConsumerDriver*>& running) {
     if (spec.used_by_timeline) return;  // the timeline may have changed the subscriptions
     std::set<TopicPartition> owned;
@@ -85,7 +101,7 @@ struct Pending {
     }
     for (const TopicPartition tp : partitions_read(view, spec))
       if (!owned.contains(tp) && topics.contains(world.plan->names->topic(tp.topic)) &&
-          (position_of(view, spec.name, tp).known() || unread_of(view, spec.name, tp) > 0))
+          has_work(spec, tp))
         return found.push_back(world.plan->names->name(tp) + " has no owner in group " + spec.name);
   }
 
@@ -119,8 +135,6 @@ struct Pending {
         const core::Consumer* consumer = host.consumer();
         if (host.state == ProcessState::starting && !driver.joins_later)
           found.push_back(host.name + (host.generation == 0 ? " is starting" : " is due to restart"));
-        else if (host.state != ProcessState::running && will_restart(host))
-          found.push_back(host.name + " is due to restart");
         if (consumer == nullptr || !host.up() || consumer->closed()) continue;
         running.push_back(&driver);
         if (driver.member.manual) continue;  // it does nothing by itself
@@ -192,6 +206,7 @@ std::vector<std::string> View::pending() const {
   pending.partitions();
   pending.producers();
   pending.groups();
+  pending.restarts();
   for (std::string& one : sim::queues::pending(*world_)) pending.found.push_back(std::move(one));
   return std::move(pending.found);
 }

@@ -434,6 +434,7 @@ std::vector<Change> changes_for(const Cause& cause, const Complaint& complaint, 
     if (!mentions(row.causes, cause.id)) continue;
     std::string set = worded(row.set, words);
     if (!follow_timeline(set, scenario)) continue;
+    if (set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3) continue;
     const Use use = use_of(set, scenario);
     if (use == Use::none) continue;
     set = below_pipeline(set, scenario);

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "core/base/invariant.hpp"
-#include "sim/fault/timeline.hpp"
 #include "sim/host/life_cycle.hpp"
 #include "sim/kernel/event_kind.hpp"
 #include "sim/view.hpp"
@@ -147,26 +146,6 @@ void exit_when_done(World& world, Host& host) {
   begin_exit(world, host);
 }
 
-/// The timeline has stopped this process and will start it again before the run must end.
-bool due_to_restart(const World& world, const Host& host) {
-  if (host.start_waits) return true;
-  if (host.up() && !host.stop_begun) return false;
-  const Scenario& scenario = world.scenario();
-  const Instant bound = scenario.duration ? later(kStart + *scenario.duration, scenario.settle) : kNever;
-  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
-    const EntryState& state = world.timeline.entries[i];
-    const Verb verb = scenario.timeline[i].verb;
-    if (!state.active) continue;
-    if (verb == Verb::restart && state.starting &&
-        std::find(state.hosts.begin(), state.hosts.end(), host.index) != state.hosts.end())
-      return true;
-    if (verb != Verb::crash && verb != Verb::power_loss && verb != Verb::shutdown) continue;
-    for (const FaultOn& fault : state.in_force)
-      if (fault.host == host.index && fault.until < bound) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 QueueServer* server_on(World& world, HostIndex host) { return on_host(world.queues.servers, host); }
@@ -292,9 +271,7 @@ std::vector<std::string> pending(const World& world) {
   for (const QueueWorker& worker : room.workers) {
     const Host& host = world.hosts[worker.host];
     const std::size_t group = worker.group;
-    if (due_to_restart(world, host))
-      found.push_back(host.name + " is due to restart");
-    else if (host.up() && (!worker.hands.empty() || has_mail(room, worker.host)))
+    if (host.up() && (!worker.hands.empty() || has_mail(room, worker.host)))
       found.push_back(host.name + " is working");
     else if (host.state != ProcessState::down && !host.stop_begun && has_work_for(world, group) &&
              told.insert(group).second)

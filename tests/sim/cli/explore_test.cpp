@@ -99,7 +99,7 @@ TEST_CASE("explore says what is wrong with its words", "[cli][explore]") {
   const Case cases[] = {
       {{file}, "--crash is required"},
       {{file, "--crash", "biler"}, "there is no such pipeline or group; did you mean 'biller'?"},
-      {{folder.file("none.yaml"), "--crash", "biller"}, "has no 'pipelines'"},
+      {{folder.file("none.yaml"), "--crash", "biller"}, "has no pipeline"},
       {{folder.file("gone.yaml"), "--crash", "biller"}, "gone.yaml"},
       {{file, "--crash", "biller", "--variant", "carefull"}, "did you mean 'careful'?"},
       {{file, "--crash", "biller", "--set", "pipelines.biller.start=manual"}, "finishes no round of work"},
