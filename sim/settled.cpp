@@ -56,6 +56,21 @@ struct Pending {
         found.push_back(world.hosts[driver.host].name + " has records to resend");
   }
 
+  // With acks=0 a producer does not wait for its requests, so only the network knows of them.
+  void requests_without_acks() {
+    std::set<HostIndex> senders;
+    world.network.envelopes().each([&](const Envelope& envelope) {
+      const auto* produce = std::get_if<ProduceRequest>(std::get_if<Request>(&envelope.body));
+      if (produce == nullptr || produce->acks != Acks::none) return;
+      const Connection& connection = world.network.connection(envelope.connection);
+      if (connection.server_open && connection.client_open && !connection.severed &&
+          world.hosts[connection.client].up() &&
+          world.hosts[connection.client].generation == connection.client_generation)
+        senders.insert(connection.client);
+    });
+    for (const HostIndex host : senders) found.push_back(world.hosts[host].name + " has requests in transit");
+  }
+
   // A fault that ends before the run must end, or a restart, will start this member again.
   bool will_restart(const Host& host) const {
     const Scenario& scenario = world.scenario();
@@ -205,6 +220,7 @@ std::vector<std::string> View::pending() const {
   pending.brokers();
   pending.partitions();
   pending.producers();
+  pending.requests_without_acks();
   pending.groups();
   pending.restarts();
   for (std::string& one : sim::queues::pending(*world_)) pending.found.push_back(std::move(one));

@@ -8,13 +8,13 @@ about: |
   cooperative group never stops as a whole, but each join needs a second round, 3 s later: 30 rebalances. Static members
   (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves. Their own
   partitions pause during the restart. Static membership pays off if restarts are short or moving a partition is
-  expensive (caches, state stores). With restarts of 5 s, the eager group has the least total pause: about 45
+  expensive (caches, state stores). With restarts of 5 s, the eager group has the least total pause: about 40
   partition-seconds, against about 100 for the other two.
 duration: 180s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 1000/s, partition: round_robin }
+  checkout: { topic: orders, rate: 1000/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
   billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:

@@ -13,7 +13,7 @@ duration: 400s
 topics:
   orders: { partitions: 8 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin }
+  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 200 } }
 consumers:
   billing: { topics: [orders], members: 4, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
 timeline:

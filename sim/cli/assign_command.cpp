@@ -237,6 +237,10 @@ int assign_command(const AssignOptions& options, const Terminal& terminal) {
   AssignInput input;
   bool good = assignor != nullptr;
   if (!good) input.fail("there is no assignor '" + options.assignor + "'; modelled are " + known());
+  for (const std::vector<std::string>* texts : {&options.topics, &options.members, &options.joining})
+    for (const std::string& text : *texts)
+      if (good && printable_line(text) != text)
+        good = input.fail("'" + text + "' contains a control character; remove it");
   for (std::size_t i = 0; good && i < options.topics.size(); ++i) good = input.topic(options.topics[i]);
   for (std::size_t i = 0; good && i < options.members.size(); ++i)
     good = input.member("--member", options.members[i], input.members);
@@ -245,7 +249,7 @@ int assign_command(const AssignOptions& options, const Terminal& terminal) {
     good = input.member("--join", options.joining[i], input.joining);
   for (std::size_t i = 0; good && i < options.leaving.size(); ++i) good = input.leaves(options.leaving[i]);
   if (!good) {
-    terminal.err << "kafkasim: error: " << input.error << "\n";
+    terminal.err << "kafkasim: error: " << printable_line(input.error) << "\n";
     return exit_code::usage;
   }
   AssignRounds{*assignor, std::move(input), terminal}.run();

@@ -71,7 +71,7 @@ struct WhyOptions {
   std::string variant;  // "" = the one that suffered most
   std::vector<std::string> sets;
   std::optional<std::uint64_t> seed;
-  std::size_t seeds = 4;  // further ones with which a change must help, too
+  std::optional<std::size_t> seeds;  // further ones with which a change must help, too; none: the default
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range;  // where to look for them; none: after `seed`
   std::size_t jobs = 0;   // 0 = all cores
   std::string at;         // of `state`

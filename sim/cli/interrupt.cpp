@@ -20,8 +20,8 @@ void request_stop(StopReason reason) {
 }
 
 extern "C" void on_interrupt(int) {
-  request_stop(StopReason::interrupt);
-  std::signal(SIGINT, SIG_DFL);
+  // A wrapper such as timeout(1) delivers one Ctrl-C twice. The second must not cut a file short.
+  if (run_limits.requested != StopReason::interrupt) request_stop(StopReason::interrupt);
 }
 
 extern "C" void on_alarm(int) {

@@ -9,7 +9,7 @@
 
 namespace kafkasim::sim {
 
-/// From now on SIGINT asks work to stop. A second one ends the program at once.
+/// From now on SIGINT asks work to stop.
 void watch_interrupts();
 /// Whether Ctrl-C or the timeout has asked work to stop.
 bool interrupted();

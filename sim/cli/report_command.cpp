@@ -18,6 +18,7 @@
 #include "sim/report/run_folders.hpp"
 #include "sim/scenario/json_value.hpp"
 #include "sim/scenario/kept_scenario.hpp"
+#include "sim/text/number_text.hpp"
 #include "sim/why/page_cures.hpp"
 
 namespace kafkasim::sim {
@@ -122,7 +123,7 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   output.add();
   if (runs.size() > kMostPageRuns)
     terminal.err << "the page shows the first " << kMostPageRuns << " of " << runs.size() << " runs\n";
-  terminal.out << (fs::path{directory} / kPageFile).string() << "\n";
+  terminal.out << printable_line((fs::path{directory} / kPageFile).string()) << "\n";
   return exit_code::holds;
 }
 

@@ -105,7 +105,7 @@ class Runner {
     page_->write(page_html(contents, first->name));
     if (runs_ > kMostPageRuns)
       tell("the page shows the first " + std::to_string(kMostPageRuns) + " of " + std::to_string(runs_) + " runs");
-    if (!options_.json && !options_.quiet) terminal_.out << "  page: " << options_.report << "\n";
+    if (!options_.json && !options_.quiet) terminal_.out << "  page: " << printable_line(options_.report) << "\n";
   }
 
   // What single changes would have saved.

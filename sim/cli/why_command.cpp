@@ -110,7 +110,9 @@ class Inquiry {
       results_[i] = (*run)->result();
       if (i < kKept) runs_[i] = std::move(run);
     };
-    return run_ordered(results_.size(), jobs(), {work, [](std::size_t) { return true; }, go_on()});
+    // Three variants on two cores finish sooner if all three start at once.
+    const std::size_t threads = options_.jobs == 0 && jobs() > 1 && results_.size() <= kKept ? results_.size() : jobs();
+    return run_ordered(results_.size(), threads, {work, [](std::size_t) { return true; }, go_on()});
   }
 
   // --of names somebody; of a group's member it is the group that suffered.
@@ -244,13 +246,15 @@ class Inquiry {
       follow(run, answer);
     answer.said = sentences(answer.cause);
     if (complaint.too_little) return answer;  // what there was of it has a cause; nobody wants it cured
-    const TrialPlan plan = plan_of(answer);
+    const TrialPlan plan = plan_of(answer, before);
+    if (plan.shortened) answer.shortened_to = plan.further;
     Cures cures = find_cures(plan, before, complaint, *scenario_, answer.cause);
     answer.trials = std::move(cures.trials);
     answer.needed = std::move(cures.needed);
     answer.said = sentences(answer.cause);
     add_needed(run, answer);
-    if (gravity(complaint.harm) != Gravity::waiting && answer.cause.to != kNever && !answer.needed.empty())
+    if (!plan.shortened && gravity(complaint.harm) != Gravity::waiting && answer.cause.to != kNever &&
+        !answer.needed.empty())
       answer.danger = danger_window(plan, before, complaint, answer.needed, answer.cause.to);
     return answer;
   }
@@ -307,10 +311,19 @@ class Inquiry {
     return all;
   }
 
-  TrialPlan plan_of(const Answer& answer) {
-    return {
-        asked_.options.files.front(), asked_.options.sets, answer.variant, answer.seed, options_.seeds, jobs(), go_on(),
-        options_.seed_range};
+  TrialPlan plan_of(const Answer& answer, const Result& before) {
+    TrialPlan plan{.file = asked_.options.files.front(),
+                   .sets = asked_.options.sets,
+                   .variant = answer.variant,
+                   .seed = answer.seed,
+                   .jobs = jobs(),
+                   .go_on = go_on(),
+                   .further_range = options_.seed_range};
+    if (options_.seeds)
+      plan.further = *options_.seeds;
+    else if (!options_.json)  // scripts rely on all fields
+      shorten(plan, before.events);
+    return plan;
   }
 
   void name(Answer& answer) const {

@@ -5,6 +5,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/check/history.hpp"
 #include "sim/check/pause_parts.hpp"
+#include "sim/kernel/run_limits.hpp"
 #include "sim/record/chronicle.hpp"
 #include "sim/report/artefacts.hpp"
 #include "sim/report/hgrm.hpp"
@@ -121,7 +122,9 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   simulation.observe(&observers);
   try {
     while (simulation.step())
-      if (simulation.events() % kGlanceEvery == 0 && watch.go_on && !watch.go_on(simulation.events(), simulation.now()))
+      if (simulation.events() % kGlanceEvery == 0 && watch.go_on &&
+          !watch.go_on(simulation.events(), simulation.now()) &&
+          run_limits.requested != StopReason::timeout)  // the watchdog stops the run and names the pending work
         return std::nullopt;
   } catch (const InvariantViolation& broken) {
     throw InvariantViolation{std::string{broken.what()} + "\n  seed " + std::to_string(scenario->seed) +

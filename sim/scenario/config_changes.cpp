@@ -40,7 +40,7 @@ class SettingChanges {
       } else if (target.kind == TargetKind::client) {
         change_clients(producers_, target.name, user);
         change_clients(members_, target.name, user);
-      } else {
+      } else if (target.kind != TargetKind::controller) {
         change_brokers(target, user);
       }
     }

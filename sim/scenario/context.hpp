@@ -67,7 +67,7 @@ struct Context {
   UserSettings cluster_settings{};                  // cluster.config
   std::vector<UserSettings> own_broker_settings{};  // the maps under cluster.brokers.config
   std::map<int, SettingTexts> broker_settings{};    // both together, for every broker
-  SettingTexts altered_broker_settings{};           // from the `alter_config` entries read so far
+  std::map<int, SettingTexts> altered_broker_settings{};  // by the `alter_config` entries so far; 0: all brokers
   /// The `config` of each `start` and `restart`, by the line and column of its entry.
   std::map<std::pair<int, int>, UserSettings> changed_settings{};
 

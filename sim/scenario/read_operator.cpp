@@ -59,13 +59,16 @@ void alter_brokers(ActionReader& in, const Node* set) {
   entry.set_on_brokers.values = SharedValue{values};
   if (entry.topic.invalid_config) return;
   SettingTexts all = in.context.broker_settings[std::max(1, *entry.broker)];
-  for (const auto& [name, text] : in.context.altered_broker_settings) all[name] = text;
+  const auto& altered = in.context.altered_broker_settings;
+  for (const int scope : {0, *entry.broker})  // a broker's own dynamic settings override the cluster-wide ones
+    if (const auto found = altered.find(scope); found != altered.end())
+      for (const auto& [name, text] : found->second) all[name] = text;
   for (const Violation& violation : change_broker(all, user, BrokerCheck::while_running)) {
     entry.topic.invalid_config = true;
     if (!refusal) in.context.error(violation.place, violation.text + ": the broker returns INVALID_REQUEST");
   }
   if (entry.topic.invalid_config) return;
-  for (const auto& [name, text] : user.texts) in.context.altered_broker_settings[name] = text;
+  for (const auto& [name, text] : user.texts) in.context.altered_broker_settings[*entry.broker][name] = text;
 }
 
 /// The settings of a new topic (`complete`) or of a change. Invalid ones are an error unless the entry expects that.

@@ -29,6 +29,7 @@ struct Answer {
   std::vector<Trial> trials;
   std::vector<std::string> needed;  // entries of the timeline without which it does not happen
   std::optional<Danger> danger;
+  std::size_t shortened_to = 0;                       // further seeds of a shortened search; 0: the search was complete
   std::vector<std::pair<Harm, std::string>> besides;  // what else went wrong, when nothing was asked for
   bool confirmed() const;
 };

@@ -155,6 +155,11 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
   for (const Leg& step : answer.journey) text += moment(step.at, step.text, columns);
   text += trials_text(answer, columns);
   if (answer.danger) text += "\n" + paragraph(danger_text(*answer.danger), 2, columns);
+  if (answer.shortened_to > 0)
+    text +=
+        paragraph("This run is long, so the search was shortened: at most " + std::to_string(answer.shortened_to + 1) +
+                      " random seeds per fix, and no time range of the fault. Add --seeds 4 for the full search.",
+                  2, columns);
   for (const auto& [harm, text_of_it] : answer.besides)
     text += paragraph("Besides, " + text_of_it + ": ask for '" + std::string{name(harm)} + "'.", 2, columns);
   if (!answer.others.empty())

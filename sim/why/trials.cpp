@@ -278,6 +278,14 @@ class Trials {
 
 }  // namespace
 
+void shorten(TrialPlan& plan, std::uint64_t events) {
+  constexpr std::uint64_t kLongRun = 200'000;
+  if (events <= kLongRun) return;
+  plan.shortened = true;
+  plan.further = events > 2 * kLongRun ? 1 : 2;
+  plan.further_range = {plan.seed + 1, plan.seed + 3 * plan.further};
+}
+
 bool spared(const Complaint& complaint, std::int64_t had, std::int64_t left) {
   switch (gravity(complaint.harm)) {
     case Gravity::gone:

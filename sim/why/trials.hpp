@@ -50,7 +50,11 @@ struct TrialPlan {
   std::size_t jobs = 1;
   std::function<bool()> go_on;  // in the calling thread; false: stop
   std::optional<std::pair<std::uint64_t, std::uint64_t>> further_range{};  // first and last; none: those after `seed`
+  bool shortened = false;                                                  // see shorten()
 };
+
+/// Reduces the further seeds of `plan` if one run takes so many `events` that the full search would be slow.
+void shorten(TrialPlan& plan, std::uint64_t events);
 
 /// Whether a harm counts as gone: nothing is left of records, a little of work that is done twice, less than half of a
 /// wait. `had`, `left`: how much of it there was in both runs.

@@ -1,4 +1,6 @@
 // What the application above a producer does when it hears what became of its records.
+#include <algorithm>
+
 #include "sim/host/runtime.hpp"
 #include "sim/kernel/event_kind.hpp"
 #include "sim/workload/drivers.hpp"
@@ -50,6 +52,25 @@ void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorC
   }
 }
 
+// The records of a batch can fail with different errors: the invalid ones, and the valid ones beside them.
+void answered_failure(World& world, ProducerDriver& driver, const RecordRuns& runs, const BatchFailed& failed) {
+  std::int32_t records = 0;
+  for (const RecordRun& run : runs) records += run.count;
+  const RecordRun* run = &*runs.begin();
+  std::int32_t used = 0;  // of that run
+  failed.each_outcome(records, [&](std::int32_t, std::int32_t count, ErrorCode error) {
+    while (count > 0) {
+      const std::int32_t part = std::min(count, run->count - used);
+      answered(world, driver, {.first = run->first + used, .count = part}, error);
+      count -= part;
+      used += part;
+      if (used < run->count) continue;
+      ++run;
+      used = 0;
+    }
+  });
+}
+
 }  // namespace
 
 void on_producer_note(World& world, Host& host, const Note& note) {
@@ -73,10 +94,10 @@ void on_producer_note(World& world, Host& host, const Note& note) {
       driver->under_way.erase(found);
     }
   };
+  const auto* failed = std::get_if<BatchFailed>(&note);
   if (const auto* acked = std::get_if<BatchAcked>(&note)) {
     take(acked->payload.serial);
-  } else if (const auto* failed = std::get_if<BatchFailed>(&note)) {
-    error = failed->error;
+  } else if (failed != nullptr) {
     take(failed->payload.serial);
   } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
     error = rejected->error;
@@ -85,7 +106,10 @@ void on_producer_note(World& world, Host& host, const Note& note) {
     if (answers_matter(world, *driver)) runs.push_back(rejected->run);
   }
   if (runs.empty()) return;
-  for (const RecordRun& run : runs) answered(world, *driver, run, error);
+  if (failed != nullptr)
+    answered_failure(world, *driver, runs, *failed);
+  else
+    for (const RecordRun& run : runs) answered(world, *driver, run, error);
   wake_producer(world, *driver, world.now());
 }
 

@@ -34,8 +34,12 @@ void Transport::send(Link link, NodeId node, Request request, Duration timeout, 
 }
 
 PendingRequest& Transport::begin_request(Link link, NodeId node, Duration timeout, const Turn& turn) {
-  Outcome& fresh =
-      link == Link::data && unwritten_ >= kScannedBacklog ? pending_.emplace_front() : pending_.emplace_back();
+  const auto waits_for_coordinator = [](const Outcome& one) {
+    return !one.request.written && one.request.link == Link::coordinator;
+  };
+  Outcome& fresh = *pending_.emplace(link == Link::data && unwritten_ >= kScannedBacklog
+                                         ? std::find_if(pending_.begin(), pending_.end(), waits_for_coordinator)
+                                         : pending_.end());
   ++unwritten_;
   fresh.tag = next_tag_++;
   fresh.request.link = link;

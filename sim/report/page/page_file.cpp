@@ -6,6 +6,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/report/json_writer.hpp"
 #include "sim/report/page/assets.hpp"
+#include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -106,7 +107,7 @@ std::string page_html(const PageContents& contents, const std::string& title) {
     INVARIANT(end != std::string_view::npos, "a mark of the page ends");
     const std::string_view name = rest.substr(mark + 2, end - mark - 2);
     if (name == "TITLE")
-      html += escaped(title);
+      html += escaped(printable_line(title));
     else if (name == "STYLE")
       html += assets.style;
     else if (name == "LIBRARY")
