@@ -254,7 +254,8 @@ class RecordTeller {
       return {woke.from, woke.event,
               brokers_text({old}) + " " + woke.text + " and did not know yet that " +
                   (leader.known() ? brokers_text({leader}) + " led" : "it led no more")};
-    const Reason deaf = tale_.causes.silence(tale_.causes.host_of(old), tale_.causes.controller(), acked);
+    Reason deaf = tale_.causes.silence(tale_.causes.host_of(old), tale_.causes.controller(), acked);
+    if (change != nullptr && !deaf.lasts && deaf.until < change->at) deaf = {};  // it ended before the leader changed
     const std::string now =
         leader.known() ? "broker " + std::to_string(leader.value()) + " led already" : "it led no more";
     return {change == nullptr ? kNever : change->at, change == nullptr ? 0 : change->event,

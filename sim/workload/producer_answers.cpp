@@ -33,7 +33,8 @@ void pause_after_rejection(World& world, ProducerDriver& driver, ErrorCode error
     driver.sleeps_until = world.now() + (resends(world, driver, error) ? kBeforeResend : kLoopTurn);
 }
 
-void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error) {
+// `of_batch` is what `gets` checks. `error` differs from it for the valid records of a rejected batch.
+void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error, ErrorCode of_batch) {
   const OnSendFailure on_failure = world.scenario().producers[driver.spec].on_failure;
   if (driver.closed_loop && run.first >= driver.loops_from && !resends(world, driver, error))
     driver.free_loops += run.count;
@@ -48,7 +49,7 @@ void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorC
     const auto [index, entry] = *at;
     driver.answers_wanted.erase(at);
     at = driver.answers_wanted.upper_bound(index);
-    world.hooks().call_answered(world, entry, error == ErrorCode::NONE ? std::string_view{} : exception_name(error));
+    world.hooks().call_answered(world, entry, error == ErrorCode::NONE ? std::string_view{} : exception_name(of_batch));
   }
 }
 
@@ -61,7 +62,7 @@ void answered_failure(World& world, ProducerDriver& driver, const RecordRuns& ru
   failed.each_outcome(records, [&](std::int32_t, std::int32_t count, ErrorCode error) {
     while (count > 0) {
       const std::int32_t part = std::min(count, run->count - used);
-      answered(world, driver, {.first = run->first + used, .count = part}, error);
+      answered(world, driver, {.first = run->first + used, .count = part}, error, failed.error);
       count -= part;
       used += part;
       if (used < run->count) continue;
@@ -109,7 +110,7 @@ void on_producer_note(World& world, Host& host, const Note& note) {
   if (failed != nullptr)
     answered_failure(world, *driver, runs, *failed);
   else
-    for (const RecordRun& run : runs) answered(world, *driver, run, error);
+    for (const RecordRun& run : runs) answered(world, *driver, run, error, error);
   wake_producer(world, *driver, world.now());
 }
 
