@@ -9,7 +9,12 @@ namespace kafkasim::sim {
 std::string json_string(std::string_view text) {
   static constexpr char kDigits[] = "0123456789abcdef";
   std::string result = "\"";
-  for (const char c : text) {
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    // U+0080 to U+009F are control characters too. UTF-8 writes them as 0xC2 and their own number.
+    const bool c1 =
+        text[i] == '\xC2' && i + 1 < text.size() && (static_cast<unsigned char>(text[i + 1]) & 0xE0) == 0x80;
+    if (c1) ++i;
+    const char c = text[i];
     const auto byte = static_cast<unsigned char>(c);
     if (c == '"' || c == '\\') {
       result.append({'\\', c});
@@ -17,7 +22,7 @@ std::string json_string(std::string_view text) {
       result += "\\n";
     } else if (c == '\t') {
       result += "\\t";
-    } else if (byte < 0x20) {
+    } else if (byte < 0x20 || byte == 0x7F || c1) {
       result += "\\u00";
       result += {kDigits[byte / 16], kDigits[byte % 16]};
     } else {

@@ -2,9 +2,11 @@
 #include <filesystem>
 #include <sstream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/report/artefacts.hpp"
+#include "sim/why/trials.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scratch.hpp"
 #include "tests/support/typed.hpp"
@@ -48,6 +50,21 @@ TEST_CASE("a stopped command keeps the runs that it has finished", "[cli]") {
 TEST_CASE("why and explore end where a trial changes the course of a script", "[cli]") {
   CHECK(testing::type({"why", "idempotent-or-transactional"}).code == exit_code::holds);
   CHECK(testing::type({"explore", "dead-letters-twice", "--crash", "billing"}).code == exit_code::fails);
+}
+
+TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
+  for (const auto& [events, further] : {std::pair{200'000U, 4U}, {200'001U, 2U}, {400'000U, 2U}, {400'001U, 1U}}) {
+    TrialPlan plan;
+    shorten(plan, events);
+    CHECK(plan.further == further);
+    CHECK(plan.shortened == (further < 4));
+  }
+}
+
+TEST_CASE("assign rejects a name with a control character", "[cli]") {
+  const testing::Typed typed = testing::type({"assign", "range", "--topic", "t:2", "--member", "a\x1b:t"});
+  CHECK(typed.code == exit_code::usage);
+  CHECK((typed.out + typed.err).find('\x1b') == std::string::npos);
 }
 
 TEST_CASE("state shows escape sequences as text", "[cli]") {

@@ -59,6 +59,7 @@ TEST_CASE("strings are escaped", "[report]") {
   CHECK(json_string("plain") == R"("plain")");
   CHECK(json_string("a\"b\\c\n\t") == R"("a\"b\\c\n\t")");
   CHECK(json_string(std::string_view{"\x01\x1f", 2}) == R"("\u0001\u001f")");
+  CHECK(json_string("\x7F\xC2\x9B\xC2\xA7") == "\"\\u007f\\u009b\xC2\xA7\"");
   CHECK(json_string("Zürich") == "\"Zürich\"");
 }
 
