@@ -24,9 +24,9 @@
 #include "sim/kernel/trace.hpp"
 #include "sim/report/ordered_work.hpp"
 #include "sim/report/recorded_run.hpp"
-#include "sim/story/story.hpp"
 #include "sim/scenario/diagnostics.hpp"
 #include "sim/scenario/number_text.hpp"
+#include "sim/story/story.hpp"
 #include "sim/text/number_text.hpp"
 
 namespace kafkasim::sim {
@@ -34,8 +34,8 @@ namespace {
 
 // A scenario that asks something.
 struct Drilled {
-  std::string file;   // as it is read
-  std::string named;  // as `kafkasim run` takes it
+  std::string file;     // as it is read
+  std::string named;    // as `kafkasim run` takes it
   std::string chapter;  // the heading in the list of questions
   std::vector<ScenarioPtr> variants;
   std::string text{};

@@ -11,8 +11,8 @@
 #include "sim/cli/command_line.hpp"
 #include "sim/cli/kept_run.hpp"
 #include "sim/cli/load.hpp"
-#include "sim/result/result.hpp"
 #include "sim/report/result_directory.hpp"
+#include "sim/result/result.hpp"
 
 namespace kafkasim::sim {
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr auto kNoKeys = nullptr;  // there is nothing but targets and `for`
 constexpr bool kUndoable = true, kFinal = false;
-constexpr auto kLetsGo = nullptr;   // of records that everybody has passed
+constexpr auto kLetsGo = nullptr;  // of records that everybody has passed
 constexpr bool kFault = true;
 
 // Why the run keeps its old records for an entry; "" = it need not.

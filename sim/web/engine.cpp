@@ -23,9 +23,9 @@
 #include "sim/report/json_writer.hpp"
 #include "sim/report/page/page_file.hpp"
 #include "sim/report/recorded_run.hpp"
-#include "sim/story/story.hpp"
 #include "sim/scenario/shown_findings.hpp"
 #include "sim/search/lesson_search.hpp"
+#include "sim/story/story.hpp"
 #include "sim/why/page_causes.hpp"
 
 // Seconds of simulated time: a page shows them while it waits.

@@ -5,7 +5,7 @@
 
 #if !defined(__cpp_lib_bit_cast) && !defined(KAFKASIM_BIT_CAST)
 #define KAFKASIM_BIT_CAST  // a precompiled header has it already
-namespace std {  // NOLINT(cert-dcl58-cpp): there it is looked for
+namespace std {            // NOLINT(cert-dcl58-cpp): there it is looked for
 template <class To, class From>
 constexpr To bit_cast(const From& from) noexcept {
   return __builtin_bit_cast(To, from);

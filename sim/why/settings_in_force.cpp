@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/scenario/kafka_settings.hpp"
 #include "sim/result/harm.hpp"
+#include "sim/scenario/kafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {

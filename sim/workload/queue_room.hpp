@@ -89,15 +89,15 @@ struct QueueSender {
   KeyModel keys;
   bool stopped = false;
   std::int64_t sent = 0, acked = 0, failed = 0;
-  std::int64_t lost = 0;                                           // acknowledged, and gone with their queue's machine
-  std::map<std::int64_t, OpenMessage> open;                        // by number
+  std::int64_t lost = 0;                     // acknowledged, and gone with their queue's machine
+  std::map<std::int64_t, OpenMessage> open;  // by number
   std::map<CallName, OpenCall> calls;
-  std::set<std::pair<Instant, CallName>> deadlines;                // of `calls`, by OpenCall::at
-  std::int64_t throttled = 0;                                      // sends above the quota of an SQS FIFO queue
-  Instant waits_since = kNever;                                    // for the next acknowledgement
-  Duration gap{};                                                  // the longest such wait
-  Instant failed_at = kNever;                                      // the first failure
-  std::uint64_t failed_in = 0;                                     // ... and its event
+  std::set<std::pair<Instant, CallName>> deadlines;  // of `calls`, by OpenCall::at
+  std::int64_t throttled = 0;                        // sends above the quota of an SQS FIFO queue
+  Instant waits_since = kNever;                      // for the next acknowledgement
+  Duration gap{};                                    // the longest such wait
+  Instant failed_at = kNever;                        // the first failure
+  std::uint64_t failed_in = 0;                       // ... and its event
   friend bool operator==(const QueueSender&, const QueueSender&) = default;
   FIELDS(host, queues, traffic, keys, stopped, sent, acked, failed, lost, open, calls, deadlines, throttled,
          waits_since, gap, failed_at, failed_in)

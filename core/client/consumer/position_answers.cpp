@@ -25,7 +25,8 @@ Validated complete_validation(SubscriptionState& subscriptions, TopicPartition t
 
 bool complete_reset(SubscriptionState& subscriptions, TopicPartition tp, OffsetSpec spec, const FetchPosition& found) {
   const PartitionState* partition = subscriptions.find(tp);
-  const bool wanted = partition != nullptr && partition->state == FetchState::await_reset && partition->reset_to == spec;
+  const bool wanted =
+      partition != nullptr && partition->state == FetchState::await_reset && partition->reset_to == spec;
   if (wanted) subscriptions.seek_unvalidated(tp, found);
   return wanted;
 }

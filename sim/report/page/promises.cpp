@@ -4,9 +4,9 @@
 #include <tuple>
 
 #include "core/base/stable_order.hpp"
-#include "sim/result/finding.hpp"
 #include "sim/report/page/logs.hpp"
 #include "sim/report/page/write.hpp"
+#include "sim/result/finding.hpp"
 #include "sim/verdict/verdict.hpp"
 #include "sim/view.hpp"
 #include "sim/world.hpp"
