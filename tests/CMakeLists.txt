@@ -58,6 +58,8 @@ add_subdirectory(support)
 add_subdirectory(core)
 add_subdirectory(interaction)
 add_subdirectory(sim)
+add_subdirectory(closed_forms)
+add_subdirectory(scenarios)
 add_subdirectory(released)
 add_subdirectory(tidy)
 
@@ -94,6 +96,7 @@ add_test(NAME setup COMMAND ${here}/packages/setup_check)
 get_property(modules GLOBAL PROPERTY KAFKASIM_MODULES)
 file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/modules.txt CONTENT "${modules}")
 add_test(NAME libraries COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/libraries ${PROJECT_BINARY_DIR}/modules.txt)
+add_test(NAME layers COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/layers)
 add_test(NAME vocabulary COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/vocabulary)
 
 # Only `tests/run --long` runs these.

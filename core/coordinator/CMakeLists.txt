@@ -1,3 +1,3 @@
 kafkasim_module(coordinator WARM PCH base
-  DEPENDS base
+  DEPENDS log
   SOURCES coordinator_log.cpp pending_write.cpp)

@@ -15,7 +15,7 @@ elseif(D3_JS)
 endif()
 
 if(EMSCRIPTEN)
-  include(${PROJECT_SOURCE_DIR}/sim/web/dependencies.cmake)
+  include(${PROJECT_SOURCE_DIR}/sim/commands/web/dependencies.cmake)
   return()
 endif()
 

@@ -10,12 +10,12 @@
 #include <vector>
 
 #include "core/base/invariant.hpp"
-#include "sim/check/gap_meter.hpp"
-#include "sim/check/histogram.hpp"
-#include "sim/kernel/chooser.hpp"
-#include "sim/kernel/distribution.hpp"
-#include "sim/kernel/scheduler.hpp"
-#include "sim/scenario/values.hpp"
+#include "sim/run/history/gap_meter.hpp"
+#include "sim/run/history/histogram.hpp"
+#include "sim/run/kernel/chooser.hpp"
+#include "sim/run/kernel/distribution.hpp"
+#include "sim/run/kernel/scheduler.hpp"
+#include "sim/scenario/model/values.hpp"
 #include "tests/bench/benchmark.hpp"
 
 namespace kafkasim::bench {

@@ -2,13 +2,13 @@
 #include <utility>
 
 #include "core/base/time.hpp"
-#include "sim/kernel/event_queue.hpp"
-#include "sim/kernel/fingerprint.hpp"
-#include "sim/kernel/quantile_table.hpp"
-#include "sim/kernel/random.hpp"
-#include "sim/kernel/scheduler.hpp"
-#include "sim/kernel/sorted_queue.hpp"
-#include "sim/kernel/wide.hpp"
+#include "sim/run/kernel/event_queue.hpp"
+#include "sim/run/kernel/fingerprint.hpp"
+#include "sim/run/kernel/quantile_table.hpp"
+#include "sim/run/kernel/random.hpp"
+#include "sim/run/kernel/scheduler.hpp"
+#include "sim/run/kernel/sorted_queue.hpp"
+#include "sim/run/kernel/wide.hpp"
 #include "tests/bench/benchmark.hpp"
 #include "tests/bench/phold_kernels.hpp"
 

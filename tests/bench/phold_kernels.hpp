@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/time.hpp"
-#include "sim/kernel/event.hpp"
-#include "sim/kernel/fingerprint.hpp"
+#include "sim/run/kernel/event.hpp"
+#include "sim/run/kernel/fingerprint.hpp"
 
 #ifdef KAFKASIM_NS3
 #include <ns3/event-impl.h>

@@ -1,5 +1,5 @@
 // What single pieces of the kernel cost.
-#include "sim/kernel/fingerprint.hpp"
+#include "sim/run/kernel/fingerprint.hpp"
 #include "tests/bench/benchmark.hpp"
 
 namespace kafkasim::bench {

@@ -3,9 +3,9 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "sim/report/recorded_run.hpp"
-#include "sim/scenario/reader.hpp"
-#include "sim/simulation.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/bench/benchmark.hpp"
 
 namespace kafkasim::bench {

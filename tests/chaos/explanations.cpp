@@ -4,12 +4,12 @@
 #include <cstdlib>
 #include <set>
 
-#include "sim/measure/condition.hpp"
-#include "sim/observer.hpp"
-#include "sim/report/recorded_run.hpp"
-#include "sim/scenario/reader.hpp"
-#include "sim/why/answer.hpp"
-#include "sim/why/entries.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/whatif/entries.hpp"
+#include "sim/commands/why/answer.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/world/observer.hpp"
+#include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::chaos {
 namespace {

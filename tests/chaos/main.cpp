@@ -16,14 +16,14 @@
 #include <string>
 #include <vector>
 
-#include "sim/cli/command_line.hpp"
-#include "sim/cli/interrupt.hpp"
-#include "sim/measure/condition.hpp"
-#include "sim/measure/evaluate.hpp"
-#include "sim/report/ordered_work.hpp"
-#include "sim/scenario/reader.hpp"
-#include "sim/settled.hpp"
-#include "sim/simulation.hpp"
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/simulation/settled.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/scenario.hpp"
 

@@ -4,13 +4,13 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/cli/command_help.hpp"
-#include "sim/cli/lessons.hpp"
-#include "sim/measure/dimensions.hpp"
-#include "sim/measure/names.hpp"
-#include "sim/report/json_writer.hpp"
-#include "sim/scenario/kafka_settings.hpp"
-#include "sim/scenario/option_table.hpp"
+#include "sim/commands/cli/command_help.hpp"
+#include "sim/commands/cli/lessons.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/run/expect/dimensions.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/option_table.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -3,10 +3,10 @@
 #include <memory>
 #include <stdexcept>
 
-#include "sim/measure/condition.hpp"
-#include "sim/measure/evaluate.hpp"
-#include "sim/scenario/reader.hpp"
-#include "sim/simulation.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim::fuzz {
 namespace {

@@ -25,7 +25,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/ordered_work.hpp"
+#include "sim/common/util/parallel.hpp"
 #include "tests/fuzz/attempt.hpp"
 #include "tests/fuzz/parsers.hpp"
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/kernel/random.hpp"
-#include "sim/measure/names.hpp"
-#include "sim/scenario/topic_pattern.hpp"
+#include "sim/run/kernel/random.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/scenario/literals/topic_pattern.hpp"
 
 namespace kafkasim::sim::fuzz {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/kernel/random.hpp"
-#include "sim/scenario/reader.hpp"
+#include "sim/run/kernel/random.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/released/archive.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

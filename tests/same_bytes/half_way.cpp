@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/observers.hpp"
-#include "sim/report/trace_log.hpp"
-#include "sim/scenario/reader.hpp"
-#include "sim/simulation.hpp"
+#include "sim/record/trace/trace_log.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observers.hpp"
+#include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
 namespace {

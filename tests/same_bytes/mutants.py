@@ -30,7 +30,7 @@ class Mutant:
 
 ALL = [
     Mutant("unordered-iteration", "sockets of a dead process are reset in the order of a hash table of pointers",
-           "half way", "sim/host/life_cycle.cpp",
+           "half way", "sim/run/host/life_cycle.cpp",
            "  for (const ConnectionId id : std::exchange(host.accepted, {})) host.orphans.emplace_back(died, id);\n",
            """  const auto taken = std::exchange(host.accepted, {});
   const std::set<ConnectionId> accepted{taken.begin(), taken.end()};
@@ -56,7 +56,7 @@ ALL = [
   if (mutant("wall-clock")) step = std::chrono::steady_clock::now().time_since_epoch().count() % kJitterSteps;
 """),
     Mutant("shared-stream", "times of start and stop are drawn from one stream that all runs of a process share",
-           "after other scenarios", "sim/host/life_cycle.cpp",
+           "after other scenarios", "sim/run/host/life_cycle.cpp",
            "  const std::int64_t span = nanoseconds(range.high - range.low);\n",
            """  const std::int64_t span = nanoseconds(range.high - range.low);
   static Stream shared{1};
@@ -64,7 +64,7 @@ ALL = [
     return range.low + Duration{static_cast<std::int64_t>(shared.below(static_cast<std::uint64_t>(span)))};
 """),
     Mutant("uninitialised-field", "an event whose payload nobody reads is scheduled without setting it",
-           "garbage", "sim/host/life_cycle.cpp",
+           "garbage", "sim/run/host/life_cycle.cpp",
            "  world.scheduler.schedule(world.now() + Disk::kScan, host.index, event_kind::writeback, 0);\n",
            """  struct Scan {
     HostIndex host;

@@ -1,33 +1,36 @@
 kafkasim_unit_tests(sim
-  SOURCES check/burrow_test.cpp check/compaction_test.cpp check/delivery_test.cpp check/dense_map_test.cpp
-    check/histogram_test.cpp check/interval_set_test.cpp check/invariants_test.cpp check/latency_split_test.cpp
-    check/pause_parts_test.cpp check/payload_table_test.cpp check/run_meter_test.cpp closed_forms/consumers_test.cpp
-    closed_forms/groups_test.cpp closed_forms/order_test.cpp closed_forms/queueing_test.cpp
-    closed_forms/replication_test.cpp closed_forms/throughput_test.cpp closed_forms/timelines_test.cpp
-    fault/alter_brokers_test.cpp fault/alter_retention_test.cpp fault/growth_test.cpp fault/machine_faults_test.cpp
-    fault/network_faults_test.cpp fault/timeline_test.cpp host/processes_test.cpp workload/calls_test.cpp
-    workload/consumers_test.cpp workload/keys_and_partitions_test.cpp workload/pipelines_test.cpp
-    workload/queues_test.cpp workload/record_work_test.cpp workload/traffic_test.cpp asking_test.cpp retire_test.cpp kernel/random_test.cpp
-  SOURCES cli/command_line_test.cpp cli/compare_test.cpp cli/drill_test.cpp cli/explore_test.cpp
-    cli/ordered_work_test.cpp cli/output_errors_test.cpp cli/progress_test.cpp explore/exploration_test.cpp
-    import/import_test.cpp plot/axis_test.cpp plot/columns_test.cpp
-    why/described_group_test.cpp why/shared_beginning_test.cpp
-    cli/state_test.cpp cli/stopping_test.cpp cli/usability_test.cpp search/search_test.cpp
-  SOURCES disk/disk_queue_test.cpp kernel/chooser_test.cpp kernel/default_tables_test.cpp kernel/distribution_test.cpp
-    kernel/event_queue_test.cpp kernel/fingerprint_test.cpp kernel/luck_test.cpp
-    kernel/scheduler_test.cpp kernel/slab_test.cpp kernel/state_test.cpp kernel/trace_test.cpp net/network_test.cpp
-    net/topology_test.cpp
-  SOURCES measure/compile_test.cpp measure/contract_test.cpp measure/instants_test.cpp measure/own_names_test.cpp
-    measure/parser_test.cpp measure/truths_test.cpp measure/value_test.cpp measure/when_test.cpp
-    report/artefacts_test.cpp report/json_writer_test.cpp report/lag_test.cpp report/number_text_test.cpp
-    report/observers_test.cpp report/page_test.cpp report/result_directory_test.cpp report/result_test.cpp
-    report/series_test.cpp report/trace_compare_test.cpp report/verdict_text_test.cpp
-  SOURCES scenario/bad_input_test.cpp scenario/iso_duration_test.cpp scenario/json_value_test.cpp scenario/load.cpp
-    scenario/mangled_test.cpp scenario/overrides_test.cpp scenario/private_values_test.cpp scenario/properties_test.cpp
-    scenario/reader_test.cpp scenario/schema_test.cpp scenario/settings_test.cpp scenario/traits_test.cpp
-    scenario/values_test.cpp scenario/verbs_test.cpp scenarios/answers_test.cpp scenarios/real_clusters_test.cpp
-    scenarios/reality_test.cpp scenarios/rules_test.cpp scenarios/shipped_test.cpp scenarios/strangers_test.cpp
-  SOURCES record/fact_lines.cpp record/facts_test.cpp record/waits_test.cpp story/story_test.cpp
-  SOURCES analysis/causes_test.cpp analysis/json_patterns.cpp text/catalogue_test.cpp text/message_test.cpp
-    why/asked_test.cpp
-  SOURCES state_whole_test.cpp)
+  SOURCES commands/cli/asking_test.cpp run/check/burrow_test.cpp run/check/compaction_test.cpp
+    run/check/delivery_test.cpp run/history/histogram_test.cpp run/history/interval_set_test.cpp
+    run/history/latency_split_test.cpp run/history/pause_parts_test.cpp run/history/payload_table_test.cpp
+    run/history/run_meter_test.cpp run/host/processes_test.cpp run/kernel/random_test.cpp run/queues/queues_test.cpp
+    run/simulation/history_gc_test.cpp run/timeline/alter_brokers_test.cpp run/timeline/alter_retention_test.cpp
+    run/timeline/growth_test.cpp run/timeline/machine_faults_test.cpp run/timeline/network_faults_test.cpp
+    run/timeline/timeline_test.cpp run/workload/calls_test.cpp run/workload/consumers_test.cpp
+    run/workload/keys_and_partitions_test.cpp run/workload/pipelines_test.cpp run/workload/record_work_test.cpp
+    run/world/invariants_test.cpp run/world/traffic_test.cpp
+  SOURCES commands/cli/command_line_test.cpp commands/cli/compare_test.cpp commands/cli/drill_test.cpp
+    commands/cli/explore_test.cpp commands/cli/output_errors_test.cpp commands/cli/progress_test.cpp
+    commands/cli/state_test.cpp commands/cli/stopping_test.cpp commands/cli/usability_test.cpp
+    commands/explore/exploration_test.cpp commands/search/search_test.cpp commands/state/described_group_test.cpp
+    commands/whatif/shared_beginning_test.cpp common/util/parallel_test.cpp present/plot/axis_test.cpp
+    present/plot/columns_test.cpp scenario/import/import_test.cpp
+  SOURCES common/util/trace_file_test.cpp run/disk/disk_queue_test.cpp run/kernel/chooser_test.cpp
+    run/kernel/default_tables_test.cpp run/kernel/distribution_test.cpp run/kernel/event_queue_test.cpp
+    run/kernel/fingerprint_test.cpp run/kernel/luck_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
+    run/kernel/state_test.cpp run/net/network_test.cpp run/net/topology_test.cpp
+  SOURCES common/text/number_text_test.cpp common/util/json_writer_test.cpp present/files/artefacts_test.cpp
+    present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/verdict_text_test.cpp
+    record/recorder/lag_test.cpp record/recorder/series_test.cpp record/result/result_test.cpp
+    record/trace/trace_compare_test.cpp run/expect/compile_test.cpp run/expect/instants_test.cpp
+    run/expect/when_test.cpp run/metrics/contract_test.cpp run/metrics/own_names_test.cpp run/metrics/truths_test.cpp
+    run/world/observers_test.cpp scenario/expression/parser_test.cpp scenario/expression/value_test.cpp
+  SOURCES common/util/json_value_test.cpp scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp
+    scenario/literals/values_test.cpp scenario/reader/bad_input_test.cpp scenario/reader/load.cpp
+    scenario/reader/mangled_test.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
+    scenario/reader/traits_test.cpp scenario/schema/schema_test.cpp scenario/schema/settings_test.cpp
+    scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
+  SOURCES analysis/story/story_test.cpp record/recorder/fact_lines.cpp record/recorder/facts_test.cpp
+    record/recorder/waits_test.cpp
+  SOURCES analysis/causes/causes_test.cpp analysis/causes/json_patterns.cpp commands/why/asked_test.cpp
+    common/text/catalogue_test.cpp common/text/message_test.cpp
+  SOURCES run/simulation/state_whole_test.cpp)

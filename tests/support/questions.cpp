@@ -4,8 +4,8 @@
 #include <map>
 #include <sstream>
 
-#include "sim/measure/condition.hpp"
-#include "sim/measure/names.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/metrics/names.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::testing {

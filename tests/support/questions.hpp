@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/scenario.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim::testing {
 

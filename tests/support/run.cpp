@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/kernel/random.hpp"
-#include "sim/scenario/reader.hpp"
+#include "sim/run/kernel/random.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::testing {

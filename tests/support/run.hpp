@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/measure/evaluate.hpp"
-#include "sim/simulation.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/simulation/simulation.hpp"
 
 namespace kafkasim::sim::testing {
 

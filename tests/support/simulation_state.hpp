@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/simulation.hpp"
+#include "sim/run/simulation/simulation.hpp"
 
 namespace kafkasim::sim {
 

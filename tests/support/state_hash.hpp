@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "sim/kernel/fingerprint.hpp"
+#include "sim/run/kernel/fingerprint.hpp"
 #include "tests/support/state_kinds.hpp"
 
 namespace kafkasim::sim {

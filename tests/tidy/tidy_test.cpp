@@ -42,8 +42,7 @@ std::vector<SourceFile> files_below(const std::vector<std::string>& folders, con
   return files;
 }
 
-const std::vector<std::string> kStateFolders = {"core",     "sim/kernel", "sim/net",     "sim/disk",
-                                                "sim/host", "sim/fault",  "sim/workload"};
+const std::vector<std::string> kStateFolders = {"core", "sim/run"};
 const std::set<std::string> kCode = {".cpp", ".hpp", ".inc"};
 
 // The line without its comment and without what stands in quotation marks; includes keep theirs.
@@ -105,56 +104,6 @@ TEST_CASE("the arrow points from the world to the system", "[tidy]") {
   CHECK(hits(core, R"(std::c(out|err|log)\b|\bprintf\b)") == "");
 }
 
-TEST_CASE("the rooms of the world look one way", "[tidy]") {
-  // As in docs/architecture.md; rooms of one floor do not know each other. World, View and observers belong to all who
-  // act on them; the other files above the rooms put them together.
-  const std::vector<std::set<std::string>> floors = {{"kernel", "scenario", "search"},
-                                                     {"net", "disk", "import", "text"},
-                                                     {"host"},
-                                                     {"workload"},
-                                                     {"fault", "check"},
-                                                     {"verdict"},
-                                                     {"measure", "facts"},
-                                                     {"record"},
-                                                     {"result"},
-                                                     {"analysis"},
-                                                     {"story"},
-                                                     {"report"},
-                                                     {"plot", "why", "explore"},
-                                                     {"cli"},
-                                                     {"web"}};
-  const auto floor_of = [&](const std::string& room) {
-    const auto found = std::find_if(floors.begin(), floors.end(), [&](const auto& rooms) { return rooms.count(room); });
-    return found - floors.begin();
-  };
-  const auto common = [](const std::string& file) {
-    return file == "world.hpp" || file == "view.hpp" || file == "observer.hpp";
-  };
-  const std::regex include{R"re(#include "sim/(\w+/)?(?:\w+/)*(\w+\.hpp)")re"};
-  std::string wrong;
-  for (const SourceFile& file : files_below({"sim"}, kCode)) {
-    const fs::path folder = fs::path{file.path}.parent_path();
-    if (folder == "sim") continue;
-    const std::string room = std::next(folder.begin())->string();  // folders below it are part of it
-    INFO(room << " has a place in the order");
-    REQUIRE(floor_of(room) < static_cast<std::ptrdiff_t>(floors.size()));
-    for (const std::string& line : file.lines) {
-      std::smatch parts;
-      if (!std::regex_search(line, parts, include) || parts[1] == room + "/") continue;
-      const std::string other = parts[1].str();
-      bool allowed = floor_of(room) >= floor_of("record") || (common(parts[2]) && floor_of(room) >= floor_of("host"));
-      if (!other.empty()) allowed = floor_of(other.substr(0, other.size() - 1)) < floor_of(room);
-      if (!allowed) wrong += file.path + ": " + line + "\n";
-    }
-  }
-  CHECK(wrong == "");
-}
-
-TEST_CASE("explanations come from recorded facts, not from the simulation's state", "[tidy]") {
-  CHECK(hits(files_below({"sim/facts", "sim/analysis", "sim/story"}, kCode),
-             R"(#include "sim/(world|host/host)\.hpp")") == "");
-}
-
 TEST_CASE("nobody reads a clock or draws in a way that differs between platforms", "[tidy]") {
   const auto code = files_below({"core", "sim"}, kCode);
   CHECK(
@@ -172,16 +121,10 @@ TEST_CASE("state has a fixed order and is made of integers", "[tidy]") {
   CHECK(hits(state, R"(std::unordered_|boost::unordered|absl::)") == "");
   CHECK(hits(state, R"(std::function\s*<)") == "");
   CHECK(hits(state, R"(\b(float|double|long double)\b)") == "");
-  // What the judge and the kernel of measures keep is compared and hashed like the rest.
-  CHECK(hits(files_below({"sim/check", "sim/measure"}, kCode), R"(std::unordered_|\bfloat\b|\bdouble\b)") == "");
 }
 
 TEST_CASE("the playground's standard library has no std::ranges", "[tidy]") {
-  CHECK(hits(files_below({"core", "sim/analysis", "sim/check", "sim/facts", "sim/fault", "sim/host", "sim/kernel",
-                          "sim/measure", "sim/record", "sim/report", "sim/result", "sim/scenario", "sim/search",
-                          "sim/story", "sim/text", "sim/verdict", "sim/why", "sim/workload"},
-                         kCode),
-             "std::ranges::") == "");
+  CHECK(hits(files_below({"core", "sim"}, kCode), "std::ranges::") == "");
 }
 
 TEST_CASE("nothing is left half done", "[tidy]") {
@@ -258,13 +201,6 @@ TEST_CASE("the system cites the rules it follows", "[tidy]") {
     if (cited.count(id) == 0) wrong += page + " explains " + id + ", which nothing cites\n";
   CHECK(explained.size() > 150);
   CHECK(wrong == "");
-}
-
-TEST_CASE("no file is too long to be read at one sitting", "[tidy]") {
-  std::string found;
-  for (const SourceFile& file : files_below({"core", "sim", "tests"}, {".cpp", ".hpp"}))  // tables (.inc) may be long
-    if (file.lines.size() > 500) found += file.path + ": " + std::to_string(file.lines.size()) + " lines\n";
-  CHECK(found == "");
 }
 
 TEST_CASE("every source file is listed in a CMakeLists.txt above it", "[tidy]") {

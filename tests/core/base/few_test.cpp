@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/shared_value.hpp"
-#include "sim/kernel/random.hpp"
+#include "sim/run/kernel/random.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 

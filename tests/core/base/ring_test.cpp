@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/kernel/random.hpp"
+#include "sim/run/kernel/random.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 

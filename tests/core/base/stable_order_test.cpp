@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/kernel/random.hpp"
+#include "sim/run/kernel/random.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::stable_order_test {

@@ -1,5 +1,5 @@
 # The program with LLVM's standard library. Debian builds spdlog and yaml-cpp against GNU's. This build therefore uses
-# spdlog as a header library, and tree_of_json.cpp replaces sim/scenario/yaml.cpp to read scenarios that were parsed before.
+# spdlog as a header library, and tree_of_json.cpp replaces sim/scenario/yaml/yaml.cpp to read scenarios that were parsed before.
 cmake_minimum_required(VERSION 3.20)
 project(kafkasim_libcxx LANGUAGES CXX)
 
@@ -9,5 +9,5 @@ add_subdirectory(../../.. kafkasim)
 
 set_target_properties(kafkasim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin CXX_STANDARD 20)
 target_sources(kafkasim PRIVATE tree_of_json.cpp)
-set_source_files_properties(../../../sim/report/log_sink.cpp TARGET_DIRECTORY kafkasim_report PROPERTIES COMPILE_OPTIONS
+set_source_files_properties(../../../sim/common/util/log_sink.cpp TARGET_DIRECTORY kafkasim_report PROPERTIES COMPILE_OPTIONS
                             "-USPDLOG_COMPILED_LIB;-USPDLOG_SHARED_LIB;-UFMT_SHARED;-DFMT_HEADER_ONLY")

@@ -1,9 +1,9 @@
-// In the place of sim/scenario/yaml.cpp: reads the tree of a scenario that another program took out of the YAML.
+// In the place of sim/scenario/yaml/yaml.cpp: reads the tree of a scenario that another program took out of the YAML.
 //   a node: [line, column, null | {"text": T, "quoted": Q} | {"list": [node...]} | {"map": [[key, line, column,
 //   node]...]}]
 #include <nlohmann/json.hpp>
 
-#include "sim/scenario/tree.hpp"
+#include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,0 +1,138 @@
+#include "sim/analysis/causes/analyzer.hpp"
+
+#include <algorithm>
+
+namespace kafkasim::sim {
+
+Analyzer::Analyzer(const FactIndex& run, const Result& metrics)
+    : index{run}, facts{run.facts}, result{metrics}, graph{run.facts.waits}, decisions_(run.facts.nodes.size()) {
+  for (const WaitRoot& root : facts.waits.roots) {
+    const Wait& state = wait(root.wait);
+    const bool of_group = state.kind == WaitKind::consume || state.kind == WaitKind::rebalance;
+    roots_[{state.kind, of_group ? state.group : state.host}].push_back(&root);
+  }
+  for (std::size_t i = 0; i < facts.decisions.size(); ++i)
+    decisions_[facts.decisions[i].subject.value_or(facts.decisions[i].host)].push_back(i);
+  for (const Impairment& impairment : facts.impairments)
+    phases_.insert(phases_.end(), {impairment.begin.at, impairment.end.at});
+  for (const DecisionFact& decision : facts.decisions)
+    if (decision.activity) phases_.insert(phases_.end(), {decision.activity_since, decision.stamp.at});
+  for (const GroupFacts& group : facts.groups)
+    for (const LeaderTerm& term : index.of(group.offsets_partition).terms) phases_.push_back(term.stamp.at);
+  std::sort(phases_.begin(), phases_.end());
+}
+
+std::size_t Analyzer::phase_at(Instant at) const {
+  return static_cast<std::size_t>(std::upper_bound(phases_.begin(), phases_.end(), at) - phases_.begin());
+}
+
+void Analyzer::add(Finding finding) {
+  constexpr std::size_t kRecent = 32;
+  constexpr Duration kTogether = 5s;
+  if (finding.amount <= 0) return;
+  if (finding.from == kNever) finding.from = finding.stamp.at;
+  if (finding.to == kNever) finding.to = finding.from;
+  if (finding.stamp.event != 0) finding.why.evidence.insert(finding.stamp.event);
+  const bool counts = !is_time(finding.harm) && finding.scope == Finding::Scope::incident;
+  for (std::size_t i = findings.size(); counts && i > 0 && findings.size() - i < kRecent; --i) {
+    Finding& known = findings[i - 1];
+    const bool near = finding.from <= later(known.to, kTogether) && known.from <= later(finding.to, kTogether);
+    if (known.harm != finding.harm || known.of != finding.of || !(known.symptom == finding.symptom) || !near ||
+        !known.why.absorb(finding.why))
+      continue;
+    known.amount += finding.amount;
+    known.part += finding.part;
+    known.stamp = std::min(known.stamp, finding.stamp);
+    known.from = std::min(known.from, finding.from);
+    known.to = std::max(known.to, finding.to);
+    for (const TopicPartition tp : finding.partitions)
+      if (std::find(known.partitions.begin(), known.partitions.end(), tp) == known.partitions.end())
+        known.partitions.push_back(tp);
+    return;
+  }
+  findings.push_back(std::move(finding));
+}
+
+void Analyzer::cite(Explanation& why, Message clause, Stamp stamp) {
+  if (stamp.event != 0) why.evidence.insert(stamp.event);
+  if (clause && std::find(why.reasons.begin(), why.reasons.end(), clause) == why.reasons.end())
+    why.reasons.push_back(std::move(clause));
+}
+
+void Analyzer::cite(Explanation& why, ImpairmentId impairment) const {
+  // A broker halts again at every start while its disk is bad. The first time is the one that matters.
+  for (std::size_t id = 0;
+       impairment && facts.impairments[*impairment].kind == ImpairmentKind::halted && id < *impairment; ++id)
+    if (facts.impairments[id].kind == ImpairmentKind::halted &&
+        facts.impairments[id].cause == facts.impairments[*impairment].cause)
+      impairment = id;
+  if (!impairment || !why.impairments.insert(*impairment).second) return;
+  cite(why, index.describe(impairment), facts.impairments[*impairment].begin);
+}
+
+void Analyzer::cite_decision(Explanation& why, DecisionId decision) const {
+  if (!decision) return;
+  const DecisionFact& fact = facts.decisions[*decision];
+  const Message described = index.describe_decision(decision);
+  const MessageArgument* parts = described.find("parts");
+  for (const Message& clause : parts == nullptr ? std::vector{described} : parts->messages)
+    cite(why, clause, fact.stamp);
+  cite(why, fact.impairment);
+}
+
+const std::vector<const WaitRoot*>& Analyzer::roots(WaitKind kind, std::int32_t owner) const {
+  static const std::vector<const WaitRoot*> kNone;
+  const auto found = roots_.find({kind, owner});
+  return found == roots_.end() ? kNone : found->second;
+}
+
+std::vector<WaitWindow> Analyzer::windows(WaitKind kind, std::int32_t owner,
+                                          const std::vector<TopicPartition>& partitions, Instant from,
+                                          Instant to) const {
+  std::vector<WaitWindow> found;
+  for (const WaitRoot* root : roots(kind, owner)) {
+    const TopicPartition own = wait(root->wait).partition;
+    // Records that wait for metadata have no partition yet.
+    const auto matches = [&](TopicPartition tp) { return tp == own || (own.partition < 0 && own.topic == tp.topic); };
+    if (partitions.empty() || std::any_of(partitions.begin(), partitions.end(), matches))
+      found.push_back({root, from, to});
+  }
+  return found;
+}
+
+Cause cause_of(const Facts& facts, DecisionId decision) {
+  static constexpr std::pair<Decision, Cause> kCauses[] = {
+      {Decision::member_session_expired, Cause::session_expired_while_alive},
+      {Decision::member_rejoin_timed_out, Cause::poll_interval_exceeded},
+      {Decision::poll_interval_exceeded, Cause::poll_interval_exceeded},
+      {Decision::member_replaced, Cause::two_members_with_one_instance_id},
+      {Decision::producer_replaced, Cause::fenced_by_its_twin},
+      {Decision::group_too_large, Cause::group_is_full},
+      {Decision::member_rejected, Cause::group_is_full},
+      {Decision::offset_out_of_range, Cause::offset_out_of_range},
+      {Decision::no_committed_offset, Cause::nothing_committed},
+      {Decision::retries_exhausted, Cause::no_retries},
+      {Decision::request_too_large, Cause::record_too_large},
+      {Decision::larger_than_buffer, Cause::record_too_large},
+      {Decision::batch_too_large, Cause::record_too_large},
+      {Decision::larger_than_segment, Cause::record_too_large},
+      {Decision::buffer_timed_out, Cause::buffer_full},
+      {Decision::not_enough_replicas, Cause::min_isr_not_met},
+      {Decision::sequence_out_of_order, Cause::sequence_gap},
+      {Decision::timestamp_too_old, Cause::time_refused},
+      {Decision::timestamp_too_new, Cause::time_refused},
+      {Decision::key_missing, Cause::key_missing},
+      {Decision::transaction_timed_out, Cause::transaction_timed_out},
+      {Decision::transaction_timeout_too_large, Cause::transaction_timeout_too_large},
+      {Decision::transactional_id_expired, Cause::transactional_id_expired},
+  };
+  if (decision && facts.decisions[*decision].decided.decision == Decision::producer_replaced)
+    if (const auto other = facts.decisions[*decision].other; other && facts.nodes[*other].kind == HostFact::Kind::admin)
+      return Cause::fenced_by_an_operator;
+  if (decision)
+    for (const auto& [decided, cause] : kCauses)
+      if (decided == facts.decisions[*decision].decided.decision) return cause;
+  return Cause::unknown;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,105 @@
+#include "sim/analysis/causes/fact_index.hpp"
+
+#include <algorithm>
+
+#include "core/protocol/catalogue.hpp"
+#include "core/protocol/metadata_records.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+FactIndex::FactIndex(const View& run, const Facts& recorded, const Verdict& judged)
+    : view{run}, facts{recorded}, verdict{judged}, outages_(recorded.nodes.size()) {
+  for (std::size_t i = 0; i < facts.nodes.size(); ++i)
+    if (facts.nodes[i].kind == HostFact::Kind::broker) brokers_[facts.nodes[i].broker] = static_cast<HostIndex>(i);
+  for (std::size_t i = 0; i < facts.impairments.size(); ++i)
+    if (facts.impairments[i].kind <= ImpairmentKind::partitioned) outages_[facts.impairments[i].host].push_back(i);
+}
+
+HostIndex FactIndex::host_of(BrokerId broker) const {
+  const auto found = brokers_.find(broker);
+  INVARIANT(found != brokers_.end(), "facts name only brokers of the run");
+  return found->second;
+}
+
+const ProducerSpec& FactIndex::producer_spec(HostIndex host) const {
+  return view.scenario().producers.at(static_cast<std::size_t>(node(host).spec));
+}
+
+const GroupSpec& FactIndex::group_spec(std::int32_t group) const {
+  return view.scenario().consumers.at(static_cast<std::size_t>(group));
+}
+
+const PartitionFacts& FactIndex::of(TopicPartition tp) const {
+  static const PartitionFacts kNone;
+  const auto found = facts.partitions.find(tp);
+  return found == facts.partitions.end() ? kNone : found->second;
+}
+
+const ProducerFacts& FactIndex::of(HostIndex producer) const {
+  static const ProducerFacts kNone;
+  const auto found = facts.producers.find(producer);
+  return found == facts.producers.end() ? kNone : found->second;
+}
+
+const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant at) const {
+  const std::vector<PartitionFact>& changes = of(tp).changes;
+  if (changes.empty()) return view.metadata().partition(tp);
+  const auto next = std::partition_point(changes.begin(), changes.end(),
+                                         [&](const PartitionFact& fact) { return fact.stamp.at <= at; });
+  if (next != changes.begin()) return &std::prev(next)->change.after;
+  return next->change.before.replicas.empty() ? nullptr : &next->change.before;
+}
+
+ImpairmentId FactIndex::outage_of(HostIndex host, Instant from, Instant to) const {
+  const std::vector<std::size_t>& outages = outages_[node(host).process];
+  for (auto id = outages.rbegin(); id != outages.rend(); ++id)
+    if (facts.impairments[*id].begin.at <= to && facts.impairments[*id].end.at > from) return *id;
+  return std::nullopt;
+}
+
+std::string FactIndex::name(HostIndex host) const {
+  const HostFact& named = node(host);
+  if (named.instance) return say("name.instance", {{"name", node(*named.instance).name}});
+  switch (named.kind) {
+    case HostFact::Kind::producer:
+      return say(producer_spec(host).pipeline.empty() ? "name.producer" : "name.instance", {{"name", named.name}});
+    case HostFact::Kind::sender:
+      return say("name.producer", {{"name", named.name}});
+    case HostFact::Kind::consumer:
+    case HostFact::Kind::worker:
+      return say("name.consumer", {{"name", named.name}});
+    case HostFact::Kind::queue:
+      return say("name.queue", {{"name", named.name}});
+    default:
+      return named.name;
+  }
+}
+
+std::string FactIndex::name(TopicPartition tp) const {
+  if (!tp.topic.known()) return "";
+  return tp.partition < 0 ? say("name.topic", {{"name", view.names().topic(tp.topic)}}) : view.names().name(tp);
+}
+
+std::vector<std::string> FactIndex::names(const std::vector<HostIndex>& hosts) const {
+  std::vector<std::string> texts;
+  for (const HostIndex host : hosts) texts.push_back(name(host));
+  return texts;
+}
+
+std::vector<std::string> FactIndex::names(std::vector<TopicPartition> partitions) const {
+  std::sort(partitions.begin(), partitions.end());
+  partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
+  std::vector<std::string> texts;
+  for (const TopicPartition tp : partitions)
+    if (tp.topic.known()) texts.push_back(name(tp));
+  return texts;
+}
+
+std::uint64_t FactIndex::cause_of(DecisionId decision) const {
+  if (!decision) return 0;
+  const DecisionFact& fact = facts.decisions[*decision];
+  return fact.impairment ? facts.impairments[*fact.impairment].begin.event : fact.stamp.event;
+}
+
+}  // namespace kafkasim::sim

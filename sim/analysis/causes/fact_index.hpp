@@ -1,0 +1,61 @@
+// The record of a finished run, with lookups, and its facts as messages. The analysis and the story read only this.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/common/text/message.hpp"
+#include "sim/record/facts/facts.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+
+struct GroupSpec;
+struct ProducerSpec;
+struct Verdict;
+
+class FactIndex {
+ public:
+  /// All arguments must outlive it.
+  FactIndex(const View& run, const Facts& recorded, const Verdict& judged);
+
+  const View view;  // for the scenario, the names, the history, the timeline's state and the queues
+  const Facts& facts;
+  const Verdict& verdict;
+
+  const HostFact& node(HostIndex host) const { return facts.nodes[host]; }
+  HostIndex host_of(BrokerId broker) const;
+  const ProducerSpec& producer_spec(HostIndex host) const;
+  const GroupSpec& group_spec(std::int32_t group) const;
+  const PartitionFacts& of(TopicPartition tp) const;
+  const ProducerFacts& of(HostIndex producer) const;
+  /// The partition as the controller knew it then. Null if it did not exist.
+  const PartitionRegistration* registration(TopicPartition tp, Instant at) const;
+  /// The latest crash, shutdown, freeze or network partition of the host that was in force between two times.
+  ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;
+
+  /// With its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue jobs".
+  std::string name(HostIndex host) const;
+  std::string name(TopicPartition tp) const;
+  std::vector<std::string> names(const std::vector<HostIndex>& hosts) const;
+  /// Sorted, each once.
+  std::vector<std::string> names(std::vector<TopicPartition> partitions) const;
+
+  /// A clause in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.
+  Message describe(ImpairmentId impairment) const;
+  /// A clause in the past tense with the setting that decided, followed by the decision's impairment or activity: "the
+  /// session of consumer g/1 expired (session.timeout.ms = 45 s); consumer g/1 froze at 10 s". Empty for no decision.
+  Message describe_decision(DecisionId decision) const;
+  /// A clause in the past tense. Empty for a state that only leads to others.
+  Message describe(const Wait& wait) const;
+  /// The setting min.insync.replicas, which Kafka caps at the number of replicas.
+  Message minimum_isr(TopicPartition tp, std::int64_t effective) const;
+  /// The event of the decision's impairment if it has one, else that of the decision. 0 for no decision.
+  std::uint64_t cause_of(DecisionId decision) const;
+
+ private:
+  std::map<BrokerId, HostIndex> brokers_;
+  std::vector<std::vector<std::size_t>> outages_;  // by host
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,122 @@
+// Facts as messages. Each kind of fact passes all its fields, and the template takes what it needs.
+#include <algorithm>
+#include <set>
+
+#include "core/protocol/catalogue.hpp"
+#include "core/protocol/metadata_records.hpp"
+#include "core/protocol/topic_settings.hpp"
+#include "sim/analysis/causes/fact_index.hpp"
+#include "sim/common/text/catalogue.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::string_view kImpairmentIds[] = {
+    "impairment.crashed",          "impairment.power-lost", "impairment.shut-down",   "impairment.halted",
+    "impairment.exited",           "impairment.frozen",     "impairment.partitioned", "impairment.messages-held",
+    "impairment.messages-dropped", "impairment.slow-link",  "impairment.lossy-link",  "impairment.narrow-link",
+    "impairment.slow-disk",        "impairment.disk-full",  "impairment.disk-failed", "impairment.data-lost",
+    "impairment.slow-processing",  "impairment.sleeping",   "impairment.wrong-clock"};
+static_assert(std::size(kImpairmentIds) == static_cast<std::size_t>(ImpairmentKind::wrong_clock) + 1);
+
+// The templates of `limit` and `observed` choose their unit by the name of the argument.
+void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
+  message.set({"limit", limit}).set({"observed", observed});
+  message.set({"size", Bytes{limit}}).set({"observed_size", Bytes{observed}});
+  message.set({"observed_time", Duration{observed}}).set({"time", Duration{limit}});
+  if (limit > 0) message.set({"nonzero_time", Duration{limit}}).set({"nonzero_limit", limit});
+  message.set({"bandwidth", Bytes{limit / 8}});
+}
+
+// The other ends of a link fault, if they are few. A host that is cut from all others has none to name.
+std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts) {
+  constexpr std::size_t kMostPeers = 2;
+  std::set<HostIndex> peers;
+  for (const auto& [from, to] : impairment.links)
+    if (from == impairment.host || to == impairment.host) peers.insert(from == impairment.host ? to : from);
+  if (peers.size() > kMostPeers || peers.size() + 1 == hosts) return {};
+  return {peers.begin(), peers.end()};
+}
+
+}  // namespace
+
+Message FactIndex::minimum_isr(TopicPartition tp, std::int64_t effective) const {
+  const MetadataImage& metadata = view.metadata();
+  const auto topic = metadata.topics.find(tp.topic);
+  const PartitionRegistration* partition = metadata.partition(tp);
+  if (topic != metadata.topics.end() && partition != nullptr && std::ssize(partition->replicas) == effective)
+    if (const auto configured = on_broker(topic->second, view.scenario().cluster.config).min_insync_replicas;
+        configured > effective)
+      return {"setting.min-isr-capped", {{"configured", configured}, {"effective", effective}}};
+  return {"setting.min-isr", {{"value", effective}}};
+}
+
+Message FactIndex::describe(ImpairmentId impairment) const {
+  if (!impairment) return {};
+  const Impairment& fault = facts.impairments[*impairment];
+  Message message{kImpairmentIds[static_cast<std::size_t>(fault.kind)],
+                  {{"host", name(fault.host)},
+                   {"at", fault.begin.at},
+                   {"until", fault.end.at},
+                   {"peers", names(peers_of(fault, facts.nodes.size()))},
+                   {"value", std::chrono::abs(fault.value)},
+                   {"cause", describe(fault.cause)}}};
+  if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})
+    message.set({"direction", Message{fault.value < Duration{} ? "clock.behind" : "clock.ahead"}});
+  return message;
+}
+
+Message FactIndex::describe_decision(DecisionId decision) const {
+  if (!decision) return {};
+  const DecisionFact& fact = facts.decisions[*decision];
+  const Decided& decided = fact.decided;
+  if (fact.other && node(*fact.other).kind == HostFact::Kind::admin)
+    return {"reason.fenced-by-admin", {{"at", fact.stamp.at}}};
+  std::string subject = fact.subject ? name(*fact.subject) : "";
+  if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
+  if (subject.empty()) subject = say("name.member");
+  Message message{"decision." + std::string{kafkasim::name(decided.decision)},
+                  {{"host", name(fact.host)},
+                   {"subject", subject},
+                   {"other", fact.other ? name(*fact.other) : ""},
+                   {"partition", name(decided.partition)},
+                   {"error", kafkasim::name(decided.error)},
+                   {"at", fact.stamp.at}}};
+  set_values(message, decided.limit, decided.observed);
+  if (decided.decision == Decision::not_enough_replicas)
+    message.set({"minimum", minimum_isr(decided.partition, decided.limit)});
+  if (fact.impairment) return clauses({message, describe(fact.impairment)});
+  if (!fact.activity) return message;
+  return clauses(
+      {message, {"decision.activity", {{"activity", describe(*fact.activity)}, {"since", fact.activity_since}}}});
+}
+
+Message FactIndex::describe(const Wait& wait) const {
+  if (wait.kind == WaitKind::impaired) return describe(static_cast<std::size_t>(wait.impairment));
+  std::string id = "wait." + std::string{sim::name(wait.kind)};
+  if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
+    id = "wait.transaction-coordinator";
+  if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (find_template(id) == nullptr) return {};
+  Message message{id,
+                  {{"host", name(wait.host)},
+                   {"peer", name(wait.peer)},
+                   {"partition", name(wait.partition)},
+                   {"group", wait.group < 0 ? "" : group_spec(wait.group).name},
+                   {"error", wait.error == ErrorCode::NONE ? "" : kafkasim::name(wait.error)}}};
+  set_values(message, wait.limit, wait.observed);
+  if (wait.kind == WaitKind::fetch_min_bytes) {
+    const GroupSpec& group = group_spec(node(wait.host).spec);
+    for (const MemberSpec& member : group.members)
+      if (node(wait.host).name == group.name + "/" + std::to_string(member.number))
+        message.set({"max_wait", member.config.fetch_max_wait});
+  }
+  if (wait.kind == WaitKind::dead_connection)
+    message.set({"setting",
+                 node(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms" : "request.timeout.ms"});
+  if (wait.kind == WaitKind::min_isr) message.set({"minimum", minimum_isr(wait.partition, wait.limit)});
+  return message;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,264 @@
+// Acknowledged records that are in no log. The rule follows the record: who acknowledged it, which replicas had a
+// copy, and why the replica that led next had none.
+#include <algorithm>
+#include <tuple>
+
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The history of one lost batch.
+struct LostBatch {
+  const AckSpan* ack = nullptr;
+  const BatchTrail::Attempt* undelivered = nullptr;  // acks=0: no broker appended it
+  const LeaderTerm* successor = nullptr;             // the first leader without it
+  std::vector<const LogLoss*> copies{};              // how each copy ended
+
+  auto key() const {
+    const bool arrived = undelivered == nullptr;
+    return std::tuple{ack, arrived, arrived ? ImpairmentId{} : undelivered->impairment, successor, copies};
+  }
+};
+
+LostBatch follow_batch(const Analyzer& run, HostIndex producer, PayloadId id, const Payload& payload) {
+  const ProducerFacts& facts = run.index.of(producer);
+  const PartitionFacts& partition = run.index.of(payload.partition);
+  const auto trail = facts.trails.find(id);
+  const bool has_trail = trail != facts.trails.end() && !trail->second.attempts.empty();
+  LostBatch batch;
+  if (const auto spans = facts.acks.find(payload.partition); spans != facts.acks.end())
+    for (auto span = std::partition_point(spans->second.begin(), spans->second.end(),
+                                          [&](const AckSpan& earlier) { return earlier.last < payload.done; });
+         span != spans->second.end() && span->first.at <= payload.done; ++span)
+      if (!has_trail || batch.ack == nullptr || span->broker == trail->second.attempts.back().broker)
+        batch.ack = &*span;
+  if (batch.ack == nullptr) return batch;
+
+  Offset offset = payload.base_offset;
+  LeaderEpoch epoch = batch.ack->epoch;
+  if (trail != facts.trails.end() && !trail->second.appends.empty()) {
+    offset = trail->second.appends.back().offset;
+    epoch = trail->second.appends.back().epoch;
+  } else if (has_trail && batch.ack->acks == 0) {
+    batch.undelivered = &trail->second.attempts.back();
+    return batch;
+  }
+  const Offset last = offset.known() ? offset + (payload.records - 1) : offset;
+  for (const LeaderTerm& term : partition.terms) {
+    const bool later_term = term.stamp.at >= payload.done || (epoch.known() && term.epoch > epoch);
+    const bool lacks = last.known() ? term.log_end <= last : term.broker != batch.ack->broker;
+    if (batch.successor == nullptr && later_term && lacks && (!epoch.known() || term.epoch >= epoch))
+      batch.successor = &term;
+  }
+  // A restarted broker takes itself for the leader of the old epoch until the controller has elected it again.
+  if (const LeaderTerm* term = batch.successor;
+      term != nullptr && term->epoch == epoch && term != &partition.terms.back())
+    if (const LeaderTerm* next = std::next(term); next->broker == term->broker && next->log_end == term->log_end)
+      batch.successor = next;
+  for (const LogLoss& loss : partition.losses) {
+    const bool known = std::any_of(batch.copies.begin(), batch.copies.end(),
+                                   [&](const LogLoss* copy) { return copy->broker == loss.broker; });
+    const bool in_time =
+        batch.successor == nullptr || loss.stamp <= batch.successor->stamp || loss.last_epoch < batch.successor->epoch;
+    if (!known && in_time && loss.stamp.at >= payload.closed && loss.from <= last && last < loss.to &&
+        loss.last_epoch >= epoch)
+      batch.copies.push_back(&loss);
+  }
+  return batch;
+}
+
+class LossAnalysis {
+ public:
+  LossAnalysis(const Analyzer& run, TopicPartition tp, const LostBatch& batch, Instant acked)
+      : run_{run}, tp_{tp}, batch_{batch}, ack_{*batch.ack}, acked_{acked} {
+    why_.partition = tp;
+    why_.host = ack_.broker;
+  }
+
+  Explanation explain() {
+    cite_acknowledgement();
+    const HostIndex next = batch_.successor != nullptr ? batch_.successor->broker : ack_.broker;
+    const auto own = std::find_if(batch_.copies.begin(), batch_.copies.end(),
+                                  [&](const LogLoss* copy) { return copy->broker == next && copy->impairment; });
+    if (batch_.undelivered != nullptr)
+      never_appended();
+    else if (own != batch_.copies.end())
+      lost_by_next_leader(**own);
+    else if (batch_.successor != nullptr)
+      never_replicated();
+    return why_;
+  }
+
+ private:
+  std::string broker() const { return run_.index.name(ack_.broker); }
+
+  void cite_acknowledgement() {
+    const bool alone = ack_.acks == -1 && ack_.isr == 1;
+    const std::string_view id = ack_.acks == 0   ? "loss.acks-0"
+                                : ack_.acks == 1 ? "loss.acks-1"
+                                : alone          ? "loss.only-in-sync"
+                                                 : "loss.acks-all";
+    Analyzer::cite(
+        why_, {id, {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", run_.index.minimum_isr(tp_, ack_.min_isr)}}},
+        ack_.first);
+  }
+
+  void never_appended() {
+    why_.cause = Cause::acked_by_the_socket;
+    Analyzer::cite(why_, {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
+    run_.cite(why_, batch_.undelivered->impairment);
+    run_.cite_decision(why_, batch_.undelivered->rejection);
+  }
+
+  // The replica that led next had a copy and lost it with its memory or its disk.
+  void lost_by_next_leader(const LogLoss& own) {
+    const PartitionRegistration* partition = run_.index.registration(tp_, own.stamp.at - 1ns);
+    std::vector<HostIndex> unflushed;
+    for (const LogLoss* copy : batch_.copies)
+      if (copy->kind == LogLoss::Kind::power_lost) unflushed.push_back(copy->broker);
+    if (!unflushed.empty()) Analyzer::cite(why_, {"loss.not-flushed", {{"brokers", run_.index.names(unflushed)}}});
+    cite_faults();
+    if (partition != nullptr && partition->replicas.size() == 1) {
+      why_.cause = Cause::only_one_copy;
+      Analyzer::cite(why_, {"reason.one-replica", {{"partition", run_.index.name(tp_)}}});
+      return;
+    }
+    const bool last_in_sync =
+        ack_.isr == 1 || (partition != nullptr && partition->isr.size() == 1 && unflushed.size() == 1);
+    if (own.kind == LogLoss::Kind::data_lost)
+      why_.cause = Cause::data_deleted;
+    else if (last_in_sync && ack_.acks == -1)
+      why_.cause = Cause::isr_shrunk_to_one;
+    else if (batch_.copies.size() == 1 && ack_.acks != -1)
+      why_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
+    else
+      why_.cause = Cause::never_flushed_anywhere;
+    if (why_.cause == Cause::isr_shrunk_to_one && ack_.isr != 1)
+      Analyzer::cite(why_, {"loss.last-in-sync", {{"broker", run_.index.names(unflushed)}}});
+    cite_successor("loss.led-without");
+  }
+
+  void never_replicated() {
+    const LeaderTerm& successor = *batch_.successor;
+    const PartitionFact* election = nullptr;
+    for (const PartitionFact& change : run_.index.of(tp_).changes)
+      if (election == nullptr && change.change.after.leader_epoch == successor.epoch) election = &change;
+    const Instant elected = election != nullptr ? election->stamp.at : successor.stamp.at;
+    if (election != nullptr) why_.evidence.insert(election->stamp.event);
+    if (ack_.stale && ack_.acks != 0) {
+      why_.cause = Cause::zombie_leader;
+      Analyzer::cite(why_, {"loss.former-leader",
+                            {{"broker", broker()},
+                             {"leader", run_.index.name(successor.broker)},
+                             {"at", elected <= acked_ ? elected : kNever}}});
+      return run_.cite(why_, run_.index.outage_of(ack_.broker, elected - 1ns, acked_));
+    }
+    run_.cite(why_, run_.index.outage_of(ack_.broker, std::min(acked_, elected), elected));
+    if (election != nullptr && election->change.unclean) {
+      const bool requested = std::any_of(election->decisions.begin(), election->decisions.end(), [&](std::size_t id) {
+        return run_.facts.decisions[id].decided.decision == Decision::requested_election;
+      });
+      why_.cause = requested ? Cause::unclean_election_by_hand : Cause::unclean_election;
+      return cite_successor(requested ? "loss.requested-unclean-election" : "loss.unclean-election");
+    }
+    if (ack_.acks != -1) why_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
+    if (ack_.acks == -1 && ack_.isr == 1) why_.cause = Cause::isr_shrunk_to_one;
+    cite_successor("loss.not-replicated");
+    // The successor may have been kept from fetching when the records were written.
+    if (const ImpairmentId fault = run_.index.outage_of(successor.broker, acked_, acked_)) run_.cite(why_, fault);
+  }
+
+  void cite_faults() {
+    for (const LogLoss* copy : batch_.copies) {
+      if (!copy->impairment) continue;
+      Explanation fault;
+      run_.cite(fault, copy->impairment);
+      if (why_.reasons.back().absorb(fault.reasons.front())) fault.reasons.clear();
+      why_.append(fault);
+    }
+  }
+
+  // The time of the controller's decision. A restarted broker can act as the leader of its old epoch without one.
+  Instant elected_at() const {
+    for (const PartitionFact& fact : run_.index.of(tp_).changes)
+      if (fact.change.after.leader_epoch == batch_.successor->epoch && fact.stamp.at >= acked_) return fact.stamp.at;
+    return kNever;
+  }
+
+  void cite_successor(std::string_view id) {
+    if (batch_.successor == nullptr) return;
+    Analyzer::cite(why_, {id, {{"leader", run_.index.name(batch_.successor->broker)}, {"at", elected_at()}}},
+                   batch_.successor->stamp);
+    for (const LogLoss* copy : batch_.copies) why_.evidence.insert(copy->stamp.event);
+  }
+
+  const Analyzer& run_;
+  TopicPartition tp_;
+  const LostBatch& batch_;
+  const AckSpan& ack_;
+  Instant acked_;
+  Explanation why_;
+};
+
+Finding loss_finding(const Analyzer& run, HostIndex producer, const Payload& payload, const LostBatch& batch) {
+  Finding finding{.harm = Harm::lost,
+                  .of = run.index.node(producer).name,
+                  .symptom = {"finding.lost", {{"client", run.index.name(producer)}}},
+                  .stamp = {payload.done, 0},
+                  .from = payload.done,
+                  .partitions = {payload.partition},
+                  .weight = 97,
+                  .example = payload.runs.front().first};
+  if (batch.ack == nullptr) return finding;
+  finding.why = LossAnalysis{run, payload.partition, batch, payload.done}.explain();
+  // The records are lost when a fault destroys the last copy, or else when a leader without them takes over.
+  const bool destroyed =
+      !batch.copies.empty() &&
+      std::all_of(batch.copies.begin(), batch.copies.end(),
+                  [&](const LogLoss* copy) {
+                    return copy->impairment && (batch.successor == nullptr || copy->stamp <= batch.successor->stamp);
+                  }) &&
+      (batch.successor == nullptr || std::any_of(batch.copies.begin(), batch.copies.end(), [&](const LogLoss* copy) {
+         return copy->broker == batch.successor->broker;
+       }));
+  if (destroyed)
+    finding.stamp = batch.copies.back()->stamp;
+  else if (batch.successor != nullptr && batch.successor->stamp.at > payload.done)
+    finding.stamp = batch.successor->stamp;
+  return finding;
+}
+
+}  // namespace
+
+void find_losses(Analyzer& run) {
+  for (const auto& [producer, verdict] : run.index.verdict.producers) {
+    if (verdict.all.lost.total() == 0) continue;
+    std::map<decltype(LostBatch{}.key()), std::size_t> known;
+    std::vector<Finding> losses;
+    // The verdict counts by partition and time of acknowledgement, so each of these is used once.
+    std::set<std::pair<TopicPartition, Instant>> counted;
+    run.index.view.history().producer(producer)->payloads.each(
+        [&, host = producer, &judged = verdict](PayloadId id, const Payload& payload) {
+          const bool lost = std::any_of(payload.runs.begin(), payload.runs.end(), [&](const RecordRun& records) {
+            return judged.lost_records.count(records.first, records.first + records.count) > 0;
+          });
+          if (!lost || payload.state != Payload::State::acked) return;
+          const auto partition = judged.by_partition.find(payload.partition);
+          if (partition == judged.by_partition.end()) return;
+          const auto date = partition->second.lost.dates().find(payload.done);
+          if (date == partition->second.lost.dates().end() || !counted.emplace(payload.partition, payload.done).second)
+            return;
+          const LostBatch batch = follow_batch(run, host, id, payload);
+          const auto [place, fresh] = known.try_emplace(batch.key(), losses.size());
+          if (fresh) losses.push_back(loss_finding(run, host, payload, batch));
+          losses[place->second].amount += date->second;
+          losses[place->second].to = payload.done;
+        });
+    for (Finding& finding : losses) run.add(std::move(finding));
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,142 @@
+// Which limit binds a member that is busy all the time. All rates are measured.
+#include <algorithm>
+#include <set>
+
+#include "core/protocol/catalogue.hpp"
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Records between two points of the group's progress.
+struct GroupLoad {
+  Duration span{};
+  std::int64_t written = 0, consumed = 0, backlog = 0;  // in the member's partitions; the mean backlog
+  std::int64_t written_to_all = 0, busiest = 0;
+  TopicPartition busiest_partition{};
+  std::vector<TopicPartition> owned{};
+  std::set<HostIndex> owners{};
+  std::int64_t partitions = 0;
+
+  Rate rate(std::int64_t records) const { return {records * 1'000'000 / std::max<std::int64_t>(1, span / 1ms)}; }
+};
+
+// Over the last stretch before `to` in which the member kept the partition and did not go back.
+void add_partition(GroupLoad& load, const PartitionProgress& progress, HostIndex member, Instant from, Instant to) {
+  const auto by_time = [&](Instant at) {
+    return std::partition_point(progress.points.begin(), progress.points.end(),
+                                [&](const ProgressPoint& point) { return point.at <= at; });
+  };
+  const auto end = by_time(to), first = by_time(from);
+  if (end - first < 2) return;
+  const ProgressPoint& last = *std::prev(end);
+  const std::int64_t written = last.log_end - first->log_end;
+  load.span = std::max(load.span, last.at - first->at);
+  load.written_to_all += written;
+  ++load.partitions;
+  if (last.owner) load.owners.insert(*last.owner);
+  if (last.owner != member) return;
+  load.owned.push_back(progress.partition);
+  load.written += written;
+  load.consumed += last.position - first->position;
+  std::int64_t backlog = 0;
+  for (auto point = first; point != end; ++point) backlog += point->log_end - point->position;
+  load.backlog += backlog / (end - first);
+  if (written <= load.busiest) return;
+  load.busiest = written;
+  load.busiest_partition = progress.partition;
+}
+
+// The start of the last stretch in which the member's partitions were its own and had a position.
+Instant steady_since(const WaitFacts& waits, std::int32_t group, HostIndex member, Instant from, Instant to) {
+  for (const PartitionProgress& progress : waits.progress) {
+    if (progress.group != group) continue;
+    const ProgressPoint* previous = nullptr;
+    const auto first = std::partition_point(progress.points.begin(), progress.points.end(),
+                                            [&](const ProgressPoint& point) { return point.at <= from; });
+    for (auto next = first; next != progress.points.end() && next->at <= to; ++next) {
+      const ProgressPoint& point = *next;
+      const bool changed = previous != nullptr && (previous->owner != point.owner || previous->position < 0 ||
+                                                   point.position < previous->position);
+      if (changed && (point.owner == member || previous->owner == member)) from = std::max(from, point.at - 1ns);
+      previous = &point;
+    }
+  }
+  return from;
+}
+
+bool has_keys(const FactIndex& index, TopicId topic) {
+  const std::vector<ProducerSpec>& producers = index.view.scenario().producers;
+  return std::any_of(producers.begin(), producers.end(), [&](const ProducerSpec& producer) {
+    return producer.key.kind != KeySpec::Kind::none &&
+           std::find(producer.topics.begin(), producer.topics.end(), index.view.names().topic(topic)) !=
+               producer.topics.end();
+  });
+}
+
+void name_the_limit(const FactIndex& index, const GroupLoad& load, std::int64_t members, Explanation& why) {
+  // The busiest partition is too much for one member, and the others are not.
+  const bool one_partition_too_much =
+      load.busiest > load.consumed && load.written_to_all - load.busiest < load.consumed * (load.partitions - 1);
+  if (one_partition_too_much && load.partitions > 1 &&
+      2 * load.busiest * (load.partitions - 1) > 3 * (load.written_to_all - load.busiest) &&
+      has_keys(index, load.busiest_partition.topic)) {
+    why.cause = Cause::hot_key;
+    why.partition = load.busiest_partition;
+    why.reasons.push_back({"reason.hot-partition",
+                           {{"partition", index.name(load.busiest_partition)},
+                            {"rate", load.rate(load.busiest)},
+                            {"total", load.rate(load.written_to_all)}}});
+  } else if (std::ssize(load.owners) >= load.partitions) {
+    why.cause = Cause::too_few_partitions;
+    why.reasons.push_back({"reason.one-consumer-each", {{"partitions", load.partitions}}});
+    if (members > load.partitions) why.reasons.back().set({"idle", members - load.partitions});
+  } else if (members > 1 && load.written_to_all * 50 <= load.consumed * members * 51 &&
+             load.written * members * 10 > load.written_to_all * 11) {
+    why.cause = Cause::uneven_assignment;
+    why.reasons.push_back({"reason.uneven",
+                           {{"owned", load.owned.size()},
+                            {"partitions", load.partitions},
+                            {"members", members},
+                            {"total", load.rate(load.written_to_all)}}});
+  }
+}
+
+}  // namespace
+
+void explain_throughput(const Analyzer& run, Explanation& why, Instant from, Instant to) {
+  constexpr Duration kLongEnough = 5s;
+  if (why.cause != Cause::reader_too_slow && why.cause != Cause::few_records_per_poll) return;
+  const HostIndex member = *why.host;
+  const std::int32_t group = run.index.node(member).spec;
+  const std::int64_t per_poll = run.index.group_spec(group).prototype.config.max_poll_records;
+  to = std::min(to, run.facts.traffic_end.at);
+  from = steady_since(run.facts.waits, group, member, std::min(from, to - 30s), to);
+  GroupLoad load;
+  for (const PartitionProgress& progress : run.facts.waits.progress)
+    if (progress.group == group) add_partition(load, progress, member, from, to);
+  // A position advances by a whole poll at a time, so a smaller difference is no growth.
+  const bool grows = load.span >= kLongEnough && load.consumed > 0 && load.written - load.consumed > per_poll;
+  if (!grows) {
+    if (load.backlog > per_poll) return;
+    why.cause = why.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
+    return;
+  }
+  why.reasons.push_back({load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
+                         {{"member", run.index.name(member)},
+                          {"consumed", load.rate(load.consumed)},
+                          {"written", load.rate(load.written)}}});
+  std::int64_t members = std::ssize(load.owners);
+  for (const RebalanceFact& rebalance : run.facts.groups[static_cast<std::size_t>(group)].rebalances)
+    if (rebalance.end.at <= to) members = rebalance.members;
+  if (why.cause == Cause::reader_too_slow) name_the_limit(run.index, load, members, why);
+  if (why.cause != Cause::reader_too_slow) return;
+  for (const FailureFact& failure : run.facts.failures)
+    if (cause_of(run.facts, failure.rejection) == Cause::group_is_full && run.index.node(failure.host).spec == group) {
+      why.cause = Cause::group_is_full;
+      return run.cite_decision(why, failure.rejection);
+    }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,27 @@
+// Walks the recorded graph of who waited for whom.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "sim/record/facts/waits.hpp"
+
+namespace kafkasim::sim {
+
+/// From a root to a vertex that waits for nothing else.
+using WaitChain = std::vector<WaitId>;
+
+class WaitGraph {
+ public:
+  explicit WaitGraph(const WaitFacts& facts);
+  ~WaitGraph();
+
+  /// All chains from `root` at one sample, at most 16.
+  std::vector<WaitChain> chains(WaitId root, std::uint32_t sample) const;
+
+ private:
+  struct Graph;
+  std::unique_ptr<Graph> graph_;
+};
+
+}  // namespace kafkasim::sim

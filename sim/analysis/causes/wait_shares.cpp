@@ -1,0 +1,178 @@
+// Shares out a time of waiting among its causes.
+#include <algorithm>
+#include <set>
+
+#include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/analyzer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct SeenChain {
+  Explanation why;
+  std::size_t share = 0;
+  Duration time{};
+};
+
+// The time in which one cause was present. Causes that are present together each get the whole time.
+struct WaitShare {
+  Cause cause = Cause::unknown;
+  std::optional<HostIndex> member{};  // a rebalance has a share for each member that it waits for
+  bool healed = false;                // TCP retransmits after the fault has ended
+  Duration time{};
+  Instant first = kNever;
+};
+
+class WaitProfile {
+ public:
+  WaitProfile(const Analyzer& run, const std::vector<WaitWindow>& windows, bool one_wait, Duration latency)
+      : run_{run}, one_wait_{one_wait}, latency_{latency} {
+    constexpr std::size_t kMostSamples = 3000;
+    std::size_t samples = 0, visited = 0;
+    for (const WaitWindow& window : windows) {
+      const auto [first, end] = backlog_in(window);
+      samples += static_cast<std::size_t>(end - first);
+      if (first != end) ++windows_;
+      if (one_wait) latency_ = std::max(latency_, window.to - window.from);
+    }
+    const std::size_t stride = 1 + samples / kMostSamples;
+    for (const WaitWindow& window : windows)
+      for (auto [next, end] = backlog_in(window); next != end; ++next)
+        if (visited++ % stride == 0) add(window, next->sample, static_cast<std::int64_t>(stride));
+  }
+
+  Explanation explain() const {
+    const bool timed = one_wait_ && windows_ == 1;
+    constexpr std::int64_t kShownPercent = 15, kDominantPercent = 85, kCausePercent = 25;
+    constexpr std::size_t kMostShown = 3;
+    std::vector<std::size_t> shown;
+    for (std::size_t i = 0; i < shares_.size(); ++i)
+      if (percent(shares_[i]) >= kShownPercent && !clauses_of(i).reasons.empty()) shown.push_back(i);
+    stable_order(shown, [&](std::size_t a, std::size_t b) { return shares_[a].time > shares_[b].time; });
+    // If little waited during a stall, waiting did not cause it.
+    if (shown.empty() || (timed && total_ < latency_ / 10)) return {};
+    shown.resize(std::min(shown.size(), kMostShown));
+    Explanation why = clauses_of(shown.front());
+    if (percent(shares_[shown.front()]) < kCausePercent) why.cause = Cause::unknown;
+    if (shown.size() == 1 && percent(shares_[shown.front()]) >= kDominantPercent) return why;
+    why.reasons.clear();
+    if (timed) stable_order(shown, [&](std::size_t a, std::size_t b) { return shares_[a].first < shares_[b].first; });
+    std::vector<Message> told;
+    Duration counted{};
+    for (const std::size_t i : shown) {
+      Explanation part = clauses_of(i);
+      const std::vector<Message> whole = part.reasons;
+      std::erase_if(part.reasons,
+                    [&](const Message& clause) { return std::find(told.begin(), told.end(), clause) != told.end(); });
+      if (part.reasons.empty() || (part.reasons.size() == 1 && part.reasons.back() == whole.back()))
+        part.reasons = whole;
+      told.insert(told.end(), part.reasons.begin(), part.reasons.end());
+      part.reasons = {timed ? Message{"share.time", {{"time", shares_[i].time}, {"reason", part.reason()}}}
+                            : Message{"share.percent", {{"percent", percent(shares_[i])}, {"reason", part.reason()}}}};
+      counted += shares_[i].time;
+      if (counted > total_ + total_ / 50) part.reasons = {Message{"share.meanwhile", {{"share", part.reason()}}}};
+      part.cause = Cause::unknown;
+      why.append(part);
+    }
+    return why;
+  }
+
+ private:
+  using BacklogRange = std::pair<std::vector<Backlog>::const_iterator, std::vector<Backlog>::const_iterator>;
+
+  Instant begin_of(std::uint32_t sample) const { return sample == 0 ? kStart : end_of(sample - 1); }
+  Instant end_of(std::uint32_t sample) const { return run_.facts.waits.samples[sample].at; }
+  std::int64_t percent(const WaitShare& share) const { return share.time / std::max<Duration>(total_ / 100, 1ns); }
+
+  BacklogRange backlog_in(const WaitWindow& window) const {
+    const std::vector<Backlog>& backlog = window.root->backlog;
+    const auto first = std::partition_point(backlog.begin(), backlog.end(),
+                                            [&](const Backlog& at) { return end_of(at.sample) <= window.from; });
+    return {first, std::partition_point(first, backlog.end(),
+                                        [&](const Backlog& at) { return begin_of(at.sample) < window.to; })};
+  }
+
+  void add(const WaitWindow& window, std::uint32_t sample, std::int64_t stride) {
+    const Instant from = std::max(window.from, begin_of(sample)), to = std::min(window.to, end_of(sample));
+    const Duration time = (to - from) * stride;
+    total_ += time;
+    std::set<std::size_t> present;
+    for (const WaitChain& chain : run_.graph.chains(window.root->wait, sample)) {
+      const auto [seen, fresh] = chains_.try_emplace({chain, run_.phase_at(end_of(sample) - 1ns)});
+      if (fresh) {
+        seen->second.why = explain_chain(run_, chain, end_of(sample) - 1ns);
+        seen->second.share = share_of(seen->second.why);
+      }
+      // A sample that stands for a long time may have caught a request during its short way.
+      const Wait& last = run_.wait(chain.back());
+      if (one_wait_ && seen->second.why.cause == Cause::far_away && time > 50 * Duration{last.limit}) continue;
+      // A batch lingers only once, so linger.ms cannot explain a much longer wait.
+      if (last.kind == WaitKind::linger && 3 * Duration{last.limit} < latency_) continue;
+      seen->second.time += time;
+      present.insert(seen->second.share);
+    }
+    for (const std::size_t share : present) {
+      shares_[share].time += time;
+      shares_[share].first = std::min(shares_[share].first, from);
+    }
+  }
+
+  std::size_t share_of(const Explanation& why) {
+    const bool healed = !why.reasons.empty() && why.reasons.back().id() == "reason.healed";
+    const bool rebalance = why.cause == Cause::busy_member_holds_the_rebalance;
+    const std::optional<HostIndex> member = rebalance ? why.host : std::nullopt;
+    for (std::size_t i = 0; i < shares_.size(); ++i)
+      if (shares_[i].cause == why.cause && shares_[i].member == member && shares_[i].healed == healed) return i;
+    shares_.push_back({why.cause, member, healed});
+    return shares_.size() - 1;
+  }
+
+  // The longest chain of a share, with the hosts and faults of its parallel chains.
+  Explanation clauses_of(std::size_t share) const {
+    std::vector<const SeenChain*> seen;
+    for (const auto& [chain, known] : chains_)
+      if (known.share == share) seen.push_back(&known);
+    stable_order(seen, [](const SeenChain* a, const SeenChain* b) { return a->time > b->time; });
+    Explanation why = seen.front()->why;
+    const std::size_t length = why.reasons.size();
+    for (std::size_t i = 1; i < seen.size() && seen[i]->time * 2 >= seen.front()->time; ++i) {
+      const Explanation& parallel = seen[i]->why;
+      if (why.absorb(parallel) || length == 0 || parallel.reasons.size() != length || parallel.impairments.empty())
+        continue;
+      // The chains may differ in the fault at their end.
+      Explanation merged = why;
+      bool alike = why.reasons.size() < length + 2;
+      for (std::size_t step = 0; alike && step + 1 < length; ++step)
+        alike = merged.reasons[step].absorb(parallel.reasons[step]);
+      if (!alike) continue;
+      merged.append(
+          {.reasons = {parallel.reasons.back()}, .evidence = parallel.evidence, .impairments = parallel.impairments});
+      why = std::move(merged);
+    }
+    return why;
+  }
+
+  const Analyzer& run_;
+  bool one_wait_;
+  Duration latency_;                                               // the length of the wait to explain, or 0
+  std::map<std::pair<WaitChain, std::size_t>, SeenChain> chains_;  // by chain and phase
+  std::vector<WaitShare> shares_;
+  Duration total_{};
+  std::size_t windows_ = 0;  // that have samples
+};
+
+}  // namespace
+
+Explanation explain_waits(const Analyzer& run, const std::vector<WaitWindow>& windows, bool one_wait,
+                          Duration latency) {
+  Explanation why = WaitProfile{run, windows, one_wait, latency}.explain();
+  Instant from = kNever, to = kStart;
+  for (const WaitWindow& window : windows) {
+    from = std::min(from, window.from);
+    to = std::max(to, window.to);
+  }
+  explain_throughput(run, why, from, to);
+  return why;
+}
+
+}  // namespace kafkasim::sim

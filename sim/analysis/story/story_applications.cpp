@@ -1,0 +1,148 @@
+// Lines about what applications did with failing records, and about the messages of queues.
+#include <map>
+#include <set>
+
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/queue_state.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The first incident of an act, with the counts and the last time of all partitions.
+struct WorkTotal : WorkIncident {
+  TopicPartition partition;
+};
+
+std::map<WorkAct, WorkTotal> work_totals(const GroupHistory& group) {
+  std::map<WorkAct, WorkTotal> totals;
+  for (const auto& [key, incident] : group.work) {
+    const WorkTotal before = totals[key.first];
+    WorkTotal& total = totals[key.first];
+    if (before.records == 0 || incident.first < before.first) total = {incident, key.second};
+    total.records = before.records + incident.records;
+    total.distinct = before.distinct + incident.distinct;
+    total.last = std::max(before.last, incident.last);
+  }
+  return totals;
+}
+
+// Every retried record passes through the first retry topic, so that topic has the most.
+std::int64_t records_in_retry_topics(const GroupHistory& group) {
+  std::int64_t most = 0;
+  for (const auto& [key, sources] : group.acted_on) {
+    std::int64_t records = 0;
+    for (const auto& [source, numbers] : sources) records += numbers.size();
+    if (key.first == WorkAct::sent_on) most = std::max(most, records);
+  }
+  return most;
+}
+
+void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, const WorkTotal& total) {
+  const FactIndex& index = story.index;
+  const MemberSpec& member = index.view.consumer_driver(total.member)->member;
+  const FailureSpec& failure = member.failure;
+  const Message record{
+      "story.record",
+      {{"offset", total.offset.value()}, {"partition", index.name(total.partition)}, {"key", total.key.value_or("")}}};
+  const Message first_failure{"story.first-failure", {{"single", total.distinct == 1}, {"record", record}}};
+  const auto add = [&](int weight, std::string_view id, std::int64_t records, const Message& reason) {
+    const Message message{id,
+                          {{"group", group.name},
+                           {"member", index.name(total.member)},
+                           {"records", records},
+                           {"record", record},
+                           {"topic", total.to.known() ? index.view.names().topic(total.to) : ""},
+                           present_if(total.records > 1, {"times", total.records}),
+                           until_argument(total.first, total.last)}};
+    story.add({total.first, total.event}, StoryKind::bad, weight, message, reason);
+  };
+  const Message restart = failure.restart ? Message{"story.restarted-after", {{"delay", *failure.restart}}} : Message{};
+  const Message blocks = member.workers.threads == 0 ? Message{"story.later-records-wait"} : Message{};
+  if (act == WorkAct::failed && failure.then == OnRecordFailure::retry)
+    add(94, "story.retries-in-place", total.distinct, clauses({first_failure, blocks}));
+  if (act == WorkAct::crashed) add(94, "story.crashes-on-record", total.distinct, restart);
+  if (act == WorkAct::closed) add(94, "story.closes-on-record", total.distinct, restart);
+  if (act == WorkAct::sent_on) add(90, "story.to-retry-topic", records_in_retry_topics(group), first_failure);
+  if (act == WorkAct::dead_lettered) add(90, "story.to-dead-letter-topic", total.distinct, first_failure);
+  if (act == WorkAct::buried_again) add(85, "story.dead-lettered-again", total.distinct, {});
+  if (act == WorkAct::known)
+    add(84, "story.ignores-duplicates", total.distinct,
+        {member.deduplicate == Deduplicate::id ? "story.stores-ids" : "story.stores-offsets"});
+}
+
+void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueTurn& turn) {
+  const auto add = [&](std::string_view id, const Message& reason) {
+    story.add({turn.at, turn.event}, StoryKind::bad, 92,
+              {id, {{"messages", turn.count}, {"consumer", story.index.name(turn.who)}, {"queue", queue.name}}},
+              reason);
+  };
+  if (queue.kind == QueueKind::sqs)
+    add("story.queue.stay-hidden", {"story.queue.until-visible", {{"timeout", queue.sqs.visibility_timeout}}});
+  else if (queue.kind == QueueKind::redis)
+    add("story.queue.stay-pending", {"story.queue.needs-claim"});
+  else if (queue.kind == QueueKind::service)
+    add("story.queue.calls-interrupted", {"story.queue.outcome-unknown"});
+  else
+    add("story.queue.requeued", {"story.queue.connection-closed"});
+}
+
+// Empty if both a limit and a consumer can have caused dead letters.
+Message dead_letter_reason(const Scenario& scenario, const QueueSpec& queue) {
+  std::set<bool> discards;
+  for (const QueueGroupSpec& group : scenario.receivers)
+    if (group.queue == queue.name) discards.insert(group.on_failure == OnMessageFailure::discard);
+  if (discards.size() != 1) return {};
+  if (*discards.begin()) return {"story.queue.discarded"};
+  if (queue.kind == QueueKind::sqs && queue.sqs.max_receive_count)
+    return {"story.queue.max-receive-count", {{"limit", *queue.sqs.max_receive_count}}};
+  return {"story.queue.delivery-limit", {{"limit", queue.rabbit.delivery_limit}}};
+}
+
+// One line for all turns of a kind.
+void narrate_queue_total(Narration& story, std::size_t server, QueueTurn::Kind kind) {
+  const Scenario& scenario = story.index.view.scenario();
+  const QueueSpec& queue = scenario.queues[server];
+  Stamp first;
+  Instant last{};
+  std::int64_t messages = 0;
+  for (const QueueTurn& turn : story.index.view.queues().turns) {
+    if (turn.kind != kind || turn.server != server) continue;
+    first = std::min(first, Stamp{turn.at, turn.event});
+    last = turn.at;
+    messages += turn.count;
+  }
+  if (messages == 0) return;
+  const bool late = kind == QueueTurn::Kind::late;
+  story.add(first, StoryKind::bad, late ? 93 : 90,
+            {late ? "story.queue.finished-late" : "story.queue.dead-letters",
+             {{"queue", queue.name}, {"messages", messages}, until_argument(first.at, last)}},
+            late ? Message{"story.queue.visible-again", {{"timeout", queue.sqs.visibility_timeout}}}
+                 : dead_letter_reason(scenario, queue));
+}
+
+void narrate_queue(Narration& story, std::size_t server) {
+  const QueueRoom& queues = story.index.view.queues();
+  const QueueSpec& queue = story.index.view.scenario().queues[server];
+  for (const QueueTurn& turn : queues.turns)
+    if (turn.server == server && turn.kind == QueueTurn::Kind::left) narrate_unacknowledged(story, queue, turn);
+  narrate_queue_total(story, server, QueueTurn::Kind::buried);
+  narrate_queue_total(story, server, QueueTurn::Kind::late);
+  for (const Impairment& impairment : story.index.facts.impairments)
+    if (queue.kind == QueueKind::quorum && impairment.host == queues.servers[server].host &&
+        (impairment.kind == ImpairmentKind::crashed || impairment.kind == ImpairmentKind::power_lost))
+      story.add(impairment.begin, StoryKind::good, 60, {"story.queue.survives", {{"queue", queue.name}}},
+                {"story.queue.replicated"});
+}
+
+}  // namespace
+
+void narrate_applications(Narration& story) {
+  const View& view = story.index.view;
+  for (const auto& [name, group] : view.history().groups())
+    for (const auto& [act, total] : work_totals(group)) narrate_work(story, group, act, total);
+  for (std::size_t server = 0; server < view.queues().servers.size(); ++server) narrate_queue(story, server);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,126 @@
+// Lines about brokers and the controller: log directories, starts, registrations, and records that leave a log.
+#include <set>
+
+#include "core/base/stable_order.hpp"
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/check/verdict.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+void narrate_halt(Narration& story, const Impairment& halt) {
+  const FactIndex& index = story.index;
+  const bool only_directory = index.view.scenario().cluster.disk.dirs == 1;
+  StoryLine& line =
+      story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
+                {!halt.cause      ? "story.not-registered"
+                 : only_directory ? "story.only-log-dir-offline"
+                                  : "story.needed-log-dir-offline"});
+  const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
+  line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
+}
+
+void narrate_log_directories(Narration& story) {
+  const FactIndex& index = story.index;
+  const auto& disk = index.view.scenario().cluster.disk;
+  for (const Impairment& impairment : index.facts.impairments) {
+    const MessageArgument broker{"broker", index.name(impairment.host)};
+    const bool full = impairment.kind == ImpairmentKind::disk_full;
+    if (impairment.kind == ImpairmentKind::halted) narrate_halt(story, impairment);
+    if (!full && impairment.kind != ImpairmentKind::disk_failed) continue;
+    const bool at_capacity = !impairment.entry && disk.capacity_bytes;
+    story.add(impairment.begin, StoryKind::bad, 92,
+              {"story.log-dir-offline", {broker, present_if(disk.dirs > 1, {"number", impairment.log_dir + 1})}},
+              {full ? "story.disk-full" : "story.disk-failed",
+               {present_if(at_capacity, {"capacity", Bytes{disk.capacity_bytes.value_or(0)}})}});
+  }
+}
+
+// The line of the timeline entry tells of this start.
+bool ends_a_restart(const FactIndex& index, const StartFact& start) {
+  return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+    return action.ended && action.stamp.at == start.stamp.at &&
+           index.view.scenario().timeline[action.entry].verb == Verb::restart;
+  });
+}
+
+void narrate_starts(Narration& story) {
+  const FactIndex& index = story.index;
+  for (const StartFact& start : index.facts.starts) {
+    const HostFact::Kind kind = index.node(start.host).kind;
+    const Message running{"story.running", {{"host", index.name(start.host)}}};
+    if (kind == HostFact::Kind::controller) story.add(start.stamp, StoryKind::good, 75, running);
+    if (kind != HostFact::Kind::broker) continue;
+    const bool recovered = start.log_recovery >= 1s;
+    if (!recovered && ends_a_restart(index, start)) continue;
+    story.add(start.stamp, StoryKind::good,
+              !recovered                ? 25
+              : start.log_recovery < 5s ? 60
+                                        : 82,
+              running, recovered ? Message{"story.log-recovery", {{"span", start.log_recovery}}} : Message{});
+  }
+  for (const RegistrationFact& rejected : index.facts.registrations)
+    story.add(rejected.stamp, StoryKind::election, 83,
+              {"story.registration-rejected", {{"broker", index.name(rejected.broker)}}},
+              {"story.previous-session", {{"timeout", rejected.session_timeout}}});
+}
+
+struct PartitionLoss : LogLoss {
+  TopicPartition partition;
+};
+
+bool lost_acknowledged_records(const Verdict& verdict, const PartitionLoss& loss) {
+  return std::any_of(verdict.producers.begin(), verdict.producers.end(), [&](const auto& producer) {
+    const auto found = producer.second.by_partition.find(loss.partition);
+    return found != producer.second.by_partition.end() && found->second.lost.total() > 0 &&
+           found->second.lost.dates().begin()->first <= loss.stamp.at;
+  });
+}
+
+void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses) {
+  const FactIndex& index = story.index;
+  const PartitionLoss& first = losses.front();
+  std::int64_t records = 0;
+  std::vector<TopicPartition> partitions;
+  std::set<HostIndex> leaders;
+  bool acknowledged = false;
+  for (const PartitionLoss& loss : losses) {
+    records += loss.to.value() - loss.from.value();
+    partitions.push_back(loss.partition);
+    if (loss.leader.known()) leaders.insert(index.host_of(loss.leader));
+    acknowledged = acknowledged || lost_acknowledged_records(index.verdict, loss);
+  }
+  const bool truncated = first.kind == LogLoss::Kind::truncated;
+  const Message message{truncated ? "story.truncation" : "story.unflushed-lost",
+                        {{"broker", index.name(first.broker)},
+                         {"records", records},
+                         {"partitions", index.names(partitions)},
+                         present_if(truncated && losses.size() == 1, {"offset", first.from.value()})}};
+  Message reason;
+  if (truncated && !leaders.empty())
+    reason = {"story.leader-lacks",
+              {{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})}, {"records", records}}};
+  const int weight = story.is_internal(first.partition.topic) ? 10 : acknowledged || !truncated ? 56 : 20;
+  for (StoryLine& line : story.lines)  // brokers that lose power together share a line
+    if (!truncated && line.event == first.stamp.event && line.weight == weight && line.message.absorb(message)) return;
+  story.add(first.stamp, StoryKind::cut, weight, message, reason).cause = story.event_of(first.impairment);
+}
+
+}  // namespace
+
+void narrate_brokers(Narration& story) {
+  std::vector<PartitionLoss> losses;
+  for (const auto& [tp, facts] : story.index.facts.partitions)
+    for (const LogLoss& loss : facts.losses)
+      if (loss.kind == LogLoss::Kind::truncated || loss.kind == LogLoss::Kind::power_lost) losses.push_back({loss, tp});
+  stable_order(losses, [](const LogLoss& a, const LogLoss& b) { return a.stamp < b.stamp; });
+  const auto alike = [&](const PartitionLoss& a, const PartitionLoss& b) {
+    return a.broker == b.broker && a.kind == b.kind &&
+           story.is_internal(a.partition.topic) == story.is_internal(b.partition.topic);
+  };
+  for (const std::vector<PartitionLoss>& burst : bursts_of(losses, 1s, alike)) narrate_log_loss(story, burst);
+  narrate_log_directories(story);
+  narrate_starts(story);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,164 @@
+// Lines about connections, producers, transactions and compaction.
+#include <map>
+#include <set>
+
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/world/timeline.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+void narrate_disconnects(Narration& story) {
+  const FactIndex& index = story.index;
+  const auto alike = [](const DisconnectFact& a, const DisconnectFact& b) {
+    return a.broker == b.broker && a.request_timeout == b.request_timeout && a.impairment == b.impairment;
+  };
+  for (const std::vector<DisconnectFact>& burst : bursts_of(index.facts.disconnects, 10s, alike)) {
+    const DisconnectFact& first = burst.front();
+    std::set<HostIndex> clients;
+    for (const DisconnectFact& disconnect : burst) clients.insert(disconnect.client);
+    const bool timed_out = first.request_timeout > Duration{};
+    const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
+                          {{"clients", index.names(std::vector<HostIndex>{clients.begin(), clients.end()})},
+                           {"broker", index.name(first.broker)}}};
+    const Message timeout =
+        timed_out ? Message{"story.no-response-in", {{"timeout", first.request_timeout}}} : Message{};
+    story
+        .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, timed_out ? 72 : 40, message,
+             clauses({timeout, index.describe(first.impairment)}))
+        .cause = story.event_of(first.impairment);
+  }
+}
+
+// The steps in a producer's `rate`, until it stops or the timeline acts on it.
+void narrate_rate_steps(Narration& story, HostIndex producer) {
+  const FactIndex& index = story.index;
+  const ProducerSpec& spec = index.producer_spec(producer);
+  if (spec.manual_start) return;
+  Instant end = std::min({index.view.now(), index.facts.traffic_end.at, spec.stop ? kStart + *spec.stop : kNever});
+  for (const ActionFact& action : index.facts.actions)
+    if (index.view.scenario().timeline[action.entry].verb == Verb::rate &&
+        has_element(index.view.timeline().entries[action.entry].hosts, producer))
+      end = std::min(end, action.stamp.at);
+  Instant at = kStart + spec.start.low;
+  for (std::size_t i = 1; i < spec.rate.steps.size(); ++i) {
+    at += spec.rate.steps[i - 1].length;
+    const std::int64_t from = spec.rate.steps[i - 1].to_milli, to = spec.rate.steps[i].from_milli;
+    if (from == to || at >= end) continue;
+    story.add({at, 0}, StoryKind::action, std::max(from, to) >= 2 * std::min(from, to) ? 84 : 50,
+              {to > from ? "story.rate-rises" : "story.rate-falls",
+               {{"producer", index.name(producer)}, {"from", Rate{from}}, {"to", Rate{to}}}});
+  }
+}
+
+void narrate_growth(Narration& story, HostIndex producer, const GrowthLearned& growth) {
+  const FactIndex& index = story.index;
+  const auto newest = index.facts.partitions.find({growth.topic, growth.partitions - 1});
+  if (newest == index.facts.partitions.end() || newest->second.changes.empty()) return;
+  const Stamp created = newest->second.changes.front().stamp;
+  const Duration delay = growth.stamp.at - created.at;
+  const Duration max_age = index.producer_spec(producer).config.client.metadata_max_age;
+  story.add(growth.stamp, StoryKind::action, 85,
+            {"story.growth-learned",
+             {{"producer", index.name(producer)},
+              {"topic", index.view.names().topic(growth.topic)},
+              {"partitions", growth.partitions},
+              {"delay", delay}}},
+            delay < 1s ? Message{} : Message{"story.metadata-max-age", {{"age", max_age}}});
+}
+
+void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort) {
+  using By = AbortFact::By;
+  const FactIndex& index = story.index;
+  const bool marker = abort.by == By::admin_marker;
+  Message message{abort.by == By::producer ? "story.producer-aborts"
+                  : marker                 ? "story.marker-aborts"
+                                           : "story.coordinator-aborts",
+                  {{"producer", index.name(producer)},
+                   {"transactions", abort.transactions},
+                   until_argument(abort.stamp.at, abort.last)}};
+  Message reason;
+  if (marker) {
+    message.set({"partition", index.name(abort.partition)});
+    reason = {"story.abort.marker-only"};
+  } else if (abort.by == By::timeout) {
+    reason = {"story.abort.timeout", {{"timeout", abort.timeout}}};
+  } else if (abort.by == By::admin_fence) {
+    reason = {"story.abort.fenced"};
+  } else if (abort.by == By::successor) {
+    reason = {abort.successor == producer ? "story.abort.restarted" : "story.abort.successor",
+              {{"successor", index.name(abort.successor)}}};
+  }
+  const Message records =
+      abort.records > 0 ? Message{"story.aborted-records", {{"records", abort.records}}} : Message{};
+  story.add(abort.stamp, marker ? StoryKind::bad : StoryKind::action, marker ? 90 : 84, message,
+            clauses({reason, records}));
+}
+
+void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts& facts) {
+  for (const GrowthLearned& growth : facts.growths) narrate_growth(story, producer, growth);
+  for (const AbortFact& abort : facts.aborts) narrate_abort(story, producer, abort);
+  if (const auto& retried = facts.deduplicated)
+    story.add(retried->stamp, StoryKind::good, 68,
+              {"story.deduplicated",
+               {{"producer", story.index.name(producer)},
+                {"records", retried->records},
+                until_argument(retried->stamp.at, retried->last)}},
+              {"story.sequence-known"});
+}
+
+std::map<TopicId, CompactionFact> compaction_by_topic(const Narration& story) {
+  std::map<TopicId, CompactionFact> topics;
+  for (const auto& [tp, facts] : story.index.facts.partitions) {
+    if (!facts.compaction || story.is_internal(tp.topic)) continue;
+    CompactionFact& sum = topics[tp.topic];
+    sum.stamp = std::min(sum.stamp, facts.compaction->stamp);
+    sum.last = std::max(sum.last, facts.compaction->last);
+    sum.superseded += facts.compaction->superseded;
+    sum.aborted += facts.compaction->aborted;
+    sum.tombstones += facts.compaction->tombstones;
+    sum.keyless += facts.compaction->keyless;
+    for (const auto& [group, records] : facts.compaction->unread) sum.unread[group] += records;
+  }
+  return topics;
+}
+
+void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& sum) {
+  std::vector<Message> kinds, unread;
+  if (sum.superseded > 0) kinds.push_back({"story.compacted.superseded", {{"records", sum.superseded}}});
+  if (sum.aborted > 0) kinds.push_back({"story.compacted.aborted", {{"records", sum.aborted}}});
+  if (sum.tombstones > 0) kinds.push_back({"story.compacted.tombstones", {{"records", sum.tombstones}}});
+  if (sum.keyless > 0) kinds.push_back({"story.compacted.keyless", {{"records", sum.keyless}}});
+  if (kinds.empty()) return;
+  for (const auto& [group, records] : sum.unread)
+    if (records > 0)
+      unread.push_back(
+          {"story.compacted.unread", {{"group", story.index.group_spec(group).name}, {"records", records}}});
+  story.add(sum.stamp, StoryKind::action, unread.empty() ? 55 : 80,
+            {"story.compaction",
+             {{"records", sum.superseded + sum.aborted + sum.tombstones + sum.keyless},
+              {"topic", story.index.view.names().topic(topic)},
+              until_argument(sum.stamp.at, sum.last),
+              {"unread", unread}}},
+            clauses(kinds));
+}
+
+}  // namespace
+
+void narrate_clients(Narration& story) {
+  const FactIndex& index = story.index;
+  narrate_disconnects(story);
+  for (std::size_t host = 0; host < index.facts.nodes.size(); ++host)
+    if (index.facts.nodes[host].kind == HostFact::Kind::producer)
+      narrate_rate_steps(story, static_cast<HostIndex>(host));
+  for (const auto& [producer, facts] : index.facts.producers) narrate_producer(story, producer, facts);
+  for (const DecisionFact& fact : index.facts.decisions)
+    if (fact.decided.decision == Decision::transactional_id_expired)
+      story.add(fact.stamp, StoryKind::action, 84,
+                {"story.transactional-id-expires",
+                 {{"id", index.view.names().transactional_id(fact.decided.transactional_id)}}},
+                {"story.transactional-id-unused", {{"limit", Duration{fact.decided.limit}}}});
+  for (const auto& [topic, sum] : compaction_by_topic(story)) narrate_compaction(story, topic, sum);
+}
+
+}  // namespace kafkasim::sim

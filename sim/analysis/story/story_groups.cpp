@@ -1,0 +1,339 @@
+// Lines about consumer groups: rebalances, members, committed offsets, positions and catching up.
+#include <map>
+#include <set>
+#include <utility>
+
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kLongPause = 5s;
+
+bool evicts_member(Decision decision) {
+  return decision == Decision::member_session_expired || decision == Decision::member_rejoin_timed_out ||
+         decision == Decision::member_join_timed_out || decision == Decision::member_sync_timed_out ||
+         decision == Decision::poll_interval_exceeded;
+}
+
+// 1,140 becomes 1,100.
+std::int64_t two_significant_digits(std::int64_t count) {
+  std::int64_t unit = 1;
+  while (count / unit >= 100) unit *= 10;
+  return (count + unit / 2) / unit * unit;
+}
+
+// The parts that take at least a twentieth of the time.
+Message recovery_parts(const PauseSplit& split) {
+  static constexpr const char* kIds[kPauseParts] = {
+      "story.recovery.notice", "story.recovery.commit",      "story.recovery.listeners", "story.recovery.join",
+      "story.recovery.sync",   "story.recovery.first-fetch", "story.recovery.catch-up"};
+  std::vector<Message> parts;
+  for (std::size_t i = 0; i < kPauseParts; ++i)
+    if (split.parts[i] * 20 >= split.end - split.begin) parts.push_back({kIds[i], {{"span", split.parts[i]}}});
+  return clauses(std::move(parts));
+}
+
+class GroupNarrator {
+ public:
+  GroupNarrator(Narration& story, std::int32_t group)
+      : story_{story},
+        index_{story.index},
+        number_{group},
+        facts_{index_.facts.groups[static_cast<std::size_t>(group)]},
+        name_{index_.group_spec(group).name},
+        history_{index_.view.history().group(name_)} {}
+
+  void narrate() {
+    for (std::size_t i = 0; i < facts_.rebalances.size(); ++i) {
+      rebalance_begins(facts_.rebalances[i]);
+      if (facts_.rebalances[i].end.known()) rebalance_ends(i);
+    }
+    coordinator_decisions();
+    positions();
+    for (const UnpausedFact& unpaused : facts_.unpaused)
+      add(unpaused.stamp, StoryKind::bad, 86,
+          {"story.unpaused",
+           {{"member", index_.name(unpaused.member)}, {"partitions", index_.names(unpaused.partitions)}}},
+          {"story.pause-not-kept"});
+    if (history_ != nullptr) catches_up_after_pauses();
+    catches_up_after_backlog();
+  }
+
+ private:
+  StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {}) {
+    message.set({"group", name_});
+    return story_.add(stamp, kind, weight, std::move(message), std::move(reason));
+  }
+
+  Decision decision_of(std::size_t decision) const { return index_.facts.decisions[decision].decided.decision; }
+
+  // Whether the member was removed although a new process of its host was running.
+  bool was_restarted(const DecisionFact& removal) const {
+    if (!removal.impairment || !evicts_member(removal.decided.decision)) return false;
+    const Impairment& outage = index_.facts.impairments[*removal.impairment];
+    return outage.host == removal.subject && outage.end < removal.stamp &&
+           (outage.kind == ImpairmentKind::crashed || outage.kind == ImpairmentKind::power_lost);
+  }
+
+  Message reason_of(std::size_t decision) const {
+    const DecisionFact& fact = index_.facts.decisions[decision];
+    const Message reason = index_.describe_decision(decision);
+    if (was_restarted(fact)) return clauses({reason, {"story.new-member-id"}});
+    if (fact.decided.decision != Decision::rejoin_for_metadata) return reason;
+    const Duration age = index_.view.consumer_driver(fact.host)->member.config.client.metadata_max_age;
+    return clauses({reason, {"story.metadata-max-age", {{"age", age}}}});
+  }
+
+  void explain(StoryLine& line, const std::vector<std::size_t>& decisions) {
+    std::vector<Message> reasons;
+    std::optional<HostIndex> late_poller;
+    for (const std::size_t decision : decisions) {
+      const DecisionFact& fact = index_.facts.decisions[decision];
+      const Decision kind = fact.decided.decision;
+      explained_.insert(decision);
+      if (evicts_member(kind)) line.weight = std::max(line.weight, 85);
+      if (!late_poller || fact.subject != late_poller) {
+        reasons.push_back(reason_of(decision));
+      } else if (kind == Decision::member_joined || kind == Decision::member_rejoined) {
+        reasons = {Message{"story.late-poller-rejoins", {{"member", index_.name(*late_poller)}}}};
+      } else {
+        reasons.push_back(first_clause(reason_of(decision)));  // the motive has said what the member was doing
+      }
+      if (kind == Decision::poll_interval_exceeded) late_poller = fact.host;
+    }
+    line.reason = clauses(merged_clauses(reasons));
+    if (!decisions.empty()) line.cause = index_.cause_of(decisions.front());
+  }
+
+  std::vector<std::size_t> triggers_of(const RebalanceFact& rebalance) const {
+    std::vector<std::size_t> decisions;
+    if (rebalance.motive) decisions.push_back(*rebalance.motive);
+    // A decision to rejoin already says that the member rejoined.
+    const bool rejoins = rebalance.motive && decision_of(*rebalance.motive) != Decision::poll_interval_exceeded;
+    if (rebalance.trigger && !(rejoins && decision_of(*rebalance.trigger) == Decision::member_rejoined))
+      decisions.push_back(*rebalance.trigger);
+    return decisions;
+  }
+
+  static bool is_long(const RebalanceFact& rebalance) {
+    return rebalance.end.known() && !rebalance.was_empty && rebalance.end.at - rebalance.begin.at >= kLongPause;
+  }
+
+  bool is_awaited(const RebalanceFact& rebalance) const {
+    return std::any_of(index_.facts.actions.begin(), index_.facts.actions.end(), [&](const ActionFact& action) {
+      const Entry& entry = index_.view.scenario().timeline[action.entry];
+      return action.stamp == rebalance.begin && entry.verb == Verb::wait && !entry.id.empty();
+    });
+  }
+
+  void rebalance_begins(const RebalanceFact& rebalance) {
+    if (!rebalance.end.known())
+      explain(add(rebalance.begin, StoryKind::bad, 88, {"story.rebalance-unfinished"}), triggers_of(rebalance));
+    else if (is_long(rebalance) || is_awaited(rebalance))
+      explain(add(rebalance.begin, StoryKind::group, is_long(rebalance) ? 82 : 60, {"story.rebalance-begins"}),
+              triggers_of(rebalance));
+  }
+
+  void rebalance_ends(std::size_t number) {
+    const RebalanceFact& rebalance = facts_.rebalances[number];
+    if (rebalance.members > 0 && rebalance.was_empty) return group_forms(number);
+    std::vector<std::size_t> decisions = is_long(rebalance) ? std::vector<std::size_t>{} : triggers_of(rebalance);
+    decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
+    if (rebalance.members == 0)
+      return explain(add(rebalance.end, StoryKind::group, 55, {"story.group-empty"}), decisions);
+    const Duration span = rebalance.end.at - rebalance.begin.at;
+    Message message{"story.rebalanced",
+                    {{"cooperative", rebalance.cooperative},
+                     {"members", rebalance.members},
+                     present_if(span >= 1s, {"span", span})}};
+    for (std::size_t i = 0; history_ != nullptr && i < history_->rebalances.size(); ++i)
+      if (history_->rebalances[i].begin == rebalance.begin.at) message.set({"moved", history_->rebalances[i].moved});
+    StoryLine& line = add(rebalance.end, StoryKind::group, is_long(rebalance) ? 85 : 72, std::move(message));
+    explain(line, decisions);
+    if (is_long(rebalance)) line.cause = rebalance.begin.event;
+  }
+
+  void group_forms(std::size_t number) {
+    const RebalanceFact& rebalance = facts_.rebalances[number];
+    const Duration delay = index_.view.scenario().cluster.config.group_initial_rebalance_delay;
+    const bool delayed = delay > Duration{} && rebalance.end.at - rebalance.begin.at >= delay;
+    const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
+    Message message{number == 0 ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
+    int weight = number == 0 ? 20 : 72;
+    if (number > 0 && facts_.rebalances[number - 1].members == 0 && facts_.rebalances[number - 1].end.known()) {
+      const Instant since = facts_.rebalances[number - 1].end.at;
+      message.set({"since", since});
+      if (rebalance.end.at - since >= kLongPause) weight = 85;
+    }
+    add(rebalance.end, StoryKind::group, weight, std::move(message), reason);
+  }
+
+  void coordinator_decisions() {
+    const GroupId group = index_.view.group(name_);
+    std::vector<DecisionFact> offset_changes;
+    for (std::size_t i = 0; i < index_.facts.decisions.size() && group.known(); ++i) {
+      const DecisionFact& fact = index_.facts.decisions[i];
+      const Decision decision = fact.decided.decision;
+      if (fact.decided.group != group) continue;
+      if (decision == Decision::offsets_expired || decision == Decision::committed_offset_lowered)
+        offset_changes.push_back(fact);
+      else if (decision == Decision::offsets_deleted)
+        add(fact.stamp, StoryKind::group, 60, {"story.offsets-deleted"});
+      else if (decision == Decision::member_replaced && fact.subject && fact.other)
+        member_replaced(fact);
+      else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject &&
+               !explained_.contains(i))
+        explain(
+            add(fact.stamp, StoryKind::group, 80, {"story.member-removed", {{"member", index_.name(*fact.subject)}}}),
+            {i});
+    }
+    const auto alike = [](const DecisionFact& a, const DecisionFact& b) {
+      return a.decided.decision == b.decided.decision && a.subject == b.subject && a.stamp == b.stamp;
+    };
+    for (const std::vector<DecisionFact>& burst : bursts_of(offset_changes, 1ms, alike)) offsets_change(burst);
+  }
+
+  void member_replaced(const DecisionFact& fact) {
+    const bool restarted = fact.subject == fact.other;
+    add(fact.stamp, StoryKind::group, restarted ? 72 : 88,
+        {restarted ? "story.static-member-returns" : "story.static-member-replaced",
+         {{"member", index_.name(*fact.other)}, {"replaced", index_.name(*fact.subject)}}},
+        restarted ? Message{} : Message{"story.same-instance-id"});
+  }
+
+  void offsets_change(const std::vector<DecisionFact>& burst) {
+    const DecisionFact& first = burst.front();
+    std::vector<TopicPartition> affected;
+    for (const DecisionFact& fact : burst) affected.push_back(fact.decided.partition);
+    const MessageArgument partitions{"partitions", index_.names(affected)};
+    if (first.decided.decision == Decision::offsets_expired)
+      add(first.stamp, StoryKind::bad, 86, {"story.offsets-expire", {partitions}},
+          {"story.offsets-retention", {{"retention", Duration{first.decided.limit}}}});
+    else if (first.subject)  // the timeline's line shows a reset by an admin client
+      add(first.stamp, StoryKind::bad, 80,
+          {"story.offset-lowered",
+           {{"member", index_.name(*first.subject)},
+            partitions,
+            present_if(burst.size() == 1, {"from", first.decided.limit}),
+            {"to", first.decided.observed}}});
+  }
+
+  // A position that skips or repeats records is a finding.
+  void positions() {
+    std::vector<PositionFact> harmless;
+    for (const PositionFact& position : facts_.positions) {
+      if (position.redelivered + position.deleted + position.skipped > 0) continue;
+      if (position.source == PositionFact::Source::truncation)
+        add(position.stamp, StoryKind::bad, 81,
+            {"story.position-truncated",
+             {{"member", index_.name(position.member)},
+              {"partition", index_.name(position.partition)},
+              {"offset", position.to.value()}}},
+            {"story.log-truncated-below"});
+      else if (position.reset == PositionFact::Reset::earliest && position.backlog > 0)
+        harmless.push_back(position);
+    }
+    const auto alike = [](const PositionFact& a, const PositionFact& b) { return a.source == b.source; };
+    for (const std::vector<PositionFact>& burst : bursts_of(harmless, 1s, alike)) starts_at_earliest(burst);
+  }
+
+  void starts_at_earliest(const std::vector<PositionFact>& burst) {
+    std::vector<TopicPartition> partitions;
+    std::int64_t backlog = 0;
+    for (const PositionFact& position : burst) {
+      partitions.push_back(position.partition);
+      backlog += position.backlog;
+    }
+    // A backlog is expected when a group starts with the run.
+    const bool late = !facts_.rebalances.empty() && burst.front().stamp.at > kStart + 10s;
+    const bool out_of_range = burst.front().source == PositionFact::Source::out_of_range;
+    add(burst.front().stamp, StoryKind::group, late ? 55 : 12,
+        {"story.starts-at-earliest", {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},
+        {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset"});
+  }
+
+  void catches_up_after_pauses() {
+    std::map<Generation, PauseSplit> longest;
+    for (const PauseSplit& split : pause_splits(*history_, index_.view.now())) {
+      const auto skips = [&](const PositionFact& position) {
+        return position.partition == split.partition && position.skipped + position.deleted > 0 &&
+               split.begin <= position.stamp.at && position.stamp.at <= split.end;
+      };
+      if (!split.level || split.assigned - split.begin < kLongPause ||
+          std::any_of(facts_.positions.begin(), facts_.positions.end(), skips))
+        continue;
+      PauseSplit& known = longest.try_emplace(split.generation, split).first->second;
+      if (split.end - split.begin > known.end - known.begin) known = split;
+    }
+    for (const auto& [generation, split] : longest)
+      add({split.end, 0}, StoryKind::good, 35,
+          {"story.caught-up-after-pause",
+           {{"member", index_.name(*split.member)},
+            {"partition", index_.name(split.partition)},
+            {"span", split.end - split.begin}}},
+          recovery_parts(split));
+  }
+
+  struct Totals {
+    std::int64_t log_end = 0, backlog = 0;
+  };
+
+  std::map<Instant, Totals> totals_over_time() const {
+    std::map<Instant, Totals> totals;
+    for (const PartitionProgress& progress : index_.facts.waits.progress)
+      for (std::size_t i = 0; progress.group == number_ && i < progress.points.size(); ++i) {
+        const ProgressPoint& point = progress.points[i];
+        totals[point.at].log_end += point.log_end;
+        if (point.position >= 0) totals[point.at].backlog += std::max<std::int64_t>(0, point.log_end - point.position);
+      }
+    return totals;
+  }
+
+  // The backlog reached five seconds of traffic, and the group consumed it down to one second, or to 0 after the
+  // traffic.
+  void catches_up_after_backlog() {
+    const std::map<Instant, Totals> totals = totals_over_time();
+    if (totals.empty()) return;
+    const auto peak = std::max_element(
+        totals.begin(), totals.end(), [](const auto& a, const auto& b) { return a.second.backlog < b.second.backlog; });
+    const auto rate_until = [&](const auto& point) {
+      return (point.second.log_end - totals.begin()->second.log_end) /
+             std::max<std::int64_t>(1, (point.first - totals.begin()->first) / 1s);
+    };
+    const std::int64_t rate = std::max(rate_until(*totals.rbegin()), rate_until(*peak));
+    if (rate == 0 || peak->second.backlog < 5 * rate) return;
+    const Instant traffic_end = index_.facts.traffic_end.at;
+    const auto done = std::find_if(peak, totals.end(), [&](const auto& point) {
+      return point.second.backlog <= (point.first <= traffic_end ? rate : 0);
+    });
+    if (done == totals.end() || done->first - peak->first < kLongPause) return;
+    for (const PositionFact& position : facts_.positions)
+      if (position.skipped + position.deleted > 0 && peak->first <= position.stamp.at &&
+          position.stamp.at <= done->first)
+        return;
+    const Duration idle = traffic_end < done->first ? done->first - traffic_end : Duration{};
+    add({done->first, 0}, StoryKind::good, 83, {"story.caught-up", {present_if(idle > Duration{}, {"span", idle})}},
+        {"story.backlog-peak", {{"records", two_significant_digits(peak->second.backlog)}, {"at", peak->first}}});
+  }
+
+  Narration& story_;
+  const FactIndex& index_;
+  std::int32_t number_;
+  const GroupFacts& facts_;
+  const std::string& name_;
+  const GroupHistory* history_;
+  std::set<std::size_t> explained_;  // decisions that a line gives as its reason
+};
+
+}  // namespace
+
+void narrate_groups(Narration& story) {
+  for (std::size_t group = 0; group < story.index.facts.groups.size(); ++group)
+    GroupNarrator{story, static_cast<std::int32_t>(group)}.narrate();
+}
+
+}  // namespace kafkasim::sim

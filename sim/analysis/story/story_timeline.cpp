@@ -1,0 +1,208 @@
+// Lines of the timeline: entries with their results, entries that never happened, and the end of the traffic.
+#include <map>
+#include <utility>
+
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::vector<std::string> written_targets(const std::vector<Target>& targets) {
+  std::vector<std::string> texts;
+  for (const Target& target : targets) texts.push_back(target.text);
+  return texts;
+}
+
+// The role by which the entry chose its hosts, else the partitions that the affected brokers led.
+Message roles_of(const Narration& story, const Entry& entry, const EntryState& state) {
+  const bool by_name = std::all_of(entry.targets.begin(), entry.targets.end(), [](const Target& target) {
+    return target.kind == TargetKind::broker || target.kind == TargetKind::client ||
+           target.kind == TargetKind::clients || target.kind == TargetKind::all_brokers ||
+           target.kind == TargetKind::controller;
+  });
+  if (!by_name) return {"story.role", {{"role", written_targets(entry.targets)}}};
+  if (!row_of(entry.verb).fault || entry.verb == Verb::restart) return {};
+  const FactIndex& index = story.index;
+  const Instant before = std::max(kStart, state.struck - Duration{1});  // a failover can follow at the same time
+  std::map<HostIndex, std::vector<TopicPartition>> led;
+  for (const auto& [tp, facts] : index.facts.partitions) {
+    const PartitionRegistration* then = story.is_internal(tp.topic) ? nullptr : index.registration(tp, before);
+    if (then != nullptr && then->leader.known() && has_element(state.hosts, index.host_of(then->leader)))
+      led[index.host_of(then->leader)].push_back(tp);
+  }
+  std::vector<Message> roles;
+  for (const auto& [broker, partitions] : led)
+    roles.push_back({state.hosts.size() == 1 && entry.from.empty() ? "story.role.leader" : "story.role.leads",
+                     {{"broker", index.name(broker)}, {"partitions", index.names(partitions)}}});
+  return clauses(std::move(roles));
+}
+
+// The meaning of an error code for this request.
+Message error_meaning(Verb verb, const std::string& result) {
+  const auto is = [&](ErrorCode error) { return result == name(error); };
+  const bool about_group = verb == Verb::reset_offsets || verb == Verb::delete_group;
+  if (about_group && (is(ErrorCode::UNKNOWN_MEMBER_ID) || is(ErrorCode::NON_EMPTY_GROUP)))
+    return {"story.error.group-not-empty"};
+  if (is(ErrorCode::INVALID_REPLICATION_FACTOR)) return {"story.error.too-few-brokers"};
+  if (is(ErrorCode::INVALID_PARTITIONS) && verb == Verb::add_partitions) return {"story.error.only-increase"};
+  if (is(ErrorCode::OFFSET_OUT_OF_RANGE) && verb == Verb::delete_records) return {"story.error.beyond-high-watermark"};
+  if (is(ErrorCode::PREFERRED_LEADER_NOT_AVAILABLE)) return {"story.error.preferred-unavailable"};
+  return {};
+}
+
+bool is_unassigned(const FactIndex& index, const EntryState& state) {
+  return std::all_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex member) {
+    const GroupHistory* group = index.view.history().group(index.group_spec(index.node(member).spec).name);
+    return group != nullptr && group->reads_since > state.struck && !group->rebalances.empty();
+  });
+}
+
+Message result_of(const Narration& story, const Entry& entry, const EntryState& state) {
+  if (!state.got.empty() && state.got != "ok")
+    return {"story.result", {{"result", state.got}, {"meaning", error_meaning(entry.verb, state.got)}}};
+  if (state.got.empty() && by_operator(entry.verb) && state.status == EntryStatus::started)
+    return {"story.no-response"};
+  if (entry.verb == Verb::add_partitions) return {"story.records-stay"};
+  if (entry.verb == Verb::note) return {"story.is-note"};  // its text need not have happened
+  if (entry.verb == Verb::pause && is_unassigned(story.index, state)) return {"story.nothing-assigned"};
+  const bool lossy = entry.verb == Verb::degrade && entry.degrade.loss.numerator > 0;
+  return clauses({roles_of(story, entry, state), lossy ? Message{"story.retransmission"} : Message{}});
+}
+
+// Whether another entry keeps the same fault on the same hosts when this one ends.
+bool is_continued(const View& view, std::size_t number) {
+  const std::vector<Entry>& entries = view.scenario().timeline;
+  const EntryState& ended = view.timeline().entries[number];
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const EntryState& other = view.timeline().entries[i];
+    if (entries[i].verb != entries[number].verb || other.struck > ended.ended || other.ended <= ended.ended) continue;
+    if (written_targets(entries[i].from) == written_targets(entries[number].from) &&
+        std::all_of(ended.hosts.begin(), ended.hosts.end(),
+                    [&](HostIndex host) { return has_element(other.hosts, host); }))
+      return true;
+  }
+  return false;
+}
+
+bool is_thawed(const FactIndex& index, const ActionFact& end) {
+  return index.view.scenario().timeline[end.entry].verb == Verb::freeze &&
+         std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+           return action.stamp.at == end.stamp.at && index.view.scenario().timeline[action.entry].verb == Verb::thaw;
+         });
+}
+
+void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin_event) {
+  const FactIndex& index = story.index;
+  const VerbRow& row = row_of(index.view.scenario().timeline[action.entry].verb);
+  const EntryState& state = index.view.timeline().entries[action.entry];
+  Message message = end_message(index, action.entry);
+  if (!message || is_continued(index.view, action.entry) || is_thawed(index, action)) return;
+  const std::vector<Impairment>& impairments = index.facts.impairments;
+  const bool offline = std::any_of(impairments.begin(), impairments.end(), [&](const Impairment& disk) {
+    return (disk.kind == ImpairmentKind::disk_full || disk.kind == ImpairmentKind::disk_failed) &&
+           has_element(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
+  });
+  StoryLine& line =
+      story.add(action.stamp, row.fault ? StoryKind::fault : StoryKind::action, row.weight - 25, std::move(message),
+                clauses({{"story.after", {{"span", action.stamp.at - state.struck}}},
+                         offline && row.part == Part::disks ? Message{"story.stays-offline"} : Message{}}));
+  line.cause = begin_event;
+  line.reacts = action.reacts;
+}
+
+void narrate_action(Narration& story, const ActionFact& action) {
+  const Entry& entry = story.index.view.scenario().timeline[action.entry];
+  const VerbRow& row = row_of(entry.verb);
+  const bool periodic = entry.when.kind == When::Kind::every;
+  StoryLine& line =
+      story.add(action.stamp, row.fault ? StoryKind::fault : StoryKind::action, row.weight,
+                action_message(story.index, action.entry),
+                clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
+                         periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
+  line.entry = entry.id;
+  line.reacts = action.reacts || entry.verb == Verb::note;
+}
+
+Message entry_label(const Entry& entry) {
+  return {entry.id.empty() ? "story.entry.unnamed" : "story.entry.named",
+          {{"id", entry.id}, {"verb", verb_name(entry)}, {"line", entry.place.line}}};
+}
+
+// An entry that fails at once has no effect, and therefore no ActionFact.
+void narrate_failed_entries(Narration& story) {
+  const FactIndex& index = story.index;
+  for (std::size_t i = 0; i < index.view.scenario().timeline.size(); ++i) {
+    const Entry& entry = index.view.scenario().timeline[i];
+    const EntryState& state = index.view.timeline().entries[i];
+    if (state.struck == kNever || state.status != EntryStatus::failed || state.got.empty() ||
+        std::any_of(index.facts.actions.begin(), index.facts.actions.end(),
+                    [&](const ActionFact& action) { return action.entry == i; }))
+      continue;
+    const Message message = by_operator(entry.verb) ? action_message(index, i)
+                                                    : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
+    story.add({state.struck, 0}, StoryKind::action, 90, message, result_of(story, entry, state)).entry = entry.id;
+  }
+}
+
+Message why_not_due(const View& view, std::size_t number) {
+  const std::vector<Entry>& entries = view.scenario().timeline;
+  const When& when = entries[number].when;
+  if (entries[number].verb == Verb::wait) return {"story.never-met", {{"condition", entries[number].condition}}};
+  if (when.kind == When::Kind::condition)
+    return {"story.never-met",
+            {{"condition", when.condition}, present_if(when.lasting > Duration{}, {"span", when.lasting})}};
+  if (when.kind != When::Kind::previous || number == 0) return {};
+  const bool began = view.timeline().entries[number - 1].struck != kNever || entries[number - 1].verb == Verb::wait;
+  return began ? Message{"story.never-finished", {{"entry", entry_label(entries[number - 1])}}} : Message{};
+}
+
+void narrate_omissions(Narration& story) {
+  const View& view = story.index.view;
+  std::vector<Message> omitted, reasons;
+  for (std::size_t i = 0; i < view.scenario().timeline.size(); ++i) {
+    const Entry& entry = view.scenario().timeline[i];
+    const EntryState& state = view.timeline().entries[i];
+    const bool started = state.status == EntryStatus::started;
+    if (entry.verb == Verb::restart && entry.one_by_one && started && state.restarted < state.hosts.size()) {
+      const std::vector<HostIndex> rest{state.hosts.begin() + static_cast<std::ptrdiff_t>(state.restarted),
+                                        state.hosts.end()};
+      omitted.push_back({"story.entry.restart", {{"hosts", story.index.names(rest)}}});
+      if (!entry.condition.empty()) reasons.push_back({"story.never-met", {{"condition", entry.condition}}});
+    }
+    if (state.struck != kNever || entry.verb == Verb::expect) continue;
+    // A wait that timed out is reported as a failure, and one that never began says nothing.
+    if (entry.verb == Verb::wait && (!started || entry.wait_for)) continue;
+    omitted.push_back(entry_label(entry));
+    reasons.push_back(why_not_due(view, i));
+  }
+  if (!omitted.empty())
+    story.add({view.now(), 0}, StoryKind::bad, kDecisive, {"story.never-happened", {{"entries", omitted}}},
+              clauses(merged_clauses(reasons)));
+}
+
+}  // namespace
+
+void narrate_timeline(Narration& story) {
+  const Facts& facts = story.index.facts;
+  std::map<std::size_t, std::uint64_t> begin_events;
+  for (const ActionFact& action : facts.actions) {
+    const Verb verb = story.index.view.scenario().timeline[action.entry].verb;
+    if (verb == Verb::expect || verb == Verb::wait) continue;
+    if (action.ended) {
+      narrate_end(story, action, begin_events[action.entry]);
+    } else {
+      begin_events[action.entry] = action.stamp.event;
+      narrate_action(story, action);
+    }
+  }
+  narrate_failed_entries(story);
+  narrate_omissions(story);
+  if (!facts.repaired.empty())
+    story.add(facts.traffic_end, StoryKind::action, 83,
+              {"story.traffic-ends", {{"hosts", story.index.names(facts.repaired)}}});
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,17 @@
+# The command line: options, help texts, and one file for each command.
+kafkasim_module(cli PCH world
+  DEPENDS import page plot search why state explore
+  USES CLI11::CLI11
+  SOURCES assign_command.cpp check_command.cpp command_help.cpp compare_command.cpp cost_meter.cpp drill_command.cpp
+    drill_text.cpp explore_command.cpp import_command.cpp inspected_runs.cpp interrupt.cpp kept_run.cpp lessons.cpp
+    list_command.cpp load.cpp page_output.cpp plot_command.cpp progress.cpp report_command.cpp run_command.cpp
+    run_output.cpp shipped.cpp situation.cpp state_command.cpp why_command.cpp
+  ALONE command_line.cpp)
+
+# The program looks for scenarios and plot scripts relative to itself first, and then in these two folders.
+include(GNUInstallDirs)
+target_compile_definitions(kafkasim_cli PRIVATE KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                           KAFKASIM_DATA_DIR="${CMAKE_INSTALL_FULL_DATADIR}/kafkasim")
+
+kafkasim_executable(kafkasim)
+target_sources(kafkasim PRIVATE main.cpp)

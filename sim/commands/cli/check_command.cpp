@@ -1,0 +1,57 @@
+#include <algorithm>
+#include <ostream>
+
+#include "sim/commands/cli/load.hpp"
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/run/simulation/gc_roots.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Nobody minds less.
+constexpr std::int64_t kWorthTelling = 32 << 20;
+
+std::string size_text(std::int64_t bytes) {
+  const std::int64_t megabytes = bytes >> 20;
+  if (megabytes < 1024) return std::to_string(megabytes) + " MB";
+  return grouped(megabytes / 1024) + "." + std::to_string(megabytes % 1024 * 10 / 1024) + " GB";
+}
+
+// Runs forget records that nobody needs any more. Who keeps them from it, and what that costs.
+void tell_memory(const Scenario& scenario, std::ostream& out) {
+  std::vector<Keeper> all = keepers(scenario);
+  const bool to_the_end = !all.empty();
+  if (!to_the_end) all = late_readers(scenario);
+  KeptRecords most;
+  for (const Keeper& keeper : all)
+    if (const KeptRecords kept = kept_for(keeper, scenario); kept.bytes > most.bytes) most = kept;
+  if (most.bytes < kWorthTelling) return;
+  out << "  the run keeps up to " << grouped(most.records) << " records in memory"
+      << (to_the_end ? " until it ends" : "") << " (about " << size_text(most.bytes) << "):\n";
+  for (const Keeper& keeper : all) {
+    out << "    ";
+    if (keeper.place.line > 0) out << "line " << keeper.place.line << ": ";
+    out << keeper.why << "\n";
+  }
+}
+
+}  // namespace
+
+int check_command(const std::vector<std::string>& names, const std::vector<std::string>& sets,
+                  const Terminal& terminal) {
+  std::vector<std::string> files;
+  for (const std::string& name : names) files.push_back(scenario_file(name));
+  bool failed = false;
+  const auto loaded = load_files(files, {sets, std::nullopt}, terminal, failed);
+  for (std::size_t i = 0; i < loaded.size(); ++i) {
+    terminal.out << printable_line(files[i]) << ": ok";
+    if (loaded[i].size() > 1) terminal.out << ", " << loaded[i].size() << " variants";
+    terminal.out << "\n";
+    // Variants have most of it in common.
+    if (!loaded[i].empty()) tell_memory(*loaded[i].front(), terminal.out);
+  }
+  return failed ? exit_code::usage : exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

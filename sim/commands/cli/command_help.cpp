@@ -1,0 +1,174 @@
+#include "sim/commands/cli/command_help.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/common/text/number_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::string help_paragraphs(std::string text, std::size_t columns) {
+  std::erase(text, '`');
+  std::string lines;
+  for (const std::string& line : wrap(text, columns)) lines += line + "\n";
+  return lines;
+}
+
+std::string help_table(const std::vector<OptionHelp>& rows, std::size_t columns) {
+  constexpr std::size_t kWidestName = 22;
+  std::size_t indent = 0;
+  for (const OptionHelp& row : rows)
+    if (row.names.size() <= kWidestName) indent = std::max(indent, row.names.size() + 4);
+  std::string table;
+  for (OptionHelp row : rows) {
+    std::string start = "  " + row.names;
+    if (row.names.size() > kWidestName) table += std::exchange(start, "") + "\n";
+    std::erase(row.text, '`');
+    for (const std::string& line : wrap(row.text, columns - indent))
+      table += pad_right(std::exchange(start, ""), indent) + line + "\n";
+  }
+  return table;
+}
+
+std::string help_examples(const std::vector<CommandExample>& examples) {
+  std::string text = "\nExamples:\n";
+  for (const CommandExample& example : examples)
+    text.append("  # ").append(example.comment).append("\n  ").append(example.command).append("\n");
+  return text;
+}
+
+}  // namespace
+
+std::span<const CommandText> command_texts() {
+  static const std::vector<CommandText> kCommands = {
+      {"run",
+       "Run scenarios and print a summary",
+       "Runs each variant of each scenario. The summary shows the key events, the metrics with one column per variant, "
+       "and whether each expectation holds.",
+       {{"Run a lesson", "kafkasim run acks-and-a-leader-crash"},
+        {"Run one variant with a changed setting",
+         "kafkasim run acks-and-a-leader-crash --variant acks-1 --set producers.checkout.rate=500/s"},
+        {"Check the expectations with five random seeds", "kafkasim run power-loss-of-one-broker --seeds 1..5"},
+        {"Keep the results for plot, report and compare", "kafkasim run power-loss-of-one-broker --out result"}},
+       "0 if all expectations hold, 1 if one fails."},
+      {"check",
+       "Report all errors in scenario files",
+       "Reads scenarios without running them. It reports all errors and warnings at once, each with its line and "
+       "column. It also warns you if a run will need much memory.",
+       {{"Check a scenario with a changed value", "kafkasim check hot-key --set duration=5min"}},
+       "0 if there are no errors, 2 if there are."},
+      {"list",
+       "Search the lessons",
+       "Lists the lessons that are relevant to your words, the best first. The search covers questions, titles, "
+       "keywords and text. It knows Kafka's synonyms and abbreviations, and it tolerates typos. Each hit shows the "
+       "name that `kafkasim run` takes.\n\nWithout words, it lists all lessons by chapter. The name of a folder lists "
+       "that chapter. The word `reality` lists the experiments that were recorded on a real cluster.",
+       {{"Search by topic", "kafkasim list dead letter queue"},
+        {"Ask a question", "kafkasim list \"why is my consumer lagging\""},
+        {"List one chapter", "kafkasim list myths"}},
+       "0, also if nothing matches."},
+      {"drill",
+       "Practise with interview questions",
+       "Describes a situation and asks you to predict the result. Then it shows what the simulation did. Words select "
+       "lessons as they do for `kafkasim list`. You can also give your own scenario files that have an `ask` "
+       "section.\n\nType the number of an answer, Enter to skip a question, or q to quit. Without a terminal, each "
+       "line of standard input is one answer.",
+       {{"Answer questions about rebalancing", "kafkasim drill rebalance"},
+        {"List the questions about common myths", "kafkasim drill myths --list"}},
+       "0 if all answers were right, 1 if one was wrong or skipped."},
+      {"why",
+       "Explain a problem and try fixes",
+       "Explains the cause of a problem in a run. By default it explains the first failed expectation, or else the "
+       "most serious problem. Then it reruns the scenario with one change at a time and reports which changes prevent "
+       "the problem.",
+       {{"Explain the most serious problem of a variant", "kafkasim why acks-and-a-leader-crash --variant acks-1"},
+        {"Explain a write outage", "kafkasim why power-loss-of-one-broker outage"},
+        {"Follow one record", "kafkasim why acks-and-a-leader-crash orders-0@42 --variant acks-1"}},
+       "0 if the command ran."},
+      {"state",
+       "Show the cluster at one point in time",
+       "Shows leaders, in-sync replicas, log end offsets, open transactions and assignments at one point in time. "
+       "Beside the true state, it shows what each broker and client believes.",
+       {{"Look at the cluster just after a crash", "kafkasim state power-loss-of-one-broker --at 42s"},
+        {"Describe a consumer group",
+         "kafkasim state acks-and-a-leader-crash --variant acks-1 --at 5s --group billing"}},
+       "0 if the command ran."},
+      {"explore",
+       "Try a crash at every step of a consumer's work",
+       "Tests whether a pipeline or a consumer group processes each record exactly once. It follows one round of the "
+       "work and crashes each machine involved after each event. It reports the crashes that lose or repeat records.",
+       {{"Find the crashes that repeat records",
+         "kafkasim explore one-crash-three-promises --crash biller --variant at-least-once"}},
+       "0 if no crash loses or repeats a record, 1 if one does."},
+      {"plot",
+       "Draw the plots of a result directory",
+       "Draws latency, consumer lag, throughput, availability and rebalance pauses as SVG and PNG files in the result "
+       "directory, and prints their names. It needs gnuplot.",
+       {{"Plot the output of run --out result", "kafkasim plot result"}},
+       "0 if the plots were written."},
+      {"report",
+       "Write the HTML report of a result directory",
+       "Writes `report.html` into the result directory. The file works offline. It replays each run over time and "
+       "shows the logs of all replicas.",
+       {{"Write the report for the output of run --out result", "kafkasim report result"}},
+       "0 if the report was written."},
+      {"compare",
+       "Show where two results diverge",
+       "Compares the events of two result directories, run by run. It shows the first event that differs and the "
+       "events that caused it.",
+       {{"Make a second result", "kafkasim run power-loss-of-one-broker --seed 2 --quiet --out other"},
+        {"Compare it with the first", "kafkasim compare result other"}},
+       "0 if the runs are identical, 1 if they diverge."},
+      {"import",
+       "Make a scenario from real configuration files",
+       "Reads Kafka's properties files, Docker Compose files, Strimzi resources and Spring's application files. It "
+       "writes a scenario to standard output. It lists the settings that it omitted on standard error.",
+       {{"Import a broker configuration", "kafkasim import server.properties > my-cluster.yaml"},
+        {"Import a Compose file", "kafkasim import docker-compose.yml"}},
+       "0 if a scenario was written."},
+      {"assign",
+       "Show the result of a partition assignor",
+       "Shows which partitions an assignor gives to each member of a consumer group. With `--join` or `--leave`, it "
+       "also shows which partitions move in the rebalance.",
+       {{"Assign two topics to two members",
+         "kafkasim assign range --topic orders:3 --topic payments:3 --member a --member b"},
+        {"Add a third member", "kafkasim assign cooperative-sticky --topic orders:6 --member a --member b --join c"}},
+       "0 if the command ran."},
+      {"metrics",
+       "List the metrics for expect, show, when and wait",
+       "Lists each metric with its arguments and its meaning. `kafkasim names` is an alias.",
+       {{"List all metrics", "kafkasim metrics"}, {"List the metrics about consumer lag", "kafkasim metrics lag"}},
+       "0, also if nothing matches."},
+      {"schema",
+       "Print the JSON Schema of scenario files",
+       "Prints the JSON Schema of scenario files. Editors use it to complete and check keys.",
+       {{"Save the schema for an editor", "kafkasim schema > scenario.schema.json"}},
+       "0."},
+  };
+  return kCommands;
+}
+
+std::string program_help_text(std::size_t columns) {
+  std::vector<OptionHelp> commands;
+  for (const CommandText& command : command_texts())
+    commands.push_back({std::string{command.name}, std::string{command.summary}});
+  return "Usage: kafkasim COMMAND [ARGUMENTS]\n\n" + help_paragraphs(std::string{kProgramDescription}, columns) +
+         "\nCommands:\n" + help_table(commands, columns) + "\nOptions:\n" +
+         help_table({{"-h, --help", "Print this text. After a command, print the help of that command."},
+                     {"--version", "Print the version."}},
+                    columns) +
+         help_examples({{"Find a lesson", "kafkasim list consumer crash"},
+                        {"Run it", "kafkasim run a-member-crashes"},
+                        {"See the options of a command", "kafkasim run --help"}}) +
+         "\n" + help_paragraphs("Exit status: " + std::string{kProgramStatuses}, columns);
+}
+
+std::string command_help_text(const CommandHelp& help, std::size_t columns) {
+  std::string text = "Usage: " + help.usage + "\n\n" + help_paragraphs(std::string{help.text->description}, columns);
+  if (!help.options.empty()) text += "\nArguments and options:\n" + help_table(help.options, columns);
+  return text + help_examples(help.text->examples) + "\n" +
+         help_paragraphs("Exit status: " + std::string{help.text->statuses}, columns);
+}
+
+}  // namespace kafkasim::sim

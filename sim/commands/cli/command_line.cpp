@@ -1,0 +1,410 @@
+// Arguments to options: the only file that knows CLI11.
+#include "sim/commands/cli/command_line.hpp"
+
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <charconv>
+#include <cstdlib>
+#include <exception>
+#include <filesystem>
+#include <iostream>
+#include <new>
+
+#include "sim/commands/cli/command_help.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/version.hpp"
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool is_terminal(const std::ostream& stream) {
+  if (&stream == &std::cout) return isatty(STDOUT_FILENO) != 0;
+  if (&stream == &std::cerr) return isatty(STDERR_FILENO) != 0;
+  return false;
+}
+
+// What goes into a pipe or a file is the same everywhere.
+constexpr int kColumns = 110;
+
+constexpr int kErrColumns = 160;
+
+int columns(const std::ostream& stream, int file, int otherwise) {
+  winsize size{};
+  if (!is_terminal(stream) || ioctl(file, TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return otherwise;
+  return std::clamp<int>(size.ws_col, 60, 120);
+}
+
+bool wants_colours() {
+  const char *const no_color = std::getenv("NO_COLOR"), *const term = std::getenv("TERM");
+  return (no_color == nullptr || *no_color == '\0') && (term == nullptr || std::string_view{term} != "dumb");
+}
+
+Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
+  const bool colours = wants_colours();
+  return {out,
+          err,
+          colours && is_terminal(out),
+          colours && is_terminal(err),
+          is_terminal(err),
+          columns(out, STDOUT_FILENO, kColumns),
+          columns(err, STDERR_FILENO, kErrColumns),
+          in == nullptr ? &std::cin : in,
+          in == nullptr && isatty(STDIN_FILENO) != 0};
+}
+
+constexpr std::uint64_t kMostSeeds = 1'000'000;
+constexpr std::uint64_t kMostWhySeeds = 1000;
+
+// As in a scenario file: digits without a sign, and none that would mean another base elsewhere.
+std::optional<std::uint64_t> whole_number(std::string_view text) {
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const bool leading_zero = text.size() > 1 && text.front() == '0';
+  if (error != std::errc{} || end != text.data() + text.size() || leading_zero) return std::nullopt;
+  return value;
+}
+
+std::string check_number(const std::string& text) {
+  return whole_number(text) ? "" : "'" + text + "' is not a whole number from 0 to 2^64 - 1";
+}
+
+// "1..50", or "50" for the same.
+std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range(const std::string& text) {
+  const std::size_t dots = text.find("..");
+  const auto first = dots == std::string::npos ? 1 : whole_number(std::string_view{text}.substr(0, dots));
+  const auto last = whole_number(std::string_view{text}.substr(dots == std::string::npos ? 0 : dots + 2));
+  if (!first || !last || *first > *last) return std::nullopt;
+  return std::pair{*first, *last};
+}
+
+std::string check_seeds(const std::string& text, std::uint64_t most) {
+  const auto range = seed_range(text);
+  if (!range) return "'" + text + "' is neither a count such as 50 nor a range such as 1..50";
+  return range->second - range->first < most ? "" : "'" + text + "' is more than " + std::to_string(most) + " seeds";
+}
+
+struct Arguments {
+  RunOptions run;
+  AssignOptions assign;
+  WhyOptions why;
+  ExploreOptions explore;
+  std::vector<std::string> check_files, check_sets, words, import_files;
+  std::string plot_directory;
+  ReportOptions report;
+  DrillOptions drill;
+  std::string left, right;  // of compare
+  std::string seeds;
+  bool all_hits = false;
+  std::optional<std::uint64_t> max_events;
+  std::string timeout;
+};
+
+constexpr const char* kOneScenario = "A scenario file, the name of a lesson, or a result directory.";
+constexpr const char* kResultDirectory = "A result directory, written by `kafkasim run --out`.";
+constexpr const char* kWhatIf =
+    "Rerun with one change at a time, and show in the report which changes prevent a problem.";
+
+// An option that takes one value. `value` is its placeholder in the help.
+template <class Target>
+CLI::Option* add(CLI::App& command, const char* names, const char* value, Target& target, const char* text) {
+  return command.add_option(names, target, text)->option_text(value)->allow_extra_args(false);
+}
+
+CLI::Option* add_seed(CLI::App& command, std::optional<std::uint64_t>& seed) {
+  return add(command, "--seed", "N", seed, "The random seed. It overrides the scenario's `seed`.")->check(check_number);
+}
+
+void add_sets(CLI::App& command, std::vector<std::string>& sets) {
+  add(command, "--set", "PATH=VALUE", sets,
+      "Change one value of the scenario, as in `producers.checkout.config.acks=1`. You can repeat this option.");
+}
+
+void add_jobs(CLI::App& command, std::size_t& jobs) {
+  add(command, "--jobs", "N", jobs, "The number of threads (default: all cores). It does not change the results.")
+      ->check(check_number)
+      ->check(CLI::Range(1, 1024));
+}
+
+// A number without a unit is in seconds.
+Read<Duration> read_timeout(const std::string& text) {
+  return read_duration(text.find_first_not_of("0123456789.") == std::string::npos ? text + "s" : text);
+}
+
+void add_limits(CLI::App& command, Arguments& arguments) {
+  add(command, "--max-events", "N", arguments.max_events, "Stop with exit status 4 if a run needs more than N events.")
+      ->check(check_number);
+  add(command, "--timeout", "TIME", arguments.timeout,
+      "Stop with exit status 4 after this real time, such as 30s or 5min.")
+      ->check([](const std::string& text) -> std::string {
+        const Read<Duration> time = read_timeout(text);
+        return time.ok() && time.value > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
+      });
+}
+
+void describe_run(CLI::App& run, Arguments& arguments) {
+  RunOptions& options = arguments.run;
+  run.add_option("FILE", options.files, "Scenario files or names of lessons. A result directory repeats its run.")
+      ->required();
+  add(run, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
+  add_sets(run, options.sets);
+  CLI::Option* seed = add_seed(run, options.seed);
+  add(run, "--seeds", "N|A..B", arguments.seeds,
+      "Run once with each random seed from 1 to N, or from A to B. Every expectation must hold for every seed.")
+      ->excludes(seed)
+      ->check([](const std::string& text) { return check_seeds(text, kMostSeeds); });
+  add(run, "--events,--story", "short|all", options.story, "With `all`, the summary also shows minor events.")
+      ->check(CLI::IsMember({"short", "all"}));
+  add(run, "--metrics,--figures", "few|all", options.figures, "With `all`, the summary shows all its metrics.")
+      ->check(CLI::IsMember({"few", "all"}));
+  CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
+  run.add_flag("--quiet", options.quiet, "Print one line per run, and the expectations that fail.")->excludes(json);
+  add(run, "--out", "DIR", options.out,
+      "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
+      "wrote there before are replaced.");
+  add(run, "--report", "FILE", options.report, "Write the HTML report to this file.")->excludes("--seeds");
+  run.add_flag("--what-if,--cures", options.cures, kWhatIf)->needs("--report");
+  add_jobs(run, options.jobs);
+  run.add_flag("--stats", options.stats, "Print the events, CPU time and memory of each run on standard error.")
+      ->excludes("--seeds");
+  add(run, "--log", "LEVEL", options.log, "Log on standard error: trace, debug, info, warn, error or off.")
+      ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}));
+}
+
+void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
+  WhyOptions& options = arguments.why;
+  for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
+  why.add_option("SUBJECT", options.subject,
+                 "What to explain: lost, failed, uncertain, removed, skipped, reordered, duplicated, outage, pause, "
+                 "lag or latency. "
+                 "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
+                 "select a record.");
+  add(why, "--of", "NAME", options.of, "The affected producer or consumer group.");
+  add(why, "--seeds", "N|A..B", arguments.seeds,
+      "Confirm each fix with N more random seeds that show the problem (default: 4), or with those from A to B.")
+      ->check([](const std::string& text) { return text == "0" ? "" : check_seeds(text, kMostWhySeeds); });
+  add_jobs(why, options.jobs);
+  add(state, "--at", "TIME", options.at, "The simulated time, such as 14.3s.")->required();
+  add(state, "--group", "NAME", options.group, "Print what `kafka-consumer-groups --describe` would print.");
+  for (CLI::App* command : {&why, &state}) {
+    add(*command, "--variant", "NAME", options.variant, "Use this variant.");
+    add_sets(*command, options.sets);
+    add_seed(*command, options.seed);
+    command->add_flag("--json", options.json, "Print JSON.");
+  }
+}
+
+void describe_explore(CLI::App& explore, ExploreOptions& options) {
+  explore.add_option("FILE", options.file, kOneScenario)->required();
+  add(explore, "--crash", "NAME", options.crash, "The pipeline or consumer group to test.")->required();
+  add(explore, "--variant", "NAME", options.variant, "Test only this variant.");
+  add_sets(explore, options.sets);
+  add_seed(explore, options.seed);
+  add_jobs(explore, options.jobs);
+  add(explore, "--out", "DIR", options.out,
+      "Write a scenario file for each harmful crash to this directory. Only files that kafkasim wrote there before are "
+      "replaced.");
+  explore.add_flag("--json", options.json, "Print JSON, with those scenario files.");
+}
+
+void describe_drill(CLI::App& drill, DrillOptions& options) {
+  drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
+  drill.add_flag("--list", options.list, "Only list the questions.");
+  add(drill, "--from", "N", options.from, "Start with question N.")->check(check_number)->check(CLI::Range(1, 100'000));
+  add_seed(drill, options.seed);
+}
+
+void describe_assign(CLI::App& assign, AssignOptions& options) {
+  assign.add_option("ASSIGNOR", options.assignor, "range, roundrobin, sticky or cooperative-sticky.")->required();
+  add(assign, "--topic", "NAME:COUNT", options.topics, "A topic and its partition count. You can repeat each option.")
+      ->required();
+  add(assign, "--member", "NAME", options.members, "A member. `NAME:orders+payments` subscribes to these topics only.")
+      ->required();
+  add(assign, "--owned", "NAME=LIST", options.owned,
+      "The partitions that a member owns already, as in `a=orders-0+orders-1`. Append `@3` for generation 3.");
+  add(assign, "--join", "NAME", options.joining, "A member that joins after the first assignment, as for `--member`.");
+  add(assign, "--leave", "NAME", options.leaving, "A member that leaves after the first assignment.");
+}
+
+void describe(CLI::App& app, Arguments& arguments) {
+  app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
+  app.require_subcommand(1);
+  for (const CommandText& text : command_texts()) app.add_subcommand(std::string{text.name});
+  const auto command = [&app](const char* name) -> CLI::App& { return *app.get_subcommand(name); };
+  describe_run(command("run"), arguments);
+  describe_why(command("why"), command("state"), arguments);
+  describe_explore(command("explore"), arguments.explore);
+  describe_drill(command("drill"), arguments.drill);
+  describe_assign(command("assign"), arguments.assign);
+  command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
+  add_sets(command("check"), arguments.check_sets);
+  command("list").add_option("WORD", arguments.words, "Search words, or the name of a lesson or folder.");
+  command("list").add_flag("--all", arguments.all_hits, "Show all hits instead of the best ten.");
+  command("import").add_option("FILE", arguments.import_files, "Configuration files of one system.")->required();
+  command("metrics").alias("names")->add_option("WORD", arguments.words, "List only metrics that mention these words.");
+  command("plot").add_option("DIR", arguments.plot_directory, kResultDirectory)->required();
+  command("report").add_option("DIR", arguments.report.directory, kResultDirectory)->required();
+  command("report").add_flag("--live", arguments.report.live,
+                             "Include the simulator, so that you can change and rerun the scenario in the browser.");
+  command("report").add_flag("--what-if,--cures", arguments.report.cures, kWhatIf);
+  command("compare").add_option("DIR1", arguments.left, kResultDirectory)->required();
+  command("compare").add_option("DIR2", arguments.right, "Another result directory.")->required();
+  for (const char* name : {"run", "why", "state", "explore", "report", "drill"}) add_limits(command(name), arguments);
+}
+
+CommandHelp help_of(const CLI::App& command) {
+  CommandHelp help;
+  help.text = &*std::find_if(command_texts().begin(), command_texts().end(),
+                             [&](const CommandText& text) { return text.name == command.get_name(); });
+  help.usage = "kafkasim " + command.get_name();
+  bool has_options = false;
+  for (const CLI::Option* option : command.get_options()) {
+    if (option == command.get_help_ptr()) continue;
+    OptionHelp row{option->get_name(), option->get_description()};
+    if (option->get_positional() && option->get_items_expected_max() > 1) row.names += "...";
+    if (!option->get_option_text().empty()) row.names += " " + option->get_option_text();
+    if (option->get_lnames().size() > 1) row.text += " `--" + option->get_lnames().back() + "` is an alias.";
+    if (option->get_required() || option->get_positional())
+      help.usage += option->get_required() ? " " + row.names : " [" + row.names + "]";
+    else
+      has_options = true;
+    help.options.push_back(std::move(row));
+  }
+  if (has_options) help.usage += " [OPTIONS]";
+  return help;
+}
+
+void take_seeds(Arguments& arguments) {
+  if (arguments.seeds.empty()) return;
+  const auto range = arguments.run.seeds = seed_range(arguments.seeds);
+  arguments.why.seeds = range ? range->second - range->first + 1 : 0;
+  if (arguments.seeds.find("..") != std::string::npos) arguments.why.seed_range = range;
+}
+
+int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal) {
+  take_seeds(arguments);
+  const CommandLimits limits{arguments.max_events, arguments.timeout.empty()
+                                                       ? std::nullopt
+                                                       : std::optional{read_timeout(arguments.timeout).value}};
+  if (app.got_subcommand("run")) return run_command(arguments.run, terminal);
+  if (app.got_subcommand("why")) return why_command(arguments.why, terminal);
+  if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
+  if (app.got_subcommand("explore")) return explore_command(arguments.explore, terminal);
+  if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
+  if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
+  if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);
+  if (app.got_subcommand("drill")) return drill_command(arguments.drill, terminal);
+  if (app.got_subcommand("import")) return import_command(arguments.import_files, terminal);
+  if (app.got_subcommand("plot")) return plot_command(arguments.plot_directory, terminal);
+  if (app.got_subcommand("report")) return report_command(arguments.report, terminal);
+  if (app.got_subcommand("compare")) return compare_command(arguments.left, arguments.right, terminal);
+  if (app.got_subcommand("assign")) return assign_command(arguments.assign, terminal);
+  terminal.out << schema();
+  return exit_code::holds;
+}
+
+int tell_stop(const RunStopped& stopped, std::ostream& err) {
+  const StopReason reason = stopped.reason();
+  std::string text = reason == StopReason::interrupt     ? "interrupted"
+                     : reason == StopReason::timeout     ? "--timeout was reached"
+                     : reason == StopReason::no_progress ? "error"
+                                                         : "";
+  if (!text.empty() && *stopped.what() != '\0') text += reason == StopReason::interrupt ? "; " : ": ";
+  err << "kafkasim: " << printable(text + stopped.what()) << "\n";
+  return reason == StopReason::interrupt     ? exit_code::interrupted
+         : reason == StopReason::no_progress ? exit_code::usage
+                                             : exit_code::limit;
+}
+
+// CLI11 would say that a command is missing. Empty: the first word is a command or an option.
+std::string unknown_command(const CLI::App& app, int argc, const char* const* argv) {
+  if (argc < 2 || argv[1][0] == '-') return {};
+  const std::string word = argv[1];
+  std::vector<std::string> known;
+  for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
+    known.push_back(command->get_name());
+  if (std::find(known.begin(), known.end(), word) != known.end() || word == "names") return {};
+  std::error_code error;
+  const bool file = std::filesystem::exists(word, error);
+  return "unknown command '" + word + "'" + (file ? "; did you mean 'kafkasim run " + word + "'?" : hint(word, known));
+}
+
+}  // namespace
+
+constexpr const char* kGreeting =
+    "kafkasim simulates an Apache Kafka cluster under faults.\n\n"
+    "  kafkasim run acks-and-a-leader-crash    Run a first lesson\n"
+    "  kafkasim list consumer crash            Search the lessons\n"
+    "  kafkasim drill                          Practise with interview questions\n"
+    "  kafkasim --help                         List all commands\n";
+
+std::vector<CommandHelp> command_help() {
+  CLI::App app;
+  Arguments arguments;
+  describe(app, arguments);
+  std::vector<CommandHelp> help;
+  for (const CommandText& text : command_texts()) help.push_back(help_of(*app.get_subcommand(std::string{text.name})));
+  return help;
+}
+
+int run_command_line(int argc, const char* const* argv, std::ostream& out, std::ostream& err, std::istream* in) {
+  CLI::App app{"", "kafkasim"};
+  Arguments arguments;
+  describe(app, arguments);
+  if (argc > 1 && argv[1] == std::string_view{"help"}) {  // "help why" is "why --help"
+    std::vector<const char*> words{argv[0]};
+    if (argc > 2) words.push_back(argv[2]);
+    words.push_back("--help");
+    return run_command_line(static_cast<int>(words.size()), words.data(), out, err, in);
+  }
+  if (argc < 2) {  // a status that no script takes for a success
+    err << kGreeting;
+    return exit_code::usage;
+  }
+  if (const std::string problem = unknown_command(app, argc, argv); !problem.empty()) {
+    err << "kafkasim: error: " << printable(problem) << "\n";
+    return exit_code::usage;
+  }
+  try {
+    app.parse(argc, argv);
+    if ((app.get_subcommand("run")->count("--out") > 0 && arguments.run.out.empty()) ||
+        (app.get_subcommand("explore")->count("--out") > 0 && arguments.explore.out.empty()))
+      throw CLI::ValidationError("--out", "needs a directory");
+    if (app.get_subcommand("run")->count("--report") > 0 && arguments.run.report.empty())
+      throw CLI::ValidationError("--report", "needs a file name");
+    const int code = dispatch(app, arguments, terminal_of(out, err, in));
+    out.flush();
+    if (!out) throw OutputError{"cannot write the results to standard output"};
+    return code;
+  } catch (const CLI::CallForHelp&) {
+    const auto width = static_cast<std::size_t>(columns(out, STDOUT_FILENO, kColumns));
+    const std::vector<CLI::App*> commands = app.get_subcommands();
+    out << (commands.empty() ? program_help_text(width) : command_help_text(help_of(*commands.front()), width));
+    return exit_code::holds;
+  } catch (const CLI::ParseError& error) {
+    return app.exit(error, out, err) == 0 ? exit_code::holds : exit_code::usage;
+  } catch (const RunStopped& stopped) {
+    return tell_stop(stopped, err);
+  } catch (const OutputError& error) {
+    err << "kafkasim: error: " << printable(error.what()) << "\n";
+    return exit_code::usage;
+  } catch (const std::filesystem::filesystem_error& error) {  // somebody took files away, or a disk failed
+    err << "kafkasim: error: " << printable_line(error.path1().string()) << ": " << error.code().message() << "\n";
+    return exit_code::usage;
+  } catch (const std::bad_alloc&) {
+    err << "kafkasim: error: not enough memory for this run\n";
+    return exit_code::usage;
+  } catch (const std::exception& error) {  // a broken invariant, or what nobody expected
+    err << "kafkasim: internal error: " << error.what() << "\n";
+    return exit_code::broken;
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,134 @@
+// The command line as a function: main() only hands over its arguments, tests call the same.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <iosfwd>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace kafkasim::sim {
+
+class EventObserver;
+
+/// Exit codes of the program (part of its contract).
+namespace exit_code {
+inline constexpr int holds = 0;   // every expectation holds
+inline constexpr int fails = 1;   // one does not
+inline constexpr int usage = 2;   // a mistake on the command line, in a scenario, or with its files
+inline constexpr int broken = 3;  // an invariant of the simulator itself
+inline constexpr int limit = 4;   // --max-events or --timeout stopped it
+inline constexpr int interrupted = 130;
+}  // namespace exit_code
+
+/// Where a command writes, and what the other end can show.
+struct Terminal {
+  std::ostream& out;  // results, nothing else
+  std::ostream& err;  // progress, log, mistakes
+  bool out_colours = false;
+  bool err_colours = false;
+  bool err_is_terminal = false;
+  int columns = 100;
+  int err_columns = 160;
+  std::istream* in = nullptr;  // where answers come from
+  bool in_is_terminal = false;
+};
+
+struct RunOptions {
+  std::vector<std::string> files;
+  std::vector<std::string> variants;  // empty: all
+  std::vector<std::string> sets;
+  std::optional<std::uint64_t> seed;
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
+  std::size_t jobs = 0;                                          // threads for variants and seeds; 0 = all cores
+  bool json = false;
+  bool quiet = false;
+  bool stats = false;   // what each run cost, on standard error
+  std::string story;    // "all": lesser events too
+  std::string figures;  // "all": not only those that differ or matter
+  std::string out;      // directory; "" = none
+  std::string report;   // file of the page; "" = none
+  bool cures = false;   // ... with what would have saved each loss
+  std::string log = "error";
+  EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
+};
+
+struct AssignOptions {
+  std::string assignor;
+  std::vector<std::string> topics;   // NAME:PARTITIONS
+  std::vector<std::string> members;  // NAME[:TOPIC+TOPIC...]
+  std::vector<std::string> owned;    // NAME=TOPIC-0+TOPIC-1[@GENERATION]: before
+  std::vector<std::string> joining;  // after the first assignment; as members
+  std::vector<std::string> leaving;  // NAME
+};
+
+struct WhyOptions {
+  std::string file;  // or a directory with a kept run
+  std::string subject;
+  std::string of;       // producer or group; "" = who suffered most
+  std::string variant;  // "" = the one that suffered most
+  std::vector<std::string> sets;
+  std::optional<std::uint64_t> seed;
+  std::optional<std::size_t> seeds;  // further ones with which a change must help, too; none: the default
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range;  // where to look for them; none: after `seed`
+  std::size_t jobs = 0;                                               // 0 = all cores
+  std::string at;                                                     // of `state`
+  std::string group;  // the same, of this group alone; "" = of everybody
+  bool json = false;
+};
+
+struct ExploreOptions {
+  std::string file;     // or a directory with a kept run
+  std::string crash;    // pipeline whose work is interrupted
+  std::string variant;  // "" = all
+  std::vector<std::string> sets;
+  std::optional<std::uint64_t> seed;
+  std::size_t jobs = 0;  // 0 = all cores
+  std::string out;       // directory for the scenarios; "" = none
+  bool json = false;
+};
+
+struct DrillOptions {
+  std::vector<std::string> words;  // of the lessons; or scenario files
+  std::optional<std::uint64_t> seed;
+  std::size_t from = 1;  // number of the first question
+  bool list = false;     // the questions alone
+};
+
+int run_command(const RunOptions& options, const Terminal& terminal);
+/// What caused a harm, and which single changes prevent it.
+int why_command(const WhyOptions& options, const Terminal& terminal);
+/// Truth beside what each participant believes at an instant.
+int state_command(const WhyOptions& options, const Terminal& terminal);
+/// Where a crash makes a pipeline lose or repeat work. Code 1 when one does.
+int explore_command(const ExploreOptions& options, const Terminal& terminal);
+int check_command(const std::vector<std::string>& files, const std::vector<std::string>& sets,
+                  const Terminal& terminal);
+/// The lessons that are relevant to the words, or all lessons. Without `all`, a search shows only the best hits.
+int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal);
+/// The metrics whose name or description has all the words.
+int metrics_command(const std::vector<std::string>& words, const Terminal& terminal);
+/// Asks the questions of lessons, runs them and says who was right. Code 1 when a bet was wrong.
+int drill_command(const DrillOptions& options, const Terminal& terminal);
+/// Kafka's own files as a scenario on standard output; what was left out on standard error.
+int import_command(const std::vector<std::string>& files, const Terminal& terminal);
+int plot_command(const std::string& directory, const Terminal& terminal);
+struct ReportOptions {
+  std::string directory;
+  bool live = false;   // with the engine, so that its scenario can be changed and run there
+  bool cures = false;  // with what would have saved each loss
+};
+/// The page of a result directory.
+int report_command(const ReportOptions& options, const Terminal& terminal);
+/// Two result directories, run by run. Code 1 when a pair is not the same.
+int compare_command(const std::string& left, const std::string& right, const Terminal& terminal);
+int assign_command(const AssignOptions& options, const Terminal& terminal);
+
+/// Everything from the arguments to the exit code. Colours and progress only with real terminals behind the streams.
+/// `in`: none: standard input.
+int run_command_line(int argc, const char* const* argv, std::ostream& out, std::ostream& err,
+                     std::istream* in = nullptr);
+
+}  // namespace kafkasim::sim

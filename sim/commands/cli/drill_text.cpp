@@ -1,0 +1,139 @@
+#include "sim/commands/cli/drill_text.hpp"
+
+#include <algorithm>
+
+#include "sim/commands/cli/situation.hpp"
+#include "sim/common/text/number_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMostStory = 10;  // lines before the question
+constexpr std::size_t kClock = 10;
+
+// It waits in the scenario: nothing is done to the cluster.
+bool is_wait(const Scenario& scenario, const std::string& id) {
+  return std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
+                     [&](const Entry& entry) { return entry.verb == Verb::wait && entry.id == id; });
+}
+
+// What is done up to then, and how the cluster answers. Not what that came to: it would be half the answer.
+std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& question) {
+  std::vector<const StoryLine*> lines;
+  const std::string& last = question.variants.front()->ask[question.number].until;
+  bool told = false;  // what that entry is about: others of the same instant come after it
+  for (const StoryLine& line : question.results.front().story) {
+    if (told && line.at == until) break;
+    told = told || (line.at == until && line.entry == last);
+    if (!line.findings.empty() || (question.results.size() > 1 && line.variants.size() != question.results.size()))
+      continue;
+    const bool act = line.kind == StoryKind::fault || (line.kind == StoryKind::action && line.cause == 0 &&
+                                                       !is_wait(*question.variants.front(), line.entry));
+    const bool answer = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.lesser;
+    if ((act && line.at <= until) || (answer && line.at < until && !lines.empty())) lines.push_back(&line);
+  }
+  return lines;
+}
+
+}  // namespace
+
+std::string DrillText::paragraph(const std::string& text, std::size_t indent, Colour colour) const {
+  std::string all;
+  for (const std::string& line : wrap(printable(text), columns_ - indent))
+    all += std::string(indent, ' ') + style_(colour, line) + "\n";
+  return all;
+}
+
+std::string DrillText::to_copy(const SuggestedCommand& suggestion, std::size_t indent) const {
+  std::string all;
+  for (const std::string& row : command_rows({printable(suggestion.command), suggestion.remark}, columns_ - indent))
+    all += std::string(indent, ' ') + style_(Colour::dim, row) + "\n";
+  return all;
+}
+
+std::string DrillText::item(std::size_t number, const std::string& text) const {
+  constexpr std::size_t kIndent = 5;
+  const std::string lines = paragraph(text, kIndent);
+  return style_(Colour::cyan, pad_left(std::to_string(number), kIndent - 2)) +
+         lines.substr(std::min(kIndent - 2, lines.size()));
+}
+
+std::string DrillText::story(const DrillQuestion& question) const {
+  if (!question.asked().until) return "";
+  const std::vector<const StoryLine*> lines = lines_until(*question.asked().until, question);
+  const std::size_t left_out = lines.size() > kMostStory ? lines.size() - kMostStory : 0;
+  std::string text;
+  for (std::size_t i = left_out; i < lines.size(); ++i) {
+    const StoryLine& line = *lines[i];
+    const std::string told = line.message.text() + (line.reason ? " (" + line.reason.text() + ")" : "");
+    const std::string body = paragraph(told, kClock + 4);
+    text += "  " + style_(Colour::dim, pad_left(clock_text(line.at), kClock)) +
+            (body.size() > kClock + 2 ? body.substr(kClock + 2) : "\n");
+  }
+  return text.empty() ? "" : text + "\n";
+}
+
+std::string DrillText::question(const DrillQuestion& question) const {
+  std::string text;
+  for (const std::string& line : situation(question.variants, question.number, question.source))
+    text += paragraph(line, 2, Colour::dim);
+  if (question.results.size() > 1)
+    for (const Result& result : question.results)
+      for (const Trait& trait : result.traits)
+        if (trait.of == result.variant)
+          text += paragraph(say("drill.setup.variant", {{"name", trait.of}, {"settings", trait.text}}), 2, Colour::dim);
+  text += "\n" + story(question) + paragraph(question.asked().question, 0, Colour::bold) + "\n";
+  const std::vector<AnswerResult>& answers = question.asked().answers;
+  for (std::size_t i = 0; i < answers.size(); ++i) text += item(i + 1, answers[i].text);
+  return text + "\n";
+}
+
+std::string DrillText::figures(const DrillQuestion& question, std::size_t answer) const {
+  std::string text;
+  for (const Result& result : question.results)
+    for (const auto& [line, value] : result.asked[question.number].answers[answer].figures)
+      text += paragraph(
+          say("drill.evidence",
+              {{"variant", question.results.size() > 1 ? result.variant : ""}, {"check", line}, {"value", value}}),
+          4);
+  return text;
+}
+
+std::string DrillText::outcome(const DrillQuestion& question, std::optional<std::size_t> given,
+                               const SuggestedCommand& command) const {
+  const AskedResult& asked = question.asked();
+  const std::vector<std::size_t> right = question.right();
+  std::string text;
+  if (right.size() != 1) {  // another seed than those it was tried with
+    text = paragraph(say("drill.ambiguous"), 2, Colour::yellow);
+    for (std::size_t i = 0; i < asked.answers.size(); ++i) text += figures(question, i);
+    return text + "\n";
+  }
+  const std::string& answer = asked.answers[right.front()].text;
+  if (given == right.front())
+    text = paragraph(say("drill.correct", {{"answer", answer}}), 2, Colour::green);
+  else
+    text = paragraph(say(given ? "drill.incorrect" : "drill.skipped", {{"answer", answer}}), 2,
+                     given ? Colour::red : Colour::plain);
+  text += figures(question, right.front());
+  if (!asked.overlooked.empty()) text += paragraph(asked.overlooked, 2);
+  if (!asked.next.empty()) text += paragraph(say("drill.follow-up", {{"question", asked.next}}), 2, Colour::cyan);
+  return text + to_copy(command, 2) + "\n";
+}
+
+std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuestion>& wrong) const {
+  if (asked == 0) return "";
+  const Message score{wrong.empty() ? "drill.score" : "drill.review",
+                      {{"correct", asked - wrong.size()}, {"count", asked}}};
+  std::string text = paragraph(score.text(), 0, wrong.empty() ? Colour::green : Colour::bold);
+  for (const MissedQuestion& missed : wrong) {
+    text += "\n" + paragraph(missed.question, 2, Colour::bold);
+    if (!missed.given.empty()) text += paragraph(say("drill.review.given", {{"answer", missed.given}}), 4, Colour::red);
+    text += paragraph(say("drill.review.correct", {{"answer", missed.right}}), 4, Colour::green);
+    if (!missed.overlooked.empty()) text += paragraph(missed.overlooked, 4);
+    text += to_copy(missed.command, 4);
+  }
+  return text;
+}
+
+}  // namespace kafkasim::sim

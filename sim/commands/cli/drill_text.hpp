@@ -1,0 +1,57 @@
+// What `kafkasim drill` says, question by question.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/commands/cli/load.hpp"
+#include "sim/present/terminal/command_text.hpp"
+#include "sim/present/terminal/style.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+/// A question with the runs that decide it.
+struct DrillQuestion {
+  std::vector<ScenarioPtr> variants;  // those that have a say in it
+  std::string source;                 // the text of the scenario file
+  std::vector<Result> results;        // theirs
+  std::size_t number = 0;             // among the questions of the scenario
+  const AskedResult& asked() const { return results.front().asked[number]; }
+  std::vector<std::size_t> right() const { return right_answers(results, number); }
+};
+
+/// A question that was skipped or answered incorrectly, for the review at the end.
+struct MissedQuestion {
+  std::string question, given, right, overlooked;  // `given` is empty if the question was skipped
+  SuggestedCommand command;
+};
+
+class DrillText {
+ public:
+  DrillText(bool coloured, std::size_t columns) : style_{coloured}, columns_{columns} {}
+
+  /// The setup, the events up to the fault, the question and its answers.
+  std::string question(const DrillQuestion& question) const;
+  /// The correct answer, the metrics that decide it and the explanation. `given` is empty for a skipped question.
+  std::string outcome(const DrillQuestion& question, std::optional<std::size_t> given,
+                      const SuggestedCommand& command) const;
+  std::string summary(std::size_t asked, const std::vector<MissedQuestion>& wrong) const;
+  /// Broken at blanks, each line indented; whatever a terminal would obey is shown instead.
+  std::string paragraph(const std::string& text, std::size_t indent, Colour colour = Colour::plain) const;
+  /// A command on rows that can be pasted into a shell.
+  std::string to_copy(const SuggestedCommand& suggestion, std::size_t indent) const;
+  /// A paragraph behind its number.
+  std::string item(std::size_t number, const std::string& text) const;
+
+ private:
+  std::string story(const DrillQuestion& question) const;
+  std::string figures(const DrillQuestion& question, std::size_t answer) const;
+
+  Style style_;
+  std::size_t columns_;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,226 @@
+// `kafkasim explore`: where a crash makes a pipeline lose or repeat work, and a scenario file of each such crash.
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/kept_run.hpp"
+#include "sim/commands/cli/load.hpp"
+#include "sim/commands/cli/progress.hpp"
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/explore/exploration.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/present/files/file_list.hpp"
+#include "sim/present/files/result_directory.hpp"
+#include "sim/present/terminal/shell_text.hpp"
+#include "sim/present/terminal/style.hpp"
+#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Duration kLasts = 5s;  // a crash
+
+// Pipelines, and groups that are none.
+std::vector<std::string> workers_of(const std::vector<ScenarioPtr>& variants) {
+  std::set<std::string> names;
+  for (const ScenarioPtr& scenario : variants)
+    for (const GroupSpec& group : scenario->consumers)
+      for (const MemberSpec& member : group.members)
+        names.insert(member.pipeline.on() ? member.pipeline.name : group.name);
+  return {names.begin(), names.end()};
+}
+
+// "at-least-once.07-broker-2.yaml"
+std::string file_name(const Exploration& found, std::size_t number, std::size_t of, const TriedCrash& crash) {
+  const std::string digits = std::to_string(number), last = std::to_string(of);
+  std::string name = found.variant.empty() ? "" : found.variant + ".";
+  name += std::string(std::max<std::size_t>(2, last.size()) - std::min<std::size_t>(2, digits.size()), '0');
+  name += digits + "-" + found.path.parties[crash.point.party].target + ".yaml";
+  std::replace_if(
+      name.begin(), name.end(), [](char c) { return c == ' ' || c == '/'; }, '-');
+  return name;
+}
+
+class Explorer {
+ public:
+  Explorer(const ExploreOptions& options, const Terminal& terminal)
+      : options_{options}, terminal_{terminal}, progress_{terminal} {}
+
+  int run() {
+    bool failed = false;
+    const std::vector<ScenarioPtr> variants = chosen(failed);
+    if (failed) return exit_code::usage;
+    if (!options_.out.empty()) {
+      spare_what_is_there();
+      directory_.emplace(options_.out);
+    }
+    for (const ScenarioPtr& scenario : variants)
+      if (!explore_one(*scenario)) stop_if_interrupted();
+    if (directory_) {
+      directory_->claim(names_);
+      directory_->publish();
+    }
+    tell();
+    const bool harmful =
+        std::any_of(found_.begin(), found_.end(), [](const Exploration& one) { return one.harmful() > 0; });
+    return harmful ? exit_code::fails : exit_code::holds;
+  }
+
+ private:
+  // Files that explore wrote there before are replaced; the scenario that it reads, and what `run` left, are not.
+  void spare_what_is_there() const {
+    const fs::path out{options_.out};
+    const FileList known = FileList::read(out);
+    for (const auto& [path, hash] : known.files)
+      if (fs::path{path}.filename() == "result.json")
+        throw OutputError{say("explore.out-has-results", {{"directory", options_.out}})};
+    std::error_code error;
+    const fs::path way = fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
+    if (known.files.contains(way.generic_string()))
+      throw OutputError{say("explore.out-has-input", {{"directory", options_.out}})};
+  }
+
+  std::vector<ScenarioPtr> chosen(bool& failed) {
+    RunOptions run;
+    run.files = {scenario_file(options_.file)};
+    run.sets = options_.sets;
+    run.seed = options_.seed;
+    run = with_kept_runs(std::move(run), terminal_);
+    if (run.files.size() > 1) throw OutputError{say("explore.several-scenarios", {{"directory", options_.file}})};
+    if (run.seeds && !run.seed) run.seed = run.seeds->first;
+    std::vector<std::string> texts;
+    std::vector<std::vector<ScenarioPtr>> files =
+        load_files(run.files, {run.sets, run.seed}, terminal_, failed, &texts);
+    if (failed) return {};
+    file_ = {run.files.front(), texts.front(), run.sets, "", 0, false};
+    std::vector<ScenarioPtr> variants = std::move(files.front());
+    const std::vector<std::string> known = workers_of(variants);
+    for (const QueueGroupSpec& group : variants.front()->receivers)
+      if (group.name == options_.crash) throw OutputError{say("explore.queue-consumer", {{"worker", options_.crash}})};
+    if (known.empty()) throw OutputError{say("explore.no-worker", {{"file", options_.file}})};
+    if (std::find(known.begin(), known.end(), options_.crash) == known.end())
+      throw OutputError{say("explore.unknown-worker", {{"worker", options_.crash}}) + hint(options_.crash, known)};
+    keep_variants(variants, options_.variant.empty() ? run.variants : std::vector{options_.variant});
+    return variants;
+  }
+
+  // False: interrupted.
+  bool explore_one(const Scenario& scenario) {
+    ExplorePlan plan{file_, options_.crash, kLasts, options_.jobs == 0 ? all_cores() : options_.jobs, {}};
+    plan.file.variant = scenario.variant;
+    plan.file.seed = scenario.seed;
+    plan.file.each_record = std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
+                                        [&](const GroupSpec& one) { return one.name == options_.crash; });
+    plan.go_on = [this](std::size_t done, std::size_t of) {
+      progress_.show_runs(done, of, 0);
+      return !interrupted();
+    };
+    const ProgressLine line{progress_};
+    std::string problem;
+    std::optional<Exploration> found = explore(plan, problem);
+    if (!problem.empty()) throw OutputError{problem};
+    if (!found) return false;
+    keep(*found, StruckScenario{plan.file});
+    found_.push_back(std::move(*found));
+    return true;
+  }
+
+  void keep(const Exploration& found, const StruckScenario& file) {
+    std::vector<std::string>& texts = texts_.emplace_back();
+    std::vector<std::string>& names = files_.emplace_back();
+    for (const TriedCrash& crash : found.crashes) {
+      if (!crash.harmful) continue;
+      texts.push_back(found.scenario_text(file, crash));
+      if (!directory_) continue;
+      names.push_back(file_name(found, names.size() + 1, found.harmful(), crash));
+      std::vector<std::string> none;
+      std::vector<KeptFile> files = kept_files(file_.path, texts.back(), none);
+      files.front().name = names.back();
+      for (const KeptFile& one : files) write(one);
+    }
+  }
+
+  void write(const KeptFile& file) {
+    if (std::find(names_.begin(), names_.end(), file.name) != names_.end()) return;  // data of all of them
+    const fs::path place = directory_->path() / file.name;
+    fs::create_directories(place.parent_path());
+    write_file(place, file.copy_of.empty() ? file.text : read_file(file.copy_of));
+    names_.push_back(file.name);
+  }
+
+  void tell() {
+    if (options_.json) {
+      terminal_.out << exploration_json(found_, texts_);
+      return;
+    }
+    const Exploration& first = found_.front();
+    terminal_.out << Style{terminal_.out_colours}(Colour::bold, printable(first.scenario)) << "\n"
+                  << "  " << say("explore.question", {{"worker", options_.crash}, {"seed", std::to_string(first.seed)}})
+                  << "\n";
+    for (std::size_t i = 0; i < found_.size(); ++i)
+      terminal_.out << "\n"
+                    << exploration_text(found_[i], files_[i], static_cast<std::size_t>(terminal_.columns),
+                                        terminal_.out_colours);
+    next();
+  }
+
+  std::string same_runs() const {
+    std::string words = set_words(options_.sets);
+    if (!options_.variant.empty()) words += " --variant " + shell_word(options_.variant);
+    if (options_.seed) words += " --seed " + std::to_string(*options_.seed);
+    return words;
+  }
+
+  void next() {
+    const auto harmed = std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
+    SuggestedCommand suggestion;
+    if (harmed != files_.end())
+      suggestion = {"kafkasim run " + shell_word((fs::path{options_.out} / harmed->front()).string()),
+                    {"explore.next.run"}};
+    else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& all) { return !all.empty(); }))
+      suggestion = {
+          "kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + same_runs() + " --out DIR",
+          {"explore.next.out"}};
+    else
+      return;
+    terminal_.out << "\n"
+                  << commands_text({"summary.next"}, {suggestion},
+                                   {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns)});
+  }
+
+  const ExploreOptions& options_;
+  const Terminal& terminal_;
+  Progress progress_;
+  ExploredFile file_;
+  std::optional<ResultDirectory> directory_;
+  std::vector<std::string> names_;               // of all files in it
+  std::vector<Exploration> found_;               // by variant
+  std::vector<std::vector<std::string>> texts_;  // scenarios of the harmful crashes of each
+  std::vector<std::vector<std::string>> files_;  // ... and their names
+};
+
+}  // namespace
+
+int explore_command(const ExploreOptions& options, const Terminal& terminal) {
+  try {
+    return Explorer{options, terminal}.run();
+  } catch (const InvariantViolation& broken) {
+    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+    return exit_code::broken;
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,64 @@
+// A real cluster's files as a scenario.
+#include <filesystem>
+#include <map>
+#include <ostream>
+#include <set>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/scenario/import/foreign.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// What may change a result has a line of its own; the rest is summed up.
+void show_left_out(const Foreign& found, const Terminal& terminal) {
+  std::set<std::string> places;
+  for (const auto& [what, entry] : found.left_out) places.insert(entry.places.begin(), entry.places.end());
+  std::string matters;
+  std::map<LeftOut, std::string> others;
+  for (const auto& [what, entry] : found.left_out) {
+    const auto& [written, why] = what;
+    if (entry.kind != LeftOut::matters) {
+      std::string& names = others[entry.kind];
+      names += (names.empty() ? "" : ", ") + printable_line(written);
+      continue;
+    }
+    std::string where;
+    if (places.size() > 1)
+      for (const std::string& place : entry.places) where += (where.empty() ? " (" : ", ") + printable_line(place);
+    matters += "  " + printable_line(written) + where + (where.empty() ? "" : ")") +
+               (why.empty() ? "" : ": " + printable_line(why)) + "\n";
+  }
+  if (!matters.empty()) terminal.err << "omitted settings that may affect the result:\n" << matters;
+  if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";
+  for (const auto& [kind, names] : others) {
+    const std::string title = kind == LeftOut::surroundings ? "connections, security, directories, metrics: "
+                              : kind == LeftOut::removed    ? "removed in Kafka 4.0: "
+                                                            : "unknown to Kafka 4.3: ";
+    std::string indent = "  ";
+    for (const std::string& line : wrap(title + names, static_cast<std::size_t>(terminal.err_columns) - 4)) {
+      terminal.err << indent << line << "\n";
+      indent = "    ";
+    }
+  }
+}
+
+}  // namespace
+
+int import_command(const std::vector<std::string>& files, const Terminal& terminal) {
+  Foreign found;
+  for (const std::string& file : files) read_foreign_file(file, found);
+  read_spring(found);
+  const std::string scenario =
+      found.empty() ? "" : scenario_of(found, std::filesystem::path{files.front()}.stem().string());
+  terminal.out << scenario;
+  show_left_out(found, terminal);
+  if (scenario.empty())
+    throw OutputError{files.front() + (files.size() > 1 ? " and the other files contain" : " contains") +
+                      " no broker, topic or client settings"};
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,20 @@
+// The input of `why` and `state`: one scenario file, or a directory with a saved run.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/load.hpp"
+
+namespace kafkasim::sim {
+
+struct InspectedRuns {
+  RunOptions options;
+  std::vector<ScenarioPtr> variants;  // all with the same seed
+};
+
+/// Returns nothing after it has reported errors in the scenario. Throws OutputError if the input is not one scenario.
+std::optional<InspectedRuns> load_inspected(const WhyOptions& why, const Terminal& terminal);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,75 @@
+#include "sim/commands/cli/lessons.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <utility>
+
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/scenario/reader/reader.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::set<fs::path> files_of(const fs::path& root, bool recordings) {
+  std::set<fs::path> files;
+  for (const auto& folder : fs::directory_iterator{root})
+    if (folder.is_directory() && (folder.path().filename() == kRecordings) == recordings)
+      for (const auto& file : fs::directory_iterator{folder})
+        if (file.is_regular_file() && file.path().extension() == ".yaml") files.insert(file.path());
+  return files;
+}
+
+Lesson read_lesson(const fs::path& file, std::string chapter) {
+  return {{file.parent_path().filename().string(), file.stem().string(), read_file(file)}, std::move(chapter)};
+}
+
+}  // namespace
+
+std::string Lesson::question() const {
+  if (std::string asked = question_of(file.text); !asked.empty()) return asked;
+  const Loaded loaded = load_scenario((shipped("scenarios") / path()).string(), file.text);
+  return loaded.scenarios.empty() ? "(The file has errors; kafkasim check shows them.)" : loaded.scenarios.front().name;
+}
+
+std::vector<Lesson> shipped_lessons() {
+  const fs::path root = shipped("scenarios");
+  std::set<fs::path> unlisted = files_of(root, false);
+  std::vector<Lesson> lessons;
+  std::ifstream chapters{root / "chapters.txt"};
+  std::string folder, chapter;
+  for (std::string line; std::getline(chapters, line);) {
+    if (const std::size_t end = line.find("] "); line.starts_with('[') && end != std::string::npos) {
+      folder = line.substr(1, end - 1);
+      chapter = line.substr(end + 2);
+    } else if (const fs::path file = root / folder / (line + ".yaml"); unlisted.erase(file) > 0) {
+      lessons.push_back(read_lesson(file, chapter));
+    }
+  }
+  for (const fs::path& file : unlisted) lessons.push_back(read_lesson(file, file.parent_path().filename().string()));
+  return lessons;
+}
+
+std::vector<Lesson> shipped_recordings() {
+  std::vector<Lesson> recordings;
+  for (const fs::path& file : files_of(shipped("scenarios"), true))
+    recordings.push_back(read_lesson(file, "Recorded experiments"));
+  return recordings;
+}
+
+std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std::vector<std::string>& words) {
+  if (words.empty()) return lessons;
+  std::string query;
+  for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
+  std::vector<LessonFile> files;
+  for (const Lesson& lesson : lessons) files.push_back(lesson.file);
+  std::vector<Lesson> hits;
+  for (const std::size_t hit : LessonSearch{files, read_file(shipped("scenarios") / "synonyms.txt")}.find(query))
+    hits.push_back(lessons[hit]);
+  return hits;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,32 @@
+// The scenarios that come with the program.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/commands/search/lesson_search.hpp"
+
+namespace kafkasim::sim {
+
+/// The folder of the experiments that were recorded on a real cluster. They are not lessons.
+inline constexpr std::string_view kRecordings = "reality";
+
+struct Lesson {
+  LessonFile file;
+  std::string chapter;
+
+  /// Relative to the folder of the shipped scenarios.
+  std::string path() const { return file.folder + "/" + file.name + ".yaml"; }
+  /// The question in its first comment, or else its title.
+  std::string question() const;
+};
+
+/// All lessons in the order of scenarios/chapters.txt. Those that the file does not name come last.
+std::vector<Lesson> shipped_lessons();
+std::vector<Lesson> shipped_recordings();
+
+/// The lessons that are relevant to the words, the best first. Without words, all of them.
+std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std::vector<std::string>& words);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,92 @@
+// `kafkasim list` and `kafkasim metrics`.
+#include <algorithm>
+#include <ostream>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/lessons.hpp"
+#include "sim/commands/search/words.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/present/terminal/style.hpp"
+#include "sim/run/expect/dimensions.hpp"
+#include "sim/run/metrics/names.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kUsualHits = 10;
+
+void print_indented(std::string_view text, std::size_t indent, const Terminal& terminal) {
+  for (const std::string& line : wrap(printable(text), static_cast<std::size_t>(terminal.columns) - indent))
+    terminal.out << std::string(indent, ' ') << line << "\n";
+}
+
+bool mentions_all(const std::string& text, const std::vector<std::string>& words) {
+  std::string stems;
+  for (const std::string& word : split_words(text)) stems += " " + word_stem(word);
+  for (const std::string& argument : words)
+    for (const std::string& word : split_words(argument))
+      if (stems.find(" " + word_stem(word)) == std::string::npos) return false;
+  return true;
+}
+
+}  // namespace
+
+int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal) {
+  std::vector<std::string> query = words;
+  const bool recordings =
+      std::erase(query, kRecordings) > 0 || std::any_of(query.begin(), query.end(), [](const std::string& word) {
+        return word.find(std::string{kRecordings} + "/") != std::string::npos;
+      });
+  const std::vector<Lesson> hits = search_lessons(recordings ? shipped_recordings() : shipped_lessons(), query);
+  const bool by_chapter = query.empty() || (!hits.empty() && query == std::vector{hits.front().file.folder});
+  const std::size_t shown = all || by_chapter ? hits.size() : std::min(hits.size(), kUsualHits);
+  const Style style{terminal.out_colours};
+  for (std::size_t i = 0; i < shown; ++i) {
+    if (by_chapter && (i == 0 || hits[i].chapter != hits[i - 1].chapter))
+      terminal.out << (i == 0 ? "" : "\n") << style(Colour::bold, hits[i].chapter) << "\n";
+    terminal.out << "  " << style(Colour::cyan, printable_line(hits[i].file.name)) << "\n";
+    print_indented(hits[i].question(), 6, terminal);
+    terminal.out << "      " << style(Colour::dim, "scenarios/" + printable_line(hits[i].path())) << "\n";
+  }
+  if (hits.empty()) {
+    terminal.err << "no lesson matches these words; kafkasim list shows them all\n";
+    return exit_code::holds;
+  }
+  terminal.out << "\nRun one with: kafkasim run NAME\n";
+  if (shown < hits.size()) terminal.out << "--all shows " << hits.size() - shown << " more.\n";
+  if (words.empty())
+    terminal.out << shipped_recordings().size() << " recordings of real clusters: kafkasim list " << kRecordings
+                 << "\n";
+  return exit_code::holds;
+}
+
+int metrics_command(const std::vector<std::string>& words, const Terminal& terminal) {
+  const Style style{terminal.out_colours};
+  bool found = false;
+  for (const MetricTable& table : metric_tables()) {
+    bool has_heading = false;
+    for (const Name& row : table.rows) {
+      if (!mentions_all(std::string{row.name}.append(" ").append(row.doc), words)) continue;
+      if (!has_heading) terminal.out << style(Colour::bold, table.subject) << "\n";
+      has_heading = found = true;
+      for (const std::string& call : calls_of(row)) terminal.out << "  " << style(Colour::cyan, call) << "\n";
+      std::string text = "(" + std::string{kind_of(row)} + ", " + std::string{text_of(one_of(row.dimension))} + ") ";
+      text += row.doc;
+      std::erase(text, '`');
+      print_indented(text, 6, terminal);
+    }
+    if (has_heading) terminal.out << "\n";
+  }
+  if (!found) {
+    terminal.err << "no metric matches these words; kafkasim metrics shows them all\n";
+    return exit_code::holds;
+  }
+  print_indented(
+      "Arguments in [ ] are optional. PARTITION is orders-0 or a whole topic, MEMBER is billing/2, REPLICA is orders-0 "
+      "on broker 2, and RECORDS is a producer, topic or partition. STATISTIC is mean, mode, min, max or a percentile "
+      "such as p95 or p99.9. docs/metrics.md explains the other arguments and the time scopes.",
+      0, terminal);
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,98 @@
+#include "sim/commands/cli/load.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <ostream>
+#include <tuple>
+
+#include "core/base/stable_order.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/utf8.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/scenario/yaml/diagnostic_text.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Lines of the expect language are checked after the reader has let the file go.
+void add_source_lines(const std::string& file, std::vector<Diagnostic>& findings) {
+  std::vector<std::string> lines;
+  std::ifstream in{file};
+  for (std::string line; std::getline(in, line);) lines.push_back(std::move(line));
+  for (Diagnostic& finding : findings)
+    if (finding.source.empty() && finding.place.file == file && finding.place.line > 0 &&
+        static_cast<std::size_t>(finding.place.line) <= lines.size())
+      show_source(finding, lines[static_cast<std::size_t>(finding.place.line) - 1]);
+  stable_order(findings, [](const Diagnostic& a, const Diagnostic& b) {
+    return std::tie(a.place.line, a.place.column) < std::tie(b.place.line, b.place.column);
+  });
+}
+
+// What a terminal would obey stands there as a question mark, so that the caret still fits.
+void make_harmless(std::string& source) {
+  for (std::size_t i = 0; i < source.size();) {
+    const Utf8Character next = first_character(std::string_view{source}.substr(i));
+    const bool obeyed = (next.code < 0x20 && next.code != '\t') || (next.code >= 0x7F && next.code < 0xA0);
+    const std::size_t bytes = std::max<std::size_t>(next.bytes, 1);
+    if (next.bytes == 0 || obeyed) source.replace(i, bytes, bytes, '?');
+    i += bytes;
+  }
+}
+
+}  // namespace
+
+LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions& options) {
+  LoadedFiles all;
+  for (const std::string& file : files) {
+    Loaded loaded = load_scenario_file(file, options);
+    const std::size_t read = loaded.diagnostics.size();
+    for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
+    for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, loaded.faulty);
+    for (std::size_t i = read; i < loaded.diagnostics.size(); ++i)
+      loaded.diagnostics[i].message += lookalikes(loaded.diagnostics[i].message);
+    add_source_lines(file, loaded.diagnostics);
+    // Variants share most lines: a mistake is shown once.
+    for (Diagnostic& finding : loaded.diagnostics)
+      if (std::find(all.findings.begin(), all.findings.end(), finding) == all.findings.end())
+        all.findings.push_back(std::move(finding));
+    all.texts.push_back(std::move(loaded.text));
+    all.scenarios.emplace_back();
+    for (Scenario& scenario : loaded.scenarios)
+      all.scenarios.back().push_back(std::make_shared<const Scenario>(std::move(scenario)));
+  }
+  for (Diagnostic& finding : all.findings) {
+    finding.message = printable(finding.message);
+    finding.place.file = printable_line(finding.place.file);
+    make_harmless(finding.source);
+  }
+  if (has_errors(all.findings)) all.scenarios.clear();
+  return all;
+}
+
+void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted) {
+  if (wanted.empty()) return;
+  std::vector<std::string> names;
+  for (const ScenarioPtr& scenario : variants) names.push_back(scenario->variant);
+  for (const std::string& name : wanted)
+    if (name.empty() || std::find(names.begin(), names.end(), name) == names.end())
+      throw OutputError{"there is no variant '" + name + "'" +
+                        (names.front().empty() ? ": the scenario has none" : hint(name, names))};
+  std::erase_if(variants, [&](const ScenarioPtr& one) {
+    return std::find(wanted.begin(), wanted.end(), one->variant) == wanted.end();
+  });
+}
+
+std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,
+                                                 const Terminal& terminal, bool& failed,
+                                                 std::vector<std::string>* texts) {
+  LoadedFiles all = read_files(files, options);
+  if (!all.findings.empty())
+    terminal.err << render_within(all.findings, terminal.err_colours, static_cast<std::size_t>(terminal.err_columns));
+  failed = has_errors(all.findings);
+  if (texts != nullptr) *texts = std::move(all.texts);
+  return std::move(all.scenarios);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,30 @@
+// Scenario files for the commands: all mistakes of all files at once.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/scenario/reader/reader.hpp"
+
+namespace kafkasim::sim {
+
+using ScenarioPtr = std::shared_ptr<const Scenario>;
+
+struct LoadedFiles {
+  std::vector<std::vector<ScenarioPtr>> scenarios;  // a list per file; none when there is an error
+  std::vector<std::string> texts;                   // of the files, as they were read
+  std::vector<Diagnostic> findings;                 // those in conditions included, fit to be shown
+};
+LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions& options);
+
+/// The same with all findings on standard error.
+std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>& files, const LoadOptions& options,
+                                                 const Terminal& terminal, bool& failed,
+                                                 std::vector<std::string>* texts = nullptr);
+
+/// Removes the variants that are not wanted; an empty list wants all. Throws OutputError for an unknown name.
+void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,52 @@
+#include "sim/commands/cli/page_output.hpp"
+
+#include <fstream>
+
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/scenario/reader/kept_scenario.hpp"
+
+namespace kafkasim::sim {
+
+namespace fs = std::filesystem;
+
+PageOutput::PageOutput(fs::path file) : file_{std::move(file)} {
+  require_d3();
+  std::error_code error;
+  if (fs::is_directory(file_, error))
+    throw OutputError{file_.string() + ": is a directory; --report needs a file name"};
+  const fs::path folder = file_.has_parent_path() ? file_.parent_path() : fs::path{"."};
+  if (!fs::is_directory(folder, error)) throw OutputError{folder.string() + ": there is no such directory"};
+  if (!fs::is_regular_file(file_, error) || fs::file_size(file_, error) == 0) return;
+  std::ifstream there{file_, std::ios::binary};
+  std::string head(400, '\0');
+  there.read(head.data(), static_cast<std::streamsize>(head.size()));
+  if (!is_page(head))
+    throw OutputError{file_.string() + ": already exists and is not a kafkasim report; choose another file name"};
+}
+
+void PageOutput::write(const std::string& html) const {
+  std::error_code error;
+  if (fs::exists(file_, error) && !fs::is_regular_file(file_, error)) return write_file(file_, html);  // a pipe
+  const fs::path place = fs::is_symlink(file_, error) ? fs::canonical(file_) : file_;
+  const fs::path fresh = place.parent_path() / ("." + place.filename().string() + ".new");
+  try {
+    write_file(fresh, html);
+    fs::rename(fresh, place);
+  } catch (...) {
+    fs::remove(fresh, error);
+    throw;
+  }
+}
+
+std::vector<PageSource> page_sources(const RunOptions& options, const std::vector<std::string>& texts) {
+  std::vector<PageSource> sources;
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    std::vector<std::string> sets = options.sets;
+    const std::vector<KeptFile> files = kept_files(options.files[i], texts[i], sets);
+    sources.push_back({files.front().name, files.front().text});
+  }
+  return sources;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,146 @@
+// The pictures of a result: of each run, and of all of them side by side.
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+#include <set>
+#include <vector>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/progress.hpp"
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/common/util/version.hpp"
+#include "sim/present/files/result_directory.hpp"
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/damage.hpp"
+#include "sim/present/plot/gnuplot.hpp"
+#include "sim/present/plot/pictures.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMostSideBySide = 6;
+
+class Plotter {
+ public:
+  Plotter(const fs::path& directory, const Terminal& terminal)
+      : directory_{directory}, output_{directory}, scripts_{fs::absolute(shipped("plots"))}, progress_{terminal} {}
+
+  // The pictures of some runs, in a folder of the directory. False: interrupted.
+  bool draw_all(const std::vector<RunData>& runs, const fs::path& folder) {
+    struct Task {
+      const Picture* picture;
+      std::string format;
+      fs::path file;
+    };
+    const std::vector<Picture> pictures = pictures_of(runs);
+    std::vector<Task> tasks;
+    std::vector<std::string> files;
+    for (const Picture& picture : pictures)
+      for (const char* format : {"svg", "png"}) {
+        tasks.push_back({&picture, format, folder / (picture.name + "." + format)});
+        files.push_back(tasks.back().file.string());
+      }
+    // A picture that somebody wrote into stays his; the others are drawn.
+    const std::vector<std::string> taken = output_.taken(files);
+    if (!taken.empty() && taken.size() == files.size()) output_.claim(files);
+    std::erase_if(tasks, [&](const Task& task) {
+      return std::find(taken.begin(), taken.end(), task.file.string()) != taken.end();
+    });
+    kept_.insert(kept_.end(), taken.begin(), taken.end());
+    output_.folder(folder);
+    OrderedWork pieces;
+    pieces.work = [&](std::size_t i) {
+      const fs::path work = output_.folder(".columns-" + std::to_string(i));
+      draw(*tasks[i].picture, tasks[i].format, glyphs_, scripts_, work, output_.path() / tasks[i].file);
+      fs::remove_all(work);
+    };
+    pieces.done = [&](std::size_t i) {
+      drawn_.push_back(directory_ / tasks[i].file);
+      return !interrupted();
+    };
+    pieces.waiting = [] { return !interrupted(); };
+    return run_ordered(tasks.size(), all_cores(), pieces);
+  }
+
+  void show(std::size_t done, std::size_t of) { progress_.show_runs(done, of, 0); }
+  // Where pictures of an earlier release went; "" = there were none.
+  std::string publish() {
+    progress_.clear();
+    output_.add();
+    return output_.set_aside().string();
+  }
+  const std::vector<fs::path>& drawn() const { return drawn_; }
+  // Pictures that were not drawn anew, relative.
+  const std::vector<std::string>& kept() const { return kept_; }
+
+ private:
+  fs::path directory_;
+  ResultDirectory output_;
+  fs::path scripts_;
+  Progress progress_;
+  Glyphs glyphs_ = Glyphs::installed();
+  std::vector<fs::path> drawn_;
+  std::vector<std::string> kept_;
+};
+
+}  // namespace
+
+int plot_command(const std::string& directory, const Terminal& terminal) {
+  const std::vector<std::string> runs =
+      fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};
+  if (runs.empty())
+    throw OutputError{directory + ": contains no result to plot (write one with kafkasim run FILE --out " + directory +
+                      ")"};
+  Plotter plotter{directory, terminal};
+  bool told = false;
+  std::set<std::string> read_before;
+  // Before a picture looks odd: what it shows was damaged, or another version wrote it.
+  const auto read = [&](const std::string& folder) {
+    const fs::path home = folder.empty() ? fs::path{directory} : fs::path{directory} / folder;
+    const bool first = read_before.insert(folder).second;
+    if (first)
+      for (const std::string& damage : damages(home)) terminal.err << printable_line(damage) << "\n";
+    RunData run = read_run(directory, folder);
+    if (first && !run.told)
+      terminal.err << printable_line((home / "result.json").string())
+                   << ": not the result of a run, so the plots do not show the run's name\n";
+    else if (!told && run.version != program_version())
+      terminal.err << printable_line(directory) << ": written by " << version_text(run.version) << "\n";
+    told = true;
+    return run;
+  };
+  // Results that somebody collected in a folder have their own pictures; here they stand side by side.
+  const bool one_result = runs.size() == 1 || fs::exists(fs::path{directory} / "result.json");
+  bool whole = true;
+  for (std::size_t i = 0; whole && one_result && i < runs.size(); ++i) {
+    whole = plotter.draw_all({read(runs[i])}, runs[i]);
+    plotter.show(i + 1, runs.size());
+  }
+  if (whole && runs.size() > 1) {
+    std::vector<RunData> some;
+    for (std::size_t i = 0; i < std::min(runs.size(), kMostSideBySide); ++i) some.push_back(read(runs[i]));
+    whole = plotter.draw_all(some, "");
+    if (some.size() < runs.size())
+      terminal.err << "side by side: the first " << some.size() << " of " << runs.size() << " runs\n";
+  }
+  if (!whole) {
+    terminal.err << "kafkasim: interrupted; no plot was changed\n";
+    return exit_code::interrupted;
+  }
+  if (plotter.drawn().empty()) throw OutputError{directory + ": contains no data to plot"};
+  if (const std::string aside = plotter.publish(); !aside.empty())
+    terminal.err << "the plots from an earlier release were moved to " << aside << "\n";
+  for (const std::string& picture : plotter.kept())
+    terminal.err << printable_line((fs::path{directory} / picture).string())
+                 << ": not replaced, because kafkasim did not write it or it was modified; move it to get a new plot\n";
+  for (const fs::path& picture : plotter.drawn()) terminal.out << printable_line(picture.string()) << "\n";
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,72 @@
+#include "sim/commands/cli/progress.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <ostream>
+
+#include "sim/common/text/number_text.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+bool Progress::due() {
+  if (!terminal_.err_is_terminal || Clock::now() < next_) return false;
+  next_ = Clock::now() + std::chrono::milliseconds{200};
+  return true;
+}
+
+Duration Progress::spent() const { return std::chrono::duration_cast<Duration>(Clock::now() - begin_); }
+
+std::string time_left(Duration spent, double share) {
+  if (share < 0.01 || share >= 1) return "";
+  const double left = static_cast<double>(spent.count()) / 1e9 * (1 - share) / share;
+  // What is read at a glance, and does not jump: whole seconds, then tens, then minutes.
+  const double step = left < 20 ? 1 : left < 120 ? 10 : 60;
+  const auto seconds = static_cast<std::int64_t>(std::max(1.0, std::ceil(left / step)) * step);
+  return ", about " + short_duration(std::chrono::seconds{seconds}) + " left";
+}
+
+void Progress::show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way) {
+  if (!due()) return;
+  std::string line =
+      grouped(static_cast<std::int64_t>(done)) + " of " + grouped(static_cast<std::int64_t>(of)) + " runs";
+  if (failed > 0) line += ", " + grouped(static_cast<std::int64_t>(failed)) + " failed";
+  put(line + time_left(spent(), (static_cast<double>(done) + under_way) / static_cast<double>(of)));
+}
+
+void Progress::show_search(const std::string& what) {
+  if (due()) put(what + ": " + short_duration(std::chrono::floor<std::chrono::seconds>(spent())) + " so far");
+}
+
+// Only the row that the cursor is in can be taken back.
+void Progress::put(const std::string& line) {
+  terminal_.err << "\r\x1b[K" << cut_short(line, room()) << std::flush;
+  shown_ = true;
+}
+
+std::size_t Progress::room() const { return static_cast<std::size_t>(std::max(20, terminal_.err_columns)) - 1; }
+
+double share_done(const Scenario& scenario, Instant now) {
+  if (!scenario.duration || *scenario.duration <= Duration{}) return 0;
+  return std::min(1.0, static_cast<double>((now - kStart).count()) / static_cast<double>(scenario.duration->count()));
+}
+
+void Progress::show(const Scenario& scenario, std::uint64_t events, Instant now, double share) {
+  if (!due()) return;
+  std::string line = scenario.variant.empty() ? "" : scenario.variant + ", ";
+  line += "seed " + std::to_string(scenario.seed) + ": " + short_duration(now - kStart);
+  const bool settles = scenario.duration && now - kStart > *scenario.duration;  // the traffic is over
+  if (scenario.duration && !settles) line += " of " + short_duration(*scenario.duration);
+  line += settles ? " simulated, in the settle phase" : " simulated";
+  const std::string work = ", " + grouped(static_cast<std::int64_t>(events)) + " events";
+  const std::string left = scenario.duration ? time_left(spent(), share) : "";
+  if (width(line) + width(work) + width(left) <= room()) line += work;
+  put(line + left);
+}
+
+void Progress::clear() {
+  if (shown_) terminal_.err << "\r\x1b[K" << std::flush;
+  shown_ = false;
+}
+
+}  // namespace kafkasim::sim

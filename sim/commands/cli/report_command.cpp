@@ -1,0 +1,132 @@
+// The page of a result directory, from what its runs have kept for it.
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <ostream>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/load.hpp"
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/why/page_cures.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/json_value.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/present/files/result_directory.hpp"
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/page/page_file.hpp"
+#include "sim/present/terminal/shell_text.hpp"
+#include "sim/record/replay/recorder.hpp"
+#include "sim/scenario/reader/kept_scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kPageFile = "report.html";
+constexpr std::uint64_t kPageFormat = 1;
+
+// Whoever reads the file later must find in it what this program wrote.
+JsonValue checked(const fs::path& file, const std::string& directory) {
+  std::error_code error;
+  if (!fs::is_regular_file(file, error))
+    throw OutputError{directory +
+                      ": was written by an earlier release and lacks the data for an HTML report; `kafkasim run " +
+                      shell_word(directory) + " --out DIR` repeats the runs"};
+  JsonValue data = read_json(file);
+  if (!data["format"]) throw OutputError{file.string() + ": is damaged"};
+  if (data["format"].unsigned_integer() != kPageFormat)
+    throw OutputError{file.string() + ": was written by version " + data["version"].string() +
+                      ", which uses a different report format"};
+  return data;
+}
+
+// Files that a kept scenario reads stand beside it.
+void add_data(const fs::path& directory, const std::string& name, const std::string& text, PageEngine& engine) {
+  std::vector<std::string> sets = engine.sets;
+  const std::vector<KeptFile> files = kept_files((directory / name).string(), text, sets);
+  for (const KeptFile& file : files)
+    if (!file.copy_of.empty()) engine.data.push_back({file.name, read_file(file.copy_of)});
+}
+
+// The scenarios that were kept beside the runs, and the command that runs them again.
+void add_sources(const fs::path& directory, const std::string& seed, PageContents& contents) {
+  std::error_code error;
+  const JsonValue run = read_json(directory / "run.json");
+  if (contents.engine) contents.engine->sets = run["set"].strings();
+  std::string words;
+  for (const std::string& name : run["files"].strings()) {
+    if (!fs::is_regular_file(directory / name, error)) continue;
+    const std::string file = fs::path{name}.filename().string();
+    contents.sources.push_back({file, read_file(directory / name)});
+    words += " " + shell_word(file);
+    if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
+  }
+  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_words(run["set"].strings());
+}
+
+// What single changes would have saved in a run, whose scenario is run again for each.
+std::string cures_of(const fs::path& directory, const std::string& run, const JsonValue& data,
+                     const Terminal& terminal) {
+  const JsonValue kept = read_json(directory / "run.json");
+  const std::vector<std::string> names = kept["files"].strings();
+  std::string chosen;  // of several the one after which the run is called
+  for (const std::string& name : names) {
+    const std::string stem = fs::path{name}.stem().string();
+    if (names.size() == 1 || (run.starts_with(stem) && stem.size() > fs::path{chosen}.stem().string().size()))
+      chosen = name;
+  }
+  if (chosen.empty())
+    throw OutputError{directory.string() + ": does not contain its scenario, so no fixes can be tried"};
+  TrialPlan plan;
+  plan.file = (directory / chosen).string();
+  plan.sets = kept["set"].strings();
+  plan.variant = data["variant"].string();
+  const std::string seed = data["seed"].string();
+  std::from_chars(seed.data(), seed.data() + seed.size(), plan.seed);
+  plan.jobs = all_cores();
+  plan.go_on = [] { return !interrupted(); };
+  bool failed = false;
+  const std::vector<std::vector<ScenarioPtr>> files = load_files({plan.file}, {plan.sets, plan.seed}, terminal, failed);
+  if (!failed)
+    for (const ScenarioPtr& scenario : files.front())
+      if (scenario->variant == plan.variant) return page_cures(scenario, plan);
+  return "";
+}
+
+}  // namespace
+
+int report_command(const ReportOptions& options, const Terminal& terminal) {
+  const auto& [directory, live, tries] = options;
+  const std::vector<std::string> runs =
+      fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};
+  if (runs.empty())
+    throw OutputError{directory + ": contains no result to report (write one with kafkasim run FILE --out " +
+                      shell_word(directory) + ")"};
+  PageContents contents;
+  if (live) contents.engine = PageEngine{page_engine(), {}, {}};
+  std::string title, seed;
+  for (std::size_t i = 0; i < std::min(runs.size(), kMostPageRuns); ++i) {
+    const fs::path file = fs::path{directory} / runs[i] / kPageData;
+    const JsonValue data = checked(file, directory);
+    if (i == 0) title = data["scenario"].string(), seed = data["seed"].string();
+    contents.runs.push_back({runs[i], read_file(file), tries ? cures_of(directory, runs[i], data, terminal) : ""});
+    stop_if_interrupted();
+  }
+  add_sources(directory, seed, contents);
+  if (live && contents.sources.empty())
+    throw OutputError{directory + ": does not contain its scenario, so the report cannot rerun it"};
+  ResultDirectory output{directory};
+  output.claim({kPageFile});
+  write_file(output.path() / kPageFile, page_html(contents, title));
+  output.add();
+  if (runs.size() > kMostPageRuns)
+    terminal.err << "the report shows the first " << kMostPageRuns << " of " << runs.size() << " runs\n";
+  terminal.out << printable_line((fs::path{directory} / kPageFile).string()) << "\n";
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

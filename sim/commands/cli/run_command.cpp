@@ -1,0 +1,427 @@
+#include <algorithm>
+#include <atomic>
+#include <functional>
+#include <iterator>
+#include <memory>
+#include <ostream>
+#include <sstream>
+
+#include "core/base/invariant.hpp"
+#include "sim/analysis/story/story.hpp"
+#include "sim/commands/cli/cost_meter.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/load.hpp"
+#include "sim/commands/cli/page_output.hpp"
+#include "sim/commands/cli/progress.hpp"
+#include "sim/commands/cli/run_output.hpp"
+#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/whatif/complaint.hpp"
+#include "sim/commands/why/page_causes.hpp"
+#include "sim/commands/why/page_cures.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/present/terminal/shell_text.hpp"
+#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/run/world/observers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// One run: where it stands, for whoever waits in another thread, and what it left behind until its turn comes.
+struct Variant {
+  std::atomic<std::uint64_t> events{0};
+  std::atomic<Instant> now{kStart};
+  std::optional<Result> result;  // none: stopped
+  std::string page;
+  std::ostringstream log;
+};
+
+// What one seed left behind until its turn comes.
+struct Seeded {
+  std::atomic<Instant> now{kStart};  // for whoever waits in another thread
+  std::unique_ptr<Result> result;    // null: stopped
+  std::string log;
+};
+
+class Runner {
+ public:
+  Runner(const RunOptions& options, const Terminal& terminal)
+      : options_{options}, terminal_{terminal}, progress_{terminal} {}
+
+  int run() {
+    bool failed = false;
+    std::vector<std::string> texts;
+    std::vector<std::vector<ScenarioPtr>> files =
+        load_files(options_.files, {options_.sets, first_seed()}, terminal_, failed, &texts);
+    if (failed) return exit_code::usage;
+    for (std::vector<ScenarioPtr>& variants : files) keep_variants(variants, options_.variants);
+    if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));
+    if (!options_.out.empty()) output_.emplace(options_, files, texts);
+    if (!options_.report.empty()) page_.emplace(options_.report);
+    try {
+      const bool whole =
+          options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
+                         : variants(files);
+      if (!whole) stop_if_interrupted();
+      if (output_) tell(output_->publish(results_));
+      if (page_) write_page(files.front().front(), texts);
+    } catch (const RunStopped& stopped) {
+      throw RunStopped{stopped.reason(), stopped.what() + what_is_kept(stopped)};
+    } catch (const OutputError& error) {
+      throw OutputError{output_ ? output_->in_place(error.what()) : error.what()};
+    }
+    if (options_.json) terminal_.out << result_document(results_);
+    if (output_ && !options_.json && !options_.quiet) terminal_.out << what_next();
+    for (const Result& result : results_)
+      if (!result.holds()) return exit_code::fails;
+    return exit_code::holds;
+  }
+
+ private:
+  std::size_t threads() const { return options_.jobs == 0 ? all_cores() : options_.jobs; }
+
+  std::optional<std::uint64_t> first_seed() const {
+    return options_.seeds ? std::optional{options_.seeds->first} : options_.seed;
+  }
+
+  void tell(const std::string& message) {
+    if (!message.empty()) terminal_.err << "kafkasim: " << printable(message) << "\n";
+  }
+
+  std::string variant_words() const {
+    std::string words;
+    for (const std::string& name : options_.variants) words += " --variant " + shell_word(name);
+    return words;
+  }
+
+  void write_page(const ScenarioPtr& first, const std::vector<std::string>& texts) {
+    PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
+    std::string words;
+    for (const PageSource& source : contents.sources) words += " " + shell_word(source.file);
+    contents.command =
+        "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_words(options_.sets) + variant_words();
+    page_->write(page_html(contents, first->name));
+    if (runs_ > kMostPageRuns) tell(say("run.report.truncated", {{"shown", kMostPageRuns}, {"runs", runs_}}));
+    if (!options_.json && !options_.quiet)
+      terminal_.out << "  " << say("run.report.written", {{"file", printable_line(options_.report)}}) << "\n";
+  }
+
+  // What single changes would have saved.
+  std::string cures(const ScenarioPtr& scenario) const {
+    TrialPlan plan;
+    plan.file = scenario->file;
+    plan.sets = options_.sets;
+    plan.variant = scenario->variant;
+    plan.seed = scenario->seed;
+    plan.jobs = all_cores();
+    plan.go_on = [] { return !interrupted(); };
+    return page_cures(scenario, plan);
+  }
+
+  // What tells a run from the others of the page.
+  std::string label(const Scenario& scenario) const {
+    if (options_.files.size() < 2) return scenario.variant;
+    const std::string file = std::filesystem::path{scenario.file}.stem().string();
+    return file + (scenario.variant.empty() ? "" : "." + scenario.variant);
+  }
+
+  std::string what_is_kept(const RunStopped& stopped) {
+    const WritingResults writing;
+    const std::string separator = *stopped.what() == '\0' ? "" : "\n  ";
+    if (output_) return separator + output_->publish_finished(results_);
+    return stopped.reason() == StopReason::interrupt ? separator + say("run.stopped.no-directory") : "";
+  }
+
+  std::string what_next() const {
+    const std::string directory = shell_word(options_.out);
+    const std::optional<std::string> why = options_.files.size() == 1 ? what_to_ask(results_) : std::nullopt;
+    std::vector<SuggestedCommand> commands{{"kafkasim report " + directory, {"run.next.report"}},
+                                           {"kafkasim plot " + directory},
+                                           {"kafkasim run " + directory, {"run.next.repeat"}}};
+    if (why) commands.push_back({"kafkasim why " + directory + *why, {"run.next.why"}});
+    return commands_text({"summary.next"}, commands, text_options({}));
+  }
+
+  // Behind `why FILE`: the first expectation that failed, else nothing when any harm was done; none: all is well.
+  static std::optional<std::string> what_to_ask(const std::vector<Result>& results) {
+    for (const Result& result : results)
+      for (std::size_t i = 0; i < result.expectations.size(); ++i)
+        if (!result.expectations[i].holds && !about(result, i).unrelated)
+          return " " + std::to_string(i + 1) +
+                 (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
+    const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
+      const std::optional<Complaint> found = worst(result, "");
+      return found && found->harm != Harm::passed;
+    });
+    return harmed ? std::optional{std::string{}} : std::nullopt;
+  }
+
+  RunWatch watch(std::ostream& log, const std::string& folder) const {
+    RunWatch made;
+    made.log = &log;
+    made.log_level = options_.log;
+    if (output_) made.folder = output_->folder(folder);
+    made.causes = page_causes;
+    made.go_on = [](std::uint64_t, Instant) { return !interrupted(); };
+    return made;
+  }
+
+  std::string folder(const ScenarioPtr& scenario, std::optional<std::uint64_t> seed = std::nullopt) const {
+    return output_ ? output_->name(scenario.get(), seed) : "";
+  }
+
+  void keep(std::vector<Result>& results) {
+    results_.insert(results_.end(), std::move_iterator{results.begin()}, std::move_iterator{results.end()});
+    results.clear();
+  }
+
+  // A broken invariant says how to see it again.
+  std::optional<Result> recorded(const ScenarioPtr& scenario, const RunWatch& watch) const {
+    try {
+      return interrupted() ? std::nullopt : run_recorded(scenario, watch);
+    } catch (const InvariantViolation& broken) {
+      throw InvariantViolation{std::string{broken.what()} +
+                               "\n  replay: " + replay_command(scenario->file, scenario->seed, options_.sets)};
+    }
+  }
+
+  // Someone takes part while it runs, or reads its log: one run after the other, in this thread.
+  bool watched_closely() const {
+    return options_.stats || options_.observer != nullptr || (options_.log != "error" && options_.log != "off");
+  }
+
+  // `waiting`: called now and then; false stops the run.
+  void run_variant(const ScenarioPtr& scenario, bool with_page, const std::function<bool()>& waiting,
+                   Variant& run) const {
+    const bool closely = watched_closely();
+    RunWatch watched = watch(closely ? terminal_.err : run.log, folder(scenario));
+    ObserverList observers;
+    if (options_.observer != nullptr) observers.add(*options_.observer);
+    std::optional<CostMeter> cost;
+    if (options_.stats) observers.add(cost.emplace());
+    if (closely) watched.observer = &observers;
+    watched.go_on = [&](std::uint64_t events, Instant now) {
+      run.events = events;
+      run.now = now;
+      return waiting();
+    };
+    if (with_page) watched.page = &run.page;
+    watched.story = !options_.quiet || output_ || with_page;
+    run.result = recorded(scenario, watched);
+    if (run.result && cost) run.log << cost->text();
+  }
+
+  TextOptions text_options(std::vector<SuggestedCommand> next) const {
+    return {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns), std::move(next),
+            options_.story == "all", options_.figures == "all"};
+  }
+
+  std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
+    if (output_) return {};  // told once, when everything is in place
+    const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
+    std::string same = set_words(options_.sets);
+    if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
+    const std::string file = shell_word(short_name(scenario.file));
+    const std::string again = "kafkasim run " + file + same + variant_words();
+    std::vector<SuggestedCommand> commands{{again + " --out DIR; kafkasim plot DIR"}};
+    if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20"});
+    // Where something is expected in vain its reason comes first.
+    if (options_.variants.size() == 1 && what_to_ask(results) == "") same += variant_words();
+    if (const auto asked = what_to_ask(results))
+      commands.insert(holds ? commands.end() : commands.begin(),
+                      {"kafkasim why " + file + *asked + same, {"run.next.why"}});
+    return commands;
+  }
+
+  void separate() {
+    if (printed_ && !options_.quiet) terminal_.out << "\n";
+    printed_ = true;
+  }
+
+  // Each file's variants (or the file itself) with one seed, on all cores; taken in order and told file by file.
+  bool variants(const std::vector<std::vector<ScenarioPtr>>& files) {
+    std::vector<ScenarioPtr> all;
+    for (const auto& file : files) all.insert(all.end(), file.begin(), file.end());
+    runs_ = all.size();
+    std::vector<Variant> runs(all.size());
+    std::vector<Result> results;  // of the file that is being told
+    auto file = files.begin();
+    std::size_t awaited = 0;
+    const std::size_t pages = page_ ? kMostPageRuns : 0;
+    const auto waiting = [&] {
+      double done = 0;
+      for (std::size_t i = 0; i < all.size(); ++i) done += i < awaited ? 1 : share_done(*all[i], runs[i].now);
+      const Variant& run = runs[awaited];
+      progress_.show(*all[awaited], run.events, run.now, done / static_cast<double>(all.size()));
+      return !interrupted();
+    };
+    const auto take = [&](std::size_t i) {
+      awaited = std::min(i + 1, all.size() - 1);
+      progress_.clear();
+      terminal_.err << runs[i].log.str();
+      if (!runs[i].result) return false;
+      if (i < pages) {
+        pages_.push_back({label(*all[i]), std::move(runs[i].page), options_.cures ? cures(all[i]) : ""});
+        if (interrupted()) return false;
+      }
+      results.push_back(std::move(*runs[i].result));
+      if (output_) output_->finished(folder(all[i]));
+      if (results.size() == file->size()) tell_variants(*file++, results);
+      return true;
+    };
+    const ProgressLine line{progress_};
+    bool whole = true;
+    const auto keep_unfinished_file = [&] {
+      share_stories(results);
+      keep(results);
+    };
+    try {
+      if (watched_closely()) {
+        for (std::size_t i = 0; whole && i < all.size(); ++i) {
+          run_variant(all[i], i < pages, waiting, runs[i]);
+          whole = take(i);
+        }
+      } else {
+        const auto go_on = [] { return !interrupted(); };
+        const auto work = [&](std::size_t i) { run_variant(all[i], i < pages, go_on, runs[i]); };
+        // Three variants on two cores end sooner side by side than when the third has one to itself.
+        const bool few = options_.jobs == 0 && all.size() < 2 * threads();
+        whole = run_ordered(all.size(), few ? all.size() : threads(), {work, take, waiting});
+      }
+    } catch (const RunStopped&) {
+      keep_unfinished_file();
+      throw;
+    }
+    keep_unfinished_file();
+    return whole;
+  }
+
+  static void share_stories(std::vector<Result>& results) {
+    std::vector<std::vector<StoryLine>*> stories;
+    for (Result& result : results) stories.push_back(&result.story);
+    share(std::move(stories));
+  }
+
+  void tell_variants(const std::vector<ScenarioPtr>& scenarios, std::vector<Result>& results) {
+    share_stories(results);
+    if (!options_.json) {
+      separate();
+      if (options_.quiet)
+        for (const Result& result : results) terminal_.out << quiet_text(result, text_options({}));
+      else
+        terminal_.out << verdict_text(results, text_options(next(*scenarios.front(), results)));
+      terminal_.out.flush();
+    }
+    keep(results);
+  }
+
+  // Each variant with every seed, on all cores, told in order; of a range only the sum is told.
+  bool all_seeds(const std::vector<ScenarioPtr>& scenarios) {
+    const std::uint64_t first = options_.seeds->first;
+    const std::size_t seeds = options_.seeds->second - first + 1;
+    std::vector<Seeded> runs(scenarios.size() * seeds);
+    std::vector<Result> results;  // of the variant that is being told
+    std::size_t failed = 0, told = 0;
+    // Those that were begun and not told yet.
+    const auto under_way = [&] {
+      double share = 0;
+      for (std::size_t i = told; i < runs.size() && (i < told + threads() || runs[i].now.load() > kStart); ++i)
+        share += share_done(*scenarios[i / seeds], runs[i].now);
+      return share;
+    };
+    OrderedWork pieces;
+    pieces.work = [&](std::size_t i) {
+      auto scenario = std::make_shared<Scenario>(*scenarios[i / seeds]);
+      scenario->seed = first + i % seeds;
+      std::ostringstream log;
+      RunWatch watched = watch(log, folder(scenarios[i / seeds], scenario->seed));
+      watched.story = options_.json || output_;
+      watched.go_on = [&runs, i](std::uint64_t, Instant now) {
+        runs[i].now = now;
+        return !interrupted();
+      };
+      std::optional<Result> result = recorded(scenario, watched);
+      runs[i].log = log.str();
+      if (!result) return;
+      runs[i].result = std::make_unique<Result>(std::move(*result));
+    };
+    pieces.done = [&](std::size_t i) {
+      progress_.clear();
+      terminal_.err << runs[i].log;
+      if (!runs[i].result) return false;
+      failed += runs[i].result->holds() ? 0 : 1;
+      if (options_.quiet) terminal_.out << quiet_text(*runs[i].result, text_options({}));
+      results.push_back(std::move(*runs[i].result));
+      runs[i].result.reset();
+      runs[i].log.clear();
+      told = i + 1;
+      if (output_) output_->finished(folder(scenarios[i / seeds], first + i % seeds));
+      if (results.size() == seeds) tell_seeds(*scenarios[i / seeds], results);
+      progress_.show_runs(told, runs.size(), failed, under_way());
+      return true;
+    };
+    pieces.waiting = [&] {
+      progress_.show_runs(told, runs.size(), failed, under_way());
+      return !interrupted();
+    };
+    const ProgressLine line{progress_};
+    try {
+      const bool whole = run_ordered(runs.size(), threads(), pieces);
+      keep(results);
+      return whole;
+    } catch (const RunStopped&) {
+      keep(results);
+      throw;
+    }
+  }
+
+  void tell_seeds(const Scenario& scenario, std::vector<Result>& results) {
+    if (!options_.json) {
+      separate();
+      terminal_.out << seeds_text(results, text_options({}));
+      for (const Result& result : results)
+        if (!result.holds()) {
+          terminal_.out << commands_text(
+              {"run.next.replay-label"},
+              {{replay_command(short_name(scenario.file), result.seed, options_.sets) + variant_words()}},
+              text_options({}));
+          if (const auto asked = what_to_ask({result}))
+            terminal_.out << commands_text({"run.next.why-label"},
+                                           {{"kafkasim why " + shell_word(short_name(scenario.file)) + *asked +
+                                             set_words(options_.sets) + " --seed " + std::to_string(result.seed)}},
+                                           text_options({}));
+          break;
+        }
+      terminal_.out.flush();
+    }
+    keep(results);
+  }
+
+  const RunOptions& options_;
+  const Terminal& terminal_;
+  Progress progress_;
+  std::optional<RunOutput> output_;
+  std::optional<PageOutput> page_;
+  std::vector<PageRun> pages_;
+  std::vector<Result> results_;
+  std::size_t runs_ = 0;  // in all, without seeds
+  bool printed_ = false;
+};
+
+}  // namespace
+
+int run_command(const RunOptions& options, const Terminal& terminal) {
+  try {
+    RunOptions named = options;
+    for (std::string& file : named.files) file = scenario_file(file);
+    const RunOptions all = with_kept_runs(std::move(named), terminal);
+    return Runner{all, terminal}.run();
+  } catch (const InvariantViolation& broken) {
+    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+    return exit_code::broken;
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,88 @@
+// `kafkasim state`: the actual state at one time, beside what each participant believes.
+#include <algorithm>
+#include <ostream>
+
+#include "core/base/invariant.hpp"
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/inspected_runs.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/state/beliefs.hpp"
+#include "sim/commands/state/described_group.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+int reject_state(const Terminal& terminal, const std::string& problem) {
+  terminal.err << "kafkasim: error: " << printable(problem) << "\n";
+  return exit_code::usage;
+}
+
+// Prints what `kafka-consumer-groups --describe` would have printed at that time.
+int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
+  std::vector<std::string> known;
+  for (const GroupSpec& group : scenario->consumers) known.push_back(group.name);
+  if (std::find(known.begin(), known.end(), options.group) == known.end())
+    return reject_state(terminal, say("state.no-such-group", {{"group", options.group}}) + hint(options.group, known));
+  const std::optional<DescribedGroup> group = group_at(scenario, at, options.group);
+  if (!group) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
+  if (!options.json && !group->remark.empty()) terminal.err << "\n" << printable(group->remark) << "\n";
+  terminal.out << (options.json ? described_json(*group) : printable(described_text(*group)));
+  return exit_code::holds;
+}
+
+// The analysis needs the whole run. If that run stops at a limit, the state is still shown, without findings.
+std::vector<Finding> findings_in_force(const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
+  try {
+    std::vector<Finding> findings = run_recorded(scenario, RunWatch{})->findings;
+    std::erase_if(findings,
+                  [at](const Finding& finding) { return finding.weight <= 0 || at < finding.from || at > finding.to; });
+    // A percentile describes the whole run. It says little about a time at which something else happens.
+    const auto is_percentile = [](const Finding& finding) { return finding.harm == Harm::latency; };
+    if (!std::all_of(findings.begin(), findings.end(), is_percentile)) std::erase_if(findings, is_percentile);
+    return findings;
+  } catch (const RunStopped& stopped) {
+    if (stopped.reason() == StopReason::interrupt || stopped.reason() == StopReason::timeout) throw;
+    terminal.err << "kafkasim: " << say("state.no-findings") << "\n";
+    return {};
+  }
+}
+
+int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
+  std::optional<Beliefs> beliefs = beliefs_at(scenario, at);
+  if (!beliefs) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
+  beliefs->findings = findings_in_force(scenario, at, terminal);
+  if (options.json) {
+    terminal.out << beliefs_json(*beliefs);
+    return exit_code::holds;
+  }
+  const Message heading{"state.heading",
+                        {{"scenario", scenario->name},
+                         {"time", clock_text(at)},
+                         {"variant", scenario->variant},
+                         {"seed", std::to_string(scenario->seed)}}};
+  terminal.out << printable_line(heading.text()) << "\n"
+               << printable(beliefs_text(*beliefs, static_cast<std::size_t>(terminal.columns)));
+  return exit_code::holds;
+}
+
+}  // namespace
+
+int state_command(const WhyOptions& options, const Terminal& terminal) {
+  const Read<Duration> at = read_duration(options.at);
+  if (!at.ok()) return reject_state(terminal, "--at " + options.at + ": " + at.problem);
+  const std::optional<InspectedRuns> runs = load_inspected(options, terminal);
+  if (!runs) return exit_code::usage;
+  try {
+    const auto show = options.group.empty() ? show_state : describe_group;
+    return show(options, runs->variants.front(), kStart + at.value, terminal);
+  } catch (const InvariantViolation& broken) {
+    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+    return exit_code::broken;
+  }
+}
+
+}  // namespace kafkasim::sim

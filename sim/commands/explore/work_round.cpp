@@ -1,0 +1,136 @@
+#include "sim/commands/explore/work_round.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Step = ConsumerDriver::Step;
+
+constexpr std::size_t kEnough = 10;  // rounds to choose from
+
+/// What one instance does, seen after each event.
+class InstanceWatch {
+ public:
+  /// `one_by_one`: it looks at its records one by one, as a pipeline does.
+  InstanceWatch(HostIndex member, HostIndex sender, bool one_by_one)
+      : member_{member}, sender_{sender}, one_by_one_{one_by_one} {}
+
+  void look(const View& view, std::uint64_t event, std::vector<WorkRound>& rounds) {
+    const ConsumerDriver& driver = *view.consumer_driver(member_);
+    if (driver.member.pipeline.transactional())
+      look_at_transaction(driver, *view.producer_driver(sender_), event, rounds);
+    else if (one_by_one_)
+      look_at_polls(driver, event, rounds);
+    else
+      look_at_loop(driver, event, rounds);
+  }
+
+ private:
+  void end(std::uint64_t event, std::vector<WorkRound>& rounds) {
+    if (!round_) return;
+    round_->over = event;
+    rounds.push_back(std::move(*round_));
+    round_.reset();
+  }
+
+  // A round goes from one poll() that has returned records to the next.
+  void look_at_polls(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
+    WorkRound fresh{.member = member_, .sender = sender_, .inputs = {}, .begins = event};
+    for (const auto& [tp, records] : driver.work.open) {
+      const auto [known, first] = read_.try_emplace(tp, records.committed);
+      if (records.end > known->second) fresh.inputs[tp] = {known->second, records.end};
+      known->second = records.end;
+    }
+    const bool waits = driver.work.in_hand == 0 && driver.step != Step::processing && driver.step != Step::committing;
+    if (!fresh.inputs.empty() || waits) end(event, rounds);
+    if (!fresh.inputs.empty()) round_ = std::move(fresh);
+  }
+
+  // The same of a loop that works through whole batches.
+  void look_at_loop(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
+    WorkRound fresh{.member = member_, .sender = sender_, .inputs = {}, .begins = event};
+    for (const PolledRecords& one : driver.to_process) {
+      const std::int64_t first = one.first.value(), last = first + one.count;
+      std::int64_t& known = read_.try_emplace(one.partition, first).first->second;
+      if (last <= known) continue;
+      const auto range = fresh.inputs.try_emplace(one.partition, std::max(first, known), last).first;
+      range->second.second = known = last;
+    }
+    const bool waits = driver.to_process.empty() && driver.step != Step::processing && driver.step != Step::committing;
+    if (!fresh.inputs.empty() || waits) end(event, rounds);
+    if (!fresh.inputs.empty()) round_ = std::move(fresh);
+  }
+
+  // Several transactions may follow one poll(), and one may hold what several have returned.
+  void look_at_transaction(const ConsumerDriver& driver, const ProducerDriver& sender, std::uint64_t event,
+                           std::vector<WorkRound>& rounds) {
+    const bool open = driver.work.pipeline.open;
+    if (!open_ && in_hand_ == 0 && driver.work.in_hand > 0) ready_ = event;
+    if (!open_ && open) round_ = WorkRound{.member = member_, .sender = sender_, .inputs = {}, .begins = ready_};
+    if (!open_ && open) first_output_ = outputs_;
+    if (open_ && !open && round_) {
+      for (auto one = sender.sent_on.lower_bound(first_output_); one != sender.sent_on.end(); ++one) {
+        const std::int64_t offset = one->second.offset.value();
+        const auto [range, fresh] = round_->inputs.try_emplace(one->second.partition, offset, offset + 1);
+        range->second = {std::min(range->second.first, offset), std::max(range->second.second, offset + 1)};
+      }
+      end(event, rounds);
+      ready_ = event;
+    }
+    open_ = open;
+    in_hand_ = driver.work.in_hand;
+    outputs_ = sender.next_index;
+  }
+
+  HostIndex member_;
+  HostIndex sender_;
+  bool one_by_one_;
+  std::optional<WorkRound> round_;
+  std::map<TopicPartition, std::int64_t> read_;  // behind what poll() has returned so far
+  // As they were after the event before:
+  bool open_ = false;
+  std::int64_t in_hand_ = 0;
+  std::int64_t outputs_ = 0;
+
+  std::uint64_t ready_ = 0;        // event since which records could be worked through
+  std::int64_t first_output_ = 0;  // of the open transaction
+};
+
+}  // namespace
+
+std::int64_t WorkRound::records() const {
+  std::int64_t all = 0;
+  for (const auto& [tp, range] : inputs) all += range.second - range.first;
+  return all;
+}
+
+std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& scenario, const std::string& worker) {
+  Simulation simulation{scenario};
+  simulation.leave_out_latency_parts();
+  std::vector<InstanceWatch> instances;
+  for (const ConsumerDriver& driver : simulation.world().consumers) {
+    const GroupSpec& group = scenario->consumers[driver.group];
+    const bool pipeline = driver.member.pipeline.on();
+    if (pipeline ? driver.member.pipeline.name == worker && driver.sender.has_value() : group.name == worker)
+      instances.emplace_back(driver.host, driver.sender.value_or(driver.host), group.one_by_one());
+  }
+  std::vector<WorkRound> rounds;
+  std::uint64_t traffic_events = 0;
+  while (rounds.size() < kEnough && simulation.step()) {
+    if (simulation.world().phase == Phase::traffic) traffic_events = simulation.events();
+    for (InstanceWatch& one : instances) one.look(simulation.view(), simulation.events(), rounds);
+  }
+  std::erase_if(rounds, [&](const WorkRound& round) { return round.begins > traffic_events; });  // no fault fires then
+  if (rounds.empty()) return std::nullopt;
+  const auto first = rounds.begin() + (rounds.size() > 1 ? 1 : 0);
+  return *std::max_element(first, rounds.end(),
+                           [](const WorkRound& a, const WorkRound& b) { return a.records() < b.records(); });
+}
+
+}  // namespace kafkasim::sim

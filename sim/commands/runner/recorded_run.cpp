@@ -1,0 +1,161 @@
+#include "sim/commands/runner/recorded_run.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/analysis/causes/analysis.hpp"
+#include "sim/analysis/story/story.hpp"
+#include "sim/common/text/csv.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/run_limits.hpp"
+#include "sim/present/files/hgrm.hpp"
+#include "sim/record/recorder/fact_recorder.hpp"
+#include "sim/record/recorder/series.hpp"
+#include "sim/record/replay/recorder.hpp"
+#include "sim/record/trace/trace_log.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::uint64_t kGlanceEvery = 4096;  // events
+
+// "produce.checkout-1.hgrm" for checkout/1; should a producer be called checkout-1, it is "checkout+1".
+std::string latency_file(const Scenario& scenario, const char* kind, const std::string& name) {
+  std::string word = name;
+  std::replace(word.begin(), word.end(), '/', '-');
+  const bool taken = word != name && std::any_of(scenario.producers.begin(), scenario.producers.end(),
+                                                 [&](const ProducerSpec& other) { return other.name == word; });
+  if (taken) {
+    word = name;
+    std::replace(word.begin(), word.end(), '/', '+');
+  }
+  return "latency/" + std::string{kind} + "." + word + ".hgrm";
+}
+
+// The parts of produce latency: means add up to the whole.
+std::string split_csv(const View& view) {
+  std::string text = "producer,part,records,mean_ms,p50_ms,p99_ms,max_ms\n";
+  for (const auto& [host, producer] : view.splits().producers())
+    for (std::size_t i = 0; i < kLatencyParts; ++i) {
+      const LatencyHistogram& part = producer.parts[i];
+      text += csv_field(view.history().host_name(host)) + "," + std::string{name(static_cast<LatencyPart>(i))} + "," +
+              std::to_string(part.count());
+      for (const Duration value : {part.mean(), part.percentile(50, 100), part.percentile(99, 100), part.max()})
+        text += "," + millis_text(value);
+      text += "\n";
+    }
+  return text;
+}
+
+// From the loss of a partition's reader until the next one had caught up: parts add up to the whole.
+std::string pauses_csv(const View& view) {
+  std::string text = "group,partition,member,start_s,end_s";
+  for (std::size_t i = 0; i < kPauseParts; ++i) text += "," + std::string{name(static_cast<PausePart>(i))} + "_s";
+  text += "\n";
+  for (const auto& [group, history] : view.history().groups())
+    for (const PauseSplit& split : pause_splits(history, view.now())) {
+      text += csv_field(group) + "," + csv_field(view.names().name(split.partition)) + "," +
+              csv_field(split.member ? view.history().host_name(*split.member) : "") + "," +
+              seconds_text(split.begin - kStart) + "," + seconds_text(split.end - kStart);
+      for (const Duration part : split.parts) text += "," + seconds_text(part);
+      text += "\n";
+    }
+  return text;
+}
+
+void write_latencies(const View& view, const std::filesystem::path& folder) {
+  std::filesystem::create_directory(folder / "latency");
+  for (const auto& [host, producer] : view.history().producers())
+    write_file(folder / latency_file(view.scenario(), "produce", view.history().host_name(host)),
+               hgrm_text(producer.latency));
+  for (const auto& [name, group] : view.history().groups())
+    write_file(folder / latency_file(view.scenario(), "end_to_end", name), hgrm_text(group.end_to_end));
+  write_file(folder / "latency" / "split.csv", split_csv(view));
+  write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
+}
+
+void write_series(const View& view, const SeriesRecorder& series, const std::filesystem::path& folder) {
+  std::filesystem::create_directory(folder / "series");
+  for (const auto& [name, text] : series.files()) write_file(folder / "series" / name, text);
+  write_file(folder / "series" / "faults.csv", faults_csv(view));
+}
+
+}  // namespace
+
+std::vector<std::string> recorded_files(const Scenario& scenario) {
+  std::vector<std::string> files{"result.json", "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
+                                 std::string{kPageData}};
+  for (const char* series : {"lag", "throughput", "latency", "availability", "faults"})
+    files.push_back("series/" + std::string{series} + ".csv");
+  for (const ProducerSpec& producer : scenario.producers)
+    files.push_back(latency_file(scenario, "produce", producer.name));
+  for (const GroupSpec& group : scenario.consumers) files.push_back(latency_file(scenario, "end_to_end", group.name));
+  return files;
+}
+
+std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, const RunWatch& watch) {
+  Simulation simulation{scenario};
+  if (!watch.story && !watch.folder && watch.page == nullptr) simulation.leave_out_latency_parts();
+  ObserverList observers;
+  LagMeter lag{simulation.world()};
+  observers.add(lag);
+  std::optional<RunLog> log;
+  if (watch.log != nullptr && watch.log_level != "off") observers.add(log.emplace(*watch.log, watch.log_level));
+  std::optional<TraceLog> trace;
+  std::optional<SeriesRecorder> series;
+  if (watch.folder) {
+    observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
+  }
+  std::optional<PageRecorder> page;
+  if (watch.folder || watch.page != nullptr) {
+    observers.add(series.emplace(simulation.world()));
+    observers.add(page.emplace(simulation.world()));
+  }
+  std::optional<FactRecorder> recorder;
+  if (watch.story) observers.add(recorder.emplace(simulation.world()));
+  if (watch.observer != nullptr) observers.add(*watch.observer);
+  simulation.observe(&observers);
+  try {
+    while (simulation.step())
+      if (simulation.events() % kGlanceEvery == 0 && watch.go_on &&
+          !watch.go_on(simulation.events(), simulation.now()) &&
+          run_limits.requested != StopReason::timeout)  // the watchdog stops the run and names the pending work
+        return std::nullopt;
+  } catch (const InvariantViolation& broken) {
+    throw InvariantViolation{std::string{broken.what()} + "\n  seed " + std::to_string(scenario->seed) +
+                             ", simulated time " + clock_text(simulation.now()) + ", event " +
+                             std::to_string(simulation.events())};
+  }
+  const View view = simulation.view();
+  const Verdict verdict = judge(view);
+  Result result = make_result(simulation, verdict, evaluate_expectations(view, verdict), lag);
+  if (recorder) {
+    const Facts facts = recorder->finish(simulation.world());
+    const FactIndex index{view, facts, verdict};
+    analyze(index, result);
+    result.story = tell(index, finding_lines(index, result.findings));
+  }
+  if (page) {
+    series->finish(simulation.world());
+    const std::pair<std::string, std::string> causes =
+        recorder && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
+    std::string data = page->finish(simulation.world(), verdict, result, series->files(), causes, result.findings);
+    if (watch.folder) write_file(*watch.folder / kPageData, data);
+    if (watch.page != nullptr) *watch.page = std::move(data);
+  }
+  if (watch.folder) {
+    trace->close();
+    write_series(view, *series, *watch.folder);
+    write_latencies(view, *watch.folder);
+    write_file(*watch.folder / "result.json", result_document({result}));
+  }
+  return result;
+}
+
+}  // namespace kafkasim::sim

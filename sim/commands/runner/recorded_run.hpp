@@ -1,0 +1,40 @@
+// One run from beginning to end, with everything that watches it.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <iosfwd>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/record/result/result.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+class EventObserver;
+
+/// Files that a run writes into its folder, relative to it.
+std::vector<std::string> recorded_files(const Scenario& scenario);
+
+struct RunWatch {
+  std::optional<std::filesystem::path> folder;  // an existing one for events, series and latencies; none: not written
+  std::ostream* log = nullptr;
+  std::string log_level = "warn";
+  EventObserver* observer = nullptr;  // one more that sees every event
+  bool story = true;  // false: nobody will read it; without files and page, parts of latency are left out, too
+  std::string* page = nullptr;  // gets what the run's page is drawn from
+  /// What went wrong in a run and why, for its page: JSON. Whoever has no story to tell is not asked.
+  std::function<std::pair<std::string, std::string>(const Scenario&, const Result&)> causes;
+  /// Now and then: events so far and simulated time. False stops the run.
+  std::function<bool(std::uint64_t, Instant)> go_on;
+};
+
+/// The result; nothing when it was stopped. Throws InvariantViolation (seed, simulated time and event added to its
+/// text) and OutputError.
+std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, const RunWatch& watch);
+
+}  // namespace kafkasim::sim

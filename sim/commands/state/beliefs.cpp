@@ -1,0 +1,275 @@
+#include "sim/commands/state/beliefs.hpp"
+
+#include <algorithm>
+#include <type_traits>
+
+#include "core/group/coordinator.hpp"
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/message_json.hpp"
+#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+Message process_label(const Host& host) {
+  const bool producer = host.role == Role::producer || host.role == Role::sender;
+  const bool consumer = host.role == Role::consumer || host.role == Role::worker;
+  return {producer ? "state.producer" : consumer ? "state.consumer" : "state.process", {{"name", host.name}}};
+}
+
+// Empty for a healthy process.
+Message process_condition(const View& view, const Host& host) {
+  std::vector<Message> conditions;
+  if (!host.up())
+    conditions.emplace_back(host.generation == 0 ? "state.condition.not-started" : "state.condition.down");
+  if (host.up() && host.frozen) conditions.emplace_back("state.condition.frozen");
+  if (host.up() && is_cut_off(view, host)) conditions.emplace_back("state.condition.isolated");
+  if (const auto* broker = host.role == Role::broker ? view.metadata().broker(host.node) : nullptr;
+      broker != nullptr && broker->fenced)
+    conditions.emplace_back("state.condition.fenced");
+  if (conditions.empty()) return {};
+  return {"state.impaired", {{"process", process_label(host)}, {"conditions", conditions}}};
+}
+
+// Empty unless the last stable offset is below the high watermark.
+Message held_back(const View& view, TopicPartition tp) {
+  const core::Partition* leader = view.leader_replica(tp);
+  if (leader == nullptr || leader->last_stable_offset() >= leader->high_watermark()) return {};
+  const core::Log& log = leader->log();
+  std::vector<Message> writers;
+  for (const auto& [first, producer] : log.producers().open()) {
+    const Batch* batch = first < log.first_held() ? nullptr : log.batch_at(first);
+    const auto host = batch == nullptr ? std::nullopt : view.history().producer_of(batch->payload);
+    const Message writer =
+        host ? process_label(view.host(*host)) : Message{"state.producer-id", {{"id", producer.value()}}};
+    if (std::find(writers.begin(), writers.end(), writer) == writers.end()) writers.push_back(writer);
+  }
+  return {"state.last-stable-offset", {{"offset", leader->last_stable_offset().value()}, {"producers", writers}}};
+}
+
+// Empty if the broker that the controller lists as the leader serves the partition.
+Message leader_condition(const View& view, TopicPartition tp, BrokerId leader) {
+  const Host* host = leader.known() ? view.broker_host(leader) : nullptr;
+  if (host == nullptr) return {};
+  if (!host->up()) return {"state.leader.down"};
+  if (host->frozen) return {"state.leader.frozen"};
+  if (host->broker() != nullptr && !host->broker()->accepts_clients()) return {"state.leader.starting"};
+  return view.leader_replica(tp) == nullptr ? Message{"state.leader.unaware"} : Message{};
+}
+
+// By the application, with pause().
+bool is_paused(const core::Consumer& consumer, TopicPartition tp) {
+  bool paused = false;
+  consumer.each_field([&](const char*, const auto& member) {
+    if constexpr (std::is_same_v<std::remove_cvref_t<decltype(member)>, core::consumer::SubscriptionState>)
+      if (const auto* state = member.find(tp)) paused = state->paused;
+  });
+  return paused;
+}
+
+// The group has not put it out, nor given the partition to somebody else since.
+bool owns(const View& view, const Host& host, const core::Consumer& consumer, TopicPartition tp) {
+  const core::GroupCoordinator* coordinator = view.coordinator(consumer.group());
+  const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(consumer.group());
+  if (group != nullptr && !group->members().contains(consumer.member_id())) return false;
+  return owner_of(view, host.name.substr(0, host.name.find('/')), tp) == &consumer;
+}
+
+// Remembers what clients learn of leaders, and looks around when the first event after the instant is due.
+class Onlooker : public EventObserver {
+ public:
+  explicit Onlooker(Instant at) : at_{at} {}
+
+  void executing(const World& world, std::uint64_t, const Event& event) override {
+    if (event.at > at_ && !seen_) look(View{world, at_});
+  }
+  void noted(const World&, HostIndex who, const Note& note) override {
+    if (const auto* learned = std::get_if<LeaderLearned>(&note)) leaders_[{who, learned->partition}] = learned->leader;
+  }
+  const std::optional<Beliefs>& seen() const { return seen_; }
+
+ private:
+  void look(const View& view) {
+    Beliefs all{at_, {}, {}};
+    for (const Host& host : view.hosts())
+      if (Message condition = process_condition(view, host); condition && host.role != Role::admin)
+        all.away.push_back(std::move(condition));
+    for (const TopicId topic : view.topics_of_interest())
+      for (const TopicPartition tp : view.partitions(topic)) all.partitions.push_back(partition(view, tp));
+    for (std::size_t i = 0; i < view.queues().servers.size(); ++i) all.partitions.push_back(queue(view, i));
+    seen_ = std::move(all);
+  }
+
+  // A queue or a service has no partitions. Its consumers have the messages that they are processing.
+  static PartitionBeliefs queue(const View& view, std::size_t server) {
+    const QueueRoom& room = view.queues();
+    const QueueSpec& spec = view.scenario().queues[server];
+    PartitionBeliefs state{spec.name, {"state.queue.service"}, {}};
+    if (spec.kind != QueueKind::service)
+      state.truth = {"state.queue.holds", {{"count", queues::messages_in(room.servers[server], view.now())}}};
+    if (const auto* sqs = std::get_if<queue::SqsQueue>(&room.servers[server].store))
+      state.truth.set({"hidden", sqs->hidden(view.now())});
+    for (const QueueWorker& worker : room.workers) {
+      if (room.groups[worker.group].server != server) continue;
+      const Host& host = view.host(worker.host);
+      state.beliefs.push_back(
+          {host.name, process_label(host), {"state.queue.unprocessed", {{"count", worker.hands.size()}}}});
+    }
+    return state;
+  }
+
+  PartitionBeliefs partition(const View& view, TopicPartition tp) const {
+    const PartitionRegistration& known = *view.metadata().partition(tp);
+    PartitionBeliefs one{view.names().name(tp), truth(view, tp, known), {}};
+    for (const BrokerId id : known.replicas) broker(view, tp, id, known, one);
+    for (const Host& host : view.hosts())
+      if (host.role == Role::producer || host.role == Role::consumer) client(view, tp, host, known, one);
+    return one;
+  }
+
+  static Message truth(const View& view, TopicPartition tp, const PartitionRegistration& known) {
+    std::vector<std::string> isr;
+    for (const BrokerId id : known.isr) isr.push_back(std::to_string(id.value()));
+    if (isr.empty()) isr.push_back(say("state.partition.empty-isr"));
+    const Message metadata{known.leader.known() ? "state.partition.online" : "state.partition.offline",
+                           {{"leader", known.leader.value()}, {"epoch", known.leader_epoch.value()}, {"isr", isr}}};
+    return clauses({metadata, leader_condition(view, tp, known.leader), held_back(view, tp)});
+  }
+
+  static void broker(const View& view, TopicPartition tp, BrokerId id, const PartitionRegistration& known,
+                     PartitionBeliefs& out) {
+    const core::Partition* replica = view.replica(tp, id);
+    const core::Log* log = view.log(tp, id);
+    const Message label{"state.broker", {{"id", id.value()}}};
+    Belief belief{label.text(), label, {"state.replica.missing"}};
+    if (replica != nullptr) {
+      const bool leads = replica->is_leader();
+      belief.says = {leads                       ? "state.replica.leader"
+                     : replica->leader().known() ? "state.replica.follower"
+                                                 : "state.replica.leaderless",
+                     {{"epoch", replica->leader_epoch().value()},
+                      {"leader", replica->leader().value()},
+                      {"end", replica->log().log_end().value()},
+                      {"watermark", replica->high_watermark().value()}}};
+      if (leads ? known.leader != id || replica->leader_epoch() != known.leader_epoch
+                : replica->leader() != known.leader)
+        belief.wrong = {"state.wrong.metadata"};
+    } else if (log != nullptr) {
+      belief.says = {"state.replica.offline", {{"end", log->log_end().value()}}};
+    }
+    out.beliefs.push_back(std::move(belief));
+  }
+
+  void client(const View& view, TopicPartition tp, const Host& host, const PartitionRegistration& known,
+              PartitionBeliefs& out) const {
+    const auto learned = leaders_.find({host.index, tp});
+    if (!host.up() || learned == leaders_.end()) return;
+    const BrokerId leader = learned->second;
+    Belief belief{host.name, process_label(host), {}};
+    if (leader != known.leader) belief.wrong = {"state.wrong.metadata"};
+    std::vector<Message> says{
+        Message{leader.known() ? "state.client.leader" : "state.client.no-leader", {{"leader", leader.value()}}}};
+    if (const ProducerDriver* driver = view.producer_driver(host.index)) {
+      if (std::find(driver->topics.begin(), driver->topics.end(), tp.topic) == driver->topics.end()) return;
+    } else if (const core::Consumer* consumer = host.consumer()) {
+      const auto& owned = consumer->assignment();
+      if (std::find(owned.begin(), owned.end(), tp) == owned.end()) return;
+      if (consumer->subscribed() && !owns(view, host, *consumer, tp)) belief.wrong = {"state.wrong.ownership"};
+      if (const Offset position = consumer->position(tp); position.known())
+        says.push_back({"state.client.position", {{"offset", position.value()}}});
+      if (is_paused(*consumer, tp)) says.emplace_back("state.client.paused");
+    }
+    belief.says = clauses(std::move(says));
+    out.beliefs.push_back(std::move(belief));
+  }
+
+  Instant at_;
+  std::map<std::pair<HostIndex, TopicPartition>, BrokerId> leaders_;
+  std::optional<Beliefs> seen_;
+};
+
+}  // namespace
+
+bool is_cut_off(const View& view, const Host& host) {
+  const auto& hosts = view.hosts();
+  const auto reaches = [&](const Host& other) {
+    return view.topology().reachable(host.index, other.index) && view.topology().reachable(other.index, host.index);
+  };
+  const auto matters = [&](const Host& other) {
+    return other.index != host.index && (other.role == Role::broker || other.role == Role::controller);
+  };
+  return host.role != Role::admin && std::any_of(hosts.begin(), hosts.end(), matters) &&
+         std::none_of(hosts.begin(), hosts.end(), [&](const Host& other) { return matters(other) && reaches(other); });
+}
+
+std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Instant at) {
+  Simulation simulation{std::move(scenario)};
+  Onlooker onlooker{at};
+  simulation.observe(&onlooker);
+  while (!onlooker.seen() && simulation.step()) {
+  }
+  simulation.observe(nullptr);
+  return onlooker.seen();
+}
+
+std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
+  std::string text;
+  for (const std::string& line : wrap(clauses(beliefs.away).text(), columns - 2)) text += "  " + line + "\n";
+  std::size_t widest = 0;
+  for (const PartitionBeliefs& partition : beliefs.partitions)
+    for (const Belief& belief : partition.beliefs) widest = std::max(widest, width(belief.label.text()));
+  for (const PartitionBeliefs& partition : beliefs.partitions) {
+    text += "\n";
+    for (const std::string& line : wrap(partition.partition + ": " + partition.truth.text(), columns - 2))
+      text += "  " + line + "\n";
+    for (const Belief& belief : partition.beliefs)
+      text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.says.text() +
+              (belief.wrong ? "   <- " + belief.wrong.text() : "") + "\n";
+  }
+  if (!beliefs.findings.empty()) text += "\n  " + say("state.findings") + "\n";
+  for (const Finding& finding : beliefs.findings) text += finding_paragraph(finding, 4, columns);
+  return text;
+}
+
+std::string beliefs_json(const Beliefs& beliefs) {
+  JsonWriter json;
+  json.begin_object();
+  json.key("at_s").raw(seconds_text(beliefs.at - kStart));
+  json.key("away").begin_array(true);
+  for (const Message& condition : beliefs.away) json.string(condition.text());
+  json.end_array();
+  json.key("partitions").begin_array();
+  for (const PartitionBeliefs& partition : beliefs.partitions) {
+    json.begin_object();
+    json.key("partition").string(partition.partition);
+    json.key("truth").string(partition.truth.text());
+    json.key("beliefs").begin_array();
+    for (const Belief& belief : partition.beliefs) {
+      json.begin_object(true);
+      json.key("who").string(belief.who);
+      json.key("says").string(belief.says.text());
+      json.key("wrong").boolean(static_cast<bool>(belief.wrong));
+      json.end_object();
+    }
+    json.end_array();
+    json.end_object();
+  }
+  json.end_array();
+  json.key("findings").begin_array();
+  for (const Finding& finding : beliefs.findings) write_finding(json, finding);
+  json.end_array();
+  json.end_object();
+  return json.take();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,27 @@
+# The engine as a WebAssembly module, and the playground. Only the preset `web` reads this file.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+if(NOT D3_JS)
+  message(FATAL_ERROR "The playground needs d3 version 5 (Debian: node-d3). See docs/install.md.")
+endif()
+set(live ${CMAKE_BINARY_DIR}/live)
+
+add_executable(kafkasim)
+kafkasim_sources(kafkasim PCH world SOURCES engine.cpp left_out.cpp ../cli/load.cpp ALONE xxhash.cpp)
+target_link_libraries(kafkasim PRIVATE kafkasim_search kafkasim_why nlohmann_json::nlohmann_json)
+target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
+  -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
+  -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8)
+
+# What `kafkasim report --live` puts into a page, and a page with all lessons.
+set(app ${CMAKE_SOURCE_DIR}/sim/present/page/app)
+file(GLOB_RECURSE PAGE_SOURCES CONFIGURE_DEPENDS ${app}/*.js ${app}/*.css ${app}/*.html)
+file(GLOB_RECURSE LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/scenarios/*.yaml ${CMAKE_SOURCE_DIR}/scenarios/*.txt)
+set(embed ${CMAKE_SOURCE_DIR}/sim/present/page/embed.cmake)
+set(template ${CMAKE_BINARY_DIR}/template.html)
+add_custom_command(OUTPUT ${template} DEPENDS ${PAGE_SOURCES} ${embed} ${D3_JS} VERBATIM
+                   COMMAND ${CMAKE_COMMAND} -D TEMPLATE=${template} -D D3=${D3_JS} -P ${embed})
+add_custom_command(OUTPUT ${live}/kafkasim-engine.json ${live}/kafkasim-playground.html VERBATIM
+                   DEPENDS kafkasim ${template} ${LESSONS} pack.py
+                   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_LIST_DIR}/pack.py $<TARGET_FILE:kafkasim> ${PROJECT_VERSION}
+                           ${template} ${CMAKE_SOURCE_DIR}/scenarios ${live})
+add_custom_target(live ALL DEPENDS ${live}/kafkasim-engine.json)

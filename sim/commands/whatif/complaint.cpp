@@ -1,0 +1,288 @@
+#include "sim/commands/whatif/complaint.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <functional>
+#include <utility>
+
+#include "core/base/time.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Scope = Finding::Scope;
+
+std::optional<std::size_t> number(std::string_view text) {
+  std::size_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc{} || end != text.data() + text.size() || value == 0) return std::nullopt;
+  return value;
+}
+
+// The order in which `why` prefers scopes if the user names none.
+const Finding* by_scope(const std::vector<const Finding*>& findings, std::initializer_list<Scope> scopes) {
+  for (const Scope scope : scopes) {
+    const Finding* largest = nullptr;
+    for (const Finding* finding : findings)
+      if (finding->scope == scope && (largest == nullptr || finding->amount > largest->amount)) largest = finding;
+    if (largest != nullptr) return largest;
+  }
+  return nullptr;
+}
+
+Selection by_cause(const std::vector<const Finding*>& findings) {
+  std::map<Cause, std::int64_t> totals;
+  Selection selection;
+  for (const Finding* finding : findings) {
+    totals[finding->why.cause] += finding->amount;
+    selection.of_all += finding->amount;
+  }
+  // An error that follows from an earlier one often has no cause of its own.
+  const auto rank = [&](const Finding* finding) {
+    return std::tuple{finding->why.cause != Cause::unknown, finding->harm == Harm::errors && finding->weight > 0,
+                      totals[finding->why.cause], finding->amount};
+  };
+  for (const Finding* finding : findings)
+    if (selection.finding == nullptr || rank(finding) > rank(selection.finding)) selection.finding = finding;
+  if (selection.finding != nullptr) selection.share = totals[selection.finding->why.cause];
+  return selection;
+}
+
+const Finding* of_lag(const Result& result, const std::vector<const Finding*>& findings) {
+  const Finding* with_traffic = by_scope(findings, {Scope::end_of_traffic, Scope::incident});
+  if (with_traffic != nullptr && !keeps_up(result, with_traffic->of, with_traffic->amount)) return with_traffic;
+  const Finding* peak = by_scope(findings, {Scope::maximum});
+  const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
+  if (at_end != nullptr) return at_end;
+  return peak != nullptr && (peak->weight > 0 || with_traffic == nullptr) ? peak : with_traffic;
+}
+
+// The order by key and the order by producer count the same records. An expectation tells which one is meant.
+void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResult* expected) {
+  const auto is_measured = [&](const Finding* finding) {
+    return expected != nullptr && finding->amount == expected->measured.number;
+  };
+  const auto by_producer = [](const Finding* finding) { return finding->symptom.id() == "finding.producer-order"; };
+  if (std::any_of(findings.begin(), findings.end(), is_measured))
+    std::erase_if(findings, std::not_fn(is_measured));
+  else if (!std::all_of(findings.begin(), findings.end(), by_producer))
+    std::erase_if(findings, by_producer);
+}
+
+// The slowest records of a group are often those from before its start. They say nothing about the usual latency.
+const Finding* of_latency(const std::vector<const Finding*>& findings) {
+  const Finding* tail = by_scope(findings, {Scope::p99});
+  const Finding* median = by_scope(findings, {Scope::median});
+  const bool start = tail != nullptr &&
+                     (tail->why.cause == Cause::initial_rebalance_delay || tail->why.cause == Cause::reader_came_late);
+  return start && median != nullptr && median->weight > 0 ? median : tail;
+}
+
+// A stall explains the slowest record if it makes up most of that record's wait.
+const Finding* of_wait(const std::vector<const Finding*>& findings) {
+  const Finding* stall = by_scope(findings, {Scope::incident});
+  const Finding* slowest = by_scope(findings, {Scope::maximum});
+  return stall != nullptr && (slowest == nullptr || stall->amount * 2 >= slowest->amount) ? stall : slowest;
+}
+
+std::optional<Complaint> failed_expectation(const Result& result, const std::string& of, bool explained) {
+  std::optional<Complaint> gravest;
+  for (std::size_t i = 0; i < result.expectations.size(); ++i) {
+    if (result.expectations[i].holds) continue;
+    Complaint complaint = about(result, i);
+    if (explained && (complaint.too_little || select(result, complaint).finding == nullptr)) continue;
+    if ((of.empty() || belongs(complaint.of, of)) && (!gravest || complaint.harm < gravest->harm))
+      gravest = std::move(complaint);
+  }
+  return gravest;
+}
+
+// The largest finding of these harms that has at least this weight in the story.
+std::optional<Complaint> notable(const Result& result, const std::string& of, std::initializer_list<Harm> harms,
+                                 int weight) {
+  for (const Harm harm : harms) {
+    const Finding* largest = nullptr;
+    for (const Finding& finding : result.findings)
+      if (finding.harm == harm && finding.weight >= weight && belongs(finding.of, of) &&
+          (largest == nullptr || finding.amount > largest->amount))
+        largest = &finding;
+    if (largest == nullptr) continue;
+    const std::string client = largest->of.substr(0, largest->of.find('/'));
+    if (harm == Harm::lag) return named_harm(result, harm, 0, client);
+    return Complaint{
+        .harm = harm, .of = client, .scope = harm == Harm::latency ? std::optional{largest->scope} : std::nullopt};
+  }
+  return std::nullopt;
+}
+
+std::optional<Complaint> measured(const Result& result, const std::string& of, std::initializer_list<Harm> harms) {
+  for (const Harm harm : harms) {
+    const std::string client = of.empty() ? sufferer(result, harm) : of;
+    if (!client.empty() && amount(result, harm, client) > (is_time(harm) ? Duration{1s}.count() : 0))
+      return Complaint{harm, client};
+  }
+  return std::nullopt;
+}
+
+// A group that has not caught up when the run ends, although it had the settle phase to do so.
+std::optional<Complaint> left_behind(const Result& result, const std::string& of) {
+  constexpr std::int64_t kNegligible = 20;  // one record in so many
+  for (const auto& [group, delivery] : result.delivery)
+    if (belongs(group, of) && delivery.unread > result.total.sent / kNegligible)
+      return named_harm(result, Harm::lag, 0, group);
+  return std::nullopt;
+}
+
+}  // namespace
+
+Selection select(const Result& result, const Complaint& complaint) {
+  if (complaint.unrelated) return {};
+  // The maximum of a latency is an outage, and the other way round.
+  const Harm harm =
+      complaint.harm == Harm::latency && complaint.scope == Scope::maximum ? Harm::outage : complaint.harm;
+  std::vector<const Finding*> findings;
+  for (const Finding& finding : result.findings)
+    if (finding.harm == harm && belongs(finding.of, complaint.of) &&
+        (complaint.number == 0 || finding.number == complaint.number))
+      findings.push_back(&finding);
+  if (harm == Harm::reordered) keep_one_order(findings, expectation_of(result, complaint));
+  if (harm == Harm::outage) return {of_wait(findings)};
+  if (complaint.scope) return {by_scope(findings, {*complaint.scope, Scope::incident})};
+  if (harm == Harm::lag) return {of_lag(result, findings)};
+  if (harm == Harm::latency) return {of_latency(findings)};
+  if (is_time(harm)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
+  return by_cause(findings);
+}
+
+std::int64_t amount(const Result& result, const Complaint& complaint) {
+  for (const auto& [group, lag] : result.lag) {
+    if (complaint.harm != Harm::lag || group != complaint.of) continue;
+    if (complaint.scope == Scope::maximum && lag.max > 0) return lag.max;
+    if (complaint.scope == Scope::end_of_run && lag.at_end) return *lag.at_end;
+  }
+  if (complaint.harm == Harm::latency && complaint.scope == Scope::median)
+    for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
+      for (const auto& [client, latency] : *latencies)
+        if (belongs(client, complaint.of)) return latency.p50.count();
+  return complaint.unrelated ? 0 : amount(result, complaint.harm, complaint.of);
+}
+
+bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
+  constexpr Duration kBetweenCommits = 8s;  // auto.commit.interval.ms, and what comes until it is answered
+  for (const auto& [name, delivery] : result.delivery)
+    if (name == group && delivery.unread * (result.simulated / 1s) > result.total.sent && !result.cut_off) return false;
+  return lag * (result.simulated / 1s) <= result.total.sent * (kBetweenCommits / 1s);
+}
+
+const ExpectationResult* expectation_of(const Result& result, const Complaint& complaint) {
+  if (!complaint.expectation) return nullptr;
+  const auto found = std::find_if(result.expectations.begin(), result.expectations.end(),
+                                  [&](const ExpectationResult& one) { return one.text == complaint.expected; });
+  return found == result.expectations.end() ? nullptr : &*found;
+}
+
+ReadSubject read_subject(std::string_view text) {
+  AskedFor asked;
+  if (text.empty()) return {asked, ""};
+  if (text.find('@') != std::string_view::npos || text.find('#') != std::string_view::npos) {
+    asked.record = std::string{text};
+    return {asked, ""};
+  }
+  const std::size_t colon = text.find(':');
+  const std::string_view word = text.substr(0, colon);
+  std::optional<std::size_t> which;
+  if (colon != std::string_view::npos) {
+    which = number(text.substr(colon + 1));
+    if (!which) return {asked, say("why.bad-number", {{"subject", word}})};
+  }
+  if (const auto line = number(text); line || word == "expectation") {
+    if (!line && !which) return {asked, say("why.no-number")};
+    asked.expectation = line ? *line : *which;
+    return {asked, ""};
+  }
+  std::vector<std::string> words{"expectation:1"};
+  for (std::size_t i = 0; i < kHarms; ++i) {
+    const auto harm = static_cast<Harm>(i);
+    if (harm == Harm::passed) continue;  // `skipped` finds it
+    words.emplace_back(name(harm));
+    if (word != name(harm)) continue;
+    if (which && harm != Harm::outage && harm != Harm::pause) return {asked, say("why.not-numbered")};
+    asked.harm = harm;
+    asked.number = which.value_or(0);
+    return {asked, ""};
+  }
+  return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
+}
+
+bool only_waits_for_its_start(const Result& result, const std::string& group, Duration longest) {
+  constexpr Duration kMoment = 1s;
+  for (const auto& [name, figures] : result.delivery)
+    if (name == group && figures.comes_later) return true;
+  for (const auto& [name, figures] : result.groups)
+    if (name == group && !figures.rebalances.empty())
+      return kStart + longest <= later(figures.rebalances.front().span.end, kMoment);
+  return false;
+}
+
+std::string sufferer(const Result& result, Harm harm) {
+  std::string most;
+  std::int64_t of_it = 0;
+  const bool waits = harm == Harm::outage || harm == Harm::latency;
+  for (const std::string& client : clients_of(result))
+    if (const std::int64_t one = amount(result, harm, client);
+        one > of_it && !(waits && only_waits_for_its_start(result, client, Duration{one}))) {
+      most = client;
+      of_it = one;
+    }
+  return most;
+}
+
+std::optional<Complaint> named_harm(const Result& result, Harm harm, std::size_t number, const std::string& of) {
+  // Users call several harms by one name. The first one that occurred is meant.
+  std::vector<Harm> meant{harm};
+  if (harm == Harm::lost) meant = {Harm::lost, Harm::failed, Harm::uncertain};
+  if (harm == Harm::failed) meant = {Harm::failed, Harm::uncertain, Harm::errors};
+  if (harm == Harm::duplicated) meant = {Harm::duplicated, Harm::aborted};
+  if (harm == Harm::skipped) meant = {Harm::skipped, Harm::passed};
+  if (harm == Harm::pause && number == 0) meant = {Harm::pause, Harm::outage};
+  if (harm == Harm::outage) meant = {Harm::outage, Harm::blocked};
+  for (const Harm kind : meant) {
+    Complaint complaint{kind, of.empty() ? sufferer(result, kind) : of, number};
+    const Finding* finding = select(result, complaint).finding;
+    const bool has_metric = kind <= Harm::aborted && kind != Harm::reordered && kind != Harm::lag &&
+                            kind != Harm::passed && kind != Harm::duplicated;
+    if (amount(result, complaint) == 0 && (finding == nullptr || has_metric)) continue;
+    if (kind == Harm::outage && number == 0 && finding != nullptr && finding->weight == 0)
+      if (const Finding* call = select(result, {Harm::blocked, of}).finding;
+          call != nullptr && call->amount > finding->amount)
+        continue;
+    if (finding != nullptr && complaint.of.empty()) complaint.of = finding->of.substr(0, finding->of.find('/'));
+    if (finding != nullptr && (kind == Harm::lag || kind == Harm::latency)) complaint.scope = finding->scope;
+    if (!complaint.of.empty()) return complaint;
+  }
+  // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
+  if (const Finding* finding = select(result, {harm, of, number}).finding; finding != nullptr && finding->weight > 0)
+    return Complaint{harm, of.empty() ? finding->of.substr(0, finding->of.find('/')) : of, number};
+  return std::nullopt;
+}
+
+std::optional<Complaint> worst(const Result& result, const std::string& of) {
+  constexpr int kFatal = 95, kLong = 86;
+  std::optional<Complaint> found = failed_expectation(result, of, true);
+  if (!found)
+    found = measured(result, of, {Harm::lost, Harm::failed, Harm::skipped, Harm::reordered, Harm::duplicated});
+  if (!found) found = notable(result, of, {Harm::errors, Harm::aborted}, kFatal);
+  if (!found && !result.cut_off) found = left_behind(result, of);
+  if (!found) found = notable(result, of, {Harm::outage, Harm::pause, Harm::errors, Harm::lag, Harm::blocked}, kLong);
+  if (!found) found = failed_expectation(result, of, false);
+  if (!found) found = notable(result, of, {Harm::reordered, Harm::uncertain, Harm::passed}, 75);
+  if (!found) found = measured(result, of, {Harm::outage, Harm::pause, Harm::latency, Harm::passed});
+  if (!found) found = left_behind(result, of);
+  if (!found) found = notable(result, of, {Harm::errors, Harm::latency, Harm::retained}, 1);
+  return found;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,169 @@
+// Which harm an expectation measures.
+#include <algorithm>
+
+#include "sim/commands/whatif/complaint.hpp"
+#include "sim/scenario/expression/expression.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The harms that make a metric too high, and too low. The first one that the run has is meant.
+struct MetricHarms {
+  std::string_view metrics;  // between blanks
+  std::vector<Harm> too_high, too_low{};
+};
+
+const std::vector<MetricHarms>& metric_harms() {
+  using enum Harm;
+  static const std::vector<MetricHarms> kRows = {
+      {" lost ", {lost}},
+      {" failed lost_unacked not_taken indeterminate ", {failed, uncertain, outage}},
+      {" acked sent ", {duplicated}, {failed, uncertain, errors, outage, blocked}},
+      {" in_log log_end values ",
+       {duplicated, uncertain, retained, reordered},
+       {lost, failed, removed, reordered, outage}},
+      {" exceptions ", {failed, errors, uncertain}},
+      {" errors retries ", {errors, failed, outage}},
+      {" removed log_start ", {removed}, {retained}},
+      {" failed_in_log ", {uncertain}},
+      {" duplicated redelivered processed_again dead_lettered_again ", {duplicated}},
+      {" reordered out_of_order processed_out_of_order ", {reordered, duplicated}},
+      {" skipped never_processed given_up ", {skipped, passed}},
+      {" aborted_reads ", {aborted}},
+      {" delivered processed ", {duplicated, aborted, retained}, {skipped, passed, lost, failed, lag, outage, errors}},
+      {" committed position ", {skipped}, {lag, errors}},
+      {" high_watermark ", {}, {outage, lost}},
+      {" lag stable_lag position_lag time_lag unread in_hand ", {lag}},
+      {" gap unavailable dead offline unnoticed open_transactions under_min_isr ", {outage, pause}},
+      {" blocked ", {blocked, outage}},
+      {" latency end_to_end commit_wait ", {latency}},
+      {" rebalance_pause rebalances paused_partition_seconds generation ", {pause}},
+      {" members ", {}, {errors, pause}},
+  };
+  return kRows;
+}
+
+// The first metric of an expression that measures a harm, and whether it stands inside max().
+struct MeasuredHarm {
+  const Expression* metric = nullptr;
+  const MetricHarms* harms = nullptr;
+  bool maximum = false;
+};
+
+MeasuredHarm find_metric(const Expression& expression) {
+  if (expression.kind == Expression::Kind::name) {
+    for (const MetricHarms& row : metric_harms())
+      if (row.metrics.find(" " + expression.text + " ") != std::string_view::npos) return {&expression, &row};
+    if (expression.text == "effects") return {&expression, nullptr};
+  }
+  for (const Expression& child : expression.children)
+    if (MeasuredHarm found = find_metric(child); found.metric != nullptr) {
+      found.maximum = found.maximum || expression.text == "max";
+      return found;
+    }
+  return {};
+}
+
+// The text of a timeline's expectation has a label before the expression.
+std::optional<Line> parse_expectation(const std::string& text) {
+  ParseError error;
+  std::optional<Line> line = parse_line(text, error);
+  if (const std::size_t label = text.find(": "); !line && label != std::string::npos)
+    return parse_expectation(text.substr(label + 2));
+  return line;
+}
+
+bool is_too_low(const Comparison& comparison, const Value& measured) {
+  if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal) return true;
+  const bool bounded = comparison.op == Operator::equal || comparison.op == Operator::between;
+  return bounded && comparison.right.kind == Expression::Kind::literal &&
+         measured.number < comparison.right.value.number;
+}
+
+bool has_word(const Expression& metric, std::string_view word) {
+  return std::any_of(metric.arguments.begin(), metric.arguments.end(), [&](const Argument& argument) {
+    return !argument.words.empty() && argument.words.front() == word;
+  });
+}
+
+std::vector<Harm> harms_of(const MeasuredHarm& measured, bool too_low) {
+  if (measured.harms != nullptr) return too_low ? measured.harms->too_low : measured.harms->too_high;
+  if (has_word(*measured.metric, "once")) return {Harm::skipped, Harm::duplicated};
+  if (too_low) return {};
+  return {has_word(*measured.metric, "missing") ? Harm::skipped : Harm::duplicated};
+}
+
+bool has_any(const Result& result, const std::vector<Harm>& harms, const std::string& client) {
+  return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+    const bool counts = gravity(finding.harm) != Gravity::waiting ||
+                        (finding.harm == Harm::lag && finding.scope == Finding::Scope::end_of_run);
+    return counts && (belongs(finding.of, client) || finding.harm <= Harm::failed) &&
+           std::find(harms.begin(), harms.end(), finding.harm) != harms.end();
+  });
+}
+
+// Of the findings that sum up a lag or a latency, the one whose amount is nearest to the measured value.
+std::optional<Finding::Scope> nearest_scope(const Result& result, const Complaint& complaint, std::int64_t measured) {
+  const Finding* nearest = nullptr;
+  const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - measured); };
+  for (const Finding& finding : result.findings) {
+    const bool kind =
+        finding.harm == complaint.harm || (complaint.harm == Harm::latency && finding.harm == Harm::outage);
+    if (kind && finding.scope != Finding::Scope::incident && belongs(finding.of, complaint.of) &&
+        (nearest == nullptr || distance(finding) < distance(*nearest)))
+      nearest = &finding;
+  }
+  return nearest == nullptr ? std::nullopt : std::optional{nearest->scope};
+}
+
+}  // namespace
+
+Complaint about(const Result& result, std::size_t expectation) {
+  const ExpectationResult& expected = result.expectations[expectation];
+  Complaint complaint{.expectation = expectation, .expected = expected.text, .unrelated = true};
+  const std::optional<Line> line = parse_expectation(expected.text);
+  const MeasuredHarm measured = line ? find_metric(line->comparison.left) : MeasuredHarm{};
+  if (measured.metric == nullptr) return complaint;
+  complaint.unrelated = false;
+
+  std::string client;
+  for (const std::string& known : clients_of(result))
+    if (!measured.metric->arguments.empty() && !measured.metric->arguments.front().words.empty() &&
+        belongs(measured.metric->arguments.front().words.front(), known))
+      client = known;
+  bool too_low = is_too_low(line->comparison, expected.measured);
+  // The value of another metric on the right is not kept. The run decides if it has harms of only one direction.
+  if (line->comparison.op == Operator::equal && line->comparison.right.kind != Expression::Kind::literal) {
+    too_low = has_any(result, harms_of(measured, true), client);
+    if (too_low && has_any(result, harms_of(measured, false), client))
+      return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+  }
+  std::vector<Harm> harms = harms_of(measured, too_low);
+  complaint.too_little = harms.empty();
+  if (harms.empty()) harms = harms_of(measured, false);
+  if (harms.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+
+  complaint.harm = harms.front();
+  complaint.of = client;
+  for (const Harm harm : harms) {
+    // A consumer that lacks records may lack them because of their producer or their topic.
+    const bool of_others = harm == Harm::retained || (harms.size() > 3 && (harm == Harm::lost || harm == Harm::failed));
+    Complaint candidate{harm, harm == Harm::retained ? "" : client.empty() ? sufferer(result, harm) : client};
+    if (of_others && select(result, candidate).finding == nullptr) candidate.of = sufferer(result, harm);
+    const Finding* finding = select(result, candidate).finding;
+    const bool fallback =
+        harm != harms.front() && gravity(harm) == Gravity::waiting && harm != Harm::retained && harm != Harm::errors;
+    if (finding == nullptr || (fallback && finding->weight == 0 && finding->scope != Finding::Scope::end_of_run))
+      continue;
+    complaint.harm = harm;
+    complaint.of = candidate.of.empty() ? finding->of : candidate.of;
+    break;
+  }
+  if (complaint.harm == Harm::lag && measured.maximum)
+    complaint.scope = Finding::Scope::maximum;
+  else if (complaint.harm == Harm::latency || (complaint.harm == Harm::lag && harms.size() == 1))
+    complaint.scope = nearest_scope(result, complaint, expected.measured.number);
+  return complaint;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,33 @@
+// The changes that are tried for each cause: those that help, and those that people expect to help.
+#pragma once
+
+#include <array>
+#include <span>
+#include <string_view>
+
+#include "sim/record/result/cause.hpp"
+
+namespace kafkasim::sim {
+
+/// `set` is PATH=VALUE. With < or > in place of =, the change is tried only if it lowers or raises the setting. A row
+/// is left out if the scenario has nothing for one of its placeholders:
+///
+///   {p} {t} {g} {pipe} {q} {r}  the producer, topic, group, pipeline, queue and the queue's consumers
+///   {loop}                      the producer, if it groups its records into transactions
+///   {successor}                 a later producer
+///   {its id} {own id}           the first producer's transactional.id, and an unused id
+///   {2p} {2m} {all}             twice the partitions, twice the members, one member for each partition
+///   {fit} {w/4}                 the records of half a max.poll.interval.ms, a quarter of the processing time
+///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
+///   {more} {without}            the assignment with three replicas, or without the deciding broker
+///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
+///   {unused} {calm}             a topic without a producer, and negligible disk stalls
+struct FixRow {
+  std::array<Cause, 10> causes;
+  std::string_view set;
+  std::string_view gives_up{};  // a message id
+};
+
+std::span<const FixRow> fix_rows();
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,110 @@
+#include "sim/commands/why/page_causes.hpp"
+
+#include <algorithm>
+
+#include "sim/commands/whatif/changes.hpp"
+#include "sim/commands/why/answer.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/message_json.hpp"
+#include "sim/record/replay/run.hpp"
+#include "sim/record/replay/write.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The story's lines that show findings with the same harm, client and cause.
+std::vector<std::size_t> lines_like(const Result& result, const Finding& finding) {
+  const auto alike = [&](std::size_t index) {
+    const Finding& other = result.findings[index];
+    return other.harm == finding.harm && other.of == finding.of && other.why.cause == finding.why.cause;
+  };
+  std::vector<std::size_t> lines;
+  for (std::size_t i = 0; i < result.story.size(); ++i)
+    if (std::any_of(result.story[i].findings.begin(), result.story[i].findings.end(), alike)) lines.push_back(i);
+  return lines;
+}
+
+void write_cause(JsonWriter& json, const Scenario& scenario, const Result& result, const Complaint& complaint) {
+  constexpr std::size_t kMostTries = 4;
+  const std::vector<std::size_t> shown = page::told_lines(result.story);
+  const auto places = [&](const char* key, const std::vector<std::size_t>& lines) {
+    json.key(key).begin_array();
+    for (const std::size_t line : lines)
+      if (const auto at = std::lower_bound(shown.begin(), shown.end(), line); at != shown.end() && *at == line)
+        json.integer(at - shown.begin());
+    json.end_array();
+  };
+  const Answer answer = explain(result, complaint);
+  const Finding& finding = *select(result, complaint).finding;
+  json.begin_object();
+  page::write_text(json, "harm", name(complaint.harm));
+  page::write_text(json, "of", complaint.of);
+  page::write_text(json, "cause", id_of(finding.why.cause));
+  const std::string subject{name(complaint.harm == Harm::passed ? Harm::skipped : complaint.harm)};
+  page::write_text(json, "subject", complaint.number > 0 ? subject + ":" + std::to_string(complaint.number) : subject);
+  page::write_text(json, "headline", answer.headline.text());
+  json.key("amount").raw(is_time(complaint.harm) ? page::seconds(answer.amount) : std::to_string(answer.amount));
+  json.key("timed").boolean(is_time(complaint.harm));
+  json.key("says").begin_array();
+  for (const std::string& paragraph : answer.says())
+    if (!paragraph.empty()) json.string(paragraph);
+  json.end_array();
+  page::write_count(json, "explains", answer.share);
+  page::write_count(json, "of_all", answer.of_all);
+  page::write_time(json, "from", finding.from);
+  page::write_time(json, "to", finding.to);
+  places("way", way_to(result, finding));
+  places("lines", lines_like(result, finding));
+  json.key("tries").begin_array();
+  const std::vector<Change> changes = changes_for(finding, complaint, scenario);
+  for (std::size_t i = 0; i < std::min(changes.size(), kMostTries); ++i) json.string(changes[i].set);
+  json.end_array();
+  json.end_object();
+}
+
+}  // namespace
+
+std::vector<Complaint> reported_harms(const Result& result) {
+  constexpr std::size_t kMost = 16;
+  std::vector<Complaint> complaints;
+  const auto add = [&](const Complaint& complaint) {
+    const Finding* finding = select(result, complaint).finding;
+    const auto same = [&](const Complaint& known) {
+      return known.harm == complaint.harm && known.of == complaint.of &&
+             select(result, known).finding->why.cause == finding->why.cause;
+    };
+    if (finding != nullptr && complaints.size() < kMost && std::none_of(complaints.begin(), complaints.end(), same))
+      complaints.push_back(complaint);
+  };
+  for (std::size_t i = 0; i < kHarms; ++i) {
+    const auto harm = static_cast<Harm>(i);
+    for (const std::string& client : clients_of(result)) {
+      // Clients wait in healthy runs too, and retention deletes records by design.
+      const bool routine = gravity(harm) == Gravity::waiting || harm == Harm::removed;
+      const auto notable = [&](const Finding& finding) {
+        return finding.harm == harm && belongs(finding.of, client) && finding.weight > (harm == Harm::removed ? 60 : 0);
+      };
+      const bool told = std::any_of(result.findings.begin(), result.findings.end(), notable);
+      if (routine ? told : amount(result, harm, client) > 0 || (told && harm == Harm::reordered)) add({harm, client});
+    }
+  }
+  // Outages and pauses with another cause than the longest one.
+  for (const StoryLine& line : result.story)
+    if (!line.findings.empty() && !line.lesser)
+      if (const Finding& finding = result.findings[line.findings.front()]; finding.number > 0)
+        add({finding.harm, finding.of.substr(0, finding.of.find('/')), finding.number});
+  return complaints;
+}
+
+std::pair<std::string, std::string> page_causes(const Scenario& scenario, const Result& result) {
+  JsonWriter causes{JsonWriter::Style::one_line}, findings{JsonWriter::Style::one_line};
+  causes.begin_array();
+  for (const Complaint& complaint : reported_harms(result)) write_cause(causes, scenario, result, complaint);
+  causes.end_array();
+  findings.begin_array();
+  for (const std::size_t i : page::shown_findings(result)) write_finding(findings, result.findings[i]);
+  findings.end_array();
+  return {causes.take(), findings.take()};
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,33 @@
+#include "sim/common/text/catalogue.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/invariant.hpp"
+
+namespace kafkasim::sim {
+
+const std::vector<Template>& templates() {
+  static const std::vector<Template> kSorted = [] {
+    std::map<std::string_view, std::string_view> by_id;
+    for (const auto part : {fact_templates, finding_templates, rule_templates, story_templates, why_templates,
+                            summary_templates, command_templates})
+      for (const Template& entry : part()) {
+        const bool fresh = by_id.emplace(entry.id, entry.text).second;
+        INVARIANT(fresh, "a message id has one template");
+      }
+    std::vector<Template> sorted;
+    for (const auto& [id, text] : by_id) sorted.push_back({id, text});
+    return sorted;
+  }();
+  return kSorted;
+}
+
+const Template* find_template(std::string_view id) {
+  const std::vector<Template>& sorted = templates();
+  const auto found = std::lower_bound(sorted.begin(), sorted.end(), id,
+                                      [](const Template& entry, std::string_view key) { return entry.id < key; });
+  return found != sorted.end() && found->id == id ? &*found : nullptr;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,323 @@
+// The rule behind each cause (sim/record/result/causes.inc). It is general, and states nothing about one run.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> rule_templates() {
+  static constexpr Template kTemplates[] = {
+      {"rule.acked-by-leader-alone",
+       "with acks=1 the leader acknowledges before any follower has the record. If the leader fails, whatever only it "
+       "had can be lost"},
+      {"rule.acked-by-the-socket",
+       "with acks=0 the broker sends no response, so the producer never learns that records were not stored"},
+      {"rule.isr-shrunk-to-one",
+       "acks=all waits only for the current in-sync replicas. If the ISR shrinks to one replica, its copy is the only "
+       "one that counts"},
+      {"rule.never-flushed-anywhere",
+       "Kafka acknowledges records that are in the page cache. Replication protects them only while the replicas do "
+       "not fail together"},
+      {"rule.unclean-election",
+       "unclean.leader.election.enable lets an out-of-sync replica become the leader. The other replicas then truncate "
+       "their logs to match it"},
+      {"rule.unclean-election-by-hand",
+       "an unclean election on request overrides unclean.leader.election.enable=false. The other replicas truncate "
+       "their logs to match the new leader"},
+      {"rule.data-deleted",
+       "if no in-sync or eligible replica is left, the controller elects the last leader, even with an empty log. The "
+       "other replicas then truncate their logs to match it"},
+      {"rule.zombie-leader",
+       "a leader that has not heard of the failover keeps acknowledging acks=1 writes. It truncates them when it "
+       "becomes a follower"},
+      {"rule.only-one-copy", "with a replication factor of 1 no other broker can take over, whatever acks is"},
+      {"rule.last-in-sync-replica-away",
+       "without an unclean election, only an in-sync or eligible replica, or else the last leader, can lead. The "
+       "partition stays offline until one returns"},
+      {"rule.min-isr-not-met",
+       "below min.insync.replicas the leader rejects acks=all writes, and the high watermark stops advancing"},
+      {"rule.isr-waits-for-the-slowest",
+       "acks=all writes and consumers wait for every in-sync replica. A follower that stops fetching stays in the ISR "
+       "until it is fenced or replica.lag.time.max.ms has passed"},
+      {"rule.leader-dead-until-session-ends",
+       "failover starts only after the leader has missed its heartbeats for broker.session.timeout.ms"},
+      {"rule.leader-silent-not-reset",
+       "a broker that does not respond does not close its connections either. A client finds the new leader only after "
+       "request.timeout.ms"},
+      {"rule.controller-down",
+       "only the controller elects leaders and changes the ISR. Without it, partitions that need such a change stall"},
+      {"rule.leader-silent",
+       "an interruption shorter than broker.session.timeout.ms causes no failover. Clients wait for the same broker"},
+      {"rule.all-replicas-away",
+       "a partition is offline while all its replicas are unavailable. Use more replicas, or wait until a stopped "
+       "broker has rejoined the ISR before you stop the next"},
+      {"rule.follower-paused-at-a-new-leader",
+       "a follower that fetches before the new leader is ready gets an error and backs off. acks=all writes wait for "
+       "it"},
+      {"rule.leader-out-of-reach",
+       "the controller still receives the leader's heartbeats, so there is no failover. A client can use a partition "
+       "only through its leader"},
+      {"rule.client-not-running",
+       "a client that is frozen or stopped makes no progress, even if the cluster is healthy"},
+      {"rule.client-cut-off",
+       "TCP retransmits at growing intervals, so a client can resume several seconds after a network partition heals"},
+      {"rule.former-leader",
+       "a former leader that has not heard of the failover returns no error. The client keeps using it until its "
+       "metadata expires (metadata.max.age.ms)"},
+      {"rule.broker-unavailable",
+       "a client keeps using the broker that it chose for a request until the connection fails and it has new "
+       "metadata"},
+      {"rule.no-common-assignor",
+       "all members of a group must share an assignor. Change it in two rolling restarts, with both assignors listed "
+       "in between"},
+      {"rule.assigned-twice",
+       "assign() bypasses the group protocol, so nothing prevents two consumers from reading the same partition"},
+      {"rule.dual-write",
+       "a write to another system and a write to Kafka are not atomic. A failure between them leaves only one of them"},
+      {"rule.broker-starting",
+       "a broker serves requests only after it has recovered its logs and the controller has unfenced it"},
+      {"rule.coordinator-unavailable",
+       "a client needs its coordinator to join a group, to fetch or commit offsets, and to end a transaction"},
+      {"rule.leader-changed",
+       "after a leader change, clients get NOT_LEADER_OR_FOLLOWER, refresh their metadata and retry"},
+      {"rule.disk-full",
+       "a write that does not fit takes the log directory offline until the broker restarts. A broker without another "
+       "log directory halts"},
+      {"rule.disk-failed",
+       "an I/O error takes the log directory and its replicas offline until the broker restarts. A broker without "
+       "another log directory halts"},
+      {"rule.slow-disk",
+       "a replica responds only after it has written the records, and flushed them if the topic requires that"},
+      {"rule.page-cache-miss",
+       "a fetch of old data reads from disk on a network thread. Other connections on that thread wait meanwhile"},
+      {"rule.busy-broker",
+       "a broker serves requests with a fixed number of network and I/O threads, and one request of a connection at a "
+       "time"},
+      {"rule.slow-on-the-way", "every request crosses the degraded link and takes longer"},
+      {"rule.far-away",
+       "every request needs a round trip. Larger batches and more requests in flight raise the throughput, but not the "
+       "speed of one request"},
+      {"rule.full-links",
+       "all traffic of a host shares its link, including replication. Less traffic or more bandwidth shortens the "
+       "queue"},
+      {"rule.lossy-link",
+       "TCP retransmits a lost packet after 200 ms or more, and later data on the connection waits for it"},
+      {"rule.thin-link", "a consumer cannot read faster than its link carries data"},
+      {"rule.one-round-trip-at-a-time",
+       "throughput is limited to batch.size times max.in.flight.requests.per.connection for each partition and round "
+       "trip"},
+      {"rule.linger-for-a-full-batch", "the producer sends a batch when it is full or when linger.ms has passed"},
+      {"rule.fetch-waits-for-bytes",
+       "a broker answers a fetch when it has fetch.min.bytes or when fetch.max.wait.ms has passed"},
+      {"rule.small-fetches",
+       "a consumer has one fetch in flight for each broker, so the fetch size limits its throughput"},
+      {"rule.follower-high-watermark",
+       "a follower serves records only up to the high watermark that it knows. With little traffic it learns a new "
+       "value late"},
+      {"rule.transaction-aborted", "records that are still in the buffer fail when their transaction is aborted"},
+      {"rule.fenced-by-its-twin",
+       "a transactional.id belongs to one producer at a time. A producer that initializes it aborts the open "
+       "transaction of the previous one"},
+      {"rule.fenced-by-an-operator",
+       "fencing raises the producer epoch and aborts the open transaction. The old producer cannot continue"},
+      {"rule.transaction-timed-out",
+       "the coordinator aborts a transaction that is open for longer than transaction.timeout.ms, and rejects its "
+       "later requests"},
+      {"rule.transaction-timeout-too-large",
+       "the coordinator rejects InitProducerId with INVALID_TRANSACTION_TIMEOUT if the requested timeout is above its "
+       "maximum"},
+      {"rule.transactional-id-expired",
+       "the coordinator forgets a transactional.id that has been idle for too long. The application must close the "
+       "producer and create a new one"},
+      {"rule.open-transaction",
+       "a read_committed consumer reads only up to the last stable offset. One open transaction blocks all later "
+       "records of the partition"},
+      {"rule.hanging-transaction",
+       "no timeout ends a hanging transaction, so an operator must abort it. transaction.partition.verification.enable "
+       "prevents it"},
+      {"rule.pending-offsets",
+       "a consumer waits for its committed offsets until the transaction that holds them commits or is aborted"},
+      {"rule.missed-abort-marker",
+       "a replica that is offline for longer than delete.retention.ms can miss transaction markers in a compacted "
+       "topic"},
+      {"rule.wrong-clock",
+       "retention compares the records' timestamps with the broker's clock, not with the time of the append"},
+      {"rule.time-refused", "the broker rejects a batch whose timestamps are too far from its own clock"},
+      {"rule.retention-by-size-or-age",
+       "Kafka deletes segments by retention.ms and retention.bytes, whether or not a consumer has read them"},
+      {"rule.retention-faster-than-reader",
+       "retention does not wait for consumers. A group whose offset is out of range continues where auto.offset.reset "
+       "says"},
+      {"rule.retention-before-the-reader",
+       "retention does not wait for consumers. A new group can start only at the log start offset or later"},
+      {"rule.deleted-by-an-operator",
+       "DeleteRecords moves the log start offset at once, whether or not a consumer has read the records"},
+      {"rule.compacted",
+       "compaction keeps only the latest record of each key. It also removes aborted records and old tombstones"},
+      {"rule.not-yet-cleaned",
+       "retention and compaction work on whole segments in the background. Compaction never touches the active "
+       "segment"},
+      {"rule.delivery-timeout-too-short",
+       "the producer retries only until delivery.timeout.ms has passed. Here the outage was longer than that"},
+      {"rule.no-retries", "a retriable error fails the records when the producer has no retry left"},
+      {"rule.buffer-full",
+       "records wait in buffer.memory until they are acknowledged. When it is full, send() blocks for up to "
+       "max.block.ms"},
+      {"rule.application-stood-still",
+       "records that the application does not pass to send() are outside the producer's guarantees"},
+      {"rule.no-offsets-topic",
+       "a group needs __consumer_offsets. Kafka cannot create it if offsets.topic.replication.factor is above the "
+       "number of brokers"},
+      {"rule.no-transactions-topic",
+       "transactions need __transaction_state. Kafka cannot create it if transaction.state.log.replication.factor is "
+       "above the number of brokers"},
+      {"rule.record-too-large",
+       "a record and its batch must fit max.request.size and buffer.memory in the producer, and max.message.bytes and "
+       "segment.bytes in the topic. A retry does not help"},
+      {"rule.batch-too-large",
+       "max.message.bytes limits the whole batch. The producer splits a rejected batch and retries, until the parts "
+       "fit or hold one record"},
+      {"rule.key-missing", "a compacted topic accepts only records that have a key"},
+      {"rule.sequence-gap",
+       "a leader accepts the batches of an idempotent producer only in the order of their sequence numbers"},
+      {"rule.topic-missing", "send() waits up to max.block.ms for the metadata of its topic"},
+      {"rule.client-ended",
+       "records in the producer's buffer exist only in its memory. Call flush() or close() before the process ends"},
+      {"rule.retry-after-lost-answer", "without idempotence a broker cannot tell a retry from a new record"},
+      {"rule.reported-failed-yet-stored",
+       "a timeout does not mean that the write failed. An application that resends such a record creates a duplicate"},
+      {"rule.given-up-and-sent-again",
+       "a record that the application resends is a new record for the producer. Idempotence does not restore its "
+       "order"},
+      {"rule.sent-again-by-the-application",
+       "idempotence covers only the producer's own retries. A record that the application resends is a new record"},
+      {"rule.several-in-flight-without-idempotence",
+       "without idempotence and with several requests in flight, a retried batch can be written after a later one"},
+      {"rule.order-only-within-a-partition", "Kafka guarantees order only within a partition"},
+      {"rule.key-moved-by-new-partitions",
+       "the partition of a key depends on the number of partitions. Its new records can be consumed before its old "
+       "ones"},
+      {"rule.threads-without-order",
+       "the partition order ends at poll(). Worker threads keep it only if one thread handles each key or partition"},
+      {"rule.tried-again-later", "a retry topic unblocks the partition and gives up the order of a key's records"},
+      {"rule.no-offset-and-latest",
+       "a group without a committed offset starts where auto.offset.reset says. It never reads the records before that "
+       "position"},
+      {"rule.committed-before-processing",
+       "a commit before processing gives at-most-once delivery. The next consumer starts after the committed offset"},
+      {"rule.killed-before-the-next-commit",
+       "a commit after processing gives at-least-once delivery. The next consumer repeats everything since the last "
+       "commit"},
+      {"rule.rebalance-before-the-next-commit",
+       "the new owner of a partition starts at the last commit. Commit in onPartitionsRevoked() to avoid the "
+       "redelivery"},
+      {"rule.two-members-with-one-instance-id",
+       "each static member needs its own group.instance.id. A second process with the same id fences the first and "
+       "takes its partitions without a rebalance"},
+      {"rule.offset-out-of-range",
+       "if a position is outside the log, auto.offset.reset decides: earliest reads the log again, latest skips it, "
+       "and none throws. A consumer that detects a truncation continues where the logs diverge"},
+      {"rule.commits-gone", "without a committed offset, auto.offset.reset decides where a group starts"},
+      {"rule.commits-expired",
+       "the coordinator deletes the offsets of a group that has been inactive for offsets.retention.minutes"},
+      {"rule.commits-lost",
+       "committed offsets are records in __consumer_offsets. They are only as durable as that topic"},
+      {"rule.commit-moved-back",
+       "the coordinator accepts any offset in a commit, even a lower one. The next consumer starts at the latest "
+       "commit"},
+      {"rule.nothing-committed",
+       "without a committed offset, auto.offset.reset decides where each new consumer starts"},
+      {"rule.not-yet-committed",
+       "consumer lag is the log end offset minus the committed offset. It includes records that were consumed and not "
+       "yet committed"},
+      {"rule.transaction-markers",
+       "a transaction marker takes an offset. A commit of the last record's offset + 1 therefore leaves a lag of 1"},
+      {"rule.told-to-go-forward", "a group never reads the records that it moves past"},
+      {"rule.told-to-read-again", "a group receives all records again from the offset that it moves back to"},
+      {"rule.failing-record",
+       "Kafka does not know that a record fails. All later records of the partition wait until the application moves "
+       "past it"},
+      {"rule.ended-by-a-record",
+       "the next consumer starts at the last commit and receives the same record (a poison pill)"},
+      {"rule.given-up-by-the-application",
+       "after the group commits past a skipped record, it never receives it again. A dead letter topic would keep it"},
+      {"rule.group-is-full", "the coordinator rejects members above group.max.size"},
+      {"rule.reader-came-late",
+       "records stay in the log until a consumer reads them. The time before the group starts counts as end-to-end "
+       "latency"},
+      {"rule.reader-ended", "an exception from poll() or a commit ends an application that does not catch it"},
+      {"rule.partition-not-seen", "a group discovers new partitions when its members refresh their metadata"},
+      {"rule.poll-interval-exceeded",
+       "a member that exceeds max.poll.interval.ms loses its partitions, a static member only when its session "
+       "expires. The next owner starts at the last commit"},
+      {"rule.session-expired-while-alive",
+       "the coordinator cannot tell a silent member from a dead one. It reassigns the partitions, and the next owner "
+       "starts at the last commit"},
+      {"rule.dead-member-until-session-ends",
+       "a consumer that ends without LeaveGroup keeps its partitions until session.timeout.ms has passed"},
+      {"rule.busy-member-holds-the-rebalance",
+       "a rebalance completes only when every member has rejoined, and a member rejoins only inside poll()"},
+      {"rule.initial-rebalance-delay",
+       "an empty group delays its first rebalance, so that members that start together need only one"},
+      {"rule.heard-with-the-next-heartbeat",
+       "a rebalance waits until every member has rejoined. An eager assignor revokes all partitions for that time"},
+      {"rule.two-step-hand-over",
+       "a cooperative rebalance revokes partitions in one round and assigns them in the next"},
+      {"rule.listener-takes-long",
+       "a rebalance listener runs inside poll(), and the member continues only when it returns"},
+      {"rule.static-member-away",
+       "a static member keeps its partitions until its session expires. That avoids a rebalance, and no other member "
+       "reads them meanwhile"},
+      {"rule.paused-by-the-application", "a partition stays paused until resume() or until it is revoked"},
+      {"rule.rebalance-in-progress",
+       "a commit fails while the member waits for its new assignment. The member stays in the group and can commit "
+       "after the next poll()"},
+      {"rule.reader-too-slow",
+       "a consumer polls again only after it has processed the previous records, so its processing time limits the "
+       "throughput"},
+      {"rule.too-few-partitions",
+       "a partition has one consumer in a group. More throughput needs more partitions or faster processing"},
+      {"rule.uneven-assignment",
+       "an assignor ignores the load of partitions and never divides one. RangeAssignor also assigns each topic "
+       "separately, so its first members can get more partitions"},
+      {"rule.hot-key",
+       "all records with one key go to one partition, and one consumer reads it. More consumers do not help that "
+       "partition"},
+      {"rule.member-slowed", "a slow consumer keeps its partitions as long as it polls within max.poll.interval.ms"},
+      {"rule.few-records-per-poll", "poll() returns at most max.poll.records, so the poll rate limits the throughput"},
+      {"rule.not-polling", "consumers pull. A record waits in the log until the application calls poll()"},
+      {"rule.commit-for-each-record",
+       "commitSync() waits for a round trip to the coordinator and for the replication of the commit"},
+      {"rule.worked-through-first",
+       "a consumer polls again only after it has processed the previous records. New records wait for that poll"},
+      {"rule.output-before-offsets",
+       "with at-least-once delivery the next instance repeats all input since the last commit. A transaction makes "
+       "output and offsets atomic"},
+      {"rule.offsets-before-output",
+       "with at-most-once delivery the next instance starts after the commit. A transaction makes output and offsets "
+       "atomic"},
+      {"rule.aborted-input-was-read",
+       "read_uncommitted, the default, returns records before their transaction ends. Use read_committed to skip "
+       "aborted records"},
+      {"rule.went-on-after-an-abort",
+       "an abort does not move the consumer's position. The application must seek back to the last commit"},
+      {"rule.queue-not-flushed",
+       "a classic queue is on one machine and is only as durable as its last flush. A quorum queue is replicated"},
+      {"rule.queue-saved-later", "Redis acknowledges at once. Its persistence setting decides what survives a failure"},
+      {"rule.queue-away", "a queue on one machine is unavailable while that machine is"},
+      {"rule.queue-throttled", "an SQS FIFO queue accepts 300 calls a second unless high throughput mode is enabled"},
+      {"rule.hidden-for-too-short",
+       "SQS delivers a message again when its visibility timeout expires, even if a consumer is still processing it"},
+      {"rule.nobody-to-call", "a direct call needs a running service. A log or a queue would keep the message"},
+      {"rule.call-failed", "a direct call is not stored. After the last attempt its message is gone"},
+      {"rule.unconfirmed-in-hand",
+       "a queue redelivers all unacknowledged messages of a consumer that is gone, including those that it had "
+       "processed"},
+      {"rule.pending-until-claimed",
+       "in a Redis stream, unacknowledged messages stay pending until another consumer claims them"},
+      {"rule.taken-by-whoever-is-free",
+       "a queue gives each message to the next free consumer. Order needs a single active consumer or a FIFO message "
+       "group for each key"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim

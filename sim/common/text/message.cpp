@@ -1,0 +1,222 @@
+#include "sim/common/text/message.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "core/base/invariant.hpp"
+#include "sim/common/text/catalogue.hpp"
+#include "sim/common/text/number_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using ArgumentType = MessageArgument::Type;
+
+constexpr std::string_view kFormats = ":#?;}";
+
+bool template_uses(std::string_view text, std::string_view name) {
+  for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{', open + 1))
+    if (text.substr(open + 1, text.find_first_of(kFormats, open) - open - 1) == name) return true;
+  return false;
+}
+
+// Times are shown in tenths of a second.
+bool alike(const MessageArgument& a, const MessageArgument& b) {
+  const bool times = a.type == ArgumentType::time && b.type == ArgumentType::time;
+  return a == b || (times && std::chrono::abs(Duration{a.number - b.number}) < 50ms);
+}
+
+std::vector<std::string> texts_of(const MessageArgument& argument) {
+  std::vector<std::string> texts = argument.names;
+  for (const Message& part : argument.messages) texts.push_back(part.text());
+  return texts;
+}
+
+std::string plain_text(const MessageArgument& argument) {
+  switch (argument.type) {
+    case ArgumentType::count:
+      return grouped(argument.number);
+    case ArgumentType::duration:
+      return short_duration(Duration{argument.number});
+    case ArgumentType::time:
+      return instant_text(at_nanoseconds(argument.number));
+    case ArgumentType::bytes:
+      return size_text(argument.number);
+    case ArgumentType::rate:
+      return rate_text(Rate{argument.number});
+    default:
+      return joined(texts_of(argument));
+  }
+}
+
+std::string formatted(const MessageArgument& argument, std::string_view format) {
+  constexpr std::int64_t kMostNames = 3;
+  if (format.empty()) return plain_text(argument);
+  const std::int64_t count = argument.type == ArgumentType::count
+                                 ? argument.number
+                                 : std::ssize(argument.names) + std::ssize(argument.messages);
+  const std::string word{format.substr(1)};
+  if (format[0] == '?') return count == 1 ? word.substr(0, word.find('|')) : word.substr(word.find('|') + 1);
+  if (format[0] == ';') {
+    std::string text;
+    for (const std::string& part : texts_of(argument)) text += (text.empty() ? "" : "; ") + part;
+    return text;
+  }
+  if (format[0] == '#' && count <= kMostNames) return plain_text(argument);
+  return grouped(count) + " " + word + (count == 1 ? "" : "s");
+}
+
+// Renders `text` up to its end or the bracket that closes it. Returns nothing if an argument is absent.
+std::optional<std::string> render(std::string_view& text, const Message& message) {
+  std::string out;
+  bool complete = true;
+  while (!text.empty()) {
+    const char next = text.front();
+    text.remove_prefix(1);
+    if (next == ']') break;
+    if (next == '[') {
+      out += render(text, message).value_or("");
+    } else if (next == '{') {
+      const std::size_t format = text.find_first_of(kFormats), close = text.find('}');
+      const MessageArgument* argument = message.find(text.substr(0, format));
+      if (argument != nullptr) out += formatted(*argument, text.substr(format, close - format));
+      complete = complete && argument != nullptr;
+      text.remove_prefix(close + 1);
+    } else if (next == '\\') {
+      out += text.front();
+      text.remove_prefix(1);
+    } else {
+      out += next;
+    }
+  }
+  return complete ? std::optional{out} : std::nullopt;
+}
+
+}  // namespace
+
+MessageArgument::MessageArgument(std::string_view key, Type kind, std::int64_t value)
+    : name{key}, type{kind}, number{value} {}
+MessageArgument::MessageArgument(std::string_view key, Duration span)
+    : MessageArgument{key, Type::duration, span.count()} {}
+MessageArgument::MessageArgument(std::string_view key, Instant at)
+    : MessageArgument{key, at == kNever ? Type::absent : Type::time, nanoseconds(at)} {}
+MessageArgument::MessageArgument(std::string_view key, Bytes bytes) : MessageArgument{key, Type::bytes, bytes.count} {}
+MessageArgument::MessageArgument(std::string_view key, Rate rate) : MessageArgument{key, Type::rate, rate.per_1000s} {}
+MessageArgument::MessageArgument(std::string_view key, const char* text) : MessageArgument{key, std::string{text}} {}
+MessageArgument::MessageArgument(std::string_view key, std::string_view text)
+    : MessageArgument{key, std::string{text}} {}
+MessageArgument::MessageArgument(std::string_view key, const std::string& text)
+    : MessageArgument{key, text.empty() ? std::vector<std::string>{} : std::vector<std::string>{text}} {}
+MessageArgument::MessageArgument(std::string_view key, std::vector<std::string> texts)
+    : name{key}, type{texts.empty() ? Type::absent : Type::names}, names{std::move(texts)} {}
+MessageArgument::MessageArgument(std::string_view key, const Message& message)
+    : MessageArgument{key, std::vector<Message>{message}} {}
+MessageArgument::MessageArgument(std::string_view key, std::vector<Message> parts)
+    : name{key}, messages{std::move(parts)} {
+  std::erase_if(messages, [](const Message& part) { return !part; });
+  if (!messages.empty()) type = Type::messages;
+}
+MessageArgument::MessageArgument(const MessageArgument& other) = default;
+MessageArgument::MessageArgument(MessageArgument&& other) noexcept = default;
+MessageArgument& MessageArgument::operator=(const MessageArgument& other) = default;
+MessageArgument& MessageArgument::operator=(MessageArgument&& other) noexcept = default;
+MessageArgument::~MessageArgument() = default;
+bool MessageArgument::operator==(const MessageArgument& other) const = default;
+
+Message::Message(std::string_view id, std::initializer_list<MessageArgument> arguments) {
+  const Template* entry = find_template(id);
+  if (entry == nullptr) throw InvariantViolation{"the message catalogue lacks " + std::string{id}};
+  id_ = entry->id;
+  for (const MessageArgument& argument : arguments) set(argument);
+}
+
+bool Message::operator==(const Message& other) const = default;
+
+const MessageArgument* Message::find(std::string_view name) const {
+  for (const MessageArgument& argument : arguments_)
+    if (argument.name == name) return &argument;
+  return nullptr;
+}
+
+Message& Message::set(MessageArgument argument) {
+  INVARIANT(!id_.empty(), "only a message with an id has arguments");
+  std::erase_if(arguments_, [&](const MessageArgument& known) { return known.name == argument.name; });
+  if (argument.type != ArgumentType::absent && template_uses(find_template(id_)->text, argument.name))
+    arguments_.push_back(std::move(argument));
+  return *this;
+}
+
+bool Message::absorb(const Message& other) {
+  if (id_ != other.id_ || arguments_.size() != other.arguments_.size()) return false;
+  MessageArgument* differing = nullptr;
+  for (MessageArgument& argument : arguments_) {
+    const MessageArgument* counterpart = other.find(argument.name);
+    if (counterpart != nullptr && alike(*counterpart, argument)) continue;
+    if (differing != nullptr || counterpart == nullptr || argument.type != ArgumentType::names) return false;
+    differing = &argument;
+  }
+  if (differing == nullptr) return true;
+  std::vector<std::string>& names = differing->names;
+  for (const std::string& name : other.find(differing->name)->names)
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  std::sort(names.begin(), names.end(), [](const std::string& a, const std::string& b) {
+    return a.size() != b.size() ? a.size() < b.size() : a < b;
+  });
+  return true;
+}
+
+std::string Message::key() const {
+  std::string key = std::string{id_} + "(";
+  for (const MessageArgument& argument : arguments_) {
+    for (const std::string& name : argument.names) key += name + ",";
+    for (const Message& part : argument.messages) key += part.key();
+  }
+  return key + ")";
+}
+
+std::string Message::text() const {
+  if (id_.empty()) return "";
+  std::string_view rest = find_template(id_)->text;
+  std::optional<std::string> text = render(rest, *this);
+  if (!text) throw InvariantViolation{"the message " + std::string{id_} + " lacks an argument"};
+  return std::move(*text);
+}
+
+std::string Message::sentence() const {
+  std::string out = text();
+  if (out.empty()) return out;
+  const bool identifier = out.substr(0, out.find(' ')).find_first_of(".=(_/0123456789") != std::string::npos;
+  if (!identifier && out[0] >= 'a' && out[0] <= 'z') out[0] = static_cast<char>(out[0] - 'a' + 'A');
+  return out.back() == '.' ? out : out + ".";
+}
+
+std::string say(std::string_view id, std::initializer_list<MessageArgument> arguments) {
+  return Message{id, arguments}.text();
+}
+
+Message clauses(std::vector<Message> parts) {
+  std::vector<Message> flat;
+  for (Message& part : parts) {
+    if (part.id() == "clauses")
+      for (const Message& inner : part.find("parts")->messages) flat.push_back(inner);
+    else if (part)
+      flat.push_back(std::move(part));
+  }
+  if (flat.size() <= 1) return flat.empty() ? Message{} : flat.front();
+  return {"clauses", {{"parts", std::move(flat)}}};
+}
+
+std::string rate_text(Rate rate) {
+  const std::int64_t value = rate.per_1000s;
+  if (value >= 100'000 || value % 1000 == 0) return grouped((value + 500) / 1000) + "/s";
+  if (value >= 1000) return std::to_string(value / 1000) + "." + std::to_string(value / 100 % 10) + "/s";
+  return std::to_string((value * 60 + 500) / 1000) + "/min";
+}
+
+std::string instant_text(Instant at) {
+  if (at - kStart >= 1h) return clock_text(at);
+  const std::int64_t tenths = (nanoseconds(at) + 50'000'000) / 100'000'000;
+  return std::to_string(tenths / 10) + (tenths % 10 == 0 ? "" : "." + std::to_string(tenths % 10)) + " s";
+}
+
+}  // namespace kafkasim::sim

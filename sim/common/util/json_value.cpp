@@ -1,0 +1,66 @@
+#include "sim/common/util/json_value.hpp"
+
+#include <nlohmann/json.hpp>
+
+namespace kafkasim::sim {
+namespace {
+
+const nlohmann::ordered_json& json_at(const std::shared_ptr<const void>& node) {
+  static const nlohmann::ordered_json kNull;
+  return node == nullptr ? kNull : *static_cast<const nlohmann::ordered_json*>(node.get());
+}
+
+}  // namespace
+
+JsonValue JsonValue::parse(std::string_view text) {
+  JsonValue value;
+  const char* const begin = text.data();
+  auto document = std::make_shared<nlohmann::ordered_json>(
+      nlohmann::ordered_json::parse(begin, begin + text.size(), nullptr, false));
+  if (!document->is_discarded()) value.node_ = std::move(document);
+  return value;
+}
+
+bool JsonValue::is_object() const { return json_at(node_).is_object(); }
+
+JsonValue JsonValue::operator[](const std::string& key) const {
+  JsonValue member;
+  const auto& json = json_at(node_);
+  if (const auto found = json.find(key); found != json.end()) member.node_ = {node_, &*found};
+  return member;
+}
+
+std::vector<std::string> JsonValue::keys() const {
+  std::vector<std::string> keys;
+  if (!is_object()) return keys;
+  const auto& json = json_at(node_);
+  for (auto member = json.begin(); member != json.end(); ++member) keys.push_back(member.key());
+  return keys;
+}
+
+std::vector<JsonValue> JsonValue::elements() const {
+  std::vector<JsonValue> elements;
+  if (const auto& json = json_at(node_); json.is_array())
+    for (const auto& element : json) elements.emplace_back().node_ = {node_, &element};
+  return elements;
+}
+
+std::string JsonValue::string() const { return json_at(node_).is_string() ? json_at(node_).get<std::string>() : ""; }
+
+std::vector<std::string> JsonValue::strings() const {
+  std::vector<std::string> strings;
+  for (const JsonValue& element : elements())
+    if (json_at(element.node_).is_string()) strings.push_back(element.string());
+  return strings;
+}
+
+std::optional<std::uint64_t> JsonValue::unsigned_integer() const {
+  if (!json_at(node_).is_number_unsigned()) return std::nullopt;
+  return json_at(node_).get<std::uint64_t>();
+}
+
+std::string JsonValue::text() const {
+  return node_ == nullptr || json_at(node_).is_string() ? string() : json_at(node_).dump();
+}
+
+}  // namespace kafkasim::sim

@@ -1,3 +1,0 @@
-kafkasim_module(disk HOT PCH base
-  DEPENDS kernel
-  SOURCES disk.cpp page_cache.cpp)

@@ -1,3 +1,0 @@
-kafkasim_module(facts
-  DEPENDS net
-  SOURCES waits.cpp)

@@ -1,4 +1,0 @@
-kafkasim_module(fault WARM PCH world
-  DEPENDS measure
-  SOURCES actions.cpp client_actions.cpp lose_data.cpp machine_actions.cpp machine_faults.cpp network_faults.cpp
-    operator.cpp restart.cpp targets.cpp timeline_runner.cpp verb_actions.cpp)

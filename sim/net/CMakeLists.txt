@@ -1,3 +1,0 @@
-kafkasim_module(net HOT PCH effects
-  DEPENDS kernel protocol
-  SOURCES network.cpp topology.cpp)

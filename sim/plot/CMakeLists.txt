@@ -1,4 +1,0 @@
-kafkasim_module(plot PCH base
-  DEPENDS report
-  SOURCES availability.cpp axis.cpp columns.cpp damage.cpp distributions.cpp glyphs.cpp gnuplot.cpp marks.cpp
-    pictures.cpp run_data.cpp sheet.cpp ways_back.cpp)

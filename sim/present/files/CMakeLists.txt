@@ -1,0 +1,6 @@
+# Writes result.json and the result directory.
+kafkasim_module(files PCH facts
+  DEPENDS result
+  USES PkgConfig::XXHASH
+  SOURCES file_list.cpp hgrm.cpp message_json.cpp released_files.cpp result_directory.cpp result_json.cpp
+    run_folders.cpp)

@@ -1,0 +1,66 @@
+#include "sim/present/files/message_json.hpp"
+
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/record/result/finding.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+void write_message_value(JsonWriter& json, const Message& message);
+
+void write_argument(JsonWriter& json, const MessageArgument& argument) {
+  using enum MessageArgument::Type;
+  if (argument.type == duration || argument.type == time)
+    return void(json.raw(seconds_text(Duration{argument.number})));
+  if (argument.type == rate) return void(json.raw(millis_text(Duration{argument.number * 1000})));
+  if (argument.type == count || argument.type == bytes) return void(json.integer(argument.number));
+  const bool several = argument.names.size() + argument.messages.size() > 1;
+  if (several) json.begin_array(true);
+  for (const std::string& text : argument.names) json.string(text);
+  for (const Message& part : argument.messages) write_message_value(json, part);
+  if (several) json.end_array();
+}
+
+void write_message_value(JsonWriter& json, const Message& message) {
+  json.begin_object(true);
+  json.key("id").string(message.id());
+  json.key("args").begin_object(true);
+  for (const MessageArgument& argument : message.arguments()) write_argument(json.key(argument.name), argument);
+  json.end_object();
+  json.end_object();
+}
+
+}  // namespace
+
+void write_message(JsonWriter& json, std::string_view key, const Message& message) {
+  json.key(key);
+  if (message)
+    write_message_value(json, message);
+  else
+    json.null();
+}
+
+void write_finding(JsonWriter& json, const Finding& finding) {
+  json.begin_object(true);
+  json.key("harm").string(name(finding.harm));
+  json.key("cause").string(id_of(finding.why.cause));
+  json.key("of").string(finding.of);
+  json.key("partitions").begin_array(true);
+  for (const std::string& partition : finding.partition_names) json.string(partition);
+  json.end_array();
+  json.key("from").raw(seconds_text(finding.from - kStart));
+  json.key("to").raw(seconds_text(finding.to - kStart));
+  json.key("amount").raw(is_time(finding.harm) ? seconds_text(Duration{finding.amount})
+                                               : std::to_string(finding.amount));
+  json.key("text").string(finding.symptom.text());
+  json.key("why").string(finding.why.reason().text());
+  write_message(json, "message", finding.symptom);
+  write_message(json, "reason", finding.why.reason());
+  json.key("evidence").begin_array(true);
+  for (const std::uint64_t event : finding.why.evidence) json.raw(std::to_string(event));
+  json.end_array();
+  json.end_object();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,19 @@
+# Writes the HTML report. app/ has the scripts and styles that the program embeds.
+kafkasim_module(page PCH base
+  DEPENDS text
+  SOURCES page_file.cpp)
+
+if(EMSCRIPTEN)  # the playground is the HTML report already
+  return()
+endif()
+
+file(GLOB_RECURSE page_files CONFIGURE_DEPENDS app/*.js app/*.css app/*.html app/d3.license)
+set(embed ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake)
+if(D3_JS)
+  list(APPEND page_files ${D3_JS})
+endif()
+set(assets ${CMAKE_CURRENT_BINARY_DIR}/page_assets.cpp)
+add_custom_command(OUTPUT ${assets} DEPENDS ${page_files} ${embed} VERBATIM
+                   COMMAND ${CMAKE_COMMAND} -D OUT=${assets} -D D3=${D3_JS} -P ${embed})
+target_sources(kafkasim_page PRIVATE ${assets})
+set_source_files_properties(${assets} PROPERTIES SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -Wno-overlength-strings)

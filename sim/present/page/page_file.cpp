@@ -1,0 +1,128 @@
+#include "sim/present/page/page_file.hpp"
+#include "sim/common/util/output_error.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/present/page/assets.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::string_view kGenerator = "<meta name=\"generator\" content=\"kafkasim\">";
+
+std::string escaped(std::string_view text) {
+  std::string html;
+  for (const char c : text) {
+    if (c == '<')
+      html += "&lt;";
+    else if (c == '&')
+      html += "&amp;";
+    else
+      html += c;
+  }
+  return html;
+}
+
+// Inside a script element no text can end it.
+std::string inside_script(std::string_view json) {
+  std::string text;
+  text.reserve(json.size());
+  for (const char c : json) {
+    if (c == '<')
+      text += "\\u003c";
+    else
+      text += c;
+  }
+  return text;
+}
+
+void write_files(JsonWriter& json, const std::vector<PageSource>& files) {
+  json.begin_array();
+  for (const PageSource& file : files) {
+    json.begin_object();
+    json.key("file").string(file.file);
+    json.key("text").string(file.text);
+    json.end_object();
+  }
+  json.end_array();
+}
+
+std::string engine_element(const PageContents& contents) {
+  if (!contents.engine) return "";
+  return "<script type=\"application/json\" id=\"engine\">" + inside_script(contents.engine->module) + "</script>";
+}
+
+}  // namespace
+
+std::string page_document(const PageContents& contents) {
+  JsonWriter json{JsonWriter::Style::one_line};
+  json.begin_object();
+  json.key("format").integer(1);
+  json.key("command").string(contents.command);
+  write_files(json.key("sources"), contents.sources);
+  if (contents.engine) {
+    json.key("live").begin_object();
+    json.key("sets").begin_array();
+    for (const std::string& set : contents.engine->sets) json.string(set);
+    json.end_array();
+    write_files(json.key("data"), contents.engine->data);
+    json.end_object();
+  }
+  json.key("runs").begin_array();
+  for (std::size_t i = 0; i < std::min(contents.runs.size(), kMostPageRuns); ++i) {
+    json.begin_object();
+    json.key("label").string(contents.runs[i].label);
+    std::string_view data = contents.runs[i].data;
+    while (data.ends_with('\n')) data.remove_suffix(1);
+    json.key("run").raw(data);
+    if (!contents.runs[i].cures.empty()) json.key("cures").raw(contents.runs[i].cures);
+    json.end_object();
+  }
+  json.end_array();
+  json.end_object();
+  return json.take();
+}
+
+void require_d3() {
+  if (page::kAssets.d3.empty())
+    throw OutputError{
+        "the HTML report needs d3 version 5, which was missing when kafkasim was built; install it (Debian: node-d3; "
+        "elsewhere: npm install -g d3@5) and build again"};
+}
+
+std::string page_html(const PageContents& contents, const std::string& title) {
+  require_d3();
+  const page::Assets& assets = page::kAssets;
+  std::string html;
+  // In one pass: what a user wrote may look like a mark.
+  std::string_view rest = assets.page;
+  while (true) {
+    const std::size_t mark = rest.find("{{");
+    html += rest.substr(0, mark);
+    if (mark == std::string_view::npos) break;
+    const std::size_t end = rest.find("}}", mark);
+    INVARIANT(end != std::string_view::npos, "a mark of the page ends");
+    const std::string_view name = rest.substr(mark + 2, end - mark - 2);
+    if (name == "TITLE")
+      html += escaped(printable_line(title));
+    else if (name == "STYLE")
+      html += assets.style;
+    else if (name == "LIBRARY")
+      html += assets.d3;
+    else if (name == "PROGRAM")
+      html += assets.program;
+    else if (name == "ENGINE")
+      html += engine_element(contents);
+    else
+      html += inside_script(page_document(contents));
+    rest.remove_prefix(end + 2);
+  }
+  return html;
+}
+
+bool is_page(std::string_view html) { return html.substr(0, 400).find(kGenerator) != std::string_view::npos; }
+
+}  // namespace kafkasim::sim

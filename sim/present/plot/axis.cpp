@@ -1,0 +1,149 @@
+#include "sim/present/plot/axis.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <cstdio>
+
+#include "sim/common/text/number_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr double kMostTicks = 10;
+
+// 1, 2 or 5 times a power of ten, not below `least`.
+double round_step(double least) {
+  const double unit = std::pow(10.0, std::floor(std::log10(least)));
+  for (const double factor : {1.0, 2.0, 5.0})
+    if (unit * factor >= least * 0.999999) return unit * factor;
+  return unit * 10;
+}
+
+// Steps of a clock above a second.
+double time_step(double least) {
+  if (least <= 1) return round_step(least);
+  for (const double step : {2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400, 21600, 43200, 86400})
+    if (step >= least) return step;
+  return round_step(least / 86400) * 86400;
+}
+
+template <class Label>
+std::vector<Tick> every(double step, double high, Label label) {
+  std::vector<Tick> ticks;
+  for (int i = 0; i * step <= high * 1.000001; ++i) ticks.push_back({i * step, label(i * step)});
+  return ticks;
+}
+
+std::vector<Tick> time_ticks(double high) {
+  const double step = time_step(high / kMostTicks);
+  return every(step, high, [step, high](double at) {
+    if (step >= 1 || high < 1 || at == 0) return time_label(at, step);
+    char text[32];  // parts of a second beside whole ones
+    std::snprintf(text, sizeof text, "%.*f s", step < 0.1 ? 2 : 1, at);
+    return std::string{text};
+  });
+}
+
+// Advance widths of ' ' to '~' in hundredths of an em.
+constexpr std::array<std::uint8_t, 95> kWidths = {
+    32, 40, 46, 84, 64, 95, 78, 27, 39,  39, 50, 84, 32, 36, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64,
+    64, 64, 34, 34, 84, 84, 84, 53, 100, 68, 69, 70, 77, 63, 58, 77, 75, 29, 29, 66, 56, 86, 75, 79,
+    60, 79, 69, 63, 61, 73, 68, 99, 69,  61, 69, 39, 34, 39, 84, 50, 50, 61, 63, 55, 63, 62, 35, 63,
+    63, 28, 28, 58, 28, 97, 63, 61, 63,  63, 41, 52, 39, 63, 59, 82, 59, 59, 52, 64, 34, 64, 84};
+
+// Of the character whose UTF-8 begins with this byte; 0 for the bytes behind it.
+double byte_width(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  if (byte < 0x20 || byte == 0x7f) return 0.6;
+  if (byte < 0x80) return kWidths[byte - 0x20] / 100.0;
+  if (byte < 0xc0) return 0;
+  return byte < 0xe0 ? 0.65 : 1;  // Latin, Greek, Cyrillic, Hebrew, Arabic; then ideographs
+}
+
+}  // namespace
+
+std::string time_label(double seconds, double step) {
+  struct Unit {
+    double seconds;
+    const char* name;
+  };
+  constexpr std::array units = {Unit{86400, "d"}, Unit{3600, "h"},  Unit{60, "min"},
+                                Unit{1, "s"},     Unit{1e-3, "ms"}, Unit{1e-6, "us"}};
+  if (seconds == 0) return "0";
+  const auto fits = [&](const Unit& unit) {
+    const double count = step / unit.seconds;
+    return count >= 0.999999 && std::abs(count - std::round(count)) < 1e-6 * count;
+  };
+  const auto unit = std::find_if(units.begin(), units.end() - 1, fits);
+  return grouped(std::llround(seconds / unit->seconds)) + " " + unit->name;
+}
+
+Axis time_axis(double last) {
+  Axis axis{0, last, false, {}};
+  axis.ticks = time_ticks(last);
+  return axis;
+}
+
+Axis duration_axis(double high) {
+  Axis axis{0, std::max(high, 1e-6) * 1.12, false, {}};
+  axis.ticks = time_ticks(axis.high);
+  return axis;
+}
+
+Axis count_axis(double high) {
+  Axis axis{0, std::max(high, 1.0) * 1.05, false, {}};
+  const double step = std::max(1.0, round_step(axis.high / 6));
+  axis.ticks = every(step, axis.high, [](double at) { return grouped(std::llround(at)); });
+  return axis;
+}
+
+Axis latency_axis(double low, double high) {
+  // The nearest 1, 2 or 5 times a power of ten on either side.
+  const auto below = [](double value) {
+    const double unit = std::pow(10.0, std::floor(std::log10(value)));
+    return unit * (value >= unit * 5 ? 5 : value >= unit * 2 ? 2 : 1);
+  };
+  Axis axis{below(low), round_step(high * 1.05), true, {}};
+  if (axis.high < axis.low * 9.99) axis.high = axis.low * 10;
+  const bool fine = axis.high / axis.low < 2000;
+  for (double unit = std::pow(10.0, std::floor(std::log10(axis.low * 1.000001))); unit <= axis.high * 1.000001;
+       unit *= 10)
+    for (const double factor : {1.0, 2.0, 5.0})
+      if (const double at = unit * factor;
+          (fine || factor == 1.0) && at >= axis.low * 0.999999 && at <= axis.high * 1.000001)
+        axis.ticks.push_back({at, time_label(at, std::min(at, 1.0))});
+  return axis;
+}
+
+double text_width(std::string_view text) {
+  double width = 0;
+  for (const char c : text) width += byte_width(c);
+  return width;
+}
+
+std::string shortened(std::string_view name, double ems) {
+  if (text_width(name) <= ems) return std::string{name};
+  const double half = (ems - text_width("...")) / 2;
+  std::size_t head = 0, tail = name.size();
+  for (double width = byte_width(name[0]); width <= half && head + 1 < name.size(); width += byte_width(name[head]))
+    ++head;
+  for (double width = byte_width(name[tail - 1]); width <= half && tail > head + 1; width += byte_width(name[tail - 1]))
+    --tail;
+  while (tail < name.size() && (static_cast<unsigned char>(name[tail]) & 0xc0) == 0x80) ++tail;
+  return std::string{name.substr(0, head)} + "..." + std::string{name.substr(tail)};
+}
+
+std::string fitted(std::string_view text, double ems) {
+  if (text_width(text) <= ems) return std::string{text};
+  double width = text_width("...");
+  std::size_t end = 0;
+  while (end < text.size() && width + byte_width(text[end]) <= ems) width += byte_width(text[end++]);
+  while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
+  std::string cut{text.substr(0, end)};
+  while (!cut.empty() && cut.back() == ' ') cut.pop_back();
+  return cut + "...";
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,87 @@
+#include "sim/present/plot/glyphs.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdio>
+#include <memory>
+
+#include "sim/common/util/utf8.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Fonts of colours or dots hold pictures, which gnuplot does not scale.
+constexpr const char* kAskFonts = "fc-list ':scalable=true:color=false' --format '%{charset}\\n' 2>/dev/null";
+constexpr std::string_view kUsual = "20-7e a0-17f 384-38a 38c 38e-3a1 3a3-3ce 400-45f 2010-2015 2018-2022 2026 20ac";
+constexpr std::string_view kBox = "\xe2\x96\xaf";  // U+25AF
+
+struct ClosePipe {
+  void operator()(std::FILE* pipe) const { pclose(pipe); }
+};
+
+// One of a list: "20-7e", "a0". Without hexadecimal digits it is nothing.
+bool read_range(std::string_view text, Glyphs::Range& range) {
+  std::uint32_t first = 0, last = 0;
+  const char* const end = text.data() + text.size();
+  const auto low = std::from_chars(text.data(), end, first, 16);
+  if (low.ec != std::errc{}) return false;
+  last = first;
+  if (low.ptr != end && *low.ptr == '-' && std::from_chars(low.ptr + 1, end, last, 16).ec != std::errc{}) return false;
+  range = {first, last};
+  return true;
+}
+
+}  // namespace
+
+Glyphs Glyphs::installed() {
+  std::string lists;
+  if (const std::unique_ptr<std::FILE, ClosePipe> pipe{popen(kAskFonts, "r")}) {
+    char buffer[1 << 14];
+    while (const std::size_t got = std::fread(buffer, 1, sizeof buffer, pipe.get())) lists.append(buffer, got);
+  }
+  Glyphs found = listed(lists);
+  return found.ranges_.empty() ? listed(kUsual) : found;
+}
+
+Glyphs Glyphs::listed(std::string_view lists) {
+  std::vector<Range> all;
+  while (!lists.empty()) {
+    const std::size_t end = std::min(lists.find_first_of(" \n"), lists.size());
+    if (Range range; read_range(lists.substr(0, end), range)) all.push_back(range);
+    lists.remove_prefix(std::min(end + 1, lists.size()));
+  }
+  std::sort(all.begin(), all.end());
+  Glyphs glyphs;
+  for (const Range& range : all) {
+    if (!glyphs.ranges_.empty() && range.first <= glyphs.ranges_.back().second + 1)
+      glyphs.ranges_.back().second = std::max(glyphs.ranges_.back().second, range.second);
+    else
+      glyphs.ranges_.push_back(range);
+  }
+  return glyphs;
+}
+
+bool Glyphs::has(char32_t character) const {
+  const auto after = std::upper_bound(ranges_.begin(), ranges_.end(), character,
+                                      [](char32_t wanted, const Range& range) { return wanted < range.first; });
+  return after != ranges_.begin() && character <= std::prev(after)->second;
+}
+
+std::string Glyphs::drawable(std::string_view text) const {
+  std::string drawn;
+  drawn.reserve(text.size());
+  while (!text.empty()) {
+    const Utf8Character next = first_character(text);
+    const std::size_t bytes = std::max<std::size_t>(next.bytes, 1);
+    // Those from U+FE00 on only choose between forms of the character before.
+    const bool selects = next.code >= 0xFE00 && next.code <= 0xFE0F;
+    if (next.bytes > 0 && (next.code < 0x80 || has(next.code)))
+      drawn += text.substr(0, bytes);
+    else if (!selects)
+      drawn += kBox;
+    text.remove_prefix(bytes);
+  }
+  return drawn;
+}
+
+}  // namespace kafkasim::sim

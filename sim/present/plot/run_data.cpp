@@ -1,0 +1,91 @@
+#include "sim/present/plot/run_data.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <sstream>
+
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/json_value.hpp"
+#include "sim/common/util/output_error.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+Csv read_csv(const fs::path& file) {
+  std::error_code error;
+  return fs::is_regular_file(file, error) ? parse_csv(read_file(file)) : Csv{};
+}
+
+// "checkout-1" is the file of checkout/1, and "checkout+1" where a producer has the first name.
+std::string producer_of(const std::string& word, const Csv& throughput) {
+  std::string plain = word;
+  std::replace(plain.begin(), plain.end(), '+', '-');
+  for (const std::string& column : throughput.names) {
+    std::string name = column.substr(0, column.find(' '));
+    if (name == word) return name;
+    std::string file = name;
+    std::replace(file.begin(), file.end(), '/', '-');
+    if (file == plain) return name;
+  }
+  return word;
+}
+
+std::vector<LatencyCurve::Point> read_points(const fs::path& file) {
+  std::vector<LatencyCurve::Point> points;
+  std::istringstream lines{read_file(file)};
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream fields{line};
+    double millis = 0, percentile = 0;
+    if (fields >> millis >> percentile && percentile < 1) points.push_back({1 / (1 - percentile), millis / 1000});
+  }
+  return points;
+}
+
+std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& throughput) {
+  std::vector<LatencyCurve> all;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator{folder, none}) {
+    const std::string name = entry.path().stem().string();
+    const std::size_t dot = name.find('.');
+    if (entry.path().extension() != ".hgrm" || dot == std::string::npos) continue;
+    const bool end_to_end = name.starts_with("end_to_end");
+    const std::string who = name.substr(dot + 1);
+    LatencyCurve one{end_to_end ? who : producer_of(who, throughput), end_to_end, read_points(entry.path())};
+    if (!one.points.empty()) all.push_back(std::move(one));
+  }
+  std::sort(all.begin(), all.end(), [](const LatencyCurve& a, const LatencyCurve& b) {
+    return std::pair{a.end_to_end, a.who} < std::pair{b.end_to_end, b.who};
+  });
+  return all;
+}
+
+}  // namespace
+
+RunData read_run(const fs::path& directory, const std::string& folder) {
+  const fs::path from = folder.empty() ? directory : directory / folder;
+  RunData run;
+  run.folder = folder;
+  const JsonValue document = read_json(from / "result.json");
+  run.told = static_cast<bool>(document["scenario"]);
+  run.scenario = document["scenario"].string();
+  run.variant = document["variant"].string();
+  run.version = document["version"].string();
+  run.lag = read_csv(from / "series" / "lag.csv");
+  run.throughput = read_csv(from / "series" / "throughput.csv");
+  run.latency = read_csv(from / "series" / "latency.csv");
+  run.availability = read_csv(from / "series" / "availability.csv");
+  run.split = read_csv(from / "latency" / "split.csv");
+  run.pauses = read_csv(from / "latency" / "pauses.csv");
+  for (const Csv* series : {&run.lag, &run.throughput, &run.latency, &run.availability})
+    if (!series->rows.empty())
+      if (const double last = series->number(series->rows.size() - 1, 0); !std::isnan(last))
+        run.last = std::max(run.last, last);
+  if (run.last <= 0) throw OutputError{(from / "series").string() + ": contains no time series to plot"};
+  run.marks = read_marks(read_csv(from / "series" / "faults.csv"), run.last);
+  run.distributions = read_distributions(from / "latency", run.throughput);
+  return run;
+}
+
+}  // namespace kafkasim::sim

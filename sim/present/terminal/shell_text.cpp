@@ -1,0 +1,48 @@
+#include "sim/present/terminal/shell_text.hpp"
+
+#include <algorithm>
+
+#include "sim/common/text/number_text.hpp"
+#include "sim/common/util/utf8.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// A word that holds what a terminal would obey, in the form that shells have for it: $'a\x1bb'.
+std::string escaped_word(std::string_view word) {
+  constexpr std::string_view kHexDigits = "0123456789abcdef";
+  std::string text = "$'";
+  while (!word.empty()) {
+    const std::string_view piece = word.substr(0, std::max<std::size_t>(first_character(word).bytes, 1));
+    if (printable_line(piece) == piece)
+      text.append(piece == "'" || piece == "\\" ? "\\" : "").append(piece);
+    else
+      for (const unsigned char byte : piece) text += {'\\', 'x', kHexDigits[byte / 16], kHexDigits[byte % 16]};
+    word.remove_prefix(piece.size());
+  }
+  return text + "'";
+}
+
+}  // namespace
+
+std::string shell_word(const std::string& word) {
+  if (printable_line(word) != word) return escaped_word(word);
+  if (!word.empty() && word.find_first_of(" '\"$*?[]{}()<>|&;\\") == std::string::npos) return word;
+  std::string text = "'";
+  for (const char c : word) text += c == '\'' ? std::string{"'\\''"} : std::string{c};
+  return text + "'";
+}
+
+std::string set_words(const std::vector<std::string>& sets) {
+  std::string text;
+  for (const std::string& set : sets)
+    if (!names_unmodelled(set.substr(0, set.find('=')))) text += " --set " + shell_word(shown_set(set));
+  return text;
+}
+
+std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
+  return "kafkasim run " + shell_word(file) + " --seed " + std::to_string(seed) + set_words(sets);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,125 @@
+// The final partition assignment of the groups for which it matters.
+#include <algorithm>
+
+#include "sim/common/text/message.hpp"
+#include "sim/common/text/number_text.hpp"
+#include "sim/present/terminal/style.hpp"
+#include "sim/present/terminal/verdict_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMostMembers = 12;
+constexpr std::size_t kWidest = 34;
+
+// "orders-0, 1, 2 and invoices-4": the topic's name once.
+std::string owned_text(const std::vector<std::string>& partitions) {
+  if (partitions.empty()) return say("summary.assignment.idle");
+  std::string text, topic;
+  for (const std::string& one : partitions) {
+    const std::size_t dash = one.rfind('-');
+    const bool same = one.substr(0, dash) == topic;
+    text += (text.empty() ? "" : ", ") + (same ? one.substr(dash + 1) : one);
+    topic = one.substr(0, dash);
+  }
+  return text;
+}
+
+// What a member owns, whatever it believes.
+std::string cell_text(const GroupFigures& group, const std::string& member, const std::vector<std::string>& believed) {
+  std::vector<std::string> owned, lost;
+  for (const std::string& partition : believed) {
+    const auto owner = group.owners.find(partition);
+    (owner == group.owners.end() || owner->second == member ? owned : lost).push_back(partition);
+  }
+  if (lost.empty()) return owned_text(owned);
+  return say("summary.assignment.stale", {{"owned", owned_text(owned)}, {"lost", owned_text(lost)}});
+}
+
+const GroupFigures* group_in(const Result& result, const std::string& name) {
+  for (const auto& [group, figures] : result.groups)
+    if (group == name) return &figures;
+  return nullptr;
+}
+
+// Partitions changed hands or are shared in another way by each variant, somebody has none, or an expectation asks for
+// owners.
+bool is_subject(const std::vector<Result>& variants, const std::string& group) {
+  const GroupFigures* first = nullptr;
+  std::size_t members = 0;
+  bool subject = false;
+  for (const Result& result : variants) {
+    const GroupFigures* of = group_in(result, group);
+    if (of == nullptr) continue;
+    members = std::max(members, of->assignment.size());
+    subject = subject || of->rebalances.size() > 1 || (first != nullptr && first->assignment != of->assignment);
+    first = of;
+    for (const auto& [member, owned] : of->assignment) subject = subject || owned.empty();
+    for (const ExpectationResult& one : result.expectations)
+      for (const char* name : {"assignment(", "owner(", "members(", "moved("})
+        subject = subject || one.text.find(name + group) != std::string::npos;
+  }
+  return subject && members > 1;
+}
+
+std::vector<std::string> members_in(const std::vector<Result>& variants, const std::string& group) {
+  std::vector<std::string> all;
+  for (const Result& result : variants)
+    if (const GroupFigures* of = group_in(result, group))
+      for (const auto& [member, owned] : of->assignment)
+        if (std::find(all.begin(), all.end(), member) == all.end()) all.push_back(member);
+  return all;
+}
+
+}  // namespace
+
+std::string owners_text(const std::vector<Result>& variants, const TextOptions& options) {
+  const Style style{options.coloured};
+  std::vector<std::string> groups;
+  for (const Result& result : variants)
+    for (const auto& [name, figures] : result.groups)
+      if (std::find(groups.begin(), groups.end(), name) == groups.end() && is_subject(variants, name))
+        groups.push_back(name);
+  std::vector<std::vector<std::string>> rows;  // member, what it owns in each variant
+  for (const std::string& group : groups) {
+    const std::vector<std::string> members = members_in(variants, group);
+    if (members.size() > kMostMembers && !options.all_figures) continue;
+    for (const std::string& member : members) {
+      rows.push_back({member});
+      for (const Result& result : variants) {
+        const GroupFigures* of = group_in(result, group);
+        std::string cell = "-";
+        for (const auto& [name, owned] : of == nullptr ? Named<std::vector<std::string>>{} : of->assignment)
+          if (name == member) cell = cell_text(*of, name, owned);
+        rows.back().push_back(std::move(cell));
+      }
+    }
+  }
+  if (rows.empty()) return "";
+  // Equal in all variants: one column is enough.
+  const bool equal = std::all_of(rows.begin(), rows.end(), [](const std::vector<std::string>& row) {
+    return std::all_of(row.begin() + 2, row.end(), [&](const std::string& cell) { return cell == row[1]; });
+  });
+  const std::size_t columns = equal ? 2 : variants.size() + 1;
+  std::vector<std::string> head{say("summary.assignment.heading")};
+  for (std::size_t i = 1; i < columns; ++i) head.push_back(equal ? "" : variants[i - 1].variant);
+  std::vector<std::size_t> widths(columns, 0);
+  for (std::size_t i = 0; i < columns; ++i) {
+    for (const auto& row : rows) widths[i] = std::max(widths[i], width(row[i]));
+    widths[i] = std::min(std::max(widths[i], width(head[i])), equal ? options.columns - width(head[0]) - 5 : kWidest);
+  }
+  const auto line = [&](const std::vector<std::string>& cells) {
+    std::string text = " ";
+    for (std::size_t i = 0; i < columns; ++i) {
+      const std::string cell = pad_right(cut_short(cells[i], widths[i]), i + 1 < columns ? widths[i] + 2 : 0);
+      if (width(text) + 1 + width(cell) > options.columns) break;
+      text += " " + cell;
+    }
+    return text.substr(0, text.find_last_not_of(' ') + 1);
+  };
+  std::string text = style(Colour::bold, line(head)) + "\n";
+  for (const auto& row : rows) text += line(row) + "\n";
+  return text;
+}
+
+}  // namespace kafkasim::sim

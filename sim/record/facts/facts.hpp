@@ -1,0 +1,414 @@
+// What happened in a run, with the reasons that its components reported. The analysis reads nothing else, besides the
+// history and the verdict. Every list is in the order of time. Facts hold no sentences.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/protocol/decision.hpp"
+#include "core/protocol/notes.hpp"
+#include "sim/record/facts/impairment.hpp"
+#include "sim/record/facts/waits.hpp"
+
+namespace kafkasim::sim {
+
+/// A host of the run.
+struct HostFact {
+  enum class Kind : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker };
+  Kind kind = Kind::broker;
+  std::string name;        // "broker 1", "checkout", "billing/2"
+  BrokerId broker{};       // of a broker
+  std::int32_t spec = -1;  // in Scenario::producers, or for a consumer its group in Scenario::consumers
+  HostIndex process = 0;   // the host whose process runs it: a consumer for the producer inside it, else itself
+  std::optional<HostIndex> instance{};  // of a pipeline's consumer: its producer, which has the instance's name
+};
+
+/// A decision, or a series of equal ones (same host, decision, partition and subject) less than 10 s apart. Only
+/// decisions about batches, segment rolls, compaction and rejected clients form series.
+struct DecisionFact {
+  Stamp stamp{};
+  HostIndex host = 0;  // the component that decided
+  Decided decided{};   // the first of a series
+  /// The member, producer, follower or broker that it is about.
+  std::optional<HostIndex> subject{};
+  std::optional<HostIndex> other{};  // Decided::other, or the client behind producer_replaced
+  /// For an expired session, a lagging follower and the like: what kept `subject` from `host` during the time that
+  /// the limit covers. Empty if nothing did.
+  ImpairmentId impairment{};
+  /// For a member that is removed or misses its poll interval: what its application was doing (processing,
+  /// retrying_record, between_polls, listener, committing) and since when. Empty if it was in poll() or did not run.
+  std::optional<Wait> activity{};
+  Instant activity_since{};
+  std::int64_t count = 1;
+  Instant last{};
+};
+
+/// An index into Facts::decisions.
+using DecisionId = std::optional<std::size_t>;
+
+// --- The timeline and processes --------------------------------------------------------------------------------------
+
+/// The first time that a timeline entry took effect, or the time that it ended.
+struct ActionFact {
+  Stamp stamp{};
+  std::size_t entry = 0;
+  bool ended = false;
+  bool reacts = false;  // a condition that this event made true triggered it
+};
+
+/// What a poll() of the timeline returned.
+struct PollFact {
+  struct Range {
+    TopicPartition partition{};
+    std::int64_t first = 0, end = 0;
+  };
+  std::int64_t records = 0;
+  std::vector<std::string> values{};  // all of them if there are at most 6, else none
+  std::vector<Range> ranges{};
+};
+
+/// A process began to run, also the first one of a host if it does not run from time 0.
+struct StartFact {
+  Stamp stamp{};
+  HostIndex host = 0;
+  Duration log_recovery{};  // of a broker after an unclean shutdown
+};
+
+/// The controller rejected a broker's registration because its previous session had not expired. Only the first
+/// rejection of a process is kept.
+struct RegistrationFact {
+  Stamp stamp{};
+  HostIndex broker = 0;
+  Duration session_timeout{};
+};
+
+// --- Partitions ------------------------------------------------------------------------------------------------------
+
+/// The controller fenced or unfenced a broker.
+struct FencingFact {
+  Stamp stamp{};
+  HostIndex broker = 0;
+  bool fenced = false;
+  DecisionId decision{};
+};
+
+struct PartitionFact {
+  Stamp stamp{};
+  PartitionChanged change{};  // `before` has no replicas if it creates the partition
+  /// The controller's decision. For an ISR shrink that the leader asked for, the leader's follower_lagged decisions.
+  std::vector<std::size_t> decisions{};
+};
+
+/// A broker began to act as leader. The leaders at time 0 have a term too.
+struct LeaderTerm {
+  Stamp stamp{};
+  HostIndex broker = 0;
+  LeaderEpoch epoch{};
+  Offset log_end{};  // of its log then
+};
+
+/// A replica lost the offsets [from, to).
+struct LogLoss {
+  enum class Kind : std::uint8_t { truncated, power_lost, data_lost, replica_deleted } kind = Kind::truncated;
+  Stamp stamp{};
+  HostIndex broker = 0;
+  Offset from{}, to{};
+  LeaderEpoch last_epoch{};   // of the last lost batch
+  BrokerId leader{};          // truncated: the leader that it follows
+  ImpairmentId impairment{};  // power_lost, data_lost
+};
+
+/// A leader moved its log start offset, or a new leader had already deleted more than the last one.
+struct DeletionFact {
+  Stamp stamp{};
+  HostIndex broker = 0;
+  Offset from{}, to{};
+  DecisionId decision{};         // deleted_by_age, deleted_by_size or deleted_by_request
+  Duration stored_for{};         // the simulated time since the newest deleted record was appended; negative if unknown
+  DecisionId roll{};             // the roll that closed the newest deleted segment, if time decided it
+  Duration oldest_stored_for{};  // the same as stored_for, of the oldest deleted record
+  ImpairmentId clock{};          // a wrong clock of this broker, or of the producer of the newest deleted record
+  std::map<HostIndex, std::int64_t> records{};    // by producer, as the metric `removed` counts them
+  std::map<std::int32_t, std::int64_t> unread{};  // by group that has a position: deleted records at or above it
+};
+
+/// What compaction removed from the leader's log, over the whole run.
+struct CompactionFact {
+  Stamp stamp{};
+  Instant last{};
+  std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;
+  std::map<HostIndex, std::int64_t> records{};    // by producer
+  std::map<std::int32_t, std::int64_t> unread{};  // by group that has a position
+};
+
+/// Records that are still in the leader's log at the end, although the cleanup policy applies to them: they are older
+/// than retention.ms, or their key has a later record.
+struct UncleanedFact {
+  enum class Reason : std::uint8_t {
+    active_segment,      // limit: the age at which it rolls
+    newer_in_segment,    // limit: retention.ms. A newer record keeps the segment.
+    check_interval,      // limit: log.retention.check.interval.ms or log.cleaner.backoff.ms
+    dirty_ratio,         // limit: min.cleanable.dirty.ratio in thousandths
+    min_compaction_lag,  // limit
+    open_transaction,
+    high_watermark,    // their segment is not completely replicated
+    cleaner_disabled,  // log.cleaner.enable is false
+  } reason = Reason::active_segment;
+  bool compaction = false;              // else retention
+  std::int64_t records = 0, limit = 0;  // `reason` is the one that keeps the most records
+  std::int64_t total = 0;               // for all reasons
+  bool estimated = false;  // the run no longer holds all of these batches, so their timestamps are interpolated
+};
+
+struct PartitionFacts {
+  std::vector<PartitionFact> changes;
+  std::vector<LeaderTerm> terms;
+  std::vector<LogLoss> losses;
+  std::vector<DeletionFact> deletions;
+  std::optional<CompactionFact> compaction;
+  std::optional<UncleanedFact> uncleaned;
+};
+
+// --- Producers -------------------------------------------------------------------------------------------------------
+
+/// Consecutive acknowledgements for one partition that agree in all fields except the times.
+struct AckSpan {
+  Stamp first{};
+  Instant last{};
+  HostIndex broker = 0;  // that the acknowledged attempt was sent to
+  std::int32_t acks = -1;
+  LeaderEpoch epoch{};       // in which `broker` appended; unknown with acks=0
+  std::int32_t isr = 0;      // the size of the ISR that `broker` knew at the acknowledgement
+  std::int32_t min_isr = 0;  // its effective minimum
+  bool stale = false;        // the controller had already chosen another leader, or none
+};
+
+/// The life of a batch, kept only if it was unusual: sent twice, failed, never appended, or never answered. With acks=0
+/// every batch that was not appended is kept, and so is every batch that a LogLoss removed from the broker that
+/// appended it.
+struct BatchTrail {
+  struct Attempt {
+    Stamp sent{};
+    HostIndex broker = 0;
+    ErrorCode error = ErrorCode::NONE;  // the outcome that the producer saw or made
+    DecisionId rejection{};             // the broker's reason for it
+    /// For a timeout or a lost connection, and with acks=0 for a batch that was not appended: the fault between the
+    /// producer and the broker, or of the broker.
+    ImpairmentId impairment{};
+  };
+  struct Append {
+    Stamp stamp{};
+    HostIndex broker = 0;
+    Offset offset{};
+    LeaderEpoch epoch{};
+  };
+  std::vector<Attempt> attempts;  // the first 4 and the last one
+  std::vector<Append> appends;
+  Stamp done{};  // acknowledged or failed
+};
+
+/// Records or calls of one client that failed in the same way, less than 10 s apart (send(): 2 min).
+struct FailureFact {
+  enum class Source : std::uint8_t {
+    batch,    // the futures of records failed; `count` records
+    send,     // send() threw; `count` records
+    buffer,   // the process ended with records that had no answer; `count` records, `impairment`
+    retried,  // a broker rejected batches with `answer`, and the producer retries or splits them; `count` batches
+    call,     // another call of a producer or consumer threw; `count` calls
+    commit,   // the coordinator answered OffsetCommit with `answer`; `count` requests
+  } source = Source::batch;
+  Stamp stamp{};
+  Instant last{};
+  HostIndex host = 0;
+  ErrorCode error = ErrorCode::NONE;  // that became the exception, if it has a code
+  std::string exception{};
+  ErrorCode answer = ErrorCode::NONE;  // the last error that a broker returned for these records or this call
+  std::optional<BlockingCall> call{};  // of a producer
+  std::vector<TopicPartition> partitions{};
+  std::int64_t count = 0;
+  Instant since{};  // the first record was passed to send(), or the first call began
+  /// The client's own decision: batch_expired, retries_exhausted, request_too_large and so on.
+  DecisionId decision{};
+  /// The server's reason for `answer`: not_enough_replicas, batch_too_large, transaction_timeout_too_large,
+  /// transactional_id_expired, transaction_timed_out, or the decision that removed, replaced or rejected the member.
+  DecisionId rejection{};
+  ImpairmentId impairment{};
+  bool fatal = false;  // the application stopped because of it
+};
+
+/// A producer lost its epoch.
+struct ProducerFencing {
+  enum class By : std::uint8_t { successor, timeout, admin } by = By::successor;
+  Stamp stamp{};
+  HostIndex successor = 0;
+};
+
+/// Retried batches that a leader recognized by their sequence numbers and did not append again.
+struct DeduplicationFact {
+  Stamp stamp{};
+  Instant last{};
+  std::int64_t records = 0;
+};
+
+/// Transactions of one producer that were aborted for the same reason, over the whole run.
+struct AbortFact {
+  enum class By : std::uint8_t { producer, successor, timeout, admin_fence, admin_marker } by = By::producer;
+  Stamp stamp{};
+  Instant last{};
+  HostIndex successor = 0;
+  std::int64_t transactions = 0, records = 0;
+  TopicPartition partition{};  // admin_marker
+  Duration timeout{};
+};
+
+/// The producer learned that a topic has more partitions.
+struct GrowthLearned {
+  Stamp stamp{};
+  TopicId topic{};
+  std::int32_t partitions = 0;
+};
+
+struct ProducerFacts {
+  std::map<TopicPartition, std::vector<AckSpan>> acks;
+  std::map<PayloadId, BatchTrail> trails;
+  std::vector<ProducerFencing> fencings;
+  std::vector<AbortFact> aborts;
+  std::optional<DeduplicationFact> deduplicated;
+  std::vector<GrowthLearned> growths;
+};
+
+/// A client lost a connection to a broker. Further losses to the same broker within 10 s are left out.
+struct DisconnectFact {
+  Stamp stamp{};
+  HostIndex client = 0, broker = 0;
+  Duration request_timeout{};  // not zero: the client closed it because a request timed out
+  ImpairmentId impairment{};
+};
+
+// --- Consumer groups -------------------------------------------------------------------------------------------------
+
+/// From PreparingRebalance until the group is stable or empty.
+struct RebalanceFact {
+  Stamp begin{}, end{};  // end is unknown if the run ended first
+  Generation generation{};
+  std::int32_t members = 0;
+  bool was_empty = false;
+  bool cooperative = false;  // the protocol that it chose
+  DecisionId trigger{};      // the coordinator's decision
+  /// The member's own decision behind `trigger`: poll_interval_exceeded, or one of rejoin_*.
+  DecisionId motive{};
+  std::vector<std::size_t> removed{};  // decisions that removed members during it
+};
+
+/// Why the member that last consumed a partition stopped doing so.
+struct Handover {
+  HostIndex member = 0;
+  Stamp stamp{};
+  ImpairmentId impairment{};  // its process ended
+  /// Its process still ran: poll_interval_exceeded, member_session_expired, member_rejoin_timed_out, member_replaced.
+  /// With neither, a rebalance revoked the partition from a member that stayed in the group.
+  DecisionId decision{};
+};
+
+/// A member got a position in a partition that repeats or skips records, or that auto.offset.reset chose.
+struct PositionFact {
+  enum class Source : std::uint8_t {
+    committed,           // the group's committed offset
+    lowered_commit,      // the same, and `decision` had moved it back; no later commit passed the old offset
+    admin_reset,         // the same, and an admin client had set it
+    seek,                // by the timeline
+    seek_after_failure,  // the application went back to a failed record, or after an aborted transaction
+    own_offsets,         // the application keeps its offsets outside Kafka
+    truncation,          // the log had been truncated below its position
+    out_of_range,        // auto.offset.reset; `decision` has the offset
+    never_committed,     // auto.offset.reset, and the group had never committed for this partition
+    offsets_expired,     // auto.offset.reset after `decision`
+    offsets_deleted,     // auto.offset.reset after `decision`
+    offsets_lost,        // auto.offset.reset: a commit had been acknowledged, and the coordinator's log lost it
+  } source = Source::committed;
+  enum class Reset : std::uint8_t { none, earliest, latest, by_duration } reset = Reset::none;
+  Stamp stamp{};
+  HostIndex member = 0;
+  TopicPartition partition{};
+  Offset to{};
+  bool first = false;            // the group had no position here before
+  std::int64_t redelivered = 0;  // records that poll() had returned and then returned again
+  std::int64_t processed = 0;    // those of them that had been processed
+  std::int64_t deleted = 0;      // records between its old position and the log start offset; if `first`, all below it
+  std::int64_t skipped = 0;      // records in the log that it passes over
+  std::int64_t backlog = 0;      // records that it has to read
+  Instant last_commit = kNever;  // the group's last successful commit for the partition
+  DecisionId decision{};
+  std::optional<Handover> previous{};
+};
+
+/// A member that had been removed kept consuming partitions that had a new owner. Without `removal`, two members
+/// assigned themselves the same partition.
+struct StaleReadFact {
+  Stamp stamp{};
+  HostIndex member = 0;
+  std::int64_t redelivered = 0;  // that no PositionFact announced
+  DecisionId removal{};
+};
+
+/// A rebalance gave a member partitions back that it had paused, and they are no longer paused.
+struct UnpausedFact {
+  Stamp stamp{};
+  HostIndex member = 0;
+  std::vector<TopicPartition> partitions{};
+};
+
+/// A group's offsets in a partition.
+struct OffsetsFact {
+  TopicPartition partition{};
+  std::int64_t high_watermark = 0;
+  std::int64_t position = -1, committed = -1;  // -1: none
+  std::int64_t unread = 0;       // records from the position to the high watermark that poll() would return
+  std::int64_t uncommitted = 0;  // records from the committed offset to the position that poll() returned
+  std::int64_t markers = 0;      // offsets from the committed offset on that hold markers or filtered aborted records
+  Instant last_commit = kNever;
+};
+
+/// A replica that serves the records of an aborted transaction as committed, because it lacks the abort marker.
+struct MissedMarkerFact {
+  TopicPartition partition{};
+  HostIndex broker = 0;
+  bool compacted = false;
+};
+
+struct GroupFacts {
+  TopicPartition offsets_partition{};  // of __consumer_offsets
+  std::vector<RebalanceFact> rebalances;
+  std::vector<PositionFact> positions;
+  std::vector<StaleReadFact> stale_reads;
+  std::vector<UnpausedFact> unpaused;
+  std::vector<OffsetsFact> at_end_of_traffic, at_end;
+};
+
+struct Facts {
+  std::vector<HostFact> nodes;  // by HostIndex
+  std::vector<Impairment> impairments;
+  std::vector<DecisionFact> decisions;
+  std::vector<ActionFact> actions;
+  std::map<std::size_t, PollFact> polls;  // by timeline entry
+  std::vector<StartFact> starts;
+  std::vector<RegistrationFact> registrations;
+  std::vector<FencingFact> fencings;
+  /// Topics of clients, and the partitions of internal topics that a group or a transactional id of the scenario uses.
+  std::map<TopicPartition, PartitionFacts> partitions;
+  std::map<HostIndex, ProducerFacts> producers;
+  std::map<HostIndex, TopicPartition> transaction_partitions;  // of __transaction_state, by producer
+  std::vector<FailureFact> failures;
+  std::vector<DisconnectFact> disconnects;
+  std::vector<GroupFacts> groups;  // as in Scenario::consumers
+  std::vector<MissedMarkerFact> missed_markers;
+  Stamp traffic_end{};
+  std::vector<HostIndex> repaired;  // hosts that were started or thawed when the traffic ended
+  Stamp end{};
+  WaitFacts waits;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,70 @@
+// What was wrong with a host or a link, and when.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+/// A point in a run. `event` is the number of the event in the trace.
+struct Stamp {
+  Instant at = kNever;
+  std::uint64_t event = 0;
+  bool known() const { return at != kNever; }
+  friend bool operator==(const Stamp&, const Stamp&) = default;
+  // Older versions of libc++ have no <=> for a time point.
+  friend std::strong_ordering operator<=>(const Stamp& a, const Stamp& b) {
+    return a.at == b.at ? a.event <=> b.event : a.at.time_since_epoch().count() <=> b.at.time_since_epoch().count();
+  }
+};
+
+enum class ImpairmentKind : std::uint8_t {
+  // The process does not run. It lasts until the next process of the host runs.
+  crashed,
+  power_lost,
+  shut_down,  // from the request on; also a member that leaves, and a restart
+  halted,     // a broker stopped itself; `cause` is the failed log directory, or empty if it could not register
+  exited,     // a consumer's application ended because of an exception or a failing record
+  frozen,
+  // Links: see Impairment::links.
+  partitioned,
+  messages_held,     // `links` has only the directions in which it caught a message
+  messages_dropped,  // the same
+  slow_link,         // `value` is the median of the added latency and jitter
+  lossy_link,        // packet loss
+  narrow_link,       // reduced bandwidth
+  // Storage. A full or failed log directory lasts until the broker starts again.
+  slow_disk,  // `value` is the time added to a flush; `log_dir` is -1 if all directories are slow
+  disk_full,
+  disk_failed,
+  data_lost,  // no duration
+  // Applications and clocks.
+  slow_processing,  // `value` is the new mean time for a record, which is longer than the usual one
+  sleeping,         // from the end of the work that the member had; `value` is its length
+  wrong_clock,      // `value` is the offset
+};
+
+/// One fault on one host. A fault that hits several hosts, or repeats, is several impairments. A producer
+/// inside a consumer's process has no impairments of the process: the consumer has them.
+struct Impairment {
+  ImpairmentKind kind = ImpairmentKind::crashed;
+  HostIndex host = 0;                                    // of a link fault: a host that the timeline entry names
+  std::vector<std::pair<HostIndex, HostIndex>> links{};  // the affected directions, sorted
+  Stamp begin{}, end{};                                  // end is unknown if it lasted to the end of the run
+  std::optional<std::size_t> entry{};                    // the timeline entry that injected it
+  std::optional<std::size_t> cause{};                    // another impairment
+  Duration value{};
+  std::int32_t log_dir = 0;
+};
+
+/// An index into Facts::impairments.
+using ImpairmentId = std::optional<std::size_t>;
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,26 @@
+// What the application of a group's member is doing outside of poll().
+#pragma once
+
+#include <optional>
+#include <utility>
+
+#include "sim/record/facts/waits.hpp"
+
+namespace kafkasim::sim {
+
+struct ConsumerDriver;
+struct DistributionSpec;
+struct World;
+
+/// Its state (processing, retrying_record, between_polls, listener or committing) and since when it has lasted. For
+/// between_polls and listener that is the time of the last call of poll(). Empty if the member is inside poll() or
+/// close(), or does not run.
+std::optional<std::pair<Wait, Instant>> activity_of(const World& world, HostIndex member);
+
+/// The same without Wait::limit and Wait::observed of `processing`, which can be costly to compute.
+std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const ConsumerDriver& driver);
+
+/// The mean of a distribution of durations. It is an estimate for log-normal and Pareto distributions.
+Duration mean_time(const DistributionSpec& spec);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,203 @@
+#include "sim/record/recorder/fact_recorder.hpp"
+
+#include <algorithm>
+
+#include "core/coordinator/shards.hpp"
+#include "sim/record/recorder/recording.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// `configured` is the partition count of a topic that does not exist yet.
+TopicPartition partition_of_key(const View& view, TopicId topic, const std::string& key, std::int32_t configured) {
+  if (!topic.known()) return {};
+  const std::int32_t count = view.metadata().partition_count(topic);
+  return {topic, core::coordinator_partition(key, count > 0 ? count : configured)};
+}
+
+}  // namespace
+
+Recording::Recording(const World& world)
+    : world_{&world},
+      impairments_{world, facts_.impairments},
+      waits_{world, impairments_, facts_.waits},
+      hosts_(world.hosts.size()),
+      entries_(world.scenario().timeline.size()) {
+  static_assert(std::variant_size_v<Note::variant> <= 64);
+  for (std::size_t kind = 0; kind < std::variant_size_v<Note::variant>; ++kind)
+    if (waits_.watches(kind)) sampled_notes_ |= std::uint64_t{1} << kind;
+  add_nodes();
+  const std::int32_t offsets_partitions = world.scenario().cluster.config.offsets_topic_num_partitions;
+  const History::Groups& histories = world.history.groups();
+  for (const GroupSpec& spec : world.scenario().consumers) {
+    const GroupId id = spec.has_id() ? view().group(spec.name) : GroupId{};
+    groups_.push_back({.id = id, .place = histories.index_of(histories.find(spec.name))});
+    facts_.groups.emplace_back().offsets_partition =
+        partition_of_key(view(), id.known() ? view().names().offsets_topic : TopicId{}, spec.name, offsets_partitions);
+  }
+  for (const auto& [tp, registration] : view().metadata().partitions) {
+    PartitionState* state = add_partition(tp, registration.leader);
+    const core::Log* log = view().log(tp, registration.leader);
+    if (state == nullptr || log == nullptr) continue;
+    state->log_start = log->log_start();
+    state->facts->terms.push_back({now_, host_of(registration.leader), registration.leader_epoch, log->log_end()});
+  }
+  record_processes();
+}
+
+void Recording::add_nodes() {
+  static_assert(static_cast<int>(HostFact::Kind::worker) == static_cast<int>(Role::worker));
+  for (const Host& machine : world().hosts) {
+    HostFact& node = facts_.nodes.emplace_back();
+    node.kind = static_cast<HostFact::Kind>(machine.role);
+    node.name = machine.name;
+    node.process = machine.index;
+    if (machine.role == Role::broker) node.broker = machine.node;
+    if (machine.role == Role::admin) admin_ = machine.index;
+  }
+  for (std::size_t i = 0; i < world().producers.size(); ++i) {
+    const ProducerDriver& driver = world().producers[i];
+    hosts_[driver.host].driver = i;
+    hosts_[driver.host].producer = &facts_.producers[driver.host];
+    facts_.nodes[driver.host].spec = static_cast<std::int32_t>(driver.spec);
+    facts_.nodes[driver.host].process = driver.member.value_or(driver.host);
+    if (const std::string& id = world().scenario().producers[driver.spec].transactional_id; !id.empty())
+      facts_.transaction_partitions[driver.host] =
+          partition_of_key(view(), view().names().transactions_topic, id,
+                           world().scenario().cluster.config.transaction_state_log_num_partitions);
+  }
+  for (std::size_t i = 0; i < world().consumers.size(); ++i) {
+    const ConsumerDriver& driver = world().consumers[i];
+    hosts_[driver.host].driver = i;
+    members_[host(driver.host).name] = driver.host;
+    facts_.nodes[driver.host].spec = static_cast<std::int32_t>(driver.group);
+    if (driver.member.pipeline.on()) facts_.nodes[driver.host].instance = driver.sender;
+  }
+}
+
+template <class What>
+constexpr bool Recording::handles() {
+  return requires(Recording & recording, const What& what) { recording.on(HostIndex{}, what); };
+}
+
+bool Recording::watches(std::size_t note_kind) const {
+  const auto handled = [](auto kind) { return handles<boost::mp11::mp_at<Note::variant, decltype(kind)>>(); };
+  return (sampled_notes_ >> note_kind & 1) != 0 ||
+         boost::mp11::mp_with_index<std::variant_size_v<Note::variant>>(note_kind, handled);
+}
+
+void Recording::noted(HostIndex who, const Note& note) {
+  now_.at = world().now();  // observers are not told of events that only evaluate the timeline
+  std::visit(
+      [&]<class What>(const What& what) {
+        if constexpr (handles<What>()) on(who, what);
+      },
+      note);
+  if ((sampled_notes_ >> note.index() & 1) != 0) waits_.noted(world(), who, note);
+}
+
+void Recording::before(std::uint64_t number, const Event& event) {
+  const Stamp stamp{event.at, number};
+  impairments_.before(world(), stamp, event);
+  after_event();
+  waits_.before(world(), stamp, event);
+  now_ = stamp;
+  event_kind_ = event.kind;
+  connection_ = 0;
+  entry_.reset();
+  if (event.kind == event_kind::packet || event.kind == event_kind::served || event.kind == event_kind::handled) {
+    const Envelope& envelope = world().network.envelopes().at(event.payload);
+    connection_ = envelope.connection;
+    if (admin_ && requester() == admin_) admin_request_ = std::get<Request>(envelope.body);
+  } else if (event.kind == event_kind::entry) {
+    entry_ = entry_of(world(), event);
+    const Verb verb = world().scenario().timeline[*entry_].verb;
+    if (verb == Verb::power_loss || verb == Verb::lose_data) remember_logs();
+  } else if (event.kind == event_kind::end && world().phase == Phase::traffic) {
+    remember_logs();  // an entry that repeats can be due
+  }
+}
+
+// Records what no note reports. `now_` is still the event that did it.
+void Recording::after_event() {
+  if (!facts_.traffic_end.known() && world().phase != Phase::traffic) record_end_of_traffic();
+  if (entry_ || (world().touched & domain::timeline) != 0) record_entries();
+  if (!failed_now_.empty()) mark_fatal_failures();
+  if (entry_ || (world().touched & domain::hosts) != 0) record_processes();
+  if (!logs_before_.empty()) compare_logs();
+}
+
+// The client whose request the current event serves.
+std::optional<HostIndex> Recording::requester() const {
+  if (event_kind_ != event_kind::served) return std::nullopt;
+  const HostIndex client = world().network.connection(connection_).client;
+  return host(client).role == Role::broker ? std::nullopt : std::optional{client};
+}
+
+void Recording::call_returned(HostIndex who, const CallReturned& returned) {
+  const Instant began = std::min(hosts_[who].process.call_began, now_.at);
+  const bool failed = returned.error != ErrorCode::NONE || !returned.exception.empty();
+  if (who == admin_) {
+    const std::optional<Request> request = std::exchange(admin_request_, std::nullopt);
+    const auto* commit = request ? std::get_if<OffsetCommitRequest>(&*request) : nullptr;
+    if (commit != nullptr && !failed) record_offset_reset(*commit);
+  } else if (failed) {
+    record_failed_call(who, {.error = returned.error, .exception = std::string{returned.exception}, .since = began});
+  } else if (host(who).role == Role::producer) {
+    const ProducerDriver& driver = producer_driver(who);
+    if (driver.member && driver.calling && driver.calling->call == Verb::commit)
+      record_transaction_commit(*driver.member);
+  }
+}
+
+Facts Recording::finish() {
+  impairments_.finish(world());
+  after_event();
+  waits_.finish(world());
+  now_.at = world().now();
+  facts_.end = now_;
+  if (!facts_.traffic_end.known()) record_end_of_traffic();
+  for (const ProducerDriver& driver : world().producers) keep_open_batches(driver.host, std::nullopt);
+  for (auto& [tp, facts] : facts_.partitions) {
+    record_uncleaned(tp, facts);
+    record_missed_markers(tp);
+  }
+  for (std::size_t group = 0; group < groups_.size(); ++group) {
+    facts_.groups[group].at_end = offsets_of(group);
+    // Redeliveries are counted when they happen, so a position can turn out to have had no effect.
+    std::erase_if(facts_.groups[group].positions, [](const PositionFact& fact) {
+      return fact.redelivered + fact.deleted + fact.skipped == 0 && fact.reset == PositionFact::Reset::none &&
+             fact.source != PositionFact::Source::truncation;
+    });
+  }
+  return std::move(facts_);
+}
+
+FactRecorder::FactRecorder(const World& world) : recording_{std::make_unique<Recording>(world)} {}
+FactRecorder::~FactRecorder() = default;
+
+bool FactRecorder::watches(std::size_t note_kind) const { return recording_->watches(note_kind); }
+
+void FactRecorder::executing(const World& world, std::uint64_t number, const Event& event) {
+  recording_->of(world).before(number, event);
+}
+
+void FactRecorder::noted(const World& world, HostIndex who, const Note& note) {
+  recording_->of(world).noted(who, note);
+}
+
+void FactRecorder::call_began(const World& world, HostIndex who) { recording_->of(world).call_began(who); }
+
+void FactRecorder::call_returned(const World& world, HostIndex who, const CallReturned& returned) {
+  recording_->of(world).call_returned(who, returned);
+}
+
+void FactRecorder::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
+  recording_->of(world).poll_returned(who, returned);
+}
+
+Facts FactRecorder::finish(const World& world) { return recording_->of(world).finish(); }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,193 @@
+// Impairments of processes, disks, clocks and applications.
+#include <algorithm>
+
+#include "sim/record/recorder/activity.hpp"
+#include "sim/record/recorder/impairment_tracker.hpp"
+#include "sim/run/host/storage.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/traffic.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool is_in_force(const EntryState& state, HostIndex host) {
+  return state.active && std::any_of(state.in_force.begin(), state.in_force.end(),
+                                     [host](const FaultOn& fault) { return fault.host == host; });
+}
+
+// The log directory that a disk fault applies to: -1 for all of them, none if the broker lacks the named partition.
+std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, const DiskFaultSpec& fault) {
+  if (fault.dir > 0 || !fault.dir_of) return fault.dir - 1;
+  const TopicPartition tp{View{world}.topic(fault.dir_of->topic), fault.dir_of->partition};
+  const core::LogDir* disk = disk_of(host);
+  if (disk == nullptr || !disk->replicas.contains(tp)) return std::nullopt;
+  return static_cast<std::int32_t>(dir_of(host, tp));
+}
+
+// Without a timeline entry behind it, the directory has reached its capacity.
+Impairment log_dir_failure(const World& world, const Host& host, std::int32_t dir) {
+  Impairment failure{.kind = ImpairmentKind::disk_full, .host = host.index, .log_dir = dir};
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
+    const Entry& entry = world.scenario().timeline[i];
+    if (entry.verb != Verb::fill_disk && entry.verb != Verb::fail_disk) continue;
+    const std::optional<std::int32_t> named = faulty_dir(world, host, entry.disk);
+    if (!is_in_force(world.timeline.entries[i], host.index) || (named != dir && named != -1)) continue;
+    failure.entry = i;
+    if (entry.verb == Verb::fail_disk) failure.kind = ImpairmentKind::disk_failed;
+    break;
+  }
+  return failure;
+}
+
+// The mean time for a record without a `slow`; none if the host processes no records.
+std::optional<Duration> usual_processing(const World& world, HostIndex host) {
+  if (const ConsumerDriver* driver = View{world}.consumer_driver(host)) return mean_time(driver->member.process);
+  for (const QueueWorker& worker : world.queues.workers)
+    if (worker.host == host) return mean_time(world.scenario().receivers[worker.group].process);
+  return std::nullopt;
+}
+
+}  // namespace
+
+void ImpairmentTracker::look_at_process(const World& world, const Host& host) {
+  Known& known = hosts_[host.index];
+  if (known.process != host.index) return;
+  const bool ended = host.generation != known.generation;
+  if (!known.up && (host.up() || (ended && kind_ == event_kind::started))) {  // a process can end while it starts
+    for (const std::size_t id : std::exchange(known.stops, {})) close(id);
+  }
+  if (!host.frozen) close(known.frozen);
+  if (host.frozen && !known.frozen)
+    known.frozen = open({.kind = ImpairmentKind::frozen, .host = host.index, .entry = entry_});
+  open_stop(world, host);
+  if (ended) {
+    known.stopping = false;
+    known.leaving.reset();
+  }
+  known.generation = host.generation;
+  known.up = host.up();
+  known.powered = host.powered;
+}
+
+// Records why the process ended or began to end in the latest event, if it did.
+void ImpairmentTracker::open_stop(const World& world, const Host& host) {
+  Known& known = hosts_[host.index];
+  const bool ended = host.generation != known.generation;
+  const Verb verb = entry_ ? world.scenario().timeline[*entry_].verb : Verb::note;
+  const bool closes = host.up() && known.driver && world.consumers[*known.driver].step == ConsumerDriver::Step::closing;
+  Impairment stop{.kind = ImpairmentKind::shut_down, .host = host.index, .entry = entry_};
+  if (verb == Verb::power_loss && (ended || (known.powered && !host.powered))) {
+    stop.kind = ImpairmentKind::power_lost;
+  } else if (verb == Verb::crash && ended) {
+    stop.kind = ImpairmentKind::crashed;
+  } else if (known.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
+    return;
+  } else if (verb != Verb::shutdown && verb != Verb::restart && verb != Verb::leave) {
+    if (host.role == Role::admin) return;
+    stop.entry = known.leaving;
+    if (host.role == Role::broker) {
+      stop.kind = ImpairmentKind::halted;
+      stop.cause = known.log_dirs.front();
+    } else if (!known.leaving && kind_ != event_kind::stop_client) {
+      stop.kind = ImpairmentKind::exited;
+    }
+  }
+  known.stopping = host.up();
+  known.stops.push_back(open(std::move(stop)));
+}
+
+void ImpairmentTracker::log_dir_failed(const World& world, HostIndex broker, std::int32_t dir) {
+  ImpairmentId& id = hosts_[broker].log_dirs.at(static_cast<std::size_t>(dir));
+  if (!id) id = open(log_dir_failure(world, world.hosts[broker], dir));
+}
+
+void ImpairmentTracker::look_at_log_dirs(const World& world, const Host& host) {
+  const core::LogDir* disk = disk_of(host);
+  for (std::size_t dir = 0; disk != nullptr && dir < disk->dirs.size(); ++dir) {
+    if (disk->dirs[dir].broken || disk->dirs[dir].offline)
+      log_dir_failed(world, host.index, static_cast<std::int32_t>(dir));
+    else
+      close(hosts_[host.index].log_dirs.at(dir));
+  }
+}
+
+// Slow disks and wrong clocks.
+void ImpairmentTracker::look_at_machine_faults(const World& world, std::size_t entry) {
+  const Entry& spec = world.scenario().timeline[entry];
+  if (spec.verb != Verb::slow_disk && spec.verb != Verb::clock) return;
+  const EntryState& state = world.timeline.entries[entry];
+  Ids& ids = of_entry_[entry];
+  for (const std::size_t id : ids)
+    if (!is_in_force(state, at(id).host)) close(id);
+  std::erase_if(ids, [&](std::size_t id) { return at(id).end.known(); });
+  for (const FaultOn& fault : state.in_force) {
+    if (std::any_of(ids.begin(), ids.end(), [&](std::size_t id) { return at(id).host == fault.host; })) continue;
+    Impairment impairment{.kind = ImpairmentKind::wrong_clock, .host = fault.host, .entry = entry};
+    impairment.value = spec.verb == Verb::clock ? spec.clock.by : spec.disk.fsync;
+    if (spec.verb == Verb::slow_disk) {
+      const std::optional<std::int32_t> dir = faulty_dir(world, world.hosts[fault.host], spec.disk);
+      if (!dir || world.hosts[fault.host].role != Role::broker) continue;
+      impairment.kind = ImpairmentKind::slow_disk;
+      impairment.log_dir = *dir;
+    }
+    ids.push_back(open(std::move(impairment)));
+  }
+}
+
+// Of several `slow` entries on one host, the latest counts.
+void ImpairmentTracker::look_at_processing(const World& world) {
+  std::map<HostIndex, std::pair<Instant, std::size_t>> counting;
+  for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) {
+    if (world.scenario().timeline[entry].verb != Verb::slow) continue;
+    for (const FaultOn& fault : world.timeline.entries[entry].in_force)
+      counting[fault.host] = std::max(counting[fault.host], std::pair{fault.since, entry});
+  }
+  for (Known& known : hosts_) {
+    if (!known.slowed) continue;
+    const auto found = counting.find(at(*known.slowed).host);
+    if (found == counting.end() || at(*known.slowed).entry != found->second.second) close(known.slowed);
+  }
+  for (const auto& [host, fault] : counting) {
+    if (hosts_[host].slowed) continue;
+    const Duration mean = mean_time(world.scenario().timeline[fault.second].process);
+    if (mean <= usual_processing(world, host).value_or(mean)) continue;
+    hosts_[host].slowed =
+        open({.kind = ImpairmentKind::slow_processing, .host = host, .entry = fault.second, .value = mean});
+  }
+}
+
+// Entries that leave nothing in force behind.
+void ImpairmentTracker::look_at_strike(const World& world, std::size_t entry) {
+  const Verb verb = world.scenario().timeline[entry].verb;
+  const EntryState& state = world.timeline.entries[entry];
+  if ((world.touched & domain::timeline) == 0 || state.status == EntryStatus::failed) return;
+  for (const HostIndex host : state.hosts) {
+    if (verb == Verb::lose_data) close(open({.kind = ImpairmentKind::data_lost, .host = host, .entry = entry}));
+    if (!hosts_[host].driver) continue;
+    if (verb == Verb::leave && world.consumers[*hosts_[host].driver].close_after) hosts_[host].leaving = entry;
+    const auto is_pending = [host](const Sleeper& sleeper) { return sleeper.host == host && !sleeper.id; };
+    if (verb == Verb::sleep && std::none_of(sleepers_.begin(), sleepers_.end(), is_pending))
+      sleepers_.push_back({.host = host, .entry = entry, .span = world.scenario().timeline[entry].lasts->low});
+  }
+}
+
+bool ImpairmentTracker::still_sleeps(const World& world, Sleeper& sleeper) {
+  const ConsumerDriver& driver = world.consumers[*hosts_[sleeper.host].driver];
+  const bool up = world.hosts[sleeper.host].up();
+  if (!sleeper.id) {
+    if (driver.sleep > Duration{} && !driver.asleep)
+      sleeper.span = driver.sleep;
+    else if (up)
+      sleeper.id =
+          open({.kind = ImpairmentKind::sleeping, .host = sleeper.host, .entry = sleeper.entry, .value = sleeper.span});
+    return up;
+  }
+  const bool sleeps = up && driver.step == ConsumerDriver::Step::waiting &&
+                      (driver.asleep || stamp_.at < later(at(*sleeper.id).begin.at, sleeper.span));
+  if (!sleeps) close(sleeper.id);
+  return sleeps;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,157 @@
+// When the tracker looks at the world, and the index that answers its queries.
+#include "sim/record/recorder/impairment_tracker.hpp"
+
+#include <algorithm>
+
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// A repeating entry that is due when the traffic ends takes effect in the event that ends it.
+std::optional<std::size_t> entry_due_at(const World& world, Instant at) {
+  for (std::size_t entry = 0; entry < world.timeline.entries.size(); ++entry)
+    if (world.timeline.entries[entry].again == at) return entry;
+  return std::nullopt;
+}
+
+std::pair<HostIndex, HostIndex> link_of_packet(const World& world, std::uint32_t handle) {
+  const Envelope& envelope = world.network.envelopes().at(handle);
+  const Connection& connection = world.network.connection(envelope.connection);
+  const Lane& lane = envelope.to_server ? connection.to_server : connection.to_client;
+  return {lane.from, lane.to};
+}
+
+}  // namespace
+
+ImpairmentTracker::ImpairmentTracker(const World& world, std::vector<Impairment>& impairments)
+    : impairments_{&impairments}, of_entry_(world.timeline.entries.size()), caught_(world.timeline.entries.size()) {
+  for (const Host& host : world.hosts) {
+    hosts_.push_back({.process = host.index, .generation = host.generation, .up = host.up(), .powered = host.powered});
+    hosts_.back().log_dirs.resize(host.disks.size());
+  }
+  for (std::size_t i = 0; i < world.consumers.size(); ++i) hosts_[world.consumers[i].host].driver = i;
+  for (const ProducerDriver& driver : world.producers)
+    hosts_[driver.host].process = driver.member.value_or(driver.host);
+}
+
+void ImpairmentTracker::before(const World& world, Stamp stamp, const Event& event) {
+  look(world);
+  stamp_ = stamp;
+  kind_ = event.kind;
+  target_ = event.target;
+  entry_.reset();
+  link_.reset();
+  if (kind_ == event_kind::entry) entry_ = entry_of(world, event);
+  if (kind_ == event_kind::end && traffic_) entry_ = entry_due_at(world, stamp.at);
+  if (kind_ == event_kind::packet && world.timeline.catching > 0) link_ = link_of_packet(world, event.payload);
+}
+
+void ImpairmentTracker::finish(const World& world) { look(world); }
+
+// Records what the latest event changed. Most events pass only the first few comparisons.
+void ImpairmentTracker::look(const World& world) {
+  const bool timeline = entry_ || (traffic_ && world.phase != Phase::traffic);
+  if (timeline || (link_ && (world.touched & domain::timeline) != 0)) {
+    traffic_ = world.phase == Phase::traffic;
+    for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) look_at_catches(world, entry);
+  }
+  if (timeline) {
+    for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) {
+      look_at_links(world, entry);
+      look_at_machine_faults(world, entry);
+    }
+    look_at_processing(world);
+    if (entry_ && target_ == entry_step::strike) look_at_strike(world, *entry_);
+  }
+  if (timeline || (world.touched & domain::hosts) != 0) {
+    for (const Host& host : world.hosts) {
+      look_at_log_dirs(world, host);
+      look_at_process(world, host);
+    }
+  } else if (kind_ == event_kind::application && hosts_[target_].driver) {
+    if (world.consumers[*hosts_[target_].driver].step == ConsumerDriver::Step::closing)
+      look_at_process(world, world.hosts[target_]);
+  }
+  for (auto sleeper = sleepers_.begin(); sleeper != sleepers_.end();)
+    sleeper = still_sleeps(world, *sleeper) ? sleeper + 1 : sleepers_.erase(sleeper);
+}
+
+std::size_t ImpairmentTracker::open(Impairment impairment) {
+  const std::size_t id = impairments_->size();
+  impairment.begin = stamp_;
+  index_[{impairment.kind, impairment.host, impairment.host}].push_back(id);
+  for (const auto& [from, to] : impairment.links) index_[{impairment.kind, from, to}].push_back(id);
+  impairments_->push_back(std::move(impairment));
+  return id;
+}
+
+void ImpairmentTracker::close(std::size_t id) {
+  Impairment& impairment = impairments_->at(id);
+  const auto move_behind_ended = [&](HostIndex from, HostIndex to) {
+    Ids& ids = index_[{impairment.kind, from, to}];
+    const auto first = ids.end() - std::ssize(in_force(from, to, impairment.kind));
+    const auto place = std::find(first, ids.end(), id);
+    if (place != ids.end()) std::rotate(first, place, place + 1);
+  };
+  move_behind_ended(impairment.host, impairment.host);
+  for (const auto& [from, to] : impairment.links) move_behind_ended(from, to);
+  impairment.end = stamp_;
+}
+
+void ImpairmentTracker::close(ImpairmentId& id) {
+  if (id) close(*id);
+  id.reset();
+}
+
+ImpairmentId ImpairmentTracker::latest(ImpairmentId first, ImpairmentId second) const {
+  if (!first || !second) return first ? first : second;
+  return std::pair{at(*first).end, *first} < std::pair{at(*second).end, *second} ? second : first;
+}
+
+std::span<const std::size_t> ImpairmentTracker::in_force(HostIndex from, HostIndex to, ImpairmentKind kind) const {
+  const auto found = index_.find({kind, from, to});
+  if (found == index_.end()) return {};
+  const Ids& ids = found->second;
+  std::size_t first = ids.size();
+  while (first > 0 && !at(ids[first - 1]).end.known()) --first;
+  return {ids.data() + first, ids.size() - first};
+}
+
+ImpairmentId ImpairmentTracker::on_link(HostIndex from, HostIndex to, ImpairmentKind kind, Instant since) const {
+  const auto found = index_.find({kind, from, to});
+  if (found == index_.end() || found->second.empty() || at(found->second.back()).end.at < since) return std::nullopt;
+  return found->second.back();
+}
+
+ImpairmentId ImpairmentTracker::find(HostIndex host, ImpairmentKind kind, Instant since) const {
+  if (kind <= ImpairmentKind::frozen) host = hosts_[host].process;
+  return on_link(host, host, kind, since);
+}
+
+ImpairmentId ImpairmentTracker::of_process(HostIndex host, Instant since) const {
+  using enum ImpairmentKind;
+  ImpairmentId found;
+  for (const ImpairmentKind kind : {crashed, power_lost, shut_down, halted, exited, frozen})
+    found = latest(found, find(host, kind, since));
+  return found;
+}
+
+ImpairmentId ImpairmentTracker::between(HostIndex host, HostIndex peer, Instant since) const {
+  using enum ImpairmentKind;
+  const auto either = [&](ImpairmentKind kind) {
+    return host == peer ? std::nullopt : latest(on_link(host, peer, kind, since), on_link(peer, host, kind, since));
+  };
+  ImpairmentId slow = either(slow_link);
+  if (slow && since < stamp_.at && at(*slow).value < (stamp_.at - since) / 500) slow.reset();
+  for (const ImpairmentId id :
+       {of_process(host, since), latest(either(partitioned), latest(either(messages_held), either(messages_dropped))),
+        of_process(peer, since), either(lossy_link), either(narrow_link), slow,
+        latest(find(host, disk_failed, since), find(host, disk_full, since)), find(host, slow_disk, since)})
+    if (id) return id;
+  return std::nullopt;
+}
+
+}  // namespace kafkasim::sim

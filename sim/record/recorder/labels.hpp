@@ -1,0 +1,24 @@
+// Short labels of timeline entries for the story, plots and files.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+class View;
+struct Entry;
+struct RateSpec;
+
+/// The verb as scenario files write it.
+std::string verb_name(const Entry& entry);
+/// What an entry does to one or several hosts: "crashes", "crash". Empty if it does not act on hosts.
+std::string verb_word(const Entry& entry, bool several);
+/// "broker 1", "brokers 2 and 3", "checkout and billing/1".
+std::string hosts_text(const View& view, const std::vector<HostIndex>& hosts);
+/// "2,000/s". Empty if the rate is not a single number.
+std::string rate_text(const RateSpec& rate);
+
+}  // namespace kafkasim::sim

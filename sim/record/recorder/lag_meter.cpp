@@ -1,0 +1,97 @@
+#include "sim/record/recorder/lag_meter.hpp"
+
+#include <algorithm>
+
+#include "core/group/coordinator.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+TopicPartition offsets_partition_of(const View& view, const std::string& group) {
+  const TopicId topic = view.names().offsets_topic;
+  return {topic, core::coordinator_partition(group, view.metadata().partition_count(topic))};
+}
+
+}  // namespace
+
+LagMeter::LagMeter(const World& world) {
+  const auto& topics = world.plan->names->topics;
+  for (const GroupSpec& spec : world.scenario().consumers) {
+    groups_[spec.name];
+    for (std::size_t t = 0; t < topics.size(); ++t) {
+      const bool subscribed = std::find(spec.topics.begin(), spec.topics.end(), topics[t]) != spec.topics.end();
+      const bool assigned = std::any_of(spec.assign.begin(), spec.assign.end(),
+                                        [&](const AssignedPartition& at) { return at.topic == topics[t]; });
+      if (subscribed || assigned) readers_[TopicId{static_cast<std::int32_t>(t)}].push_back(spec.name);
+    }
+    // What lies in the logs at the start is known from the start.
+    for (const TopicPartition tp : partitions_read(View{world}, spec))
+      if (const core::Partition* leader = View{world}.leader_replica(tp))
+        groups_[spec.name].visible[tp] = leader->high_watermark().value();
+  }
+}
+
+bool LagMeter::watches(std::size_t note_kind) const {
+  return !groups_.empty() && note_kind == kNoteKind<HighWatermarkMoved>;
+}
+
+void LagMeter::noted(const World& world, HostIndex, const Note& note) {
+  const auto& moved = std::get<HighWatermarkMoved>(note);
+  if (moved.partition.topic == world.plan->names->offsets_topic) return hear_commits(world, moved.partition);
+  const auto readers = readers_.find(moved.partition.topic);
+  if (readers == readers_.end()) return;
+  for (const std::string& name : readers->second) {
+    Group& group = groups_[name];
+    std::int64_t& visible = group.visible[moved.partition];
+    visible = std::max(visible, moved.to.value());  // followers and new leaders are behind for a moment
+    update(group, moved.partition);
+    look(world, group);
+  }
+}
+
+// A commit counts when the coordinator's log has it, whenever the member hears of it.
+void LagMeter::hear_commits(const World& world, TopicPartition kept) {
+  const View view{world};
+  for (auto& [name, group] : groups_) {
+    const GroupId id = view.group(name);
+    const core::GroupCoordinator* coordinator =
+        offsets_partition_of(view, name) == kept ? view.coordinator(id) : nullptr;
+    if (coordinator == nullptr) continue;
+    for (const auto& [tp, committed] : coordinator->committed(id)) {
+      std::int64_t& known = group.committed.try_emplace(tp, -1).first->second;
+      if (known == committed.offset.value()) continue;
+      known = committed.offset.value();
+      update(group, tp);
+    }
+    look(world, group);
+  }
+}
+
+void LagMeter::update(Group& group, TopicPartition tp) {
+  const auto committed = group.committed.find(tp);
+  if (committed == group.committed.end()) return;
+  const std::int64_t fresh = std::max<std::int64_t>(0, group.visible[tp] - committed->second);
+  std::int64_t& lag = group.lag[tp];
+  group.total += fresh - lag;
+  lag = fresh;
+  group.max_partition = std::max(group.max_partition, lag);
+}
+
+// One event may move several partitions: only what is true behind it counts.
+void LagMeter::look(const World& world, Group& group) {
+  if (world.phase == Phase::traffic) group.with_traffic = group.total;
+  if (group.total > group.max) {
+    group.at_first_commit = group.max == 0 && group.total > 1;
+    group.max = group.total;
+    group.drained = kNever;
+  } else if (group.total == 0 && group.max > 0 && group.drained == kNever) {
+    group.drained = world.now();
+  }
+}
+
+}  // namespace kafkasim::sim

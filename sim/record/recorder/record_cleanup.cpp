@@ -1,0 +1,122 @@
+// What retention, DeleteRecords and compaction remove from the leader's log.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Unknown if the group has no position.
+Offset next_offset_of(const GroupHistory& group, TopicPartition tp) {
+  const auto found = group.standing.find(tp);
+  return found == group.standing.end() || !found->second.known ? Offset{} : Offset{found->second.next};
+}
+
+std::int64_t compacted_from(const LogCompacted& note, Offset from) {
+  std::int64_t records = 0;
+  for (const CompactedRecords& batch : note.records)
+    for (const OffsetRun& run : batch.records)
+      records += std::clamp<std::int64_t>(batch.base_offset + run.end() - from, 0, run.count);
+  return records;
+}
+
+}  // namespace
+
+void Recording::extend_spans(PartitionState& state, const SegmentSpan& batch) {
+  std::vector<SegmentSpan>& spans = state.spans;
+  while (!spans.empty() && spans.back().end > batch.first) spans.pop_back();  // the new leader never had them
+  if (spans.empty() || spans.back().segment != batch.segment || spans.back().broker != batch.broker)
+    return spans.push_back(batch);
+  spans.back().end = batch.end;
+  spans.back().last_at = batch.last_at;
+  spans.back().last_producer = batch.last_producer;
+}
+
+void Recording::on(HostIndex who, const SegmentsDeleted& note) {
+  PartitionState* state = partition(note.partition);
+  if (state == nullptr || !note.leader) return;
+  if (note.log_start > state->log_start) add_deletion(who, note, *state);
+  // After DeleteRecords, the metric counts a batch that contains the log start offset only when its segment is deleted.
+  if (!state->facts->deletions.empty()) count_removed(note.partition, state->facts->deletions.back().records);
+}
+
+void Recording::add_deletion(HostIndex who, const SegmentsDeleted& note, PartitionState& state) {
+  DeletionFact fact{.stamp = now_, .broker = who, .from = state.log_start, .to = note.log_start};
+  state.log_start = note.log_start;
+  if (const auto decision = state.deletions.find(who); decision != state.deletions.end())
+    fact.decision = decision->second;
+  if (const auto roll = state.rolls.find({who, fact.to}); roll != state.rolls.end()) fact.roll = roll->second;
+  date_deletion(fact, note, state);
+  std::erase_if(state.rolls, [&](const auto& roll) { return roll.first.second <= fact.to; });
+  std::erase_if(state.spans, [&](const SegmentSpan& span) { return span.end <= fact.to; });
+  for (std::int32_t group = 0; group < std::ssize(groups_); ++group) {
+    const Offset position = next_offset_of(*groups_[group].history(world()), note.partition);
+    if (!position.known()) continue;
+    Offset& counted = state.unread_end[group];
+    if (const Offset first = std::max({position, fact.from, counted}); first < fact.to)
+      fact.unread[group] = fact.to - first;
+    counted = std::max(counted, fact.to);
+  }
+  state.facts->deletions.push_back(std::move(fact));
+}
+
+// The spans know the append times at the segment boundaries of the appending leader. At another offset, the time at
+// which the producer sent the batch stands in, if the history still has it.
+void Recording::date_deletion(DeletionFact& fact, const SegmentsDeleted& note, const PartitionState& state) const {
+  const History& history = world().history;
+  Instant oldest = kNever, newest = kNever;
+  std::optional<HostIndex> producer;
+  for (const SegmentSpan& span : state.spans) {
+    if (span.first >= fact.to) break;
+    if (&span == &state.spans.front() && span.first >= fact.from) oldest = span.first_at;
+    newest = span.end <= fact.to ? span.last_at : kNever;
+    producer = span.last_producer;
+  }
+  if (fact.from.value() < history.partition(note.partition).preloaded) oldest = kNever;
+  if (!note.batches.empty()) {
+    const Payload* first = history.payload(note.batches.front());
+    const Payload* last = history.payload(note.batches.back());
+    if (oldest == kNever && first != nullptr && !first->resent && first->base_offset == fact.from)
+      oldest = first->closed;
+    if (newest == kNever && last != nullptr && !last->resent) newest = last->closed;
+    if (last != nullptr) producer = history.producer_of(note.batches.back());
+  }
+  fact.oldest_stored_for = oldest == kNever ? Duration{-1} : now_.at - oldest;
+  fact.stored_for = newest == kNever ? Duration{-1} : now_.at - newest;
+  if (decision_of(fact.decision) != Decision::deleted_by_age) return;
+  fact.clock = impairments_.find(fact.broker, ImpairmentKind::wrong_clock, facts_.decisions[*fact.decision].stamp.at);
+  const core::Log* log = view().log(note.partition, host(fact.broker).node);
+  if (fact.clock || !producer || newest == kNever || log->config().log_append_time) return;
+  const ImpairmentId clock = impairments_.find(*producer, ImpairmentKind::wrong_clock, newest);
+  if (clock && facts_.impairments[*clock].begin.at <= newest) fact.clock = clock;
+}
+
+void Recording::count_removed(TopicPartition tp, std::map<HostIndex, std::int64_t>& records) {
+  for (const auto& [producer, history] : world().history.producers()) {
+    const auto counts = history.by_partition.find(tp);
+    if (counts == history.by_partition.end()) continue;
+    const std::int64_t before = std::exchange(partition(tp)->removed[producer], counts->second.removed);
+    if (counts->second.removed > before) records[producer] += counts->second.removed - before;
+  }
+}
+
+void Recording::on(HostIndex /*who*/, const LogCompacted& note) {
+  PartitionState* state = partition(note.partition);
+  const std::map<Decision, std::int64_t> counts = std::exchange(compacted_now_, {});
+  if (state == nullptr || !note.leader || note.records.empty()) return;
+  std::optional<CompactionFact>& fact = state->facts->compaction;
+  if (!fact) fact = CompactionFact{.stamp = now_};
+  fact->last = now_.at;
+  for (const auto& [decision, records] : counts) {
+    if (decision == Decision::compacted_superseded) fact->superseded += records;
+    if (decision == Decision::compacted_aborted) fact->aborted += records;
+    if (decision == Decision::compacted_tombstones) fact->tombstones += records;
+    if (decision == Decision::compacted_keyless) fact->keyless += records;
+  }
+  count_removed(note.partition, fact->records);
+  for (std::int32_t group = 0; group < std::ssize(groups_); ++group)
+    if (const Offset position = next_offset_of(*groups_[group].history(world()), note.partition); position.known())
+      if (const std::int64_t unread = compacted_from(note, position); unread > 0) fact->unread[group] += unread;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,149 @@
+// Decisions: whom they concern, and what impaired that host.
+#include <algorithm>
+
+#include "sim/record/recorder/activity.hpp"
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kDecisionSeriesGap = 10s;
+
+// An application that ignores the exception causes the last two again at once.
+bool forms_series(Decision decision) {
+  return is_frequent(decision) || decision == Decision::member_rejected ||
+         decision == Decision::transaction_timeout_too_large;
+}
+
+bool has_activity(Decision decision) {
+  return decision == Decision::poll_interval_exceeded ||
+         (decision >= Decision::member_left && decision <= Decision::member_replaced);
+}
+
+}  // namespace
+
+void Recording::on(HostIndex who, const Decided& decided) {
+  if (!is_relevant(who, decided)) return;
+  const std::size_t id = add_decision(who, decided);
+  const Role role = host(who).role;
+  if (role == Role::controller)
+    (decided.decision == Decision::reassignment_completed ? completed_reassignment_ : controller_decision_) = id;
+  else if (role == Role::producer)
+    hosts_[who].process.own_decision = {decided.payload, id};
+  else if (role == Role::consumer)
+    follow_member_decision(id, decided);
+  else if (decided.group.known())
+    follow_group_decision(id);
+  else if (decided.transactional_id.known())
+    follow_transaction_decision(id);
+  else
+    follow_replica_decision(id, decided);
+}
+
+// A deposed coordinator expires sessions and transactions too. That has no effect, except on members that still use it.
+bool Recording::is_relevant(HostIndex who, const Decided& decided) {
+  const auto coordinates = [&](TopicPartition tp) {
+    const PartitionState* state = partition(tp);
+    return state != nullptr && state->leader == host(who).node;
+  };
+  if (decided.group.known()) {
+    const auto group = group_of(decided.group);
+    if (!group) return false;
+    const auto member = members_.find(decided.member);
+    const core::Consumer* consumer = member == members_.end() ? nullptr : host(member->second).consumer();
+    return coordinates(facts_.groups[*group].offsets_partition) ||
+           (consumer != nullptr && consumer->coordinator() == host(who).node);
+  }
+  if (const auto holder = holders_.find(decided.transactional_id); holder != holders_.end())
+    return requester() || coordinates(facts_.transaction_partitions.at(holder->second.host));
+  if (host(who).role == Role::consumer) {  // with auto.offset.reset=none, each poll() makes the same decision
+    const auto& resets = hosts_[who].process.resets;
+    const auto pending = resets.find(decided.partition);
+    return pending == resets.end() || facts_.decisions[pending->second].decided != decided;
+  }
+  return host(who).role == Role::producer || !decided.partition.topic.known() ||
+         partition(decided.partition) != nullptr;
+}
+
+std::optional<HostIndex> Recording::subject_of(HostIndex who, const Decided& decided) const {
+  if (host(who).role == Role::producer || host(who).role == Role::consumer) return who;
+  if (const auto member = members_.find(decided.member); member != members_.end()) return member->second;
+  if (decided.payload.client >= 0) return world().history.producer_of(decided.payload);
+  if (decided.broker.known()) return host_of(decided.broker);
+  switch (decided.decision) {
+    case Decision::committed_offset_lowered:
+    case Decision::offsets_deleted:
+    case Decision::not_enough_replicas:
+    case Decision::deleted_by_request:
+    case Decision::transaction_timeout_too_large:
+      return requester();
+    default:
+      const auto holder = holders_.find(decided.transactional_id);
+      return holder == holders_.end() ? std::nullopt : std::optional{holder->second.host};
+  }
+}
+
+std::size_t Recording::add_decision(HostIndex who, const Decided& decided) {
+  const std::optional<HostIndex> subject = subject_of(who, decided);
+  if (forms_series(decided.decision)) {
+    const auto [series, fresh] = decision_series_.try_emplace({who, decided.decision, decided.partition, subject});
+    if (!fresh && now_.at - facts_.decisions[series->second].last < kDecisionSeriesGap) {
+      ++facts_.decisions[series->second].count;
+      facts_.decisions[series->second].last = now_.at;
+      return series->second;
+    }
+    series->second = facts_.decisions.size();
+  }
+  DecisionFact fact{.stamp = now_, .host = who, .decided = decided, .subject = subject, .last = now_.at};
+  if (const auto other = members_.find(decided.other); other != members_.end()) fact.other = other->second;
+  if (decided.decision == Decision::producer_replaced) fact.other = requester();
+  if (subject && has_activity(decided.decision) && concerns_running_process(fact))
+    if (const auto activity = activity_of(world(), *subject)) std::tie(fact.activity, fact.activity_since) = *activity;
+  if (subject) fact.impairment = impairment_of(fact);
+  facts_.decisions.push_back(std::move(fact));
+  return facts_.decisions.size() - 1;
+}
+
+// The coordinator can remove a member whose host runs another process by now.
+bool Recording::concerns_running_process(const DecisionFact& fact) const {
+  const core::Consumer* consumer = host(*fact.subject).consumer();
+  if (consumer == nullptr) return false;
+  if (fact.subject == fact.host || fact.subject == requester()) return fact.other != fact.subject;
+  // A consumer forgets its member id when it misses its poll interval.
+  return consumer->member_id() == fact.decided.member_id ||
+         (consumer->member_id().empty() && hosts_[*fact.subject].process.expulsion);
+}
+
+ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
+  const HostIndex subject = *fact.subject;
+  const auto since = [&] { return now_.at - Duration{fact.decided.limit}; };
+  switch (fact.decided.decision) {
+    case Decision::member_session_expired:
+    case Decision::member_rejoin_timed_out:
+    case Decision::member_sync_timed_out:
+      if (!concerns_running_process(fact)) return impairments_.of_process(subject, kStart);
+      [[fallthrough]];
+    case Decision::follower_lagged:
+    case Decision::broker_session_expired:
+    case Decision::transaction_timed_out:
+      return impairments_.between(subject, fact.host, since());
+    case Decision::member_replaced:
+      return impairments_.of_process(subject, concerns_running_process(fact) ? now_.at : kStart);
+    case Decision::member_left:
+    case Decision::broker_shutting_down:
+      return impairments_.of_process(subject, now_.at);
+    case Decision::broker_restarted:
+      return impairments_.of_process(subject, kStart);
+    case Decision::log_dir_offline:
+      return offline_disk(subject, now_.at);
+    case Decision::poll_interval_exceeded:
+      for (const ImpairmentKind kind : {ImpairmentKind::frozen, ImpairmentKind::sleeping})
+        if (const ImpairmentId found = impairments_.find(subject, kind, since())) return found;
+      if (!fact.activity || fact.activity->kind != WaitKind::processing) return std::nullopt;
+      return impairments_.find(subject, ImpairmentKind::slow_processing, since());
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace kafkasim::sim

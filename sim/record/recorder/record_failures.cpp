@@ -1,0 +1,296 @@
+// Lost connections, and the records and calls that failed.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kFailureSeriesGap = 10s;
+constexpr Duration kSendSeriesGap = 2min;  // send() can block for a minute before it throws
+
+std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calling) {
+  if (!calling) return std::nullopt;
+  switch (calling->call) {
+    case Verb::start:
+      return BlockingCall::init_transactions;
+    case Verb::commit:
+      return BlockingCall::commit_transaction;
+    case Verb::abort:
+      return BlockingCall::abort_transaction;
+    case Verb::send_offsets:
+      return BlockingCall::send_offsets;
+    default:
+      return BlockingCall::flush;
+  }
+}
+
+// The error that put a transactional producer into an error state, unless the producer made that error itself.
+ErrorCode transaction_answer(const core::Producer& producer) {
+  const ErrorCode error = producer.transactions().last_error();
+  const bool own = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::ILLEGAL_STATE ||
+                   error == ErrorCode::ILLEGAL_ARGUMENT || error == ErrorCode::BUFFER_EXHAUSTED ||
+                   error == ErrorCode::KAFKA_EXCEPTION || error == ErrorCode::MESSAGE_TOO_LARGE;
+  return own || !producer.transactions().has_error() ? ErrorCode::NONE : error;
+}
+
+bool concerns_membership(ErrorCode error) {
+  return error == ErrorCode::UNKNOWN_MEMBER_ID || error == ErrorCode::ILLEGAL_GENERATION ||
+         error == ErrorCode::FENCED_INSTANCE_ID || error == ErrorCode::GROUP_MAX_SIZE_REACHED;
+}
+
+bool concerns_transactional_id(ErrorCode error) {
+  return error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_EPOCH ||
+         error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::TRANSACTION_ABORTABLE ||
+         error == ErrorCode::INVALID_PRODUCER_ID_MAPPING || error == ErrorCode::INVALID_TRANSACTION_TIMEOUT;
+}
+
+void add_partition_once(std::vector<TopicPartition>& partitions, TopicPartition tp) {
+  const auto place = std::lower_bound(partitions.begin(), partitions.end(), tp);
+  if (place == partitions.end() || *place != tp) partitions.insert(place, tp);
+}
+
+}  // namespace
+
+void Recording::on(HostIndex who, const ConnectionLost& note) {
+  const Host& client = host(who);
+  if (note.refused || (client.producer() == nullptr && client.consumer() == nullptr)) return;
+  const HostIndex broker = host_of(note.peer);
+  DisconnectFact fact{.stamp = now_, .client = who, .broker = broker};
+  if (note.timed_out) {
+    fact.request_timeout = client.producer() != nullptr ? client.producer()->config().client.request_timeout
+                                                        : client.consumer()->config().client.request_timeout;
+    fact.impairment = impairments_.between(who, broker, now_.at - fact.request_timeout);
+  } else {
+    fact.impairment = cause_of_reset(who, broker);
+  }
+  ConnectionLoss& last = connection_losses_[{who, broker}];
+  if (!last.stamp.known() || now_.at - last.stamp.at >= kFailureSeriesGap) facts_.disconnects.push_back(fact);
+  last = {now_, fact.impairment};
+  if (client.producer() != nullptr) keep_open_batches(who, broker);
+}
+
+// A slow link or disk does not end a connection.
+ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const {
+  if (connection_ != 0) {
+    const Connection& connection = world().network.connection(connection_);
+    if (connection.server == broker && connection.server_generation != host(broker).generation)
+      return impairments_.of_process(broker, kStart);
+  }
+  const ImpairmentId found = impairments_.between(client, broker, now_.at - 1s);
+  return found && facts_.impairments[*found].kind <= ImpairmentKind::messages_dropped ? found : std::nullopt;
+}
+
+ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {
+  return std::max(impairments_.find(broker, ImpairmentKind::disk_failed, since),
+                  impairments_.find(broker, ImpairmentKind::disk_full, since));
+}
+
+DecisionId Recording::take_own_decision(HostIndex who, PayloadId payload) {
+  const auto [subject, decision] = std::exchange(hosts_[who].process.own_decision, {});
+  return subject == payload ? decision : std::nullopt;
+}
+
+void Recording::on(HostIndex who, const BatchError& note) {
+  BatchTrail::Attempt& attempt = trail(note.payload).attempts.back();
+  attempt.error = note.error;
+  Trouble& trouble = hosts_[who].process.troubles[note.partition];
+  const auto loss = connection_losses_.find({who, attempt.broker});
+  const bool unanswered = note.error == ErrorCode::NETWORK_EXCEPTION || note.error == ErrorCode::REQUEST_TIMED_OUT;
+  if (unanswered && loss != connection_losses_.end() && loss->second.stamp == now_) {
+    trouble.impairment = attempt.impairment = loss->second.impairment;
+    trouble.until = now_.at;
+    return;
+  }
+  if (unanswered) attempt.impairment = impairments_.between(who, attempt.broker, attempt.sent.at);
+  if (note.error == ErrorCode::KAFKA_STORAGE_ERROR) attempt.impairment = offline_disk(attempt.broker, attempt.sent.at);
+  trouble = {note.payload, {note.error, attempt.rejection, now_.at}, attempt.impairment, now_.at};
+  if (!note.retried) return;
+  const Payload* payload = world().history.payload(note.payload);  // the history forgets a batch that is split
+  add_failure(
+      {.source = FailureFact::Source::retried,
+       .host = who,
+       .answer = note.error,
+       .partitions = {note.partition},
+       .count = 1,
+       .since = payload == nullptr ? trail(note.payload).attempts.front().sent.at : payload->runs.front().handed_over,
+       .decision = take_own_decision(who, note.payload),
+       .rejection = attempt.rejection,
+       .impairment = attempt.impairment});
+}
+
+void Recording::on(HostIndex who, const BatchFailed& note) {
+  BatchTrail& batch = trail(note.payload);
+  batch.done = now_;
+  const Payload& payload = *world().history.payload(note.payload);
+  FailureFact failure{.host = who,
+                      .answer = transaction_answer(*host(who).producer()),
+                      .partitions = {note.partition},
+                      .since = payload.runs.front().handed_over,
+                      .decision = take_own_decision(who, note.payload)};
+  // A batch that expires in the queue has waited for the batches before it, so their errors are its reason.
+  Trouble& trouble = hosts_[who].process.troubles[note.partition];
+  const bool expired = decision_of(failure.decision) == Decision::batch_expired;
+  const bool held_up = expired && trouble.until >= failure.since;
+  if (held_up) trouble.until = now_.at;
+  if (held_up || trouble.payload == note.payload) {
+    failure.answer = trouble.answer.error;
+    failure.rejection = trouble.answer.rejection;
+  }
+  if (batch.attempts.empty()) {
+    if (held_up) failure.impairment = trouble.impairment;
+  } else if (BatchTrail::Attempt& attempt = batch.attempts.back(); attempt.error != ErrorCode::NONE) {
+    failure.impairment = attempt.impairment;
+  } else if (expired) {
+    failure.impairment = attempt.impairment = impairments_.between(who, attempt.broker, attempt.sent.at);
+  }
+  note.each_outcome(payload.records, [&](std::int32_t, std::int32_t count, ErrorCode error) {
+    failure.error = error;
+    failure.count = count;
+    add_failure(failure);
+  });
+}
+
+void Recording::on(HostIndex who, const RecordsRejected& note) {
+  const DecisionId decision = take_own_decision(who, {});
+  add_failure({.source = FailureFact::Source::send,
+               .host = who,
+               .error = note.error,
+               .answer = decision ? ErrorCode::NONE : transaction_answer(*host(who).producer()),
+               .partitions = {note.partition},
+               .count = note.run.count,
+               .since = note.run.handed_over,
+               .decision = decision});
+}
+
+void Recording::record_unanswered(HostIndex producer) {
+  keep_open_batches(producer, std::nullopt);
+  FailureFact failure{.source = FailureFact::Source::buffer,
+                      .host = producer,
+                      .since = now_.at,
+                      .impairment = impairments_.of_process(producer, now_.at)};
+  const auto add = [&failure](TopicPartition tp, std::int64_t records, Instant since) {
+    add_partition_once(failure.partitions, tp);
+    failure.count += records;
+    failure.since = std::min(failure.since, since);
+  };
+  const ProducerHistory& history = *world().history.producer(producer);
+  std::int64_t open = history.open_batches;
+  history.payloads.each_from_the_end([&](PayloadId, const Payload& payload) {
+    if (open == 0 || payload.state != Payload::State::pending) return open > 0;
+    add(payload.partition, payload.records, payload.runs.front().handed_over);
+    return --open > 0;
+  });
+  for (auto unsent = history.unsent.rbegin(); unsent != history.unsent.rend() && unsent->at == now_.at; ++unsent)
+    if (unsent->error == ErrorCode::NONE) add(unsent->partition, unsent->count, unsent->since);
+  if (failure.count > 0) add_failure(std::move(failure));
+}
+
+void Recording::on(HostIndex who, const ClientError& note) {
+  if (host(who).role != Role::consumer) return;
+  Process& process = hosts_[who].process;
+  const DecisionId rejection = std::exchange(process.write_rejection, std::nullopt);
+  process.answer = {note.error, note.error == ErrorCode::COORDINATOR_NOT_AVAILABLE ? rejection : std::nullopt, now_.at};
+  if (note.api != "OffsetCommit") return;
+  add_failure({.source = FailureFact::Source::commit,
+               .host = who,
+               .answer = note.error,
+               .count = 1,
+               .since = now_.at,
+               .rejection = process.answer.rejection});
+}
+
+void Recording::on(HostIndex who, const ConsumerException& note) {
+  FailureFact failure{.error = note.error,
+                      .exception = std::string{note.exception},
+                      .since = std::min(consumer_driver(who).poll_began, now_.at)};
+  const bool no_position = note.error == ErrorCode::OFFSET_OUT_OF_RANGE || note.error == ErrorCode::NONE;
+  for (const auto& [tp, decision] : hosts_[who].process.resets) {
+    if (!no_position) break;
+    failure.partitions.push_back(tp);
+    failure.decision = std::max<DecisionId>(failure.decision, decision);
+  }
+  record_failed_call(who, std::move(failure));
+}
+
+void Recording::record_failed_call(HostIndex who, FailureFact failure) {
+  failure.source = FailureFact::Source::call;
+  failure.host = who;
+  failure.count = 1;
+  const Process& process = hosts_[who].process;
+  if (const core::Producer* producer = host(who).producer()) {
+    failure.call = public_call(producer_driver(who).calling);
+    failure.answer = transaction_answer(*producer);
+    if (!failure.call) failure.since = now_.at;  // beginTransaction() does not block
+    // The producer retries the first of these errors, and it wraps the second in a plain KafkaException.
+    const DecisionId write = process.write_rejection;
+    if (failure.error == ErrorCode::REQUEST_TIMED_OUT && write && facts_.decisions[*write].last >= failure.since) {
+      failure.answer = ErrorCode::COORDINATOR_NOT_AVAILABLE;
+      failure.rejection = write;
+    } else if (decision_of(process.coordinator_decision) == Decision::transaction_timeout_too_large) {
+      failure.answer = ErrorCode::INVALID_TRANSACTION_TIMEOUT;
+    }
+  } else {
+    const bool timed_out = failure.error == ErrorCode::REQUEST_TIMED_OUT && process.answer.at >= failure.since;
+    if (timed_out || process.answer.error == failure.error) {
+      failure.answer = process.answer.error;
+      failure.rejection = process.answer.rejection;
+    }
+    if (concerns_membership(failure.error) && decision_of(process.expulsion) == Decision::poll_interval_exceeded)
+      failure.decision = process.expulsion;
+  }
+  add_failure(std::move(failure));
+}
+
+// A coordinator's decision about the client explains these errors, whichever request ran into them.
+DecisionId Recording::rejection_of(const FailureFact& failure) const {
+  const ErrorCode error = failure.answer == ErrorCode::NONE ? failure.error : failure.answer;
+  DecisionId decision;
+  if (concerns_membership(error)) decision = hosts_[facts_.nodes[failure.host].process].process.removal;
+  if (concerns_transactional_id(error)) decision = hosts_[failure.host].process.coordinator_decision;
+  return decision ? decision : failure.rejection;
+}
+
+void Recording::add_failure(FailureFact failure) {
+  failure.stamp = now_;
+  failure.last = now_.at;
+  failure.rejection = rejection_of(failure);
+  if (failure.exception.empty() && failure.error != ErrorCode::NONE) failure.exception = exception_name(failure.error);
+  const auto [series, fresh] = failure_series_.try_emplace(
+      {failure.host, failure.source, failure.exception, failure.answer, failure.call, decision_of(failure.decision)});
+  const Duration gap = failure.source == FailureFact::Source::send ? kSendSeriesGap : kFailureSeriesGap;
+  if (fresh || failure.source == FailureFact::Source::buffer || now_.at - facts_.failures[series->second].last >= gap) {
+    series->second = facts_.failures.size();
+    facts_.failures.push_back(std::move(failure));
+  } else {
+    FailureFact& known = facts_.failures[series->second];
+    known.last = now_.at;
+    known.count += failure.count;
+    known.since = std::min(known.since, failure.since);
+    if (!known.rejection) known.rejection = failure.rejection;
+    if (!known.impairment) known.impairment = failure.impairment;
+    for (const TopicPartition tp : failure.partitions) add_partition_once(known.partitions, tp);
+  }
+  if (!facts_.failures[series->second].exception.empty()) failed_now_.push_back(series->second);
+}
+
+// The applications have reacted to the exceptions of this event by now.
+void Recording::mark_fatal_failures() {
+  for (const std::size_t index : std::exchange(failed_now_, {})) {
+    FailureFact& failure = facts_.failures[index];
+    const Host& client = host(failure.host);
+    bool stopped = false;
+    if (client.role == Role::consumer) {
+      const ConsumerDriver& driver = consumer_driver(failure.host);
+      stopped = driver.close_after && !client.stop_begun && hosts_[failure.host].process.poll_threw == now_.event;
+    } else if (const ProducerDriver& driver = producer_driver(failure.host); !driver.member) {
+      stopped = driver.gave_up;
+    } else if (const core::Producer* producer = client.producer()) {
+      stopped = consumer_driver(*driver.member).work.pipeline.over ||
+                producer->transactions().state() == core::Transactions::State::fatal_error;
+    }
+    if (stopped && !std::exchange(hosts_[failure.host].process.gave_up, true)) failure.fatal = true;
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,145 @@
+// Rebalances, and why members stop consuming.
+#include <algorithm>
+
+#include "core/group/assignor.hpp"
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+RebalanceFact* open_rebalance(GroupFacts& group) {
+  return group.rebalances.empty() || group.rebalances.back().end.known() ? nullptr : &group.rebalances.back();
+}
+
+bool removes_member(Decision decision) {
+  return decision >= Decision::member_left && decision <= Decision::member_rejected;
+}
+
+}  // namespace
+
+std::optional<std::size_t> Recording::group_of(GroupId id) const {
+  for (std::size_t group = 0; group < groups_.size(); ++group)
+    if (groups_[group].id == id) return group;
+  return std::nullopt;
+}
+
+void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
+  const HostIndex member = facts_.decisions[id].host;
+  Process& process = hosts_[member].process;
+  switch (decided.decision) {
+    case Decision::paused_partition_revoked:
+      // An application that pauses a partition by itself pauses it again.
+      if (const RecordWork& work = consumer_driver(member).work;
+          !work.pressed && !work.held.contains(decided.partition))
+        process.paused.push_back(decided.partition);
+      return;
+    case Decision::no_committed_offset:
+    case Decision::offset_out_of_range:
+    case Decision::truncation_detected:
+      process.resets[decided.partition] = id;
+      return;
+    case Decision::rejoin_after_revoking:
+      process.motive = id;
+      process.motive_generation = host(member).consumer()->group_metadata().generation;
+      return;
+    case Decision::poll_interval_exceeded:
+    case Decision::rejoin_after_removal:
+      if (!process.expulsion) process.expulsion = id;
+      process.motive = id;
+      return;
+    default:
+      if (!process.motive) process.motive = id;
+  }
+}
+
+void Recording::follow_group_decision(std::size_t id) {
+  const Decided& decided = facts_.decisions[id].decided;
+  const std::size_t index = *group_of(decided.group);
+  GroupState& group = groups_[index];
+  group.last_decision = id;
+  if (decided.decision == Decision::committed_offset_lowered) group.readings[decided.partition].lowered = id;
+  if (decided.decision == Decision::offsets_expired) group.readings[decided.partition].erased = id;
+  if (decided.decision == Decision::offsets_deleted)
+    for (auto& [tp, reading] : group.readings) reading.erased = id;
+  if (!removes_member(decided.decision)) return;
+  RebalanceFact* rebalance = open_rebalance(facts_.groups[index]);
+  if (rebalance != nullptr && decided.decision != Decision::member_rejected) rebalance->removed.push_back(id);
+  if (facts_.decisions[id].subject && concerns_running_process(facts_.decisions[id])) follow_removal(id);
+}
+
+void Recording::follow_removal(std::size_t id) {
+  const HostIndex member = *facts_.decisions[id].subject;
+  Process& process = hosts_[member].process;
+  hosts_[member].last_removal = process.removal = id;
+  if (decision_of(id) != Decision::member_left) {
+    if (!process.expulsion) process.expulsion = id;
+  } else if (!host(member).consumer()->subscribed()) {  // unsubscribe() revokes the partitions before it leaves
+    for (auto& [tp, reading] : groups_[consumer_driver(member).group].readings)
+      if (reading.stop && reading.reader == member && !reading.stop->decision) reading.stop->decision = id;
+  }
+}
+
+void Recording::on(HostIndex who, const GroupStateChanged& note) {
+  using State = GroupStateChanged::State;
+  const auto index = group_of(note.group);
+  if (!index || partition(facts_.groups[*index].offsets_partition)->leader != host(who).node) return;
+  GroupFacts& group = facts_.groups[*index];
+  if (note.state == State::preparing_rebalance && open_rebalance(group) == nullptr) {
+    RebalanceFact fact{.begin = now_, .trigger = groups_[*index].last_decision};
+    const Decision trigger = decision_of(fact.trigger);
+    fact.was_empty = trigger == Decision::member_joined && note.members == 1;
+    if (const auto member = fact.trigger ? facts_.decisions[*fact.trigger].subject : std::nullopt) {
+      const DecisionId motive = hosts_[*member].process.motive;
+      const bool joins = !removes_member(trigger) || facts_.decisions[*fact.trigger].other == member;
+      if (joins || decision_of(motive) == Decision::poll_interval_exceeded) fact.motive = motive;
+    }
+    group.rebalances.push_back(std::move(fact));
+  }
+  RebalanceFact* rebalance = open_rebalance(group);
+  if (rebalance == nullptr) return;
+  const core::Assignor* assignor = core::find_assignor(note.protocol);
+  rebalance->cooperative = assignor != nullptr && assignor->cooperative;
+  rebalance->generation = note.generation;
+  rebalance->members = note.members;
+  if (note.state != State::preparing_rebalance && note.state != State::completing_rebalance) rebalance->end = now_;
+}
+
+Handover Recording::handover_of(HostIndex member, bool ended) const {
+  if (const DecisionId expulsion = hosts_[member].process.expulsion)
+    return {.member = member, .stamp = facts_.decisions[*expulsion].stamp, .decision = expulsion};
+  return {
+      .member = member, .stamp = now_, .impairment = ended ? impairments_.of_process(member, now_.at) : std::nullopt};
+}
+
+void Recording::stop_reading(HostIndex member, Reading& reading, bool ended) const {
+  if (reading.reader != member || reading.stop) return;
+  reading.closing = consumer_driver(member).step == ConsumerDriver::Step::closing;
+  reading.stop = handover_of(member, ended || reading.closing);
+}
+
+void Recording::on(HostIndex who, const PartitionsRevoked& note) {
+  for (const TopicPartition tp : note.partitions) {
+    stop_reading(who, groups_[consumer_driver(who).group].readings[tp], false);
+    hosts_[who].process.resets.erase(tp);
+  }
+}
+
+void Recording::on(HostIndex who, const PartitionsAssigned& note) {
+  const std::size_t index = consumer_driver(who).group;
+  GroupFacts& group = facts_.groups[index];
+  Process& process = hosts_[who].process;
+  if (std::exchange(process.motive_generation, Generation{}) != note.generation) process.motive.reset();
+  process.expulsion = process.removal = std::nullopt;
+  UnpausedFact unpaused{now_, who, std::exchange(process.paused, {})};
+  std::erase_if(unpaused.partitions, [&note](TopicPartition tp) {
+    return std::find(note.partitions.begin(), note.partitions.end(), tp) == note.partitions.end();
+  });
+  if (!unpaused.partitions.empty()) group.unpaused.push_back(std::move(unpaused));
+  // A new coordinator loads the last stable generation. That ends a rebalance without a note.
+  const core::GroupCoordinator* coordinator = view().coordinator(groups_[index].id);
+  const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(groups_[index].id);
+  RebalanceFact* rebalance = open_rebalance(group);
+  if (rebalance != nullptr && state != nullptr && state->state() == core::GroupState::stable) rebalance->end = now_;
+}
+
+}  // namespace kafkasim::sim

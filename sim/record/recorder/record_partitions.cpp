@@ -1,0 +1,113 @@
+// Partition changes, leaders, and the offsets that replicas lose.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+
+Recording::PartitionState* Recording::add_partition(TopicPartition tp, BrokerId leader) {
+  if (tp.topic == view().names().offsets_topic || tp.topic == view().names().transactions_topic) {
+    const auto of_group = [tp](const GroupFacts& group) { return group.offsets_partition == tp; };
+    const auto of_producer = [tp](const auto& entry) { return entry.second == tp; };
+    if (std::none_of(facts_.groups.begin(), facts_.groups.end(), of_group) &&
+        std::none_of(facts_.transaction_partitions.begin(), facts_.transaction_partitions.end(), of_producer))
+      return nullptr;
+  }
+  PartitionState& state = partitions_[tp];
+  state.facts = &facts_.partitions[tp];
+  state.leader = leader;
+  return &state;
+}
+
+// `decided` is the latest decision of the series `id`.
+void Recording::follow_replica_decision(std::size_t id, const Decided& decided) {
+  const DecisionFact& fact = facts_.decisions[id];
+  PartitionState& state = *partition(decided.partition);
+  if (decided.payload.client >= 0) {
+    if (BatchTrail& batch = trail(decided.payload); !batch.attempts.empty()) batch.attempts.back().rejection = id;
+  } else if (decided.decision == Decision::not_enough_replicas) {
+    if (fact.subject) hosts_[*fact.subject].process.write_rejection = id;
+  } else if (decided.decision == Decision::follower_lagged) {
+    std::vector<std::size_t>& proposal = state.lagged[fact.host];
+    if (!proposal.empty() && facts_.decisions[proposal.back()].stamp != now_) proposal.clear();
+    proposal.push_back(id);
+  } else if (decided.decision >= Decision::deleted_by_age && decided.decision <= Decision::deleted_by_request) {
+    state.deletions[fact.host] = id;
+  } else if (decided.decision == Decision::rolled_by_age || decided.decision == Decision::rolled_by_compaction_lag) {
+    state.rolls[{fact.host, Offset{decided.observed}}] = id;
+  } else if (decided.decision >= Decision::compacted_superseded) {
+    compacted_now_[decided.decision] = decided.observed;
+  }
+}
+
+void Recording::on(HostIndex /*who*/, const BrokerFencing& note) {
+  facts_.fencings.push_back({now_, host_of(note.broker), note.fenced, controller_decision_});
+}
+
+void Recording::on(HostIndex /*who*/, const PartitionChanged& note) {
+  PartitionState* state = add_partition(note.partition, note.after.leader);
+  if (state == nullptr) return;
+  PartitionFact& fact = state->facts->changes.emplace_back(PartitionFact{now_, note});
+  if (note.before.replicas.empty()) return;
+  if (decision_of(controller_decision_) == Decision::isr_altered) {
+    const std::vector<BrokerId>& isr = note.after.isr;
+    for (const std::size_t id : std::exchange(state->lagged[host_of(note.before.leader)], {}))
+      if (isr.size() < note.before.isr.size() &&
+          std::find(isr.begin(), isr.end(), facts_.decisions[id].decided.broker) == isr.end())
+        fact.decisions.push_back(id);
+  }
+  if (fact.decisions.empty() && controller_decision_) fact.decisions.push_back(*controller_decision_);
+  if (completed_reassignment_) fact.decisions.push_back(*std::exchange(completed_reassignment_, std::nullopt));
+}
+
+void Recording::on(HostIndex who, const BecameLeader& note) {
+  PartitionState* state = partition(note.partition);
+  if (state == nullptr) return;
+  state->facts->terms.push_back({now_, who, note.epoch, note.epoch_start});
+  const core::Log* log = view().log(note.partition, host(who).node);
+  if (log == nullptr) return;
+  // Each replica applies retention by itself, so the new leader can lack records that the old one had.
+  if (log->log_start() > state->log_start && state->deletions.contains(who))
+    add_deletion(who, {note.partition, log->log_start(), true, {}}, *state);
+  state->log_start = log->log_start();
+}
+
+void Recording::on(HostIndex who, const LogTruncated& note) {
+  const core::Partition* replica = view().replica(note.partition, host(who).node);
+  add_loss(note.partition, {LogLoss::Kind::truncated, now_, who, note.to, note.from, note.last_epoch,
+                            replica == nullptr ? BrokerId{} : replica->leader()});
+}
+
+void Recording::on(HostIndex who, const ReplicaDeleted& note) {
+  add_loss(note.partition, {LogLoss::Kind::replica_deleted, now_, who, note.log_start, note.log_end, note.last_epoch});
+}
+
+// No process sees what a power loss or `lose_data` takes, so the logs are compared before and after the event.
+void Recording::remember_logs() {
+  for (const auto& [tp, state] : partitions_)
+    for (const BrokerId replica : view().metadata().partition(tp)->replicas)
+      if (const core::Log* log = view().log(tp, replica))
+        logs_before_.push_back({tp, host_of(replica), log->log_start(), log->log_end(), log->last_batch_epoch()});
+}
+
+void Recording::compare_logs() {
+  for (const LogBefore& before : std::exchange(logs_before_, {})) {
+    const core::Log* log = view().log(before.partition, host(before.broker).node);
+    const Offset kept = log == nullptr ? before.start : std::max(before.start, log->log_end());
+    if (kept >= before.end) continue;
+    const ImpairmentId wipe = impairments_.find(before.broker, ImpairmentKind::data_lost, now_.at);
+    const bool wiped = wipe && facts_.impairments[*wipe].begin.event == now_.event;
+    add_loss(before.partition, {wiped ? LogLoss::Kind::data_lost : LogLoss::Kind::power_lost, now_, before.broker, kept,
+                                before.end, before.last_epoch, BrokerId{},
+                                wiped ? wipe : impairments_.find(before.broker, ImpairmentKind::power_lost, now_.at)});
+  }
+}
+
+void Recording::add_loss(TopicPartition tp, const LogLoss& loss) {
+  PartitionState* state = partition(tp);
+  if (state == nullptr || loss.from >= loss.to) return;
+  state->facts->losses.push_back(loss);
+  if (loss.kind != LogLoss::Kind::replica_deleted) keep_lost_batches(tp, loss);
+}
+
+}  // namespace kafkasim::sim

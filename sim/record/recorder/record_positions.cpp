@@ -1,0 +1,230 @@
+// Where members begin to consume, and the records that they therefore repeat or skip.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/host/settings.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const DeliveredPartition& delivered_in(const GroupHistory& group, TopicPartition tp) {
+  static const DeliveredPartition kNothing;
+  const auto found = group.partitions.find(tp);
+  return found == group.partitions.end() ? kNothing : found->second;
+}
+
+PositionFact::Reset reset_of(PositionSet::Why why) {
+  if (why == PositionSet::Why::reset_earliest) return PositionFact::Reset::earliest;
+  if (why == PositionSet::Why::reset_latest) return PositionFact::Reset::latest;
+  return why == PositionSet::Why::reset_by_duration ? PositionFact::Reset::by_duration : PositionFact::Reset::none;
+}
+
+bool follows_policy(PositionFact::Reset reset, OffsetReset policy) {
+  return (reset == PositionFact::Reset::earliest && policy == OffsetReset::earliest) ||
+         (reset == PositionFact::Reset::latest && policy == OffsetReset::latest) ||
+         reset == PositionFact::Reset::by_duration;
+}
+
+}  // namespace
+
+void Recording::on(HostIndex who, const PositionSet& note) {
+  const ConsumerDriver& driver = consumer_driver(who);
+  // The application seeks back to records of a retry topic that are not due. It has not received them.
+  const bool not_due = driver.work.held.contains(note.partition) && !driver.work.gone_back.contains(note.partition);
+  if (note.why == PositionSet::Why::seek && not_due && !driver.calling) return;
+  Reading& reading = groups_[driver.group].readings[note.partition];
+  PositionFact fact{.stamp = now_,
+                    .member = who,
+                    .partition = note.partition,
+                    .to = note.position,
+                    .first = !reading.owner,
+                    .last_commit = last_commit(driver.group, note.partition)};
+  name_source(fact, note.why, reading);
+  // A member that has lost the partition can still seek in it.
+  const bool seeks =
+      fact.source == PositionFact::Source::seek || fact.source == PositionFact::Source::seek_after_failure;
+  if (!seeks) fact.previous = previous_reader(who, reading);
+  if (reading.owner != who && (!seeks || fact.first)) reading.former_owner = std::exchange(reading.owner, who);
+  count_passed(fact);
+  std::vector<PositionFact>& positions = facts_.groups[driver.group].positions;
+  const auto [window, fresh] = reading.windows.try_emplace(who);
+  const auto is_retry = [&](const PositionFact& position) {
+    return position.source == PositionFact::Source::seek_after_failure && position.to == fact.to;
+  };
+  if (fresh || !is_retry(fact) || !is_retry(positions[window->second.first])) {
+    window->second.first = positions.size();
+    positions.push_back(fact);
+  }
+  window->second.second = delivered_in(*groups_[driver.group].history(world()), note.partition).handed_out.end_value();
+}
+
+void Recording::name_source(PositionFact& fact, PositionSet::Why why, Reading& reading) {
+  using Source = PositionFact::Source;
+  auto pending = hosts_[fact.member].process.resets.extract(fact.partition);
+  if (why == PositionSet::Why::committed) {
+    reading.had_commit = true;
+    reading.erased.reset();
+    if (reading.lowered && fact.to.value() < facts_.decisions[*reading.lowered].decided.limit) {
+      fact.source = Source::lowered_commit;
+      fact.decision = reading.lowered;
+    }
+    if (fact.to == reading.admin_offset) fact.source = Source::admin_reset;
+    return;
+  }
+  // seekToBeginning() and seekToEnd() look their offsets up like auto.offset.reset, but no decision precedes them.
+  const bool resets =
+      pending && follows_policy(reset_of(why), host(fact.member).consumer()->config().auto_offset_reset);
+  if (!resets && why != PositionSet::Why::truncated) {
+    fact.source = why == PositionSet::Why::seek ? source_of_seek(fact.member) : Source::seek;
+    return;
+  }
+  fact.reset = reset_of(why);
+  if (pending) fact.decision = pending.mapped();
+  if (decision_of(fact.decision) != Decision::no_committed_offset) {
+    fact.source =
+        decision_of(fact.decision) == Decision::offset_out_of_range ? Source::out_of_range : Source::truncation;
+    return;
+  }
+  const bool committed = reading.had_commit || fact.last_commit != kNever;
+  const bool erased = committed && reading.erased &&
+                      (fact.last_commit == kNever || facts_.decisions[*reading.erased].stamp.at >= fact.last_commit);
+  fact.source = committed ? Source::offsets_lost : Source::never_committed;
+  if (!erased) return;
+  fact.decision = reading.erased;
+  fact.source =
+      decision_of(fact.decision) == Decision::offsets_expired ? Source::offsets_expired : Source::offsets_deleted;
+}
+
+PositionFact::Source Recording::source_of_seek(HostIndex member) const {
+  const ConsumerDriver& driver = consumer_driver(member);
+  const bool begins = driver.step == ConsumerDriver::Step::listening || event_kind_ == event_kind::started;
+  if (begins && keeps_own_offsets(driver.member)) return PositionFact::Source::own_offsets;
+  const bool scripted = driver.calling && world().scenario().timeline[*driver.calling].verb == Verb::seek;
+  return scripted ? PositionFact::Source::seek : PositionFact::Source::seek_after_failure;
+}
+
+void Recording::count_passed(PositionFact& fact) const {
+  const core::Log* log = log_that_counts(view(), fact.partition);
+  if (log == nullptr) return;
+  const GroupHistory& history = *groups_[consumer_driver(fact.member).group].history(world());
+  const bool read_committed = host(fact.member).consumer()->config().read_committed;
+  const core::Partition* leader = view().leader_replica(fact.partition);
+  const std::int64_t start = log->log_start().value(), to = std::min(fact.to, log->log_end()).value();
+  const std::int64_t readable = (leader == nullptr ? log->log_end() : leader->high_watermark()).value();
+  if (const std::int64_t next = std::max(start, to); next < readable)
+    fact.backlog = records_in(*log, next, readable, read_committed);
+  std::int64_t from = fact.first && fact.source != PositionFact::Source::committed ? 0 : to;
+  if (const auto jumps = history.jumps.find(fact.partition); !fact.first && jumps != history.jumps.end())
+    if (const PositionJump& jump = jumps->second.back(); jump.at == now_.at && jump.to == fact.to.value())
+      from = jump.from;
+  each_gap(delivered_in(history, fact.partition).handed_out, from, to, [&](std::int64_t begin, std::int64_t end) {
+    const std::int64_t present = std::clamp(start, begin, end);
+    fact.deleted += present - begin;
+    if (present < end) fact.skipped += records_in(*log, present, end, read_committed);
+  });
+}
+
+std::optional<Handover> Recording::previous_reader(HostIndex member, const Reading& reading) const {
+  if (reading.stop) {
+    Handover handover = *reading.stop;
+    if (reading.closing && !handover.decision && !handover.impairment)
+      handover.impairment = impairments_.of_process(handover.member, handover.stamp.at);
+    return handover;
+  }
+  if (!reading.reader || reading.reader == member) return std::nullopt;
+  // The reader has not noticed that it lost the partition. With assign(), it has not lost it at all.
+  const Handover handover = handover_of(*reading.reader, host(*reading.reader).stop_begun);
+  return handover.decision || handover.impairment ? std::optional{handover} : std::nullopt;
+}
+
+void Recording::poll_returned(HostIndex who, const PollReturned& returned) {
+  const ConsumerDriver& driver = consumer_driver(who);
+  if (driver.calling) record_scripted_poll(who, returned);
+  if (!returned.exception.empty()) hosts_[who].process.poll_threw = now_.event;
+  for (const PolledRecords& range : returned.records) {
+    Reading& reading = groups_[driver.group].readings[range.partition];
+    reading.reader = who;
+    reading.stop.reset();
+    if (reading.admin_offset.known()) {
+      reading.admin_offset = {};
+      reading.lowered.reset();
+    }
+    count_redelivered(who, range, reading);
+  }
+}
+
+// It counts as History::polled() does: after a truncation, an offset of an older epoch holds another record.
+void Recording::count_redelivered(HostIndex member, const PolledRecords& range, Reading& reading) {
+  const std::size_t index = consumer_driver(member).group;
+  const DeliveredPartition& delivered = delivered_in(*groups_[index].history(world()), range.partition);
+  std::int64_t begin = range.first.value();
+  if (begin >= delivered.handed_out.end_value()) return;
+  const std::int64_t end = begin + range.count;
+  for (const auto& [epoch, reached] : delivered.reached)
+    if (epoch < range.batch->leader_epoch) begin = std::clamp(reached, begin, end);
+  GroupFacts& group = facts_.groups[index];
+  if (const auto window = reading.windows.find(member); window != reading.windows.end()) {
+    const std::int64_t announced = std::clamp(window->second.second, begin, end);
+    PositionFact& position = group.positions[window->second.first];
+    position.redelivered += delivered.handed_out.count(begin, announced);
+    position.processed += processed_in(member, range.partition, begin, announced);
+    begin = announced;
+  }
+  const std::int64_t records = delivered.handed_out.count(begin, end);
+  if (records == 0) return;
+  // Two members consume the partition. Either of them can be the one that gets a record second.
+  const HostIndex stale = reading.owner == member ? reading.former_owner.value_or(member) : member;
+  const DecisionId removal = hosts_[stale].last_removal;
+  const auto known = std::find_if(group.stale_reads.rbegin(), group.stale_reads.rend(), [&](const StaleReadFact& fact) {
+    return fact.member == stale && fact.removal == removal;
+  });
+  if (known == group.stale_reads.rend())
+    group.stale_reads.push_back({now_, stale, records, removal});
+  else
+    known->redelivered += records;
+}
+
+// The history counts the records of a member's current poll() only when all of them are processed.
+std::int64_t Recording::processed_in(HostIndex member, TopicPartition tp, std::int64_t begin, std::int64_t end) const {
+  const std::size_t group = consumer_driver(member).group;
+  const IntervalSet& counted = delivered_in(*groups_[group].history(world()), tp).worked;
+  IntervalSet uncounted;
+  for (const ConsumerDriver& driver : world().consumers) {
+    if (driver.group != group || driver.to_process.empty()) continue;
+    std::int64_t done = done_before(host(driver.host), driver, now_.at, tp), skip = driver.done_of_front;
+    for (const PolledRecords& range : driver.to_process) {
+      const std::int64_t first = range.first.value() + skip;
+      const std::int64_t count = std::min(done, range.count - std::exchange(skip, 0));
+      if (range.partition != tp || count == 0) continue;
+      uncounted.insert(first, first + count);
+      done -= count;
+    }
+  }
+  std::int64_t records = counted.count(begin, end);
+  each_gap(counted, begin, end, [&](std::int64_t from, std::int64_t to) { records += uncounted.count(from, to); });
+  return records;
+}
+
+// The history knows only the commits of consumers.
+Instant Recording::last_commit(std::size_t group, TopicPartition tp) const {
+  const auto reading = groups_[group].readings.find(tp);
+  const Instant other = reading == groups_[group].readings.end() ? kNever : reading->second.other_commit;
+  const auto& commits = groups_[group].history(world())->commits;
+  const auto own = commits.find(tp);
+  if (own == commits.end()) return other;
+  return other == kNever ? own->second.back().at : std::max(other, own->second.back().at);
+}
+
+void Recording::record_offset_reset(const OffsetCommitRequest& request) {
+  const auto group = group_of(request.group);
+  if (!group) return;
+  for (const OffsetCommitRequest::Partition& commit : request.partitions) {
+    Reading& reading = groups_[*group].readings[commit.partition];
+    reading.admin_offset = commit.offset;
+    reading.other_commit = now_.at;
+  }
+}
+
+}  // namespace kafkasim::sim

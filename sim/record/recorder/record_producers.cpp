@@ -1,0 +1,180 @@
+// Batches from send to acknowledgement.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+
+namespace kafkasim::sim {
+
+void Recording::on(HostIndex /*who*/, const BatchSent& note) {
+  constexpr std::size_t kMostAttempts = 5;
+  const HostIndex broker = host_of(note.broker);
+  if (note.attempt == 0) {
+    open_batches_.emplace_hint(
+        open_batches_.end(), note.payload,
+        UsualBatch{.payload = note.payload, .partition = note.partition, .sent = now_, .append = {.broker = broker}});
+    return;
+  }
+  std::vector<BatchTrail::Attempt>& attempts = trail(note.payload).attempts;
+  if (attempts.size() == kMostAttempts) attempts.pop_back();
+  attempts.push_back({now_, broker});
+}
+
+Recording::LeaderView Recording::view_of(HostIndex broker, TopicPartition tp, const PartitionState& state) const {
+  const Host& machine = host(broker);
+  const bool stale = state.leader != machine.node;
+  const core::Partition* replica = machine.broker() == nullptr ? nullptr : machine.broker()->partition(tp);
+  if (replica == nullptr || !replica->is_leader()) return {.stale = stale};
+  return {replica->leader_epoch(), static_cast<std::int32_t>(replica->isr().size()), replica->effective_min_isr(),
+          stale};
+}
+
+void Recording::on(HostIndex who, const LogAppended& note) {
+  if (note.payload.client < 0) {
+    if (admin_request_ && requester() == admin_) record_admin_marker(who, note);
+    return;
+  }
+  PartitionState& state = *partition(note.partition);
+  const core::Partition* replica = host(who).broker()->partition(note.partition);
+  const HostIndex producer = *world().history.producer_of(note.payload);
+  const LeaderView seen = view_of(who, note.partition, state);
+  if (replica != nullptr && !seen.stale)
+    extend_spans(state, {who, producer, replica->log().segments().back().base, note.from, note.to, now_.at, now_.at});
+  const BatchTrail::Append append{now_, who, note.from, seen.epoch};
+  if (const auto batch = open_batches_.find(note.payload); batch != open_batches_.end()) {
+    hosts_[producer].transaction_records += note.to - note.from;
+    batch->second.append = append;
+    batch->second.view = seen;
+    if (batch->second.done.known()) settle(batch, state);
+    return;
+  }
+  BatchTrail& batch = trail(note.payload);
+  if (batch.appends.empty()) hosts_[producer].transaction_records += note.to - note.from;
+  batch.appends.push_back(append);
+  // With acks=0, the broker can read a request after its connection has ended.
+  if (batch.attempts.size() == 1 && batch.attempts.front().error == ErrorCode::NONE)
+    batch.attempts.front().impairment.reset();
+}
+
+// With acks=all, the leader acknowledges at this point. It can have another view when the producer reads the response.
+void Recording::on(HostIndex who, const HighWatermarkMoved& note) {
+  PartitionState* state = partition(note.partition);
+  if (state == nullptr) return;
+  const LeaderView seen = view_of(who, note.partition, *state);
+  const auto last = std::find_if(state->commits.rbegin(), state->commits.rend(),
+                                 [who](const Commit& commit) { return commit.broker == who; });
+  if (last != state->commits.rend() && last->view == seen)
+    last->end = note.to;
+  else
+    state->commits.push_back({who, note.to, seen});
+}
+
+void Recording::on(HostIndex who, const BatchAcked& note) {
+  hosts_[who].process.troubles.erase(note.partition);
+  if (const auto batch = open_batches_.find(note.payload); batch != open_batches_.end()) {
+    UsualBatch& usual = batch->second;
+    usual.done = now_;
+    const bool appended = usual.append.stamp.known();
+    add_ack(who, note.partition, usual.append, appended ? std::optional{usual.view} : std::nullopt);
+    if (appended) settle(batch, *partition(note.partition));
+    return;
+  }
+  BatchTrail& batch = trail(note.payload);
+  batch.done = now_;
+  const HostIndex broker = batch.attempts.back().broker;
+  const bool appended = !batch.appends.empty() && batch.appends.back().broker == broker;
+  add_ack(who, note.partition, appended ? batch.appends.back() : BatchTrail::Append{.broker = broker}, std::nullopt);
+}
+
+// `seen` is the broker's view at the append, if that is known.
+void Recording::add_ack(HostIndex who, TopicPartition tp, const BatchTrail::Append& append,
+                        std::optional<LeaderView> seen) {
+  const PartitionState& state = *partition(tp);
+  const Acks acks = host(who).producer()->config().acks;
+  if (acks == Acks::all && append.stamp.known())
+    for (auto commit = state.commits.rbegin(); commit != state.commits.rend(); ++commit) {
+      if (commit->broker != append.broker) continue;
+      if (commit->end <= append.offset || commit->view.epoch < append.epoch) break;
+      seen = commit->view;
+    }
+  if (!seen) seen = view_of(append.broker, tp, state);
+  const LeaderEpoch epoch = acks == Acks::none ? LeaderEpoch{} : append.stamp.known() ? append.epoch : seen->epoch;
+  const AckSpan ack{now_,  now_.at,   append.broker, static_cast<std::int32_t>(acks),
+                    epoch, seen->isr, seen->min_isr, seen->stale};
+  const auto key = [](const AckSpan& span) {
+    return std::tie(span.broker, span.acks, span.epoch, span.isr, span.min_isr, span.stale);
+  };
+  std::vector<AckSpan>& spans = hosts_[who].producer->acks[tp];
+  if (!spans.empty() && key(spans.back()) == key(ack))
+    spans.back().last = now_.at;
+  else
+    spans.push_back(ack);
+}
+
+void Recording::settle(std::map<PayloadId, UsualBatch>::iterator batch, PartitionState& state) {
+  constexpr std::uint32_t kPruneEvery = 64;
+  const UsualBatch& settled = state.stored.emplace_back(batch->second);
+  open_batches_.erase(batch);
+  if (state.stored.size() % kPruneEvery != 0) return;
+  const core::Log* log = view().log(settled.partition, state.leader);
+  while (log != nullptr && !state.stored.empty() && state.stored.front().append.offset < log->first_held())
+    state.stored.pop_front();
+}
+
+BatchTrail& Recording::keep_trail(const UsualBatch& batch) {
+  BatchTrail& kept = hosts_[*world().history.producer_of(batch.payload)].producer->trails[batch.payload];
+  kept.attempts.push_back({batch.sent, batch.append.broker});
+  if (batch.append.stamp.known()) kept.appends.push_back(batch.append);
+  kept.done = batch.done;
+  return kept;
+}
+
+BatchTrail& Recording::trail(PayloadId payload) {
+  if (const auto batch = open_batches_.extract(payload)) return keep_trail(batch.mapped());
+  return hosts_[*world().history.producer_of(payload)].producer->trails[payload];
+}
+
+// The connection to `broker` has ended, or all of the producer's connections have.
+void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> broker) {
+  std::erase_if(open_batches_, [&](const auto& entry) {
+    const UsualBatch& batch = entry.second;
+    if (world().history.producer_of(batch.payload) != producer || (broker && broker != batch.append.broker))
+      return false;
+    BatchTrail& kept = keep_trail(batch);
+    if (batch.done.known())  // acks=0
+      kept.attempts.back().impairment = impairments_.between(producer, batch.append.broker, batch.sent.at);
+    return true;
+  });
+}
+
+void Recording::keep_lost_batches(TopicPartition tp, const LogLoss& loss) {
+  const auto keep_if_lost = [&](const UsualBatch& batch) {
+    const BatchTrail::Append& append = batch.append;
+    if (batch.partition != tp || append.broker != loss.broker || append.offset < loss.from || append.offset >= loss.to)
+      return false;
+    keep_trail(batch);
+    return true;
+  };
+  std::erase_if(partition(tp)->stored, keep_if_lost);
+  std::erase_if(open_batches_, [&](const auto& entry) { return keep_if_lost(entry.second); });
+}
+
+void Recording::on(HostIndex /*who*/, const BatchKnown& note) {
+  const Payload* payload = world().history.payload(note.payload);
+  if (payload == nullptr) return;
+  std::optional<DeduplicationFact>& fact = hosts_[*world().history.producer_of(note.payload)].producer->deduplicated;
+  if (!fact) fact = DeduplicationFact{.stamp = now_};
+  fact->last = now_.at;
+  fact->records += payload->records;
+}
+
+void Recording::on(HostIndex who, const LeaderLearned& note) {
+  const core::Producer* producer = host(who).producer();
+  if (producer == nullptr) return;
+  const TopicId topic = note.partition.topic;
+  const std::int32_t partitions = producer->partitions_for(topic);
+  std::int32_t& known = hosts_[who].process.partition_counts[topic];
+  if (known > 0 && partitions > known) hosts_[who].producer->growths.push_back({now_, topic, partitions});
+  known = std::max(known, partitions);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,99 @@
+// Timeline entries, and the processes that start and end.
+#include <algorithm>
+
+#include "sim/record/recorder/recording.hpp"
+#include "sim/run/host/settings.hpp"
+#include "sim/run/host/storage.hpp"
+#include "sim/run/metrics/names.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The broker opens its logs after the scan, so they are still as the last process left them.
+Duration log_recovery_of(const World& world, const Host& host) {
+  if (host.broker() == nullptr || !host.broker()->disk().unclean) return {};
+  const std::int32_t threads = broker_settings(world, host).num_recovery_threads_per_data_dir;
+  return time_of(host.broker()->disk().bytes_to_recover(threads), world.scenario().cluster.host.recovery_bytes);
+}
+
+}  // namespace
+
+void Recording::record_entries() {
+  const auto add = [this](const ActionFact& action) {
+    const auto earlier = [](const ActionFact& a, const ActionFact& b) { return a.stamp < b.stamp; };
+    facts_.actions.insert(std::upper_bound(facts_.actions.begin(), facts_.actions.end(), action, earlier), action);
+  };
+  for (std::size_t i = 0; i < entries_.size(); ++i) {
+    const EntryState& state = world().timeline.entries[i];
+    const Verb verb = world().scenario().timeline[i].verb;
+    EntrySeen& seen = entries_[i];
+    const bool took_effect = state.status != EntryStatus::failed || only_looks(verb);
+    if (std::exchange(seen.struck, state.struck) != state.struck && took_effect)
+      add({.stamp = {state.struck, now_.event}, .entry = i, .reacts = verb == Verb::wait && entry_ != i});
+    if (std::exchange(seen.ended, state.ended) != state.ended) add({.stamp = now_, .entry = i, .ended = true});
+    seen.done = seen.done || state.status == EntryStatus::done;
+  }
+}
+
+void Recording::record_processes() {
+  for (const Host& machine : world().hosts) {
+    HostState& state = hosts_[machine.index];
+    if (state.up && state.generation != machine.generation) {
+      if (machine.role == Role::producer) record_unanswered(machine.index);
+      if (machine.role == Role::consumer)
+        for (auto& [tp, reading] : groups_[consumer_driver(machine.index).group].readings)
+          stop_reading(machine.index, reading, true);
+      state.process = {};
+      state.up = false;
+    }
+    if (!state.up && machine.up() && (now_.at > kStart || machine.generation > 0))
+      facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
+    state.up = machine.up();
+    state.generation = machine.generation;
+    const bool server = machine.role == Role::broker || machine.role == Role::controller;
+    state.needs_repair = machine.frozen || (server && (machine.state == ProcessState::down || machine.stop_begun));
+  }
+}
+
+// Call it before record_processes(), while `hosts_` has the state before the repair.
+void Recording::record_end_of_traffic() {
+  facts_.traffic_end = now_;
+  for (const EntryState& entry : world().timeline.entries)  // observers do not see the event in which a `wait` ends
+    if (entry.struck != kNever) facts_.traffic_end.at = std::max(facts_.traffic_end.at, entry.struck);
+  for (std::size_t group = 0; group < groups_.size(); ++group)
+    facts_.groups[group].at_end_of_traffic = offsets_of(group);
+  if (world().phase != Phase::settling) return;
+  for (const Host& machine : world().hosts)
+    if (hosts_[machine.index].needs_repair) facts_.repaired.push_back(machine.index);
+}
+
+// Of an entry that repeats, only the first poll() counts.
+void Recording::record_scripted_poll(HostIndex who, const PollReturned& returned) {
+  constexpr std::int64_t kMostValues = 6;
+  const std::optional<std::size_t> entry = consumer_driver(who).calling;
+  if (!entry || world().scenario().timeline[*entry].verb != Verb::poll || entries_[*entry].done) return;
+  PollFact& fact = facts_.polls[*entry];
+  for (const PolledRecords& range : returned.records) {
+    const std::int64_t first = range.first.value();
+    if (fact.ranges.empty() || fact.ranges.back().partition != range.partition || fact.ranges.back().end != first)
+      fact.ranges.push_back({range.partition, first, first});
+    fact.ranges.back().end += range.count;
+    fact.records += range.count;
+    const Payload* payload = world().history.payload(range.batch->payload);
+    for (std::int32_t i = 0; payload != nullptr && fact.records <= kMostValues && i < range.count; ++i)
+      fact.values.push_back(to_text(value_of(view(), *world().history.producer_of(range.batch->payload),
+                                             History::record(*payload, range.skip + i).first)));
+  }
+  if (std::ssize(fact.values) != fact.records) fact.values.clear();
+}
+
+void Recording::on(HostIndex who, const BrokerRegistered& note) {
+  if (note.error == ErrorCode::NONE) return;
+  const HostIndex broker = host_of(note.broker);
+  if (std::exchange(hosts_[broker].rejected_generation, host(broker).generation) != host(broker).generation)
+    facts_.registrations.push_back({now_, broker, broker_settings(world(), host(who)).broker_session_timeout});
+}
+
+void Recording::on(HostIndex who, const LogDirFailed& note) { impairments_.log_dir_failed(world(), who, note.dir); }
+
+}  // namespace kafkasim::sim

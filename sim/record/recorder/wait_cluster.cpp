@@ -1,0 +1,259 @@
+// What partitions wait for in the cluster: a leader, the controller, and their followers.
+#include <algorithm>
+
+#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/run/host/settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool has_broker(const std::vector<BrokerId>& brokers, BrokerId id) {
+  return std::find(brokers.begin(), brokers.end(), id) != brokers.end();
+}
+
+Wait follower_wait(HostIndex leader, HostIndex follower, const core::Partition& replica) {
+  return {.kind = WaitKind::follower,
+          .host = leader,
+          .peer = follower,
+          .partition = replica.topic_partition(),
+          .limit = replica.settings().replica_lag_time_max.count()};
+}
+
+}  // namespace
+
+const Host* WaitReader::leader_of(TopicPartition tp) const {
+  const PartitionRegistration* registration = metadata_->partition(tp);
+  return registration == nullptr || !registration->leader.known() ? nullptr : &broker_of(registration->leader);
+}
+
+const core::Partition* WaitReader::leading(const Host& broker, TopicPartition tp) {
+  if (!runs(broker) || !broker.broker()->accepts_clients()) return nullptr;
+  const core::Partition* replica = broker.broker()->partition(tp);
+  return replica != nullptr && replica->is_leader() ? replica : nullptr;
+}
+
+bool WaitReader::lacks_controller(HostIndex broker) const {
+  return !runs(host_at(controller_)) || cut_between(broker, controller_).has_value();
+}
+
+std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool replicated) const {
+  const Host* leader = leader_of(tp);
+  if (leader == nullptr)
+    return Wait{.kind = metadata_->partition(tp) == nullptr ? WaitKind::topic_missing : WaitKind::no_leader,
+                .partition = tp};
+  if (const core::Partition* replica = leading(*leader, tp)) {
+    // A leader that cannot reach the controller is about to be fenced, but until then it may well serve.
+    if (!cut_between(leader->index, controller_)) return std::nullopt;
+    const auto is_cut = [&](BrokerId id) { return cut_between(leader->index, broker_of(id).index).has_value(); };
+    if (!cut_between(client, leader->index) &&
+        (!replicated || std::none_of(replica->isr().begin(), replica->isr().end(), is_cut)))
+      return std::nullopt;
+  } else if (runs(*leader) && leader->broker()->accepts_clients() && !leader->broker()->disk().offline(tp)) {
+    return Wait{.kind = WaitKind::controller, .host = leader->index};  // it has not heard of its election yet
+  }
+  return Wait{.kind = WaitKind::failover,
+              .host = leader->index,
+              .partition = tp,
+              .limit = broker_settings(*world_, host_at(controller_)).broker_session_timeout.count()};
+}
+
+std::optional<Wait> WaitReader::stale_leader(HostIndex client, TopicPartition tp, NodeId used,
+                                             ChannelId channel) const {
+  const Host* leader = leader_of(tp);
+  if (leader == nullptr || leader->node == used) return std::nullopt;
+  return Wait{.kind = WaitKind::stale_leader,
+              .host = client,
+              .peer = broker_of(used).index,
+              .partition = tp,
+              .channel = channel};
+}
+
+std::optional<Wait> WaitReader::replication(const Host& broker, TopicPartition tp) const {
+  const core::Partition* replica = leading(broker, tp);
+  if (replica == nullptr || (replica->high_watermark() >= replica->log().log_end() && !replica->under_min_isr()))
+    return std::nullopt;
+  return Wait{.kind = WaitKind::replication, .host = broker.index, .partition = tp};
+}
+
+// Adds why the broker cannot serve its replica, if it cannot.
+bool WaitReader::add_absence(const Host& broker, TopicPartition tp) {
+  if (!runs(broker)) {
+    blame_process(broker);
+  } else if (broker.broker()->disk().offline(tp)) {
+    const std::int32_t dir = broker.broker()->disk().replicas.at(tp).dir;
+    for (const ImpairmentKind kind : {ImpairmentKind::disk_full, ImpairmentKind::disk_failed})
+      for (const std::size_t id : impairments_->in_force(broker.index, broker.index, kind))
+        if (impairments_->at(id).log_dir == dir) blame(id);
+  } else if (!broker.broker()->accepts_clients()) {
+    add(Wait{.kind = WaitKind::starting, .host = broker.index});
+  } else {
+    return false;
+  }
+  return true;
+}
+
+void WaitReader::of_stale_leader(const Wait& wait) {
+  // A former leader that has not heard of its successor gives the client no reason to refresh its metadata.
+  const Host &client = host_at(wait.host), &broker = host_at(wait.peer);
+  const bool reachable = runs(broker) && !cut_between(wait.host, wait.peer);
+  if (reachable && leading(broker, wait.partition) != nullptr)
+    return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
+  const core::NetworkClient& network = client.producer() != nullptr
+                                           ? client.producer()->network()
+                                           : client.consumer()->network(core::consumer::Link::data);
+  if (network.owns(wait.channel) && network.in_flight(broker.node) == 0) {
+    // It waits for no response from that broker, so only new metadata can end the wait.
+    for (const auto& [node, connection] : network.connections())
+      for (const core::InFlight& sent : connection.in_flight)
+        if (sent.is<MetadataRequest>()) return add(request(wait.host, node, network.channel(node)));
+    if (reachable && network.connected(broker.node)) return;
+  }
+  add(request(wait.host, broker.node, wait.channel));
+}
+
+void WaitReader::of_failover(const Wait& wait) {
+  if (!runs(host_at(controller_)))
+    add(Wait{.kind = WaitKind::controller, .host = wait.host});
+  else if (!add_absence(host_at(wait.host), wait.partition))
+    blame(cut_between(wait.host, controller_));
+}
+
+void WaitReader::of_no_leader(const Wait& wait) {
+  const PartitionRegistration& registration = *metadata_->partition(wait.partition);
+  const bool none = registration.isr.empty() && registration.elr.empty() && registration.last_known_elr.empty();
+  for (const BrokerId id : registration.replicas) {
+    const bool electable = none || has_broker(registration.isr, id) || has_broker(registration.elr, id) ||
+                           (registration.elr.empty() && has_broker(registration.last_known_elr, id));
+    if (electable && !add_absence(broker_of(id), wait.partition))
+      add(Wait{.kind = WaitKind::controller, .host = broker_of(id).index});
+  }
+}
+
+// Also for `starting`.
+void WaitReader::of_controller(const Wait& wait) {
+  if (wait.kind == WaitKind::starting) {
+    if (lacks_controller(wait.host))
+      add(Wait{.kind = WaitKind::controller, .host = wait.host});
+    else
+      blame(last_stop(wait.host, kStart));
+    return;
+  }
+  if (!runs(host_at(controller_))) return static_cast<void>(blame_process(host_at(controller_)));
+  if (blame(cut_between(wait.host, controller_))) return;
+  // After a fault has ended, a connection to the controller may still be dead or wait for a retransmission.
+  for (const auto& [channel, id] : host_at(wait.host).channels) {
+    const Connection& connection = world_->network.connection(id);
+    const bool stuck =
+        !connection.to_server.lost.empty() || !connection.to_client.lost.empty() || !connection.overtaken.empty();
+    if (connection.server == controller_ && stuck)
+      return add(Wait{.kind = WaitKind::request, .host = wait.host, .peer = controller_, .channel = channel});
+  }
+}
+
+void WaitReader::of_replication(const Wait& wait) {
+  const core::Partition* replica = leading(host_at(wait.host), wait.partition);
+  if (replica == nullptr) return;
+  if (replica->under_min_isr())
+    return add(Wait{.kind = WaitKind::min_isr,
+                    .host = wait.host,
+                    .partition = wait.partition,
+                    .limit = replica->effective_min_isr(),
+                    .observed = std::ssize(replica->isr())});
+  const MetadataImage& known = host_at(wait.host).broker()->image();
+  for (const auto& [id, follower] : replica->followers()) {
+    if (follower.log_end > replica->high_watermark()) continue;
+    // A follower that is about to join the ISR holds the high watermark too.
+    const bool counts = has_broker(replica->maximal_isr(), id) ||
+                        (follower.broker_epoch && known.active(id) &&
+                         follower.caught_up(replica->log().log_end(), now_, replica->settings().replica_lag_time_max));
+    if (counts) add(follower_wait(wait.host, broker_of(id).index, *replica));
+  }
+}
+
+void WaitReader::of_min_isr(const Wait& wait) {
+  const core::Partition& replica = *leading(host_at(wait.host), wait.partition);
+  for (const BrokerId id : replica.replicas())
+    if (!has_broker(replica.isr(), id) && !add_absence(broker_of(id), wait.partition))
+      add(follower_wait(wait.host, broker_of(id).index, replica));
+}
+
+// Also for follower_high_watermark, which waits for replication only if the follower lacks records.
+void WaitReader::of_follower(const Wait& wait) {
+  const Host& follower = host_at(wait.peer);
+  if (wait.kind == WaitKind::follower_high_watermark) {
+    const Host* leader = leader_of(wait.partition);
+    const core::Partition* replica = leader == nullptr ? nullptr : leading(*leader, wait.partition);
+    if (replica == nullptr || leader == &follower) return;
+    const bool lacks = follower.broker()->partition(wait.partition)->log().log_end() < replica->high_watermark();
+    if (lacks || cut_between(leader->index, wait.peer)) add(follower_wait(leader->index, wait.peer, *replica));
+    return;
+  }
+  const Host& leader = host_at(wait.host);
+  const core::Partition& replica = *leading(leader, wait.partition);
+  if (awaits_isr_change(replica, follower))
+    return add(Wait{.kind = WaitKind::isr_change, .host = wait.host, .peer = wait.peer, .partition = wait.partition});
+  if (add_absence(follower, wait.partition)) return;
+  const core::Partition* copy = follower.broker()->partition(wait.partition);
+  if (copy != nullptr && copy->leader_epoch() > replica.leader_epoch())
+    return add(Wait{.kind = WaitKind::controller, .host = wait.host});
+  const bool barred = !has_broker(replica.isr(), follower.node) && !leader.broker()->image().active(follower.node);
+  if (follower.stop_begun && (barred || !has_broker(metadata_->partition(wait.partition)->isr, follower.node)))
+    return static_cast<void>(blame_process(follower));
+  if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
+    return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
+  of_replica_fetch(wait);
+}
+
+bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& follower) const {
+  const auto state = replica.followers().find(follower.node);
+  if (state == replica.followers().end()) return false;
+  const bool in_sync = has_broker(replica.isr(), follower.node);
+  if (replica.pending() && has_broker(replica.pending()->isr, follower.node) != in_sync)
+    return in_sync || replica.under_min_isr();
+  // A working controller would have fenced the follower by now, which removes it from the ISR.
+  if (!in_sync || runs(follower) || !lacks_controller(broker_of(replica.self()).index)) return false;
+  const ImpairmentId stop = impairments_->of_process(follower.index, ImpairmentTracker::kInForce);
+  return stop && now_ - impairments_->at(*stop).begin.at >
+                     broker_settings(*world_, host_at(controller_)).broker_session_timeout;
+}
+
+void WaitReader::of_isr_change(const Wait& wait) {
+  const std::size_t before = targets_->size();
+  const Wait controller{.kind = WaitKind::controller, .host = wait.host};
+  of_controller(controller);
+  const bool impaired = targets_->size() > before;
+  targets_->resize(before);
+  if (impaired) return add(controller);
+  const Host& follower = host_at(wait.peer);
+  const bool blamed = runs(follower) ? blame(cut_between(wait.host, wait.peer)) : blame_process(follower);
+  if (!blamed) add(controller);
+}
+
+// The follower knows its leader: what its fetcher thread is doing.
+void WaitReader::of_replica_fetch(const Wait& wait) {
+  const core::Broker& follower = *host_at(wait.peer).broker();
+  const BrokerId leader = host_at(wait.host).node;
+  const BrokerConfig& config = follower.replicas().config();
+  for (const auto& [key, thread] : follower.fetchers().threads()) {
+    const std::vector<TopicPartition>& partitions = thread.partitions();
+    if (key.first != leader || std::find(partitions.rbegin(), partitions.rend(), wait.partition) == partitions.rend())
+      continue;
+    const Wait fetch = request(wait.peer, leader, core::fetcher_channel_base(key.second) + leader.value());
+    const auto delayed = thread.delayed_until().find(wait.partition);
+    const bool backs_off = thread.state() == core::FetcherThread::State::asleep ||
+                           (delayed != thread.delayed_until().end() && delayed->second > now_);
+    if (cut_between(wait.host, wait.peer)) return add(fetch);
+    if (backs_off)
+      return add(Wait{.kind = WaitKind::fetch_backoff,
+                      .host = wait.peer,
+                      .partition = wait.partition,
+                      .limit = config.replica_fetch_backoff.count()});
+    if (parked_fetch(fetch) == nullptr) return add(fetch);
+    return add(Wait{.kind = WaitKind::replica_fetch_wait,
+                    .host = wait.peer,
+                    .peer = wait.host,
+                    .limit = config.replica_fetch_wait_max.count()});
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,215 @@
+// The start of a sample, the choice of the rule for each kind of wait, and what all rules share.
+#include "sim/record/recorder/wait_reader.hpp"
+
+#include <algorithm>
+
+#include "sim/run/world/observer.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+
+WaitReader::WaitReader(const World& world, const ImpairmentTracker& impairments)
+    : impairments_{&impairments}, clients_(world.hosts.size()), groups_(world.scenario().consumers.size()) {
+  for (const Host& host : world.hosts)
+    if (host.role == Role::controller) controller_ = host.index;
+  for (std::size_t i = 0; i < groups_.size(); ++i)
+    groups_[i].id = View{world}.group(world.scenario().consumers[i].name);
+  for (std::size_t i = 0; i < world.producers.size(); ++i) clients_[world.producers[i].host].driver = i;
+  for (std::size_t i = 0; i < world.consumers.size(); ++i) {
+    clients_[world.consumers[i].host].driver = i;
+    groups_[world.consumers[i].group].members.push_back(i);
+    members_by_name_[world.hosts[world.consumers[i].host].name] = world.consumers[i].host;
+  }
+}
+
+bool WaitReader::watches(std::size_t note_kind) {
+  constexpr std::size_t kKinds[] = {kNoteKind<BatchError>,         kNoteKind<ClientError>, kNoteKind<OffsetsCommitted>,
+                                    kNoteKind<PartitionsAssigned>, kNoteKind<PositionSet>, kNoteKind<ProducerIdentity>,
+                                    kNoteKind<GroupStateChanged>};
+  return std::find(std::begin(kKinds), std::end(kKinds), note_kind) != std::end(kKinds);
+}
+
+void WaitReader::noted(const World& world, HostIndex who, const Note& note) {
+  Client& client = clients_[who];
+  if (const auto* failure = std::get_if<BatchError>(&note)) {
+    const core::Producer* producer = world.hosts[who].producer();
+    const core::ProducerBatch* head = producer == nullptr ? nullptr : producer->accumulator().head(failure->partition);
+    if (head != nullptr && head->serial == failure->payload.serial)
+      client.retried[failure->partition] = {head->serial, failure->error};
+  } else if (const auto* error = std::get_if<ClientError>(&note)) {
+    constexpr std::string_view kOthers[] = {"Fetch", "ListOffsets", "OffsetForLeaderEpoch", "Metadata"};
+    if (std::find(std::begin(kOthers), std::end(kOthers), error->api) != std::end(kOthers)) return;
+    client.error = error->error;
+    client.error_at = world.now();
+  } else if (const auto* change = std::get_if<GroupStateChanged>(&note)) {
+    const bool rebalances = change->state == core::GroupState::preparing_rebalance ||
+                            change->state == core::GroupState::completing_rebalance;
+    for (Group& group : groups_)
+      if (group.id == change->group)
+        group.rebalancing_since = rebalances ? std::min(group.rebalancing_since, world.now()) : kNever;
+  } else if (const auto* identity = std::get_if<ProducerIdentity>(&note)) {
+    producer_ids_[identity->producer_id] = who;
+    client.error = ErrorCode::NONE;
+  } else if (watches(note.index())) {
+    client.error = ErrorCode::NONE;
+  }
+}
+
+const std::vector<WaitReader::Root>& WaitReader::read(const World& world, Instant now) {
+  world_ = &world;
+  metadata_ = &View{world}.metadata();
+  previous_ = std::exchange(now_, now);
+  work_ = 1 + std::ssize(world.producers) / 4 + std::ssize(world.consumers) / 2;
+  roots_.clear();
+  envelopes_.clear();
+  if (metadata_->end != metadata_end_) read_metadata();
+  read_producers();
+  for (std::int32_t group = 0; group < std::ssize(groups_); ++group) read_group(group);
+  return roots_;
+}
+
+// Topics and partitions may have been created.
+void WaitReader::read_metadata() {
+  const View view{*world_};
+  metadata_end_ = metadata_->end;
+  offsets_partitions_ = metadata_->partition_count(view.names().offsets_topic);
+  state_partitions_ = metadata_->partition_count(view.names().transactions_topic);
+  for (std::size_t i = 0; i < groups_.size(); ++i) {
+    const GroupSpec& spec = world_->scenario().consumers[i];
+    Group& group = groups_[i];
+    group.offsets_partition = offsets_partition(group.id);
+    for (const AssignedPartition& named : spec.assign)
+      if (const TopicPartition tp{view.topic(named.topic), named.partition}; metadata_->partition(tp) != nullptr)
+        group.readings[tp];
+    if (!spec.assign.empty()) continue;
+    for (const std::string& name : spec.topics) {
+      const TopicId topic = view.topic(name);
+      const std::int32_t count = metadata_->partition_count(topic);
+      for (std::int32_t number = 0; number < count; ++number) group.readings[{topic, number}];
+    }
+  }
+}
+
+void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
+  targets_ = &targets;
+  ++work_;
+  switch (wait.kind) {
+    using enum WaitKind;
+    case produce:
+      return of_produce(wait);
+    case consume:
+      return of_consume(wait);
+    case call:
+      return of_call(wait);
+    case metadata:
+      return of_metadata(wait);
+    case producer_id:
+      return of_producer_id(wait);
+    case rejected:
+    case retry_backoff:
+      return of_rejected(wait);
+    case in_flight_limit:
+    case fetch_size:
+      return add(Wait{.kind = WaitKind::request, .host = wait.host, .peer = wait.peer, .channel = wait.channel});
+    case no_members:
+      return of_no_members(wait);
+    case session:
+    case static_session:
+      return of_session(wait);
+    case rebalance:
+      return of_rebalance(wait);
+    case rejoin:
+      return of_rejoin(wait);
+    case listener:
+    case WaitKind::processing:
+    case between_polls:
+    case committing:
+      return of_application(wait);
+    case positioning:
+      return of_positioning(wait);
+    case pending_offsets:
+      return of_pending_offsets(wait);
+    case transaction:
+      return of_transaction(wait);
+    case hanging_transaction:
+      return of_hanging_transaction(wait);
+    case coordinator:
+      return of_coordinator(wait);
+    case WaitKind::stale_leader:
+      return of_stale_leader(wait);
+    case failover:
+      return of_failover(wait);
+    case no_leader:
+      return of_no_leader(wait);
+    case controller:
+    case starting:
+      return of_controller(wait);
+    case WaitKind::replication:
+      return of_replication(wait);
+    case min_isr:
+      return of_min_isr(wait);
+    case follower:
+    case follower_high_watermark:
+      return of_follower(wait);
+    case isr_change:
+      return of_isr_change(wait);
+    case WaitKind::request:
+      return of_request(wait);
+    case dead_connection:
+      return static_cast<void>(blame(last_stop(wait.peer, kStart)));
+    case retransmission:
+      return of_retransmission(wait);
+    case network:
+      return of_network(wait);
+    case bandwidth:
+      return of_bandwidth(wait);
+    case request_queue:
+      return of_request_queue(wait);
+    case disk:
+      return of_disk(wait);
+    default:
+      return;
+  }
+}
+
+const Host& WaitReader::broker_of(NodeId node) const {
+  const Host* broker = View{*world_}.broker_host(core::peer_of(node));
+  INVARIANT(broker != nullptr, "a process knows only of brokers that exist");
+  return *broker;
+}
+
+bool WaitReader::add(const std::optional<Wait>& wait) {
+  if (wait) add(*wait);
+  return wait.has_value();
+}
+
+bool WaitReader::blame(ImpairmentId id) {
+  if (id)
+    add(Wait{
+        .kind = WaitKind::impaired, .host = impairments_->at(*id).host, .impairment = static_cast<std::int32_t>(*id)});
+  return id.has_value();
+}
+
+bool WaitReader::blame_process(const Host& host) {
+  if (host.frozen) return blame(impairments_->find(host.index, ImpairmentKind::frozen, ImpairmentTracker::kInForce));
+  return blame(impairments_->of_process(host.index, ImpairmentTracker::kInForce));
+}
+
+bool WaitReader::runs(const Host& host) {
+  if (host.state != ProcessState::running || host.frozen) return false;
+  return !host.stop_begun || host.broker() == nullptr || host.broker()->accepts_clients();
+}
+
+ImpairmentId WaitReader::cut_between(HostIndex first, HostIndex second) const {
+  for (const auto& [from, to] : {std::pair{first, second}, std::pair{second, first}})
+    if (!world_->network.topology().reachable(from, to))
+      return impairments_->on_link(from, to, ImpairmentKind::partitioned, ImpairmentTracker::kInForce);
+  return std::nullopt;
+}
+
+ImpairmentId WaitReader::last_stop(HostIndex host, Instant since) const {
+  const ImpairmentId id = impairments_->of_process(host, since);
+  return id && impairments_->at(*id).kind == ImpairmentKind::frozen ? std::nullopt : id;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,213 @@
+// Reads from the state of a run what waits, and what it waits for. WaitSampler is its only user.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/record/facts/waits.hpp"
+#include "sim/record/recorder/impairment_tracker.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+
+/// Every edge follows from the state of a component. Where that state does not tell, the chain ends.
+class WaitReader {
+ public:
+  struct Root {
+    Wait wait;
+    Instant since{};
+    std::int64_t records = 0;
+  };
+
+  WaitReader(const World& world, const ImpairmentTracker& impairments);
+
+  /// Notes tell it the few things that components do not keep, such as the last error of a batch.
+  static bool watches(std::size_t note_kind);
+  void noted(const World& world, HostIndex who, const Note& note);
+
+  /// Begins a sample and returns its roots. `now` lies between the previous event and the next one.
+  const std::vector<Root>& read(const World& world, Instant now);
+  /// Appends what `wait` waits for in this sample.
+  void expand(const Wait& wait, std::vector<Wait>& targets);
+  /// Adds this sample's point to the progress of each group in each partition.
+  void add_progress(std::vector<PartitionProgress>& progress);
+  /// What this sample has cost so far, in vertices or their equivalent.
+  std::int64_t work() const { return work_; }
+
+ private:
+  /// The unacknowledged records of one producer in one partition.
+  struct Pending {
+    TopicPartition partition;
+    HostIndex host = 0;
+    const core::ProducerBatch* oldest = nullptr;
+    NodeId node{};               // to which `oldest` is in flight; unknown if it is queued
+    Instant unwritten = kNever;  // send() of the oldest record that no leader has appended
+  };
+  /// Where a group stands in one partition.
+  struct Reading {
+    const ConsumerDriver* owner = nullptr;  // a running member that has it assigned
+    bool working = false;                   // the owner has a position and is not giving the partition up
+    Instant unowned_since = kNever;
+    Offset position{}, log_end{};
+    Offset first{};                       // of the first record in the log that poll() will return
+    const Pending* pending = nullptr;     // without such a record: the producer of the next one
+    std::optional<std::size_t> progress;  // in WaitFacts::progress
+  };
+  struct Group {
+    GroupId id;
+    std::vector<std::size_t> members;  // in World::consumers
+    TopicPartition offsets_partition;
+    PartitionMap<Reading> readings;
+    Instant rebalancing_since = kNever;
+  };
+  struct Client {
+    std::size_t driver = 0;             // in World::producers or World::consumers
+    Instant idle_at{};                  // the latest sample at which a producer was in no call
+    ErrorCode error = ErrorCode::NONE;  // the latest from a coordinator, unless a success followed
+    Instant error_at{};
+    std::map<TopicPartition, std::pair<std::uint32_t, ErrorCode>> retried;  // the serial of the first queued batch
+    DistributionSpec process, process_poll;                                 // of a consumer, and their means
+    Duration mean_process{}, mean_process_poll{};
+  };
+
+  // wait_reader.cpp
+  void read_metadata();
+  const Host& host_at(HostIndex index) const { return world_->hosts[index]; }
+  const Host& broker_of(NodeId node) const;
+  void add(const Wait& wait) { targets_->push_back(wait); }
+  /// These add their argument if there is one, and tell whether there was.
+  bool add(const std::optional<Wait>& wait);
+  bool blame(ImpairmentId id);
+  bool blame_process(const Host& host);
+  /// The process runs, is not frozen, and is not a server that has closed its listener to shut down.
+  static bool runs(const Host& host);
+  ImpairmentId cut_between(HostIndex first, HostIndex second) const;
+  /// The latest end of the host's process, even if a new process runs.
+  ImpairmentId last_stop(HostIndex host, Instant since) const;
+
+  // wait_producers.cpp
+  void read_producers();
+  void read_batches(HostIndex host, const core::Producer& producer);
+  void read_call(const ProducerDriver& driver, const core::Producer& producer);
+  std::optional<Wait> call_of(const ProducerDriver& driver) const;
+  void add_pending(HostIndex host);
+  void of_produce(const Wait& wait);
+  void of_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch);
+  std::optional<Wait> rejection(const Wait& wait, const core::ProducerBatch& batch, BrokerId leader) const;
+  void of_connection(const Wait& wait, const core::Producer& producer, NodeId node);
+  void of_rejected(const Wait& wait);
+  void of_metadata(const Wait& wait);
+  void of_producer_id(const Wait& wait);
+  void of_call(const Wait& wait);
+
+  // wait_consumers.cpp
+  void read_group(std::int32_t number);
+  void read_owners(Group& group);
+  void read_position(const Group& group, const GroupHistory& history, TopicPartition tp, Reading& reading) const;
+  Instant read_backlog(const Group& group, TopicPartition tp, Reading& reading);
+  const ConsumerDriver& member_at(HostIndex host) const { return world_->consumers[clients_[host].driver]; }
+  std::optional<std::pair<Wait, Instant>> activity(const ConsumerDriver& driver);
+  ImpairmentId slowdown(const ConsumerDriver& driver) const;
+  Wait processing(const ConsumerDriver& driver);
+  void of_consume(const Wait& wait);
+  std::optional<Wait> unreadable(const Wait& wait, const Reading& reading) const;
+  void of_owner(const Wait& wait, const Reading& reading);
+  void of_fetch(const Wait& wait, const Reading& reading);
+  void of_positioning(const Wait& wait);
+  void of_application(const Wait& wait);
+
+  // wait_groups.cpp
+  const core::ClassicGroup* coordinated(const Group& group) const;
+  void of_unowned(const Wait& wait);
+  std::optional<HostIndex> joining_member(const Group& group) const;
+  bool of_stable_group(const Wait& wait, const core::ClassicGroup& state);
+  void of_rebalance(const Wait& wait);
+  void add_member(std::int32_t group, const core::GroupMember& member);
+  void of_session(const Wait& wait);
+  void of_rejoin(const Wait& wait);
+  void of_no_members(const Wait& wait);
+
+  // wait_coordinators.cpp
+  TopicPartition offsets_partition(GroupId group) const;
+  TopicPartition state_partition(HostIndex producer) const;
+  /// The client waits for the coordinator that it needs now.
+  Wait coordinator_of(HostIndex client) const;
+  void of_coordinator(const Wait& wait);
+  void of_coordinator_log(const Wait& wait, const Host& leader);
+  const core::TransactionMetadata* transaction_of(HostIndex producer) const;
+  std::optional<Wait> holder_of(TopicPartition tp, const core::Partition& replica) const;
+  void of_pending_offsets(const Wait& wait);
+  void of_transaction(const Wait& wait);
+  void of_hanging_transaction(const Wait& wait);
+
+  // wait_cluster.cpp
+  /// The host of the leader according to the controller; null if there is none.
+  const Host* leader_of(TopicPartition tp) const;
+  /// The broker's replica, if the broker serves clients and believes that it leads.
+  static const core::Partition* leading(const Host& broker, TopicPartition tp);
+  /// Why no leader serves `client`; empty if one does. `replicated`: the client also needs the ISR.
+  std::optional<Wait> outage(HostIndex client, TopicPartition tp, bool replicated) const;
+  std::optional<Wait> stale_leader(HostIndex client, TopicPartition tp, NodeId used, ChannelId channel) const;
+  /// Empty if the broker does not lead, or has neither unreplicated records nor too few in-sync replicas.
+  std::optional<Wait> replication(const Host& broker, TopicPartition tp) const;
+  bool lacks_controller(HostIndex broker) const;
+  bool add_absence(const Host& broker, TopicPartition tp);
+  void of_stale_leader(const Wait& wait);
+  void of_failover(const Wait& wait);
+  void of_no_leader(const Wait& wait);
+  void of_controller(const Wait& wait);
+  void of_replication(const Wait& wait);
+  void of_min_isr(const Wait& wait);
+  void of_follower(const Wait& wait);
+  bool awaits_isr_change(const core::Partition& replica, const Host& follower) const;
+  void of_replica_fetch(const Wait& wait);
+  void of_isr_change(const Wait& wait);
+
+  // wait_requests.cpp
+  Wait request(HostIndex sender, NodeId node, ChannelId channel) const;
+  /// A request that any broker can answer, such as Metadata.
+  void add_lookup(HostIndex client, const core::NetworkClient& network, std::int32_t api);
+  const core::ParkedFetch* parked_fetch(const Wait& request) const;
+  const std::vector<const Envelope*>& envelopes();
+  void of_request(const Wait& wait);
+  void of_unconnected(const Wait& wait);
+  void of_parked(const Wait& wait, ConnectionId id);
+  void of_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope);
+  void of_transit(const Wait& wait, const Lane& lane, const Envelope& envelope);
+  void of_retransmission(const Wait& wait);
+  void of_network(const Wait& wait);
+  void of_bandwidth(const Wait& wait);
+
+  // wait_disks.cpp
+  std::optional<HostIndex> cold_reader(const Host& broker);
+  /// The broker's disk, if it is flushing a log or reading for a fetch.
+  std::optional<Wait> busy_disk(const Host& broker);
+  /// The broker's disk, if it takes most of the time of this append, which lasts at least `span`.
+  std::optional<Wait> slow_append(const Host& broker, const Envelope& envelope, Duration span) const;
+  void of_unwritten_response(const Wait& wait, const Envelope& envelope);
+  void of_request_queue(const Wait& wait);
+  void of_disk(const Wait& wait);
+
+  const ImpairmentTracker* impairments_;
+  HostIndex controller_ = 0;
+  std::vector<Client> clients_;  // by host
+  std::vector<Group> groups_;    // as in Scenario::consumers
+  std::map<std::string, HostIndex> members_by_name_;
+  std::map<ProducerId, HostIndex> producer_ids_;
+  std::int64_t metadata_end_ = -1;
+  std::int32_t offsets_partitions_ = 0, state_partitions_ = 0;
+
+  // The current sample. All pointers into the world are valid only during it.
+  const World* world_ = nullptr;
+  const MetadataImage* metadata_ = nullptr;
+  Instant previous_ = kStart, now_ = kStart;
+  std::int64_t work_ = 0;
+  std::vector<Root> roots_;
+  std::vector<Pending> pending_;  // by partition, then host
+  std::vector<const Envelope*> envelopes_;
+  std::vector<Wait>* targets_ = nullptr;
+};
+
+}  // namespace kafkasim::sim

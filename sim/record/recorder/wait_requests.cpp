@@ -1,0 +1,237 @@
+// Where the oldest request of a connection is. A broker serves a connection's requests one at a time.
+#include <algorithm>
+
+#include "sim/record/recorder/wait_reader.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The same request in another state.
+Wait in_state(Wait wait, WaitKind kind, std::int64_t limit = 0) {
+  wait.kind = kind;
+  wait.limit = limit;
+  return wait;
+}
+
+const ClientConfig* client_config(const Host& host) {
+  if (const core::Producer* producer = host.producer()) return &producer->config().client;
+  return host.consumer() == nullptr ? nullptr : &host.consumer()->config().client;
+}
+
+// How a producer or consumer sees the connection; null for other processes.
+const core::NetworkClient::Connection* client_side(const Host& host, ChannelId channel) {
+  const core::NetworkClient* network = host.producer() == nullptr ? nullptr : &host.producer()->network();
+  if (const core::Consumer* consumer = host.consumer()) {
+    network = &consumer->network(core::consumer::Link::data);
+    if (!network->owns(channel)) network = &consumer->network(core::consumer::Link::coordinator);
+  }
+  if (network == nullptr) return nullptr;
+  const auto found = network->connections().find(network->node_of(channel));
+  return found == network->connections().end() ? nullptr : &found->second;
+}
+
+Duration request_timeout_of(const Host& host, ChannelId channel) {
+  if (const ClientConfig* config = client_config(host)) return config->request_timeout;
+  return core::is_fetcher_channel(channel) ? host.broker()->replicas().config().replica_socket_timeout : Duration{};
+}
+
+Duration median_delay(const Distribution& latency, const Distribution& jitter) {
+  return Duration{latency.quantile(1, 2) + jitter.quantile(1, 2)};
+}
+
+const std::vector<Degradation>& degradations_of(const Network& network, HostIndex from, HostIndex to) {
+  static const std::vector<Degradation> kNone;
+  const auto found = network.degradations().find({from, to});
+  return found == network.degradations().end() ? kNone : found->second;
+}
+
+// The median time for one direction, without and with its faults. The base does not include jitter.
+struct OneWay {
+  Duration base{}, total{};
+};
+
+OneWay one_way(const Network& network, HostIndex from, HostIndex to) {
+  const Duration base = network.topology().latency(from, to) + Duration{network.costs().latency.quantile(1, 2)};
+  OneWay way{base, base};
+  for (const Degradation& fault : degradations_of(network, from, to))
+    way.total += median_delay(fault.quality.latency, fault.quality.jitter);
+  return way;
+}
+
+}  // namespace
+
+Wait WaitReader::request(HostIndex sender, NodeId node, ChannelId channel) const {
+  return {.kind = WaitKind::request, .host = sender, .peer = broker_of(node).index, .channel = channel};
+}
+
+void WaitReader::add_lookup(HostIndex client, const core::NetworkClient& network, std::int32_t api) {
+  using core::ConnectionState;
+  // A client that knows the brokers no longer uses its connection to a bootstrap server.
+  const bool bootstrapped =
+      !network.connections().empty() && network.connections().begin()->first.value() < core::kBootstrapOffset;
+  const auto is_abandoned = [&](NodeId node) {
+    return bootstrapped && core::peer_of(node) != node && network.connected(node);
+  };
+  ConnectionState best = ConnectionState::disconnected;
+  for (const auto& [node, connection] : network.connections()) {
+    for (const core::InFlight& sent : connection.in_flight)
+      if (sent.api == api) return add(request(client, node, network.channel(node)));
+    if (!is_abandoned(node)) best = std::max(best, connection.state);
+  }
+  // With an open connection the client would ask there, so it is in a backoff.
+  if (best == ConnectionState::connected) return;
+  for (const auto& [node, connection] : network.connections())
+    if (connection.state == best) add(request(client, node, network.channel(node)));
+}
+
+const core::ParkedFetch* WaitReader::parked_fetch(const Wait& request) const {
+  const auto& channels = host_at(request.host).channels;
+  const auto channel = channels.find(request.channel);
+  const core::ParkedFetch* found = nullptr;
+  if (channel == channels.end()) return found;
+  host_at(request.peer).broker()->replicas().waiting_fetches().each([&](const core::ParkedFetch& fetch) {
+    if (fetch.token.connection == channel->second) found = &fetch;
+  });
+  return found;
+}
+
+const std::vector<const Envelope*>& WaitReader::envelopes() {
+  if (envelopes_.empty())
+    world_->network.envelopes().each([&](const Envelope& envelope) { envelopes_.push_back(&envelope); });
+  work_ += 1 + std::ssize(envelopes_) / 32;
+  return envelopes_;
+}
+
+void WaitReader::of_request(const Wait& wait) {
+  const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
+  const auto channel = sender.channels.find(wait.channel);
+  const Connection* connection =
+      channel == sender.channels.end() ? nullptr : &world_->network.connection(channel->second);
+  if (connection != nullptr && connection->established && !connection->server_open &&
+      connection->server_generation != server.generation)
+    return add(in_state(wait, WaitKind::dead_connection, request_timeout_of(sender, wait.channel).count()));
+  if (!runs(server)) return static_cast<void>(blame_process(server));
+  if (blame(cut_between(wait.host, wait.peer))) return;
+  if (connection == nullptr) return of_unconnected(wait);
+  if (!connection->overtaken.empty()) {
+    if (!blame(impairments_->on_link(wait.host, wait.peer, ImpairmentKind::messages_held, ImpairmentTracker::kInForce)))
+      blame(impairments_->on_link(wait.peer, wait.host, ImpairmentKind::messages_held, ImpairmentTracker::kInForce));
+    return;
+  }
+  // A response belongs to an older request than any that the server has not answered.
+  const Envelope* oldest = nullptr;
+  for (const Envelope* envelope : envelopes())
+    if (envelope->connection == channel->second &&
+        (oldest == nullptr ||
+         std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence}))
+      oldest = envelope;
+  if (connection->muted && (oldest == nullptr || (oldest->to_server && oldest->began == kNever)))
+    of_parked(wait, channel->second);
+  else if (oldest != nullptr)
+    of_envelope(wait, *connection, *oldest);
+}
+
+void WaitReader::of_unconnected(const Wait& wait) {
+  const core::Broker* broker = host_at(wait.peer).broker();
+  if (broker != nullptr && !broker->accepts_clients()) return add(Wait{.kind = WaitKind::starting, .host = wait.peer});
+  const auto* side = client_side(host_at(wait.host), wait.channel);
+  if (side != nullptr && side->last_attempt != Instant::min() && now_ < side->last_attempt + side->backoff)
+    add(in_state(wait, WaitKind::reconnect_backoff, client_config(host_at(wait.host))->reconnect_backoff_max.count()));
+}
+
+// The server has handled the request and holds the response back.
+void WaitReader::of_parked(const Wait& wait, ConnectionId id) {
+  const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
+  if (server.broker() == nullptr) return;
+  bool appended = false;
+  server.broker()->replicas().waiting_produces().each([&](const core::ParkedProduce& produce) {
+    if (produce.token.connection != id) return;
+    appended = true;
+    for (const core::ParkedProduce::Part& part : produce.partitions)
+      if (!part.done) add(replication(server, part.partition));
+  });
+  const auto* side = client_side(sender, wait.channel);
+  if (appended || side == nullptr || side->in_flight.empty()) return;
+  const core::InFlight& oldest = side->in_flight.front();
+  if (oldest.is<FetchRequest>() || oldest.is<JoinGroupRequest>()) return;
+  if (sender.producer() != nullptr && !sender.producer()->transactions().on()) return;
+  if (!oldest.is<ProduceRequest>() && add(replication(server, coordinator_of(wait.host).partition))) return;
+  // The leader verifies the transaction with its coordinator.
+  if (oldest.is<ProduceRequest>() || oldest.is<TxnOffsetCommitRequest>())
+    add(Wait{.kind = WaitKind::coordinator, .host = wait.host, .partition = state_partition(wait.host)});
+}
+
+void WaitReader::of_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope) {
+  const Lane& lane = envelope.to_server ? connection.to_server : connection.to_client;
+  if (envelope.to_server && envelope.arrived != kNever) {
+    if (envelope.began > now_) return add(in_state(wait, WaitKind::request_queue));
+    add(slow_append(host_at(wait.peer), envelope, now_ - envelope.began));
+  } else if (!envelope.to_server && envelope.admitted && connection.handled_until > now_) {
+    add(slow_append(host_at(wait.host), envelope, connection.handled_until - now_));
+  } else if (envelope.missing > 0) {
+    add(in_state(wait, WaitKind::retransmission));
+  } else if (!envelope.to_server && connection.readable_from > now_) {
+    of_unwritten_response(wait, envelope);
+  } else {
+    of_transit(wait, lane, envelope);
+  }
+}
+
+void WaitReader::of_transit(const Wait& wait, const Lane& lane, const Envelope& envelope) {
+  const Network& network = world_->network;
+  const Duration latency = one_way(network, lane.from, lane.to).total;
+  // The link that the data leaves last.
+  Instant busy_until = (envelope.admitted ? network.link(lane.to).in : network.link(lane.from).out).busy_until;
+  std::int64_t bits = network.costs().bandwidth_bits;
+  for (const Degradation& fault : degradations_of(network, lane.from, lane.to)) {
+    if (fault.queue == 0 || envelope.admitted || network.queue(fault.queue).busy_until <= busy_until) continue;
+    busy_until = network.queue(fault.queue).busy_until;
+    bits = fault.quality.bandwidth_bits;
+  }
+  const Instant departure = lane.last_arrival - latency;
+  // A follower sends its next fetch when it has flushed the records of the last one.
+  if (envelope.to_server && host_at(lane.from).role == Role::broker && departure > std::max(now_, busy_until))
+    if (const std::optional<Wait> disk = busy_disk(host_at(lane.from)); disk && disk->limit != 0) return add(*disk);
+  if (lane.from == lane.to) return;
+  if (busy_until > now_ && (envelope.admitted || departure > now_))
+    return add(in_state(wait, WaitKind::bandwidth, bits));
+  add(in_state(wait, WaitKind::network, std::max(latency, one_way(network, lane.to, lane.from).total).count()));
+}
+
+// The segment was lost at most one retransmission timeout ago, which doubles with each attempt.
+void WaitReader::of_retransmission(const Wait& wait) {
+  const Connection& connection = world_->network.connection(host_at(wait.host).channels.at(wait.channel));
+  const Lane& lane = connection.to_client.lost.empty() ? connection.to_server : connection.to_client;
+  const Duration first = connection.established ? Duration{200ms} : Duration{1s};
+  const Instant since = now_ - std::min<Duration>(first * (1 << std::min<int>(lane.attempts, 10)), 120s);
+  if (blame(impairments_->on_link(lane.from, lane.to, ImpairmentKind::partitioned, since))) return;
+  if (blame(impairments_->find(wait.peer, ImpairmentKind::power_lost, since))) return;
+  blame(impairments_->on_link(lane.from, lane.to, ImpairmentKind::lossy_link, since));
+}
+
+// The slowest fault is the reason if it adds at least as much as the link takes without faults.
+void WaitReader::of_network(const Wait& wait) {
+  if (world_->network.degradations().empty()) return;
+  ImpairmentId slowest;
+  Duration most = one_way(world_->network, wait.host, wait.peer).base;
+  for (const auto& [from, to] : {std::pair{wait.host, wait.peer}, std::pair{wait.peer, wait.host}})
+    for (const std::size_t id : impairments_->in_force(from, to, ImpairmentKind::slow_link)) {
+      if (impairments_->at(id).value < most) continue;
+      slowest = id;
+      most = impairments_->at(id).value;
+    }
+  blame(slowest);
+}
+
+void WaitReader::of_bandwidth(const Wait& wait) {
+  for (const auto& [from, to] : {std::pair{wait.host, wait.peer}, std::pair{wait.peer, wait.host}})
+    for (const Degradation& fault : degradations_of(world_->network, from, to)) {
+      if (fault.queue == 0 || fault.quality.bandwidth_bits != wait.limit ||
+          world_->network.queue(fault.queue).busy_until <= now_)
+        continue;
+      for (const std::size_t id : impairments_->in_force(from, to, ImpairmentKind::narrow_link))
+        if (impairments_->at(id).entry == fault.fault) return static_cast<void>(blame(id));
+    }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,172 @@
+// When samples are taken, and how their graphs are stored.
+#include "sim/record/recorder/wait_sampler.hpp"
+
+#include <algorithm>
+
+#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/observer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Work is counted in vertices, and in other things that cost about as much to look at. Every run may spend kFreeWork,
+// and one more unit for each kEventsPerWork events. Closer samples after a change may spend as much again.
+constexpr std::int64_t kFreeWork = 60'000, kEventsPerWork = 16;
+constexpr std::int64_t kMostBacklogs = 400'000, kMostExtraBacklogs = 100'000, kMostProgressPoints = 200'000;
+constexpr Duration kShortestTick = 20ms, kClosestSamples = 1ms;
+
+// The time over which the budgets are spread. Without a known end, their use grows with the logarithm of the time.
+Duration sampling_horizon(const World& world, Duration elapsed) {
+  const std::optional<Duration>& duration = world.scenario().duration;
+  return std::max<Duration>(
+      {1s, elapsed, duration.value_or(std::max<Duration>(60s, std::min<Duration>(elapsed, 500'000h) * 4))});
+}
+
+// Between half a tick and one and a half, so that samples do not follow the period of the traffic.
+Duration irregular(Duration tick, std::uint64_t& noise) {
+  noise = noise * 6'364'136'223'846'793'005 + 1'442'695'040'888'963'407;
+  return tick / 2 + tick / 4096 * static_cast<std::int64_t>(noise >> 52);
+}
+
+}  // namespace
+
+std::size_t WaitSampler::Hash::operator()(const Wait& wait) const {
+  std::uint64_t hash = static_cast<std::uint64_t>(wait.kind) << 32 | std::uint64_t{wait.host} << 16 | wait.peer;
+  for (const std::int64_t part :
+       {std::int64_t{wait.group} * 65'599 + wait.partition.topic.value(),
+        std::int64_t{wait.partition.partition} * 65'599 + wait.channel, wait.limit ^ wait.impairment})
+    hash = (hash ^ static_cast<std::uint64_t>(part)) * 0x9e37'79b9'7f4a'7c15;
+  return static_cast<std::size_t>(hash ^ hash >> 32);
+}
+
+WaitSampler::WaitSampler(const World& world, const ImpairmentTracker& impairments, WaitFacts& facts)
+    : facts_{&facts}, reader_{std::make_unique<WaitReader>(world, impairments)} {}
+
+WaitSampler::~WaitSampler() = default;
+
+bool WaitSampler::watches(std::size_t note_kind) const { return WaitReader::watches(note_kind); }
+
+// The world does not change between two events, so it shows the state at every tick since the previous event.
+void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
+  while (std::min(next_regular_, next_closer_) <= stamp.at) {
+    const Stamp due{std::min(next_regular_, next_closer_), stamp.event};
+    if (last_ < due.at) sample(world, due);
+    if (due.at == next_regular_)
+      plan_regular(world, due);
+    else
+      plan_closer(due);
+  }
+  if (event.kind != event_kind::entry) return;
+  focus(stamp);
+  // The next sample must not stand for the time before a fault.
+  if (focused_ == stamp.at && last_ < stamp.at) sample(world, stamp);
+}
+
+void WaitSampler::noted(const World& world, HostIndex who, const Note& note) {
+  reader_->noted(world, who, note);
+  const auto* change = std::get_if<GroupStateChanged>(&note);
+  if (change != nullptr && change->state == GroupStateChanged::State::preparing_rebalance)
+    focus({world.now(), world.scheduler.executing()});
+}
+
+void WaitSampler::finish(const World& world) {
+  next_progress_ = kStart;
+  if (last_ < world.now()) sample(world, {world.now(), world.scheduler.executing() + 1});
+}
+
+void WaitSampler::focus(Stamp stamp) {
+  const bool affordable = extra_work_ < kFreeWork + static_cast<std::int64_t>(stamp.event) / kEventsPerWork &&
+                          extra_roots_ < kMostExtraBacklogs;
+  focused_ = affordable ? stamp.at : kNever;
+  if (!affordable) return;
+  next_closer_ = std::min(next_closer_, later(stamp.at, kClosestSamples));
+  closer_noise_ = 0;
+}
+
+void WaitSampler::sample(const World& world, Stamp stamp) {
+  const auto number = static_cast<std::uint32_t>(facts_->samples.size());
+  facts_->samples.push_back(stamp);
+  const std::vector<WaitReader::Root>& roots = reader_->read(world, stamp.at);
+  for (const WaitReader::Root& root : roots) {
+    const WaitId id = intern(root.wait);
+    if (!vertices_[id].root) {
+      vertices_[id].root = facts_->roots.size();
+      facts_->roots.push_back({id, {}});
+    }
+    const Duration age = stamp.at - std::clamp(root.since, kStart, stamp.at);
+    facts_->roots[*vertices_[id].root].backlog.push_back({number, age, root.records});
+    visit(id);
+  }
+  if (stamp.at >= next_progress_) {
+    reader_->add_progress(facts_->progress);
+    const Duration horizon = sampling_horizon(world, stamp.at - kStart);
+    const std::int64_t partitions = std::max<std::int64_t>(100, std::ssize(facts_->progress));
+    next_progress_ = later(stamp.at, std::max<Duration>(1s, horizon / kMostProgressPoints * partitions));
+  }
+  last_ = stamp.at;
+  last_roots_ = std::ssize(roots) + 1;
+}
+
+// Chooses the time of the next regular sample from the cost of the recent ones.
+void WaitSampler::plan_regular(const World& world, Stamp stamp) {
+  mean_work_ += reader_->work() - mean_work_ / 16;
+  mean_roots_ += last_roots_ - mean_roots_ / 16;
+  const Duration elapsed = std::max<Duration>(stamp.at - kStart, 1s);
+  const Duration horizon = sampling_horizon(world, elapsed);
+  const std::int64_t events =
+      static_cast<std::int64_t>(stamp.event) * std::min<std::int64_t>(horizon / elapsed, 1 << 20);
+  tick_ = std::max({kShortestTick, horizon / (16 * (kFreeWork + events / kEventsPerWork)) * mean_work_,
+                    horizon / (16 * kMostBacklogs) * mean_roots_});
+  next_regular_ = later(stamp.at, irregular(tick_, regular_noise_));
+}
+
+// The distance between closer samples grows with the time since the change, until it reaches the regular one.
+void WaitSampler::plan_closer(Stamp stamp) {
+  extra_work_ += reader_->work();
+  extra_roots_ += last_roots_;
+  const Duration tick = focused_ == kNever ? tick_ : std::max(kClosestSamples, (stamp.at - focused_) / 8);
+  next_closer_ = tick < tick_ ? later(stamp.at, irregular(tick, closer_noise_)) : kNever;
+}
+
+WaitId WaitSampler::intern(const Wait& wait) {
+  const auto [place, added] = ids_.try_emplace(wait, static_cast<WaitId>(facts_->waits.size()));
+  if (added) {
+    facts_->waits.push_back(wait);
+    vertices_.emplace_back();
+  }
+  return place->second;
+}
+
+// Expands a vertex once in each sample. An edge that would close a cycle is left out.
+void WaitSampler::visit(WaitId id) {
+  if (std::exchange(vertices_[id].visited, facts_->samples.size()) == facts_->samples.size()) return;
+  vertices_[id].on_path = true;
+  const std::size_t first = targets_.size();
+  reader_->expand(facts_->waits[id], targets_);
+  for (std::size_t i = first; i < targets_.size(); ++i) {
+    const WaitId target = intern(targets_[i]);
+    if (vertices_[target].on_path) continue;
+    link(id, target);
+    visit(target);
+  }
+  targets_.resize(first);
+  vertices_[id].on_path = false;
+}
+
+void WaitSampler::link(WaitId from, WaitId to) {
+  auto& edges = vertices_[from].edges;
+  auto edge = std::lower_bound(edges.begin(), edges.end(), std::pair{to, std::size_t{0}});
+  if (edge == edges.end() || edge->first != to) {
+    edge = edges.insert(edge, {to, facts_->edges.size()});
+    facts_->edges.push_back({from, to, {}});
+  }
+  std::vector<SampleRange>& ranges = facts_->edges[edge->second].samples;
+  const auto end = static_cast<std::uint32_t>(facts_->samples.size());
+  if (!ranges.empty() && ranges.back().end + 1 >= end)
+    ranges.back().end = end;
+  else
+    ranges.push_back({end - 1, end});
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,75 @@
+// Samples who waits for whom while a run is recorded.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "sim/record/facts/waits.hpp"
+
+namespace kafkasim {
+struct Note;
+}
+
+namespace kafkasim::sim {
+
+class ImpairmentTracker;
+class WaitReader;
+struct Event;
+struct World;
+
+/// Samples are about 20 ms apart, at irregular times. They are closer after a timeline entry acts or a rebalance
+/// begins, and further apart in a run that is long or has many partitions, which bounds their cost and memory.
+class WaitSampler {
+ public:
+  /// The tracker and the facts must outlive it.
+  WaitSampler(const World& world, const ImpairmentTracker& impairments, WaitFacts& facts);
+  ~WaitSampler();
+
+  bool watches(std::size_t note_kind) const;
+  /// Call it before every event, after ImpairmentTracker::before().
+  void before(const World& world, Stamp stamp, const Event& event);
+  void noted(const World& world, HostIndex who, const Note& note);
+  /// Call it after ImpairmentTracker::finish().
+  void finish(const World& world);
+
+ private:
+  struct Hash {
+    std::size_t operator()(const Wait& wait) const;
+  };
+  struct Vertex {
+    std::size_t visited = 0;  // the number of samples when it was last expanded
+    bool on_path = false;
+    std::optional<std::size_t> root{};                    // in WaitFacts::roots
+    std::vector<std::pair<WaitId, std::size_t>> edges{};  // the target, and the edge in WaitFacts::edges
+  };
+
+  void sample(const World& world, Stamp stamp);
+  void focus(Stamp stamp);
+  void plan_regular(const World& world, Stamp stamp);
+  void plan_closer(Stamp stamp);
+  WaitId intern(const Wait& wait);
+  void visit(WaitId id);
+  void link(WaitId from, WaitId to);
+
+  WaitFacts* facts_;
+  std::unique_ptr<WaitReader> reader_;
+  std::unordered_map<Wait, WaitId, Hash> ids_;
+  std::vector<Vertex> vertices_;
+  std::vector<Wait> targets_;  // of the vertices on the current path
+
+  Instant last_ = kStart, next_progress_ = kStart;
+  // Closer samples come on top of the regular ones. A change therefore moves no sample that is far from it.
+  Instant next_regular_ = kStart + 20ms, next_closer_ = kNever;
+  Instant focused_ = kNever;  // the latest change that gets closer samples
+  Duration tick_ = 20ms;
+  std::uint64_t regular_noise_ = 0, closer_noise_ = 0;
+  std::int64_t last_roots_ = 0;
+  std::int64_t mean_work_ = 0, mean_roots_ = 0;    // of recent samples, times 16
+  std::int64_t extra_work_ = 0, extra_roots_ = 0;  // of all closer samples
+};
+
+}  // namespace kafkasim::sim

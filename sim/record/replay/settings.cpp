@@ -1,0 +1,134 @@
+#include "sim/record/replay/settings.hpp"
+
+#include <map>
+#include <set>
+
+#include "sim/common/text/number_text.hpp"
+#include "sim/record/replay/switches.hpp"
+#include "sim/record/replay/write.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+void write_values(JsonWriter& json, const SettingValues& values) {
+  for (const auto& [name, value] : values) write_text(json, name, value);
+}
+
+std::string pace_text(const RateSpec& rate) {
+  if (rate.kind == RateSpec::Kind::none) return "none";
+  if (rate.kind == RateSpec::Kind::max) return "unlimited";
+  if (rate.kind == RateSpec::Kind::await) return "synchronous";
+  if (rate.kind == RateSpec::Kind::steps) return "in steps";
+  return grouped(rate.per_1000s / 1000) + "/s";
+}
+
+std::string key_text(const KeySpec& key) {
+  std::string many = grouped(key.keys) + " keys";
+  switch (key.kind) {
+    case KeySpec::Kind::none:
+      return "none";
+    case KeySpec::Kind::constant:
+      return "always " + key.constant;
+    case KeySpec::Kind::sequence:
+      return many + ", round-robin";
+    case KeySpec::Kind::uniform:
+      return many;
+    case KeySpec::Kind::zipf:
+      return many + ", Zipf distribution";
+    case KeySpec::Kind::hot:
+      return many + ", one hot key";
+  }
+  return "";
+}
+
+constexpr const char* kCommits[] = {"automatic",         "sync", "async", "sync after each record",
+                                    "before processing", "none"};
+
+std::string range_text(const DurationRange& range) {
+  return short_duration(range.low) + (range.high == range.low ? "" : ".." + short_duration(range.high));
+}
+
+// Enough to tell whether two runs were struck alike.
+std::string blow_text(const Entry& entry) {
+  std::string text{row_of(entry.verb).name};
+  for (const Target& target : entry.targets) text += " " + target.text;
+  if (entry.when.kind == When::Kind::at) text += " at " + range_text(entry.when.at);
+  if (entry.when.kind == When::Kind::condition) text += " when " + entry.when.condition;
+  if (entry.lasts) text += " for " + range_text(*entry.lasts);
+  for (const SettingText& one : entry.differing) text += " " + one.name + "=" + one.text;
+  return text;
+}
+
+void write_clients(JsonWriter& json, const Scenario& scenario) {
+  for (const ProducerSpec& producer : scenario.producers) {
+    json.key(producer.name).begin_object();
+    write_text(json, "rate", pace_text(producer.rate));
+    write_text(json, "key", key_text(producer.key));
+    write_values(json, setting_values(producer.config));
+    json.end_object();
+  }
+  for (const GroupSpec& group : scenario.consumers) {
+    json.key(group.name).begin_object();
+    const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
+    write_count(json, "members", std::ssize(group.members));
+    write_text(json, "commit", kCommits[static_cast<std::size_t>(member.commit)]);
+    if (member.process.kind == DistributionSpec::Kind::constant)
+      write_text(json, "time per record", short_duration(Duration{member.process.first}));
+    write_values(json, setting_values(member.config));
+    json.end_object();
+  }
+}
+
+}  // namespace
+
+void write_settings(JsonWriter& json, const World& world) {
+  const Scenario& scenario = world.scenario();
+  json.key("settings").begin_object();
+  json.key("brokers").begin_array();
+  for (const Host& host : world.hosts)
+    if (host.role == Role::broker) json.integer(host.node.value());
+  json.end_array();
+  json.key("racks").begin_object();
+  for (const auto& [broker, rack] : scenario.cluster.racks) write_text(json, std::to_string(broker), rack);
+  json.end_object();
+  json.key("producers").begin_object();
+  for (const ProducerSpec& producer : scenario.producers) {
+    json.key(producer.name).begin_array();
+    for (const std::string& topic : producer.topics) json.string(topic);
+    json.end_array();
+  }
+  json.end_object();
+  json.key("values").begin_object();
+  // A client may be called like a topic: those have the last word.
+  std::set<std::string> taken{"cluster"};
+  for (const ProducerSpec& producer : scenario.producers) taken.insert(producer.name);
+  for (const GroupSpec& group : scenario.consumers) taken.insert(group.name);
+  json.key("cluster").begin_object();
+  write_count(json, "brokers", scenario.cluster.brokers);
+  write_values(json, setting_values(scenario.cluster.config));
+  json.end_object();
+  write_clients(json, scenario);
+  for (const TopicSpec& topic : scenario.topics) {
+    if (!taken.insert(topic.name).second) continue;
+    json.key(topic.name).begin_object();
+    write_count(json, "partitions", topic.partitions);
+    write_count(json, "replication factor", topic.replication_factor);
+    write_values(json, setting_values(topic.config));
+    json.end_object();
+  }
+  json.end_object();
+  json.key("min_isr").begin_object();
+  for (const TopicSpec& topic : scenario.topics) write_count(json, topic.name, topic.config.min_insync_replicas);
+  json.end_object();
+  json.key("timeline").begin_array();
+  for (const Entry& entry : scenario.timeline)
+    if (!only_looks(entry.verb) && entry.verb != Verb::wait) json.string(blow_text(entry));
+  json.end_array();
+  write_switches(json, scenario);
+  json.end_object();
+}
+
+}  // namespace kafkasim::sim::page

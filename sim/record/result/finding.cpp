@@ -1,0 +1,28 @@
+#include "sim/record/result/finding.hpp"
+
+#include <algorithm>
+
+namespace kafkasim::sim {
+
+void Explanation::append(const Explanation& deeper) {
+  for (const Message& clause : deeper.reasons)
+    if (std::find(reasons.begin(), reasons.end(), clause) == reasons.end()) reasons.push_back(clause);
+  evidence.insert(deeper.evidence.begin(), deeper.evidence.end());
+  impairments.insert(deeper.impairments.begin(), deeper.impairments.end());
+  if (cause == Cause::unknown) cause = deeper.cause;
+  if (!host) host = deeper.host;
+  if (!partition.topic.known()) partition = deeper.partition;
+}
+
+bool Explanation::absorb(const Explanation& other) {
+  if (cause != other.cause || reasons.size() != other.reasons.size()) return false;
+  std::vector<Message> merged = reasons;
+  for (std::size_t i = 0; i < merged.size(); ++i)
+    if (!merged[i].absorb(other.reasons[i])) return false;
+  reasons = std::move(merged);
+  evidence.insert(other.evidence.begin(), other.evidence.end());
+  impairments.insert(other.impairments.begin(), other.impairments.end());
+  return true;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,465 @@
+#include "sim/record/result/result.hpp"
+
+#include <algorithm>
+
+#include "core/client/producer.hpp"
+#include "core/group/coordinator.hpp"
+#include "sim/run/check/outages.hpp"
+#include "sim/run/check/pauses.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/simulation/settled.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/producer_driver.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+LatencyFigures latency_of(const LatencyHistogram& of) {
+  return {of.count(),
+          of.mean(),
+          of.percentile(50, 100),
+          of.percentile(90, 100),
+          of.percentile(99, 100),
+          of.percentile(999, 1000),
+          of.max()};
+}
+
+// The value of a measured name for one group or producer, as `expect` would see it.
+std::int64_t measured(std::string_view name, const Subject& subject, const View& view, const Verdict& verdict) {
+  return find_names(name).front()->evaluate({view, subject, &verdict}).number;
+}
+
+class Filler {
+ public:
+  Filler(const Simulation& simulation, const Verdict& verdict, Result& result)
+      : view_{simulation.view()}, verdict_{verdict}, result_{result} {}
+
+  void expectations(const std::vector<Outcome>& outcomes) {
+    // Timeline lines come first, as judged; the scenario's own ones come last, judged at the end.
+    const auto& checks = view_.timeline().checks;
+    const std::size_t final_from = outcomes.size() - view_.scenario().expect.size();
+    for (std::size_t i = 0; i < outcomes.size(); ++i) {
+      std::optional<Instant> at;
+      if (i < checks.size()) at = checks[i].at;
+      if (i >= final_from) at = view_.now();
+      const Place& place = outcomes[i].place;
+      result_.expectations.push_back({outcomes[i].text, outcomes[i].holds, outcomes[i].value, at,
+                                      place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line});
+      result_.expectations.back().measured = outcomes[i].measured;
+      result_.expectations.back().dimension = outcomes[i].dimension;
+    }
+  }
+
+  void shown() {
+    const std::vector<Shown> values = evaluate_shown(view_, verdict_);
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      const ShowLine& line = view_.scenario().show[i];
+      result_.shown.push_back({line.label.empty() ? line.text : line.label, values[i].text, values[i].value,
+                               values[i].dimension, line.text});
+    }
+  }
+
+  void asked() {
+    for (const AskSpec& ask : view_.scenario().ask) {
+      AskedResult& one = result_.asked.emplace_back();
+      one.question = ask.question;
+      one.overlooked = ask.overlooked;
+      one.next = ask.next;
+      one.concerned = ask.concerns(view_.scenario().variant);
+      one.until = struck(ask.until);
+      for (const AnswerSpec& offered : ask.answers) {
+        AnswerResult& answer = one.answers.emplace_back();
+        answer.text = offered.text;
+        answer.holds = true;
+        for (const Outcome& line : evaluate_answer(offered, view_, verdict_)) {
+          answer.holds = answer.holds && line.holds;
+          answer.figures.emplace_back(line.text, line.value);
+        }
+      }
+    }
+  }
+
+  void timeline() {
+    for (std::size_t i = 0; i < view_.scenario().timeline.size(); ++i) {
+      const Entry& entry = view_.scenario().timeline[i];
+      const EntryState& state = view_.timeline().entries[i];
+      EntryResult one{entry.id, std::nullopt, std::string{row_of(entry.verb).name}, {}, state.got};
+      if (state.struck != kNever) one.at = state.struck;
+      for (const HostIndex host : state.hosts) one.struck.push_back(view_.host(host).name);
+      result_.timeline.push_back(std::move(one));
+    }
+  }
+
+  void records() {
+    for (const ProducerSpec& spec : view_.scenario().producers) {
+      const Host* host = view_.find(spec.name);
+      const ProducerHistory* history = host == nullptr ? nullptr : view_.history().producer(host->index);
+      if (history == nullptr) continue;
+      RecordFigures one;
+      one.sent = history->counts.sent;
+      one.acked = history->counts.acked;
+      one.failed = history->counts.failed;
+      one.indeterminate = one.sent - one.acked - one.failed;
+      if (spec.on_failure == OnSendFailure::resend) one.resent = one.failed;
+      one.silence = history->gap.longest(view_.now());
+      one.gap = one.silence;
+      for (const auto& [tp, gap] : history->gap_by_partition)
+        one.gap = std::max(one.gap, outages_of(view_, host->index, tp).longest(view_.now()));
+      // A call that has not returned counts as far as it has come.
+      const ProducerDriver* driver = view_.producer_driver(host->index);
+      const bool stands = driver != nullptr && driver->blocked && !driver->calling;
+      one.blocked = std::max(history->blocked.max(), stands ? view_.now() - driver->blocked_since : Duration{});
+      one.not_taken = records_not_taken(view_, host->index);
+      for (const auto& [code, count] : history->errors) one.errors[std::string{name(code)}] += count;
+      for (const auto& [code, count] : history->exceptions) one.exceptions[std::string{exception_name(code)}] += count;
+      if (const auto found = verdict_.producers.find(host->index); found != verdict_.producers.end()) {
+        const RecordVerdict& all = found->second.all;
+        one.in_log = all.in_log.total();
+        one.removed = history->counts.removed;
+        one.lost = all.lost.total();
+        one.lost_unacked = all.lost_unacked.total();
+        one.failed_in_log = all.failed_in_log.total();
+        one.duplicated = all.duplicated.total();
+        one.copied = found->second.duplicated_records.size();
+        one.reordered = all.reordered.total();
+        one.reordered_by_key = found->second.reordered_by_key.total();
+        one.split_keys = found->second.split_keys;
+        one.under_way = found->second.under_way;
+      }
+      result_.total.add(one);
+      result_.records.emplace_back(spec.name, std::move(one));
+      result_.produce_latency.emplace_back(spec.name, latency_of(history->latency));
+      SplitFigures split;
+      if (const auto found = view_.splits().producers().find(host->index); found != view_.splits().producers().end())
+        for (std::size_t i = 0; i < kLatencyParts; ++i) split[i] = latency_of(found->second.parts[i]);
+      result_.latency_split.emplace_back(spec.name, split);
+    }
+  }
+
+  void groups(const LagMeter& lag) {
+    for (const GroupSpec& spec : view_.scenario().consumers) {
+      const GroupHistory* history = view_.history().group(spec.name);
+      if (history == nullptr) continue;
+      Subject subject;
+      subject.group = spec.name;
+      DeliveryFigures delivery{history->delivered,
+                               measured("processed", subject, view_, verdict_),
+                               history->redelivered,
+                               0,
+                               0,
+                               measured("unread", subject, view_, verdict_)};
+      if (const auto found = verdict_.groups.find(spec.name); found != verdict_.groups.end()) {
+        delivery.skipped = found->second.all.skipped.total();
+        delivery.out_of_order = found->second.all.out_of_order.total();
+      }
+      for (const Unworked& work : history->unworked()) delivery.unworked += work.records;
+      delivery.aborted = history->aborted_reads();
+      delivery.abandoned = history->abandoned();
+      delivery.comes_later = std::all_of(spec.members.begin(), spec.members.end(), [](const MemberSpec& member) {
+        return member.manual_start || (member.start && member.start->low > 10s);
+      });
+      for (const auto& [tp, meter] : history->gap_by_partition)
+        delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
+      if (!spec.members.empty() && spec.members.front().config.auto_offset_reset == OffsetReset::latest)
+        for (const auto& [tp, began] : history->began) delivery.passed_over += began;
+      else
+        for (const auto& [tp, began] : history->began) delivery.came_late += deleted_below(tp, began);
+      add_work(*history, delivery);
+      result_.delivery.emplace_back(spec.name, delivery);
+      result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
+      LagFigures figures;
+      if (const Value now = value_of("lag", subject); !now.is_none()) figures.at_end = now.number;
+      if (const auto found = lag.groups().find(spec.name); found != lag.groups().end()) {
+        figures.max = std::max(found->second.max, figures.at_end.value_or(0));
+        figures.max_partition = found->second.max_partition;
+        figures.with_traffic = found->second.with_traffic;
+        figures.at_first_commit = found->second.at_first_commit;
+        if (found->second.drained != kNever) figures.drained = found->second.drained;
+      }
+      result_.lag.emplace_back(spec.name, figures);
+      if (spec.assign.empty()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
+    }
+  }
+
+  void effects() {
+    for (const auto& [pipeline, of] : verdict_.pipelines) {
+      EffectFigures one{of.once.total(), of.twice.total(), of.missing.total(), of.waiting, of.unfounded};
+      for (const GroupSpec& group : view_.scenario().consumers)
+        for (const MemberSpec& member : group.members)
+          if (member.pipeline.name == pipeline) one.group = group.name;
+      result_.effects.emplace_back(pipeline, std::move(one));
+    }
+  }
+
+  void partitions() {
+    for (const TopicId topic : view_.topics_of_interest())
+      for (const TopicPartition tp : view_.partitions(topic))
+        result_.partitions.emplace_back(view_.names().name(tp), partition(tp));
+  }
+
+  void queues() {
+    const Scenario& scenario = view_.scenario();
+    const QueueRoom& room = view_.queues();
+    for (std::size_t i = 0; i < room.senders.size(); ++i) {
+      const QueueSender& of = room.senders[i];
+      result_.senders.emplace_back(scenario.senders[i].name, SenderFigures{of.sent, of.acked, of.failed,
+                                                                           of.sent - of.acked - of.failed, of.lost});
+    }
+    for (std::size_t i = 0; i < room.groups.size(); ++i) {
+      const QueueGroup& of = room.groups[i];
+      result_.receivers.emplace_back(
+          scenario.receivers[i].name,
+          ReceiverFigures{of.delivered, of.redelivered, of.processed, of.processed_again, of.overtaken, of.failures,
+                          sim::queues::waiting_in(room.servers[of.server], i, view_.now()), has_keys(of.server)});
+    }
+    for (std::size_t i = 0; i < room.servers.size(); ++i)
+      if (scenario.queues[i].kind != QueueKind::service)
+        result_.queues.emplace_back(scenario.queues[i].name,
+                                    QueueFigures{sim::queues::messages_in(room.servers[i], view_.now()),
+                                                 static_cast<std::int64_t>(room.servers[i].buried), is_read(i)});
+  }
+
+ private:
+  // Records that were there once.
+  std::int64_t deleted_below(TopicPartition tp, std::int64_t offset) const {
+    const core::Partition* leader = view_.leader_replica(tp);
+    return leader == nullptr ? 0 : std::min(offset, leader->log().log_start().value());
+  }
+
+  bool is_read(std::size_t queue) const {
+    const std::vector<QueueGroup>& groups = view_.queues().groups;
+    return std::any_of(groups.begin(), groups.end(), [queue](const QueueGroup& one) { return one.server == queue; });
+  }
+
+  bool has_keys(std::size_t queue) const {
+    const std::vector<QueueSender>& senders = view_.queues().senders;
+    return std::any_of(senders.begin(), senders.end(), [queue](const QueueSender& one) {
+      return one.keys.keyed() && std::find(one.queues.begin(), one.queues.end(), queue) != one.queues.end();
+    });
+  }
+
+  // When the entry with that id took effect.
+  std::optional<Instant> struck(const std::string& id) const {
+    const std::vector<Entry>& entries = view_.scenario().timeline;
+    for (std::size_t i = 0; i < entries.size(); ++i)
+      if (!id.empty() && entries[i].id == id && view_.timeline().entries[i].struck != kNever)
+        return view_.timeline().entries[i].struck;
+    return std::nullopt;
+  }
+
+  static void add_work(const GroupHistory& history, DeliveryFigures& figures) {
+    const std::pair<WorkAct, std::int64_t DeliveryFigures::*> rows[] = {
+        {WorkAct::retried, &DeliveryFigures::retried},
+        {WorkAct::sent_on, &DeliveryFigures::sent_on},
+        {WorkAct::dead_lettered, &DeliveryFigures::dead_lettered},
+        {WorkAct::buried_again, &DeliveryFigures::buried_again},
+        {WorkAct::given_up, &DeliveryFigures::given_up},
+        {WorkAct::known, &DeliveryFigures::deduplicated},
+        {WorkAct::again, &DeliveryFigures::processed_again},
+        {WorkAct::overtaken, &DeliveryFigures::overtaken}};
+    const auto counts_once = [](WorkAct act) {
+      return act == WorkAct::sent_on || act == WorkAct::given_up || act == WorkAct::known;
+    };
+    for (const auto& [which, incident] : history.work)
+      for (const auto& [act, figure] : rows)
+        if (act == which.first) figures.*figure += counts_once(act) ? incident.distinct : incident.records;
+  }
+
+  Value value_of(std::string_view name, const Subject& subject) const {
+    return find_names(name).front()->evaluate({view_, subject, &verdict_});
+  }
+
+  GroupFigures group(const std::string& name, const GroupHistory& history) const {
+    GroupFigures result;
+    result.state = "none";
+    const GroupId id = view_.group(name);
+    const core::GroupCoordinator* coordinator = view_.coordinator(id);
+    if (const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(id)) {
+      static constexpr const char* kStates[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"};
+      result.state = kStates[static_cast<std::size_t>(state->state())];
+      result.generation = state->generation().value();
+    }
+    const std::string prefix = name + "/";
+    for (const Host& host : view_.hosts()) {
+      if (host.role != Role::consumer || host.consumer() == nullptr || host.name.compare(0, prefix.size(), prefix) != 0)
+        continue;
+      std::vector<std::string> owned;
+      for (const TopicPartition tp : host.consumer()->assignment()) owned.push_back(view_.names().name(tp));
+      for (const TopicPartition tp : host.consumer()->assignment())
+        if (owner_of(view_, name, tp) == host.consumer()) result.owners[view_.names().name(tp)] = host.name;
+      result.assignment.emplace_back(host.name, std::move(owned));
+    }
+    static constexpr const char* kReasonWords[] = {"none",   "join",         "leave",    "expired",
+                                                   "rejoin", "subscription", "metadata", "pending_sync"};
+    for (const Rebalance& one : history.rebalances)
+      result.rebalances.push_back({{one.begin, one.end},
+                                   kReasonWords[static_cast<std::size_t>(one.reason)],
+                                   one.generation.value(),
+                                   one.members,
+                                   {}});
+    // Each stands with the rebalance that ended it; where none did, with the one before.
+    for (const Rebalance::Pause& pause : pauses_of(view_, history)) {
+      const auto after = std::find_if(result.rebalances.begin(), result.rebalances.end(),
+                                      [&](const RebalanceFigures& one) { return one.span.begin > pause.end; });
+      if (after == result.rebalances.begin()) continue;
+      std::prev(after)->pauses.emplace_back(view_.names().name(pause.partition), Span{pause.begin, pause.end});
+    }
+    add_anatomy(history, result.rebalances);
+    return result;
+  }
+
+  // Each way back to a reader stands with the rebalance that assigned the partition; what nobody has yet, with the
+  // last.
+  void add_anatomy(const GroupHistory& history, std::vector<RebalanceFigures>& rebalances) const {
+    if (rebalances.empty()) return;
+    for (const PauseSplit& split : pause_splits(history, view_.now())) {
+      const auto led_to = std::find_if(rebalances.begin(), rebalances.end(), [&](const RebalanceFigures& one) {
+        return split.member && one.generation == split.generation.value();
+      });
+      RebalanceFigures& rebalance = led_to == rebalances.end() ? rebalances.back() : *led_to;
+      rebalance.anatomy.push_back({view_.names().name(split.partition),
+                                   split.member ? view_.host(*split.member).name : "",
+                                   {split.begin, split.end},
+                                   split.level,
+                                   split.parts});
+    }
+  }
+
+  PartitionFigures partition(TopicPartition tp) const {
+    PartitionFigures result;
+    const PartitionRegistration& truth = *view_.metadata().partition(tp);
+    const PartitionHistory& history = view_.history().partition(tp);
+    if (truth.leader.known()) result.leader = truth.leader.value();
+    result.leader_epoch = truth.leader_epoch.value();
+    for (const BrokerId id : truth.isr) result.isr.push_back(id.value());
+    for (const BrokerId id : truth.elr) result.elr.push_back(id.value());
+    std::sort(result.isr.begin(), result.isr.end());
+    std::sort(result.elr.begin(), result.elr.end());
+    if (const core::Partition* leader = view_.leader_replica(tp)) {
+      result.log_start = leader->log().log_start().value();
+      result.high_watermark = leader->high_watermark().value();
+      result.log_end = leader->log().log_end().value();
+    }
+    for (const BrokerId id : truth.replicas) {
+      const core::Log* log = view_.log(tp, id);
+      if (log == nullptr) continue;
+      ReplicaFigures replica{log->log_start().value(), log->log_end().value(), std::nullopt, {}};
+      if (const core::Partition* running = view_.replica(tp, id))
+        replica.high_watermark = running->high_watermark().value();
+      for (const auto& entry : log->epochs().entries())
+        replica.epochs.emplace_back(entry.epoch.value(), entry.start.value());
+      result.replicas[id.value()] = std::move(replica);
+    }
+    result.elections_clean = history.elections_clean;
+    result.elections_unclean = history.elections_unclean;
+    result.isr_shrinks = history.isr_shrinks;
+    result.isr_expands = history.isr_expands;
+    const GapMeter outages = outages_of(view_, tp);
+    result.unavailable = outages.longest(view_.now());
+    for (const GapMeter::Window& window : outages.windows(view_.now()))
+      result.windows.push_back({window.begin, window.end});
+    for (const DeadTime& one : history.dead) {
+      const Instant end = std::min(one.end, view_.now());
+      result.dead += end - one.begin;
+      result.unnoticed += std::min(end, one.noticed) - one.begin;
+    }
+    const auto until_now = [&](Duration total, Instant since) {
+      return since == kNever ? total : total + (view_.now() - since);
+    };
+    result.under_replicated = until_now(history.under_replicated, history.under_replicated_since);
+    result.under_min_isr = until_now(history.under_min_isr, history.under_min_isr_since);
+    result.offline = until_now(history.offline, history.offline_since);
+    return result;
+  }
+
+  View view_;
+  const Verdict& verdict_;
+  Result& result_;
+};
+
+}  // namespace
+
+void RecordFigures::add(const RecordFigures& other) {
+  for (const auto member :
+       {&RecordFigures::sent, &RecordFigures::acked, &RecordFigures::failed, &RecordFigures::failed_in_log,
+        &RecordFigures::indeterminate, &RecordFigures::in_log, &RecordFigures::lost, &RecordFigures::lost_unacked,
+        &RecordFigures::removed, &RecordFigures::duplicated, &RecordFigures::reordered,
+        &RecordFigures::reordered_by_key, &RecordFigures::split_keys, &RecordFigures::not_taken})
+    this->*member += other.*member;
+  for (const auto& [name, count] : other.errors) errors[name] += count;
+  for (const auto& [name, count] : other.exceptions) exceptions[name] += count;
+  gap = std::max(gap, other.gap);
+  silence = std::max(silence, other.silence);
+  blocked = std::max(blocked, other.blocked);
+}
+
+Duration GroupFigures::longest_pause() const {
+  Duration longest{};
+  for (const RebalanceFigures& one : rebalances)
+    for (const auto& [partition, pause] : one.pauses) longest = std::max(longest, pause.end - pause.begin);
+  return longest;
+}
+
+const PauseFigures* GroupFigures::longest_way_back() const {
+  const PauseFigures* longest = nullptr;
+  for (const RebalanceFigures& one : rebalances)
+    for (const PauseFigures& pause : one.anatomy)
+      if (longest == nullptr || pause.span.end - pause.span.begin > longest->span.end - longest->span.begin)
+        longest = &pause;
+  return longest;
+}
+
+bool Result::holds() const {
+  return std::all_of(expectations.begin(), expectations.end(), [](const ExpectationResult& one) { return one.holds; });
+}
+
+std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question) {
+  std::vector<std::size_t> right;
+  for (std::size_t i = 0; i < variants.front().asked[question].answers.size(); ++i)
+    if (std::all_of(variants.begin(), variants.end(), [&](const Result& one) {
+          return !one.asked[question].concerned || one.asked[question].answers[i].holds;
+        }))
+      right.push_back(i);
+  return right;
+}
+
+Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
+                   const LagMeter& lag) {
+  const View view = simulation.view();
+  const Scenario& scenario = view.scenario();
+  Result result;
+  result.scenario = scenario.name;
+  result.question = scenario.question;
+  result.about = scenario.about;
+  result.file = scenario.file;
+  result.variant = scenario.variant;
+  result.traits = scenario.traits;
+  result.kafka = scenario.kafka;
+  result.seed = scenario.seed;
+  result.fingerprint = simulation.fingerprint().hex();
+  Filler filler{simulation, verdict, result};
+  filler.expectations(outcomes);
+  filler.shown();
+  filler.asked();
+  filler.timeline();
+  filler.records();
+  filler.groups(lag);
+  filler.effects();
+  filler.partitions();
+  filler.queues();
+  result.anomalies = verdict.anomalies;
+  result.pending = unsettled_work_text(simulation.world());
+  result.cut_off = scenario.settle == Duration{};
+  result.events = simulation.events();
+  result.simulated = simulation.now() - kStart;
+  return result;
+}
+
+Result::Result() = default;
+DEFINE_SPECIAL_MEMBERS(Result)
+
+}  // namespace kafkasim::sim

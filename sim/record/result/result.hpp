@@ -1,0 +1,257 @@
+// What came out of one run: everything result.json and the verdict on the terminal say.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/special_members.hpp"
+#include "core/base/time.hpp"
+#include "sim/record/recorder/lag_meter.hpp"
+#include "sim/record/result/finding.hpp"
+#include "sim/record/result/story_line.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/history/latency_split.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/metrics/dimension.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+class Simulation;
+class JsonWriter;
+
+template <class Figures>
+using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
+
+struct ExpectationResult {
+  std::string text;
+  bool holds = false;
+  std::string value;
+  std::optional<Instant> at;  // none: never asked
+  std::string place;          // FILE:LINE, for people; not in the document
+  int line = 0;
+  Value measured{};  // the value, to be compared with other runs'; not in the document
+  Dimension dimension = Dimension::any;
+};
+
+/// A line of `show`.
+struct ShownValue {
+  std::string label;  // as the scenario calls it, or the measure itself
+  std::string value;
+  Value measured{};  // the same, typed
+  Dimension dimension = Dimension::any;
+  std::string expression{};
+};
+
+/// An answer to a question of the scenario: does this run bear it out?
+struct AnswerResult {
+  std::string text;
+  bool holds = false;
+  std::vector<std::pair<std::string, std::string>> figures{};  // its lines, with what was measured
+};
+
+/// A question of the scenario.
+struct AskedResult {
+  std::string question, overlooked, next;
+  bool concerned = true;           // this variant's run has a say in it
+  std::optional<Instant> until{};  // the story is told up to there first; none: nothing of it
+  std::vector<AnswerResult> answers{};
+};
+
+struct EntryResult {
+  std::string id;             // "" = unnamed
+  std::optional<Instant> at;  // none: it never happened
+  std::string verb;
+  std::vector<std::string> struck;
+  std::string got;  // "" = nothing was answered
+};
+
+struct RecordFigures {
+  std::int64_t sent = 0, acked = 0, failed = 0, failed_in_log = 0, indeterminate = 0, in_log = 0, lost = 0,
+               lost_unacked = 0;
+  std::int64_t removed = 0, duplicated = 0, reordered = 0, reordered_by_key = 0, split_keys = 0, not_taken = 0;
+  std::map<std::string, std::int64_t> errors, exceptions;
+  // Not in the document:
+  std::int64_t copied = 0;     // records that have further copies
+  std::int64_t resent = 0;     // sent again by the application, as they had failed
+  Duration gap{};              // longest time without an acknowledgement, be it in one partition
+  Duration silence{};          // ... in any
+  Duration blocked{};          // longest call of send()
+  std::int64_t under_way = 0;  // of lost_unacked: their process runs and may yet send them
+
+  void add(const RecordFigures& other);
+};
+
+struct DeliveryFigures {
+  std::int64_t delivered = 0, processed = 0, redelivered = 0, skipped = 0, out_of_order = 0, unread = 0;
+  // Not in the document:
+  std::int64_t unworked = 0;     // committed, and nobody will work through them
+  std::int64_t passed_over = 0;  // lay there when the group began at the end
+  std::int64_t came_late = 0;    // were deleted before the group came
+  std::int64_t aborted = 0;      // handed out, and their transaction was aborted
+  std::int64_t compacted = 0;    // taken by compaction before the group read them; known with the story
+  Duration waited{};             // the longest that records of a partition lay there and none came
+  bool comes_later = false;      // the scenario starts it in the middle of the run: what lay there waits for nobody
+  // ... of applications that look at each record:
+  std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, buried_again = 0, given_up = 0, deduplicated = 0;
+  std::int64_t processed_again = 0, overtaken = 0;
+  std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
+};
+
+/// Inputs of a pipeline with several outputs, or none, for the same reason.
+struct HarmedFigures {
+  std::int64_t records = 0;
+  std::int64_t outputs = 0;         // of each; 2: or more
+  std::vector<std::string> places;  // "records 20 to 29 of orders-0"
+  std::string blow;                 // "biller/1 crashed at 10 s"; "" = nothing struck it
+  Instant at = kNever;              // of the blow
+};
+
+/// Of a pipeline: how many of its inputs have that effect on committed output.
+struct EffectFigures {
+  std::int64_t once = 0, twice = 0, missing = 0;
+  std::int64_t waiting = 0;             // not done yet
+  std::int64_t unfounded = 0;           // outputs made from aborted input
+  std::vector<HarmedFigures> harmed{};  // of those with another effect than one; known with the story
+  std::string group{};                  // of its consumers; not in the document
+};
+
+/// Of a producer that uses queues or calls services.
+struct SenderFigures {
+  std::int64_t sent = 0, acked = 0, failed = 0, indeterminate = 0, lost = 0;
+};
+
+/// Of the consumers of a queue.
+struct ReceiverFigures {
+  std::int64_t delivered = 0, redelivered = 0, processed = 0, processed_again = 0, overtaken = 0, failures = 0,
+               unread = 0;
+  bool keyed = false;  // their messages have keys, whose order can be lost; not in the document
+};
+
+struct QueueFigures {
+  std::int64_t messages = 0, dead_lettered = 0;
+  bool read = true;  // it has consumers; not in the document
+};
+
+struct LatencyFigures {
+  std::int64_t count = 0;
+  Duration mean{}, p50{}, p90{}, p99{}, p999{}, max{};
+};
+
+/// Where the time of acknowledged records went, by part of a batch's way (LatencyPart): their means add up to the
+/// latency's.
+using SplitFigures = std::array<LatencyFigures, kLatencyParts>;
+
+struct LagFigures {
+  std::int64_t max = 0;
+  std::optional<std::int64_t> at_end;  // none: the group has no commit that could be compared
+  std::int64_t with_traffic = 0;       // when the traffic ended; not in the document
+  bool at_first_commit = false;        // the maximum was there when the group first committed; not in the document
+  std::int64_t max_partition = 0;      // the most that one partition ever had
+  std::optional<Instant> drained;      // first instant without lag after the maximum
+};
+
+struct Span {
+  Instant begin{};
+  Instant end{};
+};
+
+/// From a partition's loss of its reader until the next one had caught up.
+struct PauseFigures {
+  std::string partition;
+  std::string member;  // that got it; "" = nobody has yet
+  Span span;
+  bool level = false;  // it caught up
+  PauseParts parts{};  // add up to the span
+};
+
+struct RebalanceFigures {
+  Span span;
+  std::string reason;
+  std::int64_t generation = -1;
+  std::int64_t members = 0;
+  Named<Span> pauses;  // by partition
+  std::vector<PauseFigures> anatomy{};
+};
+
+struct GroupFigures {
+  std::string state;  // "none" while no coordinator can be asked
+  std::optional<std::int64_t> generation;
+  Named<std::vector<std::string>> assignment;  // by running member, as it believes
+  std::map<std::string, std::string> owners;   // by partition; not in the document
+  std::vector<RebalanceFigures> rebalances;    // [0] is the first formation
+  Duration longest_pause() const;
+  /// Until the next reader had caught up; null: nothing paused.
+  const PauseFigures* longest_way_back() const;
+};
+
+struct ReplicaFigures {
+  std::int64_t log_start = 0, log_end = 0;
+  std::optional<std::int64_t> high_watermark;  // none while the broker is down
+  std::vector<std::pair<std::int64_t, std::int64_t>> epochs;
+};
+
+struct PartitionFigures {
+  std::optional<std::int64_t> leader;
+  std::int64_t leader_epoch = 0;
+  std::vector<std::int64_t> isr, elr;
+  std::optional<std::int64_t> log_start, high_watermark, log_end;  // the leader's; none without one
+  std::map<std::int64_t, ReplicaFigures> replicas;
+  std::int64_t elections_clean = 0, elections_unclean = 0, isr_shrinks = 0, isr_expands = 0;
+  Duration unavailable{}, under_replicated{}, under_min_isr{}, offline{}, dead{}, unnoticed{};
+  std::vector<Span> windows;  // of unavailability, those of a second and more
+};
+
+struct Result {
+  Result();
+  SPECIAL_MEMBERS(Result);
+
+  std::string scenario, question, about, file, variant, kafka;  // question, about and file: not in the document
+  std::vector<Trait> traits;                                    // the same
+  std::uint64_t seed = 1;
+  std::string fingerprint;
+  std::vector<ExpectationResult> expectations;
+  std::vector<ShownValue> shown;
+  std::vector<AskedResult> asked;  // not in the document
+  std::vector<EntryResult> timeline;
+  Named<RecordFigures> records;
+  RecordFigures total;
+  Named<DeliveryFigures> delivery;
+  Named<EffectFigures> effects;  // by pipeline
+  Named<LatencyFigures> produce_latency, end_to_end_latency;
+  Named<SplitFigures> latency_split;  // by producer
+  Named<LagFigures> lag;
+  Named<GroupFigures> groups;
+  Named<PartitionFigures> partitions;
+  Named<SenderFigures> senders;
+  Named<ReceiverFigures> receivers;
+  Named<QueueFigures> queues;
+  std::vector<Anomaly> anomalies;
+  std::vector<std::string> pending;
+  bool cut_off = false;  // it ended with the traffic: what is pending is no trouble; not in the document
+  std::uint64_t events = 0;
+  Duration simulated{};
+  std::vector<StoryLine> story;
+  std::vector<Finding> findings;  // known with the story
+
+  bool holds() const;
+};
+
+/// Of a run that is over.
+Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
+                   const LagMeter& lag);
+
+/// Places of the answers to a question that all variants bear out which have a say in it: of a good question one.
+std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question);
+
+/// The document of one run; of several, an array of them.
+void write(JsonWriter& json, const Result& result);
+std::string result_document(const std::vector<Result>& results);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,97 @@
+#include "sim/run/check/positions.hpp"
+
+#include <algorithm>
+
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+// Some hold no record: markers of transactions, and what compaction took.
+bool has_other_offsets(const Scenario& scenario) {
+  return std::any_of(scenario.producers.begin(), scenario.producers.end(),
+                     [](const ProducerSpec& one) { return !one.transactional_id.empty(); }) ||
+         std::any_of(scenario.topics.begin(), scenario.topics.end(),
+                     [](const TopicSpec& one) { return one.config.compacts; });
+}
+
+}  // namespace
+
+std::vector<TopicPartition> partitions_read(const View& view, const GroupSpec& group) {
+  std::vector<TopicPartition> partitions;
+  for (const AssignedPartition& one : group.assign) partitions.push_back({view.topic(one.topic), one.partition});
+  for (const std::string& topic : group.topics)
+    for (const TopicPartition tp : view.partitions(view.topic(topic))) partitions.push_back(tp);
+  return partitions;
+}
+
+const core::Consumer* owner_of(const View& view, std::string_view group, TopicPartition tp) {
+  const core::Consumer* latest = nullptr;
+  for (const Host& host : view.hosts()) {
+    const core::Consumer* consumer = host.consumer();
+    const std::string_view name = host.name;
+    if (consumer == nullptr || name.size() <= group.size() || name[group.size()] != '/' || !name.starts_with(group))
+      continue;
+    const auto owned = consumer->assignment();
+    if (std::find(owned.begin(), owned.end(), tp) == owned.end()) continue;
+    if (latest == nullptr || latest->generation() < consumer->generation()) latest = consumer;
+  }
+  return latest;
+}
+
+Offset position_of(const View& view, std::string_view group, TopicPartition tp) {
+  if (const core::Consumer* owner = owner_of(view, group, tp); owner != nullptr && owner->position(tp).known())
+    return owner->position(tp);
+  const auto& standing = view.history().group(group)->standing;
+  const auto last = standing.find(tp);
+  return last == standing.end() || !last->second.known ? Offset{} : Offset{last->second.next};
+}
+
+std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool committed) {
+  const std::int64_t held = std::clamp(log.first_held().value(), from, to);
+  std::int64_t count = held - from;
+  auto batch = std::lower_bound(log.batches().begin(), log.batches().end(), Offset{held},
+                                [](const Batch& one, Offset at) { return one.next_offset() <= at; });
+  for (; batch != log.batches().end() && batch->base_offset.value() < to; ++batch) {
+    if (batch->kind == Batch::Kind::control || (committed && log.was_aborted(*batch))) continue;
+    for (const OffsetRun& run : batch->runs()) {
+      const std::int64_t begin = std::max(held, batch->base_offset.value() + run.first);
+      count += std::max<std::int64_t>(0, std::min(to, batch->base_offset.value() + run.end()) - begin);
+    }
+  }
+  return count;
+}
+
+const core::Log* log_that_counts(const View& view, TopicPartition tp) {
+  if (const core::Partition* const leader = view.leader_replica(tp)) return &leader->log();
+  const PartitionRegistration* const registration = view.metadata().partition(tp);
+  const core::Log* longest = nullptr;
+  for (const BrokerId replica : registration == nullptr ? std::vector<BrokerId>{} : registration->replicas)
+    if (const core::Log* const log = view.log(tp, replica))
+      if (longest == nullptr || log->log_end() > longest->log_end()) longest = log;
+  return longest;
+}
+
+std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp) {
+  const core::Log* const log = log_that_counts(view, tp);
+  if (log == nullptr) return -1;
+  Offset position = position_of(view, group, tp);
+  const auto& standing = view.history().group(group)->standing;
+  const auto last = standing.find(tp);
+  if (!position.known() && last == standing.end()) return 0;
+  // The log may have been cut below its position, and hold others there.
+  if (position.known() && last != standing.end()) position = std::min(position, Offset{last->second.next});
+  const Offset first = position.known() ? std::max(position, log->log_start()) : log->log_start();
+  const std::int64_t end = log->log_end().value();  // also what readers may not see yet
+  if (!has_other_offsets(view.scenario())) return std::max<std::int64_t>(0, end - first.value());
+  const auto& groups = view.scenario().consumers;
+  const auto spec = std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& one) { return one.name == group; });
+  return first.value() >= end ? 0 : records_in(*log, first.value(), end, spec->prototype.config.read_committed);
+}
+
+}  // namespace kafkasim::sim

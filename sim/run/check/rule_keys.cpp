@@ -1,0 +1,107 @@
+// Rule: the records of one key of a producer are stored in one partition, in the order in which they were handed over.
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "core/log/log.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool asks_for_partitions(const Scenario& scenario) {
+  return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
+    return entry.verb == Verb::add_partitions || entry.send.partition.has_value();
+  });
+}
+
+// Keys are looked at one by one only where they can be split or turned round: with one number of partitions and the
+// partitioner's choice a key stays in its partition, and order within the partition is order within the key.
+bool may_differ(const View& view, const ProducerDriver& driver, const ProducerVerdict& verdict) {
+  const ProducerSpec& spec = view.scenario().producers[driver.spec];
+  const bool spelt_out = std::any_of(driver.given.begin(), driver.given.end(),
+                                     [](const auto& record) { return record.second.key.has_value(); });
+  if (!driver.keys.keyed() && !spelt_out) return false;
+  std::int64_t reordered = 0;
+  for (const auto& [tp, part] : verdict.by_partition) reordered += part.reordered.total();
+  return reordered > 0 || keys_can_split(view.scenario(), spec);
+}
+
+struct Keys {
+  const View& view;
+  const ProducerDriver& driver;
+  ProducerVerdict& verdict;
+  std::map<std::pair<TopicId, std::string>, std::map<std::int32_t, Instant>> partitions{};  // with the first record
+  std::map<std::string, std::int64_t> latest{};  // of the partition being read
+
+  void read(TopicPartition tp, const core::Log& log) {
+    latest.clear();
+    const History& history = view.history();
+    const ReadLog& retired = history.retired(tp);
+    for (const ReadSegment& segment : retired.segments()) {
+      if (segment.end <= log.log_start()) continue;
+      for (const ReadRecords& records : segment.records)
+        if (records.kept() && records.producer == driver.host)
+          take(tp, records.whole(), *history.payload(records.payload));
+    }
+    for (const Batch& batch : log.batches()) {
+      if (batch.base_offset < retired.end() || batch.next_offset() <= log.log_start()) continue;
+      if (history.producer_of(batch.payload) != driver.host) continue;
+      if (const Payload* payload = history.payload(batch.payload)) take(tp, batch, *payload);
+    }
+  }
+
+  void take(TopicPartition tp, const Batch& batch, const Payload& payload) {
+    const Instant date = payload.done == kNever ? payload.closed : payload.done;
+    for (const OffsetRun& run : batch.runs())
+      each_part(payload.runs, run.first, run.count, [&](const RecordRun& records) {
+        for (std::int32_t i = 0; i < records.count; ++i) take(tp, records.first + i, date);
+      });
+  }
+
+  void take(TopicPartition tp, std::int64_t index, Instant date) {
+    const std::optional<std::string> key = key_of(driver, index);
+    if (!key) return;
+    Instant& first = partitions[{tp.topic, *key}].try_emplace(tp.partition, date).first->second;
+    first = std::min(first, date);
+    std::int64_t& last = latest.try_emplace(*key, index).first->second;
+    if (index < last) verdict.reordered_by_key.add(date, 1);
+    last = std::max(last, index);
+  }
+};
+
+}  // namespace
+
+bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer) {
+  // A new version of the application may have another mind.
+  const bool changes = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
+    return std::any_of(entry.differing.begin(), entry.differing.end(),
+                       [](const SettingText& one) { return one.name == "partitioner.ignore.keys"; });
+  });
+  return asks_for_partitions(scenario) || changes || producer.config.partitioner_ignore_keys ||
+         producer.partition.kind != PartitionChoice::Kind::partitioner;
+}
+
+void judge_keys(const View& view, Verdict& verdict) {
+  for (auto& [host, producer] : verdict.producers) {
+    const ProducerDriver* driver = view.producer_driver(host);
+    if (driver == nullptr || !may_differ(view, *driver, producer)) continue;
+    Keys keys{view, *driver, producer};
+    for (const auto& [tp, part] : producer.by_partition)
+      if (const core::Log* log = log_that_counts(view, tp)) keys.read(tp, *log);
+    for (const auto& [key, firsts] : keys.partitions) {
+      if (firsts.size() < 2) continue;
+      std::vector<Instant> dates;
+      for (const auto& [partition, date] : firsts) dates.push_back(date);
+      std::sort(dates.begin(), dates.end());
+      producer.split_dates.add(dates[1], 1);
+    }
+    producer.split_keys = producer.split_dates.total();
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,81 @@
+// Rule: each record of a producer is stored once, and in the order in which the producer handed it over.
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Records of failed batches that lie in the log all the same. A record that the application sent again is there because
+// of another batch.
+class FailedInLog {
+ public:
+  explicit FailedInLog(Verdict& verdict) : verdict_{verdict} {}
+
+  void add(TopicPartition tp, HostIndex producer, const Payload& payload) {
+    if (payload.state != Payload::State::failed) return;
+    IntervalSet& known = records_[producer];
+    for (const RecordRun& run : payload.runs) {
+      const std::int64_t fresh = run.count - known.insert(run.first, run.first + run.count);
+      verdict_.producers[producer].by_partition[tp].failed_in_log.add(payload.done, fresh);
+    }
+  }
+
+ private:
+  Verdict& verdict_;
+  std::map<HostIndex, IntervalSet> records_;
+};
+
+}  // namespace
+
+StoredRecords judge_stored(const View& view, Verdict& verdict) {
+  const History& history = view.history();
+  StoredRecords stored;
+  FailedInLog failed{verdict};
+  const auto add = [&](TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
+    stored.add(tp, producer, batch, payload);
+    failed.add(tp, producer, payload);
+  };
+  for (const auto& [tp, registration] : view.metadata().partitions) {
+    const core::Log* log = log_that_counts(view, tp);
+    if (log == nullptr) continue;
+    const std::int64_t end = std::min(history.partition(tp).preloaded, log->log_end().value());
+    if (log->log_start().value() < end) verdict.preloaded[tp] = records_in(*log, log->log_start().value(), end, false);
+    const ReadLog& retired = history.retired(tp);
+    for (const ReadSegment& segment : retired.segments()) {
+      if (segment.end <= log->log_start()) continue;
+      for (const ReadRecords& records : segment.records) {
+        if (records.kept())
+          add(tp, records.producer, records.whole(), *history.payload(records.payload));
+        else
+          stored.add_settled(tp, records);
+      }
+    }
+    INVARIANT(log->first_held() <= retired.end() || log->first_held() <= log->log_start(),
+              "what was forgotten was read");
+    for (std::size_t at = 0; at < log->batches().size(); ++at) {
+      log->batches().look_ahead(at);
+      const Batch& batch = log->batches()[at];
+      // A follower that became leader may still have files below its log start.
+      if (batch.base_offset < retired.end() || batch.next_offset() <= log->log_start()) continue;
+      if (const Payload* payload = history.payload(batch.payload))
+        add(tp, *history.producer_of(batch.payload), batch, *payload);
+    }
+  }
+  for (const auto& [host, partitions] : stored.producers())
+    for (const auto& [tp, at] : partitions) {
+      RecordVerdict& record = verdict.producers[host].by_partition[tp];
+      record.in_log = at.in_log;
+      record.duplicated = at.duplicated;
+      record.reordered = at.reordered;
+    }
+  for (const auto& [host, records] : stored.duplicates()) verdict.producers[host].duplicated_records = records;
+  return stored;
+}
+
+}  // namespace kafkasim::sim

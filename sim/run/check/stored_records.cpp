@@ -1,0 +1,59 @@
+#include "sim/run/check/stored_records.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Appends are not dated one by one: the answer is the next thing a client can see of them.
+Instant date_of(const Payload& payload) { return payload.done == kNever ? payload.closed : payload.done; }
+
+template <class Use>
+void each_stored(const Batch& batch, const Payload& payload, Use&& use) {
+  if (batch.kept)
+    for (const OffsetRun& run : *batch.kept) each_part(payload.runs, run.first, run.count, use);
+  else
+    for (const RecordRun& run : payload.runs) use(run);
+}
+
+}  // namespace
+
+void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
+  StoredOfProducer& at = producers_[producer][tp];
+  const Instant date = date_of(payload);
+  std::int64_t fresh = 0;
+  each_stored(batch, payload, [&](const RecordRun& run) {
+    const std::int64_t begin = run.first, end = run.first + run.count;
+    const std::int64_t again = at.records.insert(begin, end);
+    fresh += run.count - again;
+    if (again > 0) {
+      at.duplicated.add(date, again);
+      duplicates_[producer].insert(begin, end);
+    }
+    // A second copy of the latest record has no later one before it.
+    if (begin < at.latest - 1) at.reordered.add(date, std::min(at.latest - 1, end) - begin);
+    at.latest = std::max(at.latest, end);
+  });
+  at.in_log.add(date, fresh);
+}
+
+void StoredRecords::add_settled(TopicPartition tp, const ReadRecords& read) {
+  INVARIANT(!read.kept(), "the records of a batch that is kept are told apart");
+  StoredOfProducer& at = producers_[read.producer][tp];
+  INVARIANT(read.begin >= at.latest, "what was stored in order stays in order when older records go");
+  at.in_log.add(kStart, read.count);
+  at.latest = read.end;
+}
+
+const IntervalSet& StoredRecords::records(HostIndex producer, TopicPartition tp) const {
+  static const IntervalSet kNothing;
+  const auto of = producers_.find(producer);
+  if (of == producers_.end()) return kNothing;
+  const auto at = of->second.find(tp);
+  return at == of->second.end() ? kNothing : at->second.records;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,53 @@
+// What a partition's log holds of each producer, read batch by batch in log order: how often, in which order.
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "core/base/dense_map.hpp"
+#include "core/protocol/batch.hpp"
+#include "sim/run/history/dated_count.hpp"
+#include "sim/run/history/interval_set.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+struct Payload;
+struct ReadRecords;
+
+/// Records of one producer in one partition.
+struct StoredOfProducer {
+  DatedCount in_log;        // distinct records
+  DatedCount duplicated;    // further copies
+  DatedCount reordered;     // stored after a later one
+  IntervalSet records;      // by index; without those that were settled
+  std::int64_t latest = 0;  // index after the latest record stored so far
+  friend bool operator==(const StoredOfProducer&, const StoredOfProducer&) = default;
+  FIELDS(in_log, duplicated, reordered, records, latest)
+};
+
+class StoredRecords {
+ public:
+  using Producers = DenseMap<HostIndex, PartitionMap<StoredOfProducer>>;
+
+  /// The next batch of the partition's log, with what its producer put into it.
+  void add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload);
+  /// The same, of batches that were sent once, acknowledged and stored in order: no second copy of their records can
+  /// exist, so that these are not remembered one by one, and their number is not dated.
+  void add_settled(TopicPartition tp, const ReadRecords& read);
+
+  const Producers& producers() const { return producers_; }
+  /// Records with a further copy, by index with their producer.
+  const std::map<HostIndex, IntervalSet>& duplicates() const { return duplicates_; }
+  /// What is stored of that producer there; records of settled batches left out.
+  const IntervalSet& records(HostIndex producer, TopicPartition tp) const;
+
+  friend bool operator==(const StoredRecords&, const StoredRecords&) = default;
+  FIELDS(producers_, duplicates_)
+
+ private:
+  Producers producers_;
+  std::map<HostIndex, IntervalSet> duplicates_;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,50 @@
+#include "sim/run/disk/disk.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+
+namespace kafkasim::sim {
+
+Instant DiskQueue::serve(Instant from, Duration cost) {
+  busy_until = std::max(busy_until, from) + scaled(cost);
+  return busy_until;
+}
+
+void DiskQueue::write_behind(Instant now, Duration cost) { writes_until = std::max(writes_until, now) + scaled(cost); }
+
+void Disk::scan(Instant now, Duration age, const std::map<TopicPartition, Point>& log_ends) {
+  for (const auto& [tp, end] : log_ends) {
+    Marks& marks = marks_[tp];
+    const auto young = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) { return mark.at + age > now; });
+    for (auto mark = marks.begin(); mark != young; ++mark) flushed(tp, mark->end);
+    marks.erase(marks.begin(), young);
+    if (marks.empty() || marks.back().end.offset != end.offset) marks.push_back({now, end});
+  }
+}
+
+void Disk::flushed(TopicPartition tp, Point end) {
+  Point& durable = durable_[tp];
+  if (end.offset > durable.offset) durable = end;
+}
+
+void Disk::truncated(TopicPartition tp, Point end) {
+  const auto cut = [&end](Point& point) {
+    if (end.offset < point.offset) point = end;
+  };
+  if (const auto found = durable_.find(tp); found != durable_.end()) cut(found->second);
+  if (const auto found = marks_.find(tp); found != marks_.end())
+    for (Mark& mark : found->second) cut(mark.end);
+}
+
+void Disk::deleted(TopicPartition tp) {
+  durable_.erase(tp);
+  marks_.erase(tp);
+}
+
+Disk::Point Disk::durable_end(TopicPartition tp) const {
+  const auto found = durable_.find(tp);
+  return found == durable_.end() ? Point{} : found->second;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,72 @@
+// A line of the expect language, compiled: ready to be asked at any instant of a run.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/run/world/domains.hpp"
+#include "sim/scenario/expression/value.hpp"
+#include "sim/scenario/model/scenario.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+class FaultyNames;
+class View;
+struct CompiledLine;
+
+/// A cheap, immutable value.
+class Condition {
+ public:
+  Condition() = default;
+  explicit Condition(std::shared_ptr<const CompiledLine> line) : line_{std::move(line)} {}
+
+  /// Does it hold now? A line that was not compiled never does.
+  bool holds(const View& view) const;
+  /// As a line of a timeline `expect`: with the value that decided it.
+  struct Judged {
+    bool holds = false;
+    std::string value;
+  };
+  Judged judge(const View& view) const;
+  /// The left side's value now, as text; both sides when they are measured.
+  std::string value(const View& view) const;
+  /// What may change it.
+  Domains domains() const;
+  /// It can change while nothing happens: it asks for an age, an outage or another time that goes on.
+  bool ages() const;
+  const std::string& text() const;
+  const std::shared_ptr<const CompiledLine>& line() const { return line_; }
+
+ private:
+  std::shared_ptr<const CompiledLine> line_;
+};
+
+/// One item of a timeline `expect`: a line, or alternatives of which one must hold as a whole.
+struct TimelineExpectation {
+  std::string text;
+  std::vector<std::vector<Condition>> alternatives;
+};
+
+/// The compiled expressions of the timeline. Each vector has one element for each entry.
+struct TimelineConditions {
+  std::vector<Condition> when;
+  std::vector<Condition> wait;
+  std::vector<std::vector<TimelineExpectation>> expectations;
+};
+
+/// Reads a line and looks its names up. Mistakes are added to `diagnostics` with their place.
+/// `in_timeline`: names that are known at the end only are mistakes.
+Condition compile_condition(const std::string& text, const Place& place, const Scenario& scenario,
+                            std::vector<Diagnostic>& diagnostics, bool in_timeline = true);
+
+/// A line of `show`: a value, no comparison.
+Condition compile_shown(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
+
+/// All conditions of a scenario, for their mistakes: `when`, `wait`, timeline `expect`, `expect`, `show`.
+/// Lines that use a name in `faulty` get only a syntax check.
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const FaultyNames& faulty);
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,80 @@
+// What a scenario expects, line by line: its own list, and what its timeline asked or waited for.
+#include "core/base/error_code.hpp"
+#include "sim/run/expect/compiled.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+Outcome evaluate_item(const ExpectLine& item, const View& view, const Verdict& verdict) {
+  std::vector<Diagnostic> none;
+  const auto one = [&](const ExpectLine& line) {
+    const Condition condition = compile_condition(line.text, line.place, view.scenario(), none, false);
+    return condition.line() ? evaluate_line(*condition.line(), view, &verdict)
+                            : Outcome{line.text, false, "", line.place};
+  };
+  if (item.any.empty()) return one(item);
+  Outcome result{item.text, false, "", item.place};
+  for (const auto& alternative : item.any) {
+    bool all = true;
+    std::string values;
+    for (const ExpectLine& line : alternative) {
+      const Outcome outcome = one(line);
+      all = all && outcome.holds;
+      values += (values.empty() ? "" : ", ") + outcome.value;
+    }
+    if (all && !result.holds) {
+      result.holds = true;
+      result.value = values;
+    }
+    if (!result.holds) result.value += (result.value.empty() ? "" : " | ") + values;
+  }
+  return result;
+}
+
+/// An error code and its exception are the same answer.
+bool same_answer(const std::string& got, const std::string& wanted) {
+  if (got == wanted) return true;
+  ErrorCode code{};
+  if (parse_error_code(wanted, code) && exception_name(code) == got) return true;
+  return parse_error_code(got, code) && exception_name(code) == wanted;
+}
+
+}  // namespace
+
+std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verdict) {
+  std::vector<Outcome> outcomes;
+  const Timeline& timeline = view.timeline();
+  for (const TimelineCheck& check : timeline.checks)
+    outcomes.push_back({check.text, check.holds, check.value, view.scenario().timeline[check.entry].place});
+  for (std::size_t i = 0; i < timeline.entries.size(); ++i) {
+    const Entry& entry = view.scenario().timeline[i];
+    const EntryState& state = timeline.entries[i];
+    if (state.status == EntryStatus::failed && entry.verb == Verb::wait)
+      outcomes.push_back(
+          {"wait: " + entry.condition, false, "not true within " + duration_text(entry.within), entry.place});
+    if (state.status == EntryStatus::started && entry.verb == Verb::wait && !entry.wait_for)
+      outcomes.push_back({"wait: " + entry.condition, false, "not true before the run ended", entry.place});
+    if (state.status == EntryStatus::failed && (entry.verb == Verb::lose_data || entry.verb == Verb::resend))
+      outcomes.push_back({entry.verb == Verb::resend ? "resend" : "lose_data", false, state.got, entry.place});
+    if (entry.verb == Verb::expect && state.status == EntryStatus::waiting)
+      for (const ExpectLine& line : entry.lines) outcomes.push_back({line.text, false, "never evaluated", line.place});
+    if (!entry.gets.empty() && state.struck != kNever && !same_answer(state.got, entry.gets))
+      outcomes.push_back({"gets: " + entry.gets, false, state.got.empty() ? "no result" : state.got, entry.place});
+    else if (!entry.gets.empty() && state.struck != kNever && state.unanswered > 0)
+      outcomes.push_back({"gets: " + entry.gets, false, "some calls did not return", entry.place});
+  }
+  for (const ExpectLine& item : view.scenario().expect) outcomes.push_back(evaluate_item(item, view, verdict));
+  return outcomes;
+}
+
+std::vector<Outcome> evaluate_answer(const AnswerSpec& answer, const View& view, const Verdict& verdict) {
+  std::vector<Outcome> outcomes;
+  for (const ExpectLine& item : answer.lines) outcomes.push_back(evaluate_item(item, view, verdict));
+  return outcomes;
+}
+
+}  // namespace kafkasim::sim

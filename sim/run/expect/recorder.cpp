@@ -1,0 +1,94 @@
+#include "sim/run/expect/recorder.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "sim/run/expect/compiled.hpp"
+
+namespace kafkasim::sim {
+
+struct WatchList {
+  std::vector<BoundName> names;
+  std::map<std::string, std::size_t> index;
+  std::set<std::pair<std::size_t, bool>> entries;  // that lines name, as in record_before_entry()
+};
+
+MetricHistory watch_metrics(const std::vector<Condition>& lines) {
+  MetricHistory history;
+  auto watched = std::make_shared<WatchList>();
+  for (const Condition& condition : lines) {
+    if (!condition.line()) continue;
+    const CompiledLine& line = *condition.line();
+    if (!line.scope.id.empty() && !line.entry.time) watched->entries.emplace(line.entry.entry, line.entry.end);
+    if (!line.scope.to.empty() && !line.to.time) watched->entries.emplace(line.to.entry, line.to.end);
+    each_name(line.test, line.scope.kind != TimeScope::Kind::plain, [&](const Term& node, bool over_time) {
+      const Measure measure = node.name.name->measure;
+      if (!over_time || measure == Measure::final || measure == Measure::statistic) return;
+      if (!watched->index.try_emplace(node.key, watched->names.size()).second) return;
+      watched->names.push_back(node.name);
+      history.domains |= node.name.name->domains;
+      history.grows = history.grows || node.name.name->growth != nullptr;
+    });
+  }
+  history.series.resize(watched->names.size());
+  history.watched = std::move(watched);
+  return history;
+}
+
+void record_changes(MetricHistory& history, const View& view) {
+  if (!history.watched) return;
+  const Domains touched = view.touched();
+  for (std::size_t i = 0; i < history.series.size(); ++i)
+    if ((touched & history.watched->names[i].name->domains) != 0)
+      history.series[i].set(view.now(), history.watched->names[i].evaluate(view, nullptr));
+}
+
+void record_growth(MetricHistory& history, const World& world) {
+  const View now{world};
+  const Instant from = std::exchange(history.grown_until, now.now());
+  std::vector<Instant> instants;
+  for (std::size_t i = 0; i < history.series.size(); ++i) {
+    const BoundName& watched = history.watched->names[i];
+    if (watched.name->growth == nullptr) continue;
+    instants.clear();
+    watched.name->growth({now, watched.subject, nullptr}, from, now.now(), instants);
+    std::sort(instants.begin(), instants.end());
+    // What is due at an instant counts from then on.
+    for (const Instant at : instants)
+      history.series[i].set(at, watched.evaluate(View{world, at + Duration{1}}, nullptr));
+  }
+}
+
+void record_before_entry(MetricHistory& history, const View& view, std::size_t entry, bool end) {
+  if (!history.watched || !history.watched->entries.contains({entry, end})) return;
+  auto at = std::find_if(history.before_entries.begin(), history.before_entries.end(),
+                         [&](const MetricHistory::BeforeEntry& one) { return one.entry == entry && one.end == end; });
+  if (at == history.before_entries.end()) at = history.before_entries.insert(at, {entry, end, {}});
+  at->values.clear();
+  for (std::size_t i = 0; i < history.series.size(); ++i) {
+    const BoundName& name = history.watched->names[i];
+    const bool ages = name.name->growth != nullptr && one_of(name.name->dimension) == Dimension::duration;
+    const auto& steps = history.series[i].steps();
+    at->values.push_back(ages ? name.evaluate(view, nullptr) : steps.empty() ? Value::none() : steps.back().second);
+  }
+}
+
+std::optional<Value> value_before_entry(const MetricHistory& history, const std::string& key, std::size_t entry,
+                                        bool end) {
+  if (!history.watched) return std::nullopt;
+  const auto name = history.watched->index.find(key);
+  if (name == history.watched->index.end()) return std::nullopt;
+  for (const MetricHistory::BeforeEntry& one : history.before_entries)
+    if (one.entry == entry && one.end == end) return one.values[name->second];
+  return std::nullopt;
+}
+
+const Series* recorded_series(const MetricHistory& history, const std::string& key) {
+  if (!history.watched) return nullptr;
+  const auto found = history.watched->index.find(key);
+  return found == history.watched->index.end() ? nullptr : &history.series[found->second];
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,31 @@
+// Records how metrics change, for the expressions that refer to an earlier time.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/world/metric_history.hpp"
+
+namespace kafkasim::sim {
+
+struct World;
+
+/// Returns an empty history that watches the metrics whose past these lines need.
+MetricHistory watch_metrics(const std::vector<Condition>& lines);
+
+/// Call it after an event that changed one of MetricHistory::domains.
+void record_changes(MetricHistory& history, const View& view);
+/// Call it before each event if MetricHistory::grows is set.
+void record_growth(MetricHistory& history, const World& world);
+/// Call it just before a timeline entry is applied or (`end`) reverted.
+void record_before_entry(MetricHistory& history, const View& view, std::size_t entry, bool end);
+
+/// Returns null if the metric is not watched.
+const Series* recorded_series(const MetricHistory& history, const std::string& key);
+/// Returns nothing if the metric or the entry is not watched.
+std::optional<Value> value_before_entry(const MetricHistory& history, const std::string& key, std::size_t entry,
+                                        bool end);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,147 @@
+#include "sim/run/history/history.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/takeovers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Hundreds of equal errors in a row tell nothing: the story keeps what is rare or marks a turn.
+bool worth_telling(const StoryEvent& event) {
+  if (const auto* set = std::get_if<PositionSet>(&event.what)) return set->why == PositionSet::Why::truncated;
+  return !std::holds_alternative<BatchError>(event.what);
+}
+
+}  // namespace
+
+History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::string> hosts, bool keep_deliveries)
+    : names_{std::move(names)}, hosts_{std::move(hosts)}, keep_deliveries_{keep_deliveries} {
+  for (const ProducerSpec& producer : scenario.producers) {
+    has_transactions_ = has_transactions_ || !producer.transactional_id.empty();
+    for (HostIndex i = 0; i < hosts_.size(); ++i)
+      if (hosts_[i] == producer.name) producers_[i];
+  }
+  for (const GroupSpec& group : scenario.consumers) groups_[group.name].name = group.name;
+  for (const GroupSpec& group : scenario.consumers) {
+    const std::string prefix = group.name + "/";
+    for (HostIndex i = 0; i < hosts_.size(); ++i)
+      if (hosts_[i].starts_with(prefix) && !producers_.contains(i))
+        group_by_host_[i] = groups_.index_of(groups_.find(group.name));
+  }
+  for (std::size_t t = 0; t < scenario.topics.size(); ++t)
+    min_isr_[TopicId{static_cast<std::int32_t>(t)}] = scenario.topics[t].config.min_insync_replicas;
+  for (const Entry& entry : scenario.timeline)
+    for (std::int32_t t = 0; entry.verb == Verb::create_topic && t < static_cast<std::int32_t>(names_->topics.size());
+         ++t)
+      if (names_->topics[static_cast<std::size_t>(t)] == entry.topic.name)
+        min_isr_.try_emplace(TopicId{t}, entry.topic.config.min_insync_replicas);
+  const auto id_of = [this](const std::string& topic) {
+    const auto found = std::find(names_->topics.begin(), names_->topics.end(), topic);
+    return TopicId{static_cast<std::int32_t>(found - names_->topics.begin())};
+  };
+  for (const GroupSpec& group : scenario.consumers) {
+    const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
+    if (member.config.auto_offset_reset != OffsetReset::earliest) continue;
+    for (const std::string& topic : group.topics) from_beginning_[{id_of(topic), -1}].push_back(group.name);
+    for (const AssignedPartition& one : group.assign)
+      from_beginning_[{id_of(one.topic), one.partition}].push_back(group.name);
+  }
+  const BrokerConfig& config = scenario.cluster.config;
+  if (names_->offsets_topic.known()) min_isr_.try_emplace(names_->offsets_topic, config.min_insync_replicas);
+  if (names_->transactions_topic.known())
+    min_isr_.try_emplace(names_->transactions_topic, config.transaction_state_log_min_isr);
+}
+
+void History::process_started(HostIndex who, NodeId node, Instant) {
+  if (!producers_.contains(who)) return;
+  nodes_[node.value()] = who;
+  producers_.at(who).open_batches = 0;
+}
+
+void History::process_ended(HostIndex who, Instant now) {
+  // Nobody waits for a dead producer's answers any more; a dead member's partitions have no owner.
+  if (const auto found = producers_.find(who); found != producers_.end()) {
+    found->second.gap.withdrawn(found->second.gap.outstanding(), now);
+    for (auto& [tp, gap] : found->second.gap_by_partition) {
+      partitions_[tp].unavailable.withdrawn(gap.outstanding(), now);
+      gap.withdrawn(gap.outstanding(), now);
+    }
+  }
+  if (GroupHistory* group = group_of(who)) {
+    const auto frozen = group->frozen_since.find(who);
+    give_up(*group, who, frozen == group->frozen_since.end() ? now : frozen->second);
+    group->frozen_since.erase(who);
+    std::vector<JoinTurn>& turns = group->members[who].joins;
+    if (!turns.empty() && turns.back().step != core::consumer::JoinStep::none)
+      turns.push_back({now, core::consumer::JoinStep::none});
+  }
+  idle_.insert(who);
+  lacks_dir_.erase(who);
+  for (auto& [tp, partition] : partitions_)
+    if (partition.leading.erase(who) > 0) follow_service(partition, now);
+}
+
+void History::process_frozen(HostIndex who, bool frozen, Instant now) {
+  if (GroupHistory* group = group_of(who)) {
+    const auto [since, fresh] = group->frozen_since.emplace(who, now);
+    if (!frozen) {
+      reads_again(*group, who, since->second, now);
+      group->frozen_since.erase(since);
+    }
+  }
+  if (frozen)
+    idle_.insert(who);
+  else
+    idle_.erase(who);
+  for (auto& [tp, partition] : partitions_)
+    if (partition.leading.contains(who)) follow_service(partition, now);
+}
+
+void History::tell(StoryEvent event) {
+  if (worth_telling(event)) story_.push_back(std::move(event));
+}
+
+const ProducerHistory* History::producer(HostIndex host) const {
+  const auto found = producers_.find(host);
+  return found == producers_.end() ? nullptr : &found->second;
+}
+
+const GroupHistory* History::group(std::string_view name) const {
+  const auto found = groups_.find(name);
+  return found == groups_.end() ? nullptr : &found->second;
+}
+
+const PartitionHistory& History::partition(TopicPartition tp) const {
+  static const PartitionHistory kNone;
+  const auto found = partitions_.find(tp);
+  return found == partitions_.end() ? kNone : found->second;
+}
+
+const ReadLog& History::retired(TopicPartition tp) const {
+  static const ReadLog kNothing;
+  const auto found = retired_.find(tp);
+  return found == retired_.end() ? kNothing : found->second;
+}
+
+const Payload* History::payload(PayloadId id) const {
+  const auto host = producer_of(id);
+  if (!host) return nullptr;
+  return producers_.at(*host).payloads.find(id);
+}
+
+std::pair<std::int64_t, Instant> History::record(const Payload& payload, std::int32_t delta) {
+  for (const RecordRun& run : payload.runs) {
+    if (delta < run.count) return {run.first + delta, run.timestamp(delta)};
+    delta -= run.count;
+  }
+  INVARIANT(false, "the record lies in its batch");
+  return {};
+}
+
+DEFINE_SPECIAL_MEMBERS(History)
+
+void History::call_threw(HostIndex producer, ErrorCode error) { ++producers_.at(producer).exceptions[error]; }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,453 @@
+// What clients did and saw, and what processes said of themselves: the only source of client-side measures.
+// Fed by the world, read by the judge; nothing in a run depends on it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "core/base/dense_map.hpp"
+#include "core/base/special_members.hpp"
+#include "core/protocol/batch.hpp"
+#include "core/protocol/catalogue.hpp"
+#include "core/protocol/effects.hpp"
+#include "core/protocol/notes.hpp"
+#include "sim/run/history/append_times.hpp"
+#include "sim/run/history/commit_trail.hpp"
+#include "sim/run/history/dated_count.hpp"
+#include "sim/run/history/gap_meter.hpp"
+#include "sim/run/history/histogram.hpp"
+#include "sim/run/history/interval_set.hpp"
+#include "sim/run/history/member_trail.hpp"
+#include "sim/run/history/producer_history.hpp"
+#include "sim/run/history/read_log.hpp"
+#include "sim/run/history/record_work.hpp"
+#include "sim/run/net/topology.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+/// Records whose process ended before it had worked through them, and that nobody was handed since.
+struct Dropped {
+  std::int64_t end = 0;
+  HostIndex member = 0;
+  Instant at{};
+  friend bool operator==(const Dropped&, const Dropped&) = default;
+  FIELDS(end, member, at)
+};
+
+/// What a group did with one partition.
+struct DeliveredPartition {
+  IntervalSet handed_out;                       // offsets poll() returned, to any member, whose records still count
+  IntervalSet worked;                           // ... and that were worked through
+  DenseMap<LeaderEpoch, std::int64_t> reached;  // after the greatest of them, by the epoch of its record
+  std::int64_t delivered = 0;                   // records, repeated ones included
+  std::int64_t processed = 0;
+  DatedCount out_of_order;                  // handed out below the greatest offset so far
+  std::map<std::int64_t, Dropped> dropped;  // by first offset
+  DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
+  friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
+  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted)
+
+  /// Somebody has these now.
+  void take_up(std::int64_t begin, std::int64_t end);
+
+  /// Records of older epochs from `begin` on were cut from the log: their offsets hold others now.
+  void forget_cut(LeaderEpoch epoch, std::int64_t begin);
+  std::int64_t end() const;
+};
+
+/// Where a group stands in a partition.
+struct Standing {
+  std::int64_t next = 0;  // offset of the next record it will be handed
+  bool known = false;     // a member has had a position; else it is where one would begin
+  friend bool operator==(const Standing&, const Standing&) = default;
+  FIELDS(next, known)
+};
+
+/// A reset, a seek or a committed offset moved a group's position forward.
+struct PositionJump {
+  std::int64_t from = 0, to = 0;
+  Instant at{};
+  friend bool operator==(const PositionJump&, const PositionJump&) = default;
+  FIELDS(from, to, at)
+};
+
+/// A record range that poll() returned: enough to tell values, order and times afterwards.
+struct Delivery {
+  HostIndex member = 0;
+  TopicPartition partition;
+  Offset first;
+  std::int32_t count = 0;
+  std::int32_t skip = 0;  // offsets of the batch before the first
+  PayloadId payload;
+  Instant at{};
+  friend bool operator==(const Delivery&, const Delivery&) = default;
+  FIELDS(member, partition, first, count, skip, payload, at)
+};
+
+/// From the first sign of a rebalance to the moment the group is stable again.
+struct Rebalance {
+  struct Pause {
+    TopicPartition partition;
+    Instant begin{};  // revoked, or its owner lost
+    Instant end = kNever;
+    friend bool operator==(const Pause&, const Pause&) = default;
+    FIELDS(partition, begin, end)
+  };
+  Instant begin{};
+  Instant end = kNever;
+  GroupStateChanged::Reason reason = GroupStateChanged::Reason::none;
+  Generation generation;
+  std::int32_t members = 0;
+  std::int64_t moved = 0;  // partitions that got another owner than before
+  std::vector<Pause> pauses;
+  friend bool operator==(const Rebalance&, const Rebalance&) = default;
+  FIELDS(begin, end, reason, generation, members, moved, pauses)
+};
+
+/// What one member went through.
+struct MemberHistory {
+  std::int64_t assigned = 0, revoked = 0, lost = 0;  // calls of its rebalance listener
+  std::map<ErrorCode, std::int64_t> errors;
+  std::map<std::string, std::int64_t> exceptions;
+  std::vector<JoinTurn> joins;
+  friend bool operator==(const MemberHistory&, const MemberHistory&) = default;
+  FIELDS(assigned, revoked, lost, errors, exceptions, joins)
+};
+
+/// Committed records that nobody will work through.
+struct Unworked {
+  TopicPartition partition;
+  std::int64_t records = 0;
+  HostIndex member = 0;  // whose process ended
+  Instant at{};
+};
+
+/// What an application did with a record that it looked at by itself. again: worked through a second time. overtaken:
+/// after a later one of its key. known: it knew it already and did nothing. buried_again: sent to a dead letter topic
+/// where it lay already.
+enum class WorkAct : std::uint8_t {
+  failed,
+  retried,
+  given_up,
+  sent_on,
+  dead_lettered,
+  crashed,
+  closed,
+  known,
+  again,
+  overtaken,
+  buried_again
+};
+
+/// How often it did so in one partition, and the first time.
+struct WorkIncident {
+  std::int64_t records = 0;   // a record counts each time
+  std::int64_t distinct = 0;  // a record counts once (sent_on: once per topic); only of records handled one by one
+  Instant first{}, last{};
+  std::uint64_t event = 0;
+  HostIndex member = 0;
+  Offset offset;
+  std::optional<std::string> key;
+  TopicId to;  // sent_on, dead_lettered
+  friend bool operator==(const WorkIncident&, const WorkIncident&) = default;
+  FIELDS(records, distinct, first, last, event, member, offset, key, to)
+};
+
+/// A record that an application looks at, as the history is told of it.
+struct WorkedRecord {
+  const RecordInHand& record;
+  std::optional<std::string> key;
+  TopicId to{};  // where it is sent
+};
+
+struct GroupHistory {
+  std::string name;
+  std::int64_t delivered = 0;
+  std::int64_t processed = 0;
+  std::int64_t redelivered = 0;
+  std::int64_t bytes_between_racks = 0;  // of answers to its fetches
+  PartitionMap<DeliveredPartition> partitions;
+  std::vector<Delivery> deliveries;  // kept if somebody asks for values or first offsets
+  LatencyHistogram end_to_end;
+  GapMeter gap;
+  std::map<ErrorCode, std::int64_t> errors;
+  std::map<std::string, std::int64_t> exceptions;
+  std::vector<Rebalance> rebalances;  // [0] is the first formation
+  std::map<TopicPartition, Instant> ownerless_since;
+  std::map<HostIndex, std::vector<TopicPartition>> owned;
+  std::map<HostIndex, Instant> frozen_since;  // members that stand still
+  std::map<TopicPartition, HostIndex> last_owner;
+  std::map<HostIndex, MemberHistory> members;
+  PartitionMap<GapMeter> gap_by_partition;
+  GroupStateChanged::State state = GroupStateChanged::State::empty;
+  std::vector<Takeover> takeovers;
+  std::map<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
+  std::map<TopicPartition, Offset> committed;    // as members were told
+  std::map<TopicPartition, CommitTrail> commits;
+  PartitionMap<Standing> standing;
+  std::map<TopicPartition, std::int64_t> began;  // what lay below when the group came is none of its business
+  Instant reads_since = kNever;                  // its first assignment
+  Instant last_delivery = kStart;
+  std::map<std::pair<WorkAct, TopicPartition>, WorkIncident> work;
+  std::map<RecordSource, IntervalSet> done;  // of applications that look at each record: worked through at least once
+  // The records that each act has concerned, by the topic to which they were sent, if any.
+  std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
+  std::map<TopicPartition, std::vector<PositionJump>> jumps;             // in order of time
+  std::map<std::pair<TopicPartition, std::string>, Offset> latest_done;  // the same by key: where the last one was
+  std::vector<Unworked> unworked() const;
+  /// Distinct records that poll() returned and whose transaction was aborted.
+  std::int64_t aborted_reads() const;
+  /// Records that the application skipped after a failure and did not process in a later delivery.
+  std::int64_t abandoned() const;
+  /// The first jump that passed this offset; null if none did.
+  const PositionJump* jump_over(TopicPartition tp, std::int64_t offset) const;
+  friend bool operator==(const GroupHistory&, const GroupHistory&) = default;
+  FIELDS(name, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors, exceptions,
+         rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state, takeovers,
+         behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on, jumps,
+         latest_done, bytes_between_racks)
+};
+
+/// A time in which no process served a partition; at first the controller does not know it.
+struct DeadTime {
+  Instant begin{};
+  Instant noticed = kNever;  // the controller gave the leader up; kNever: it never did
+  Instant end = kNever;
+  friend bool operator==(const DeadTime&, const DeadTime&) = default;
+  FIELDS(begin, noticed, end)
+};
+
+/// Offsets by the leader epoch of their records. After a truncation, an offset can hold a record of a later epoch.
+using OffsetsByEpoch = std::map<LeaderEpoch, IntervalSet>;
+
+struct PartitionHistory {
+  std::int64_t elections_clean = 0;
+  std::int64_t elections_unclean = 0;
+  std::int64_t isr_shrinks = 0;
+  std::int64_t isr_expands = 0;
+  GapMeter unavailable;  // over all producers
+  Instant created = kStart;
+  std::int64_t log_end = 0;                      // its leader's
+  EndTrail ends;                                 // the same, now and then
+  AppendTimes appended;                          // kept where transactions can be open
+  DenseMap<std::int32_t, std::uint32_t> latest;  // by client: the greatest serial that a leader has appended
+  bool overtaken = false;                        // a smaller one came behind it
+  std::int64_t preloaded = 0;          // records that lay there at time 0: the first ones of its log, as far as not cut
+  std::int64_t preloaded_removed = 0;  // of them: by retention
+  IntervalSet preloaded_compacted;     // of them: by compaction, by offset
+  BrokerId believed;                   // the controller's leader
+  std::set<HostIndex> leading;         // brokers whose process leads it, as they think
+  std::vector<DeadTime> dead;          // no process served it
+  std::map<HostIndex, std::vector<Offset>> truncations;  // log ends after each cut
+  Duration under_replicated{}, under_min_isr{}, offline{};
+  Instant under_replicated_since = kNever, under_min_isr_since = kNever, offline_since = kNever;
+  // Replicas can disagree on these, because each one compacts by itself and can miss a marker.
+  IntervalSet compacted;                           // offsets that compaction removed from any replica
+  std::map<ProducerId, OffsetsByEpoch> undecided;  // records of transactions that have no marker yet
+  OffsetsByEpoch aborted;                          // records for which a leader appended an abort marker
+  IntervalSet read_and_lost;                       // offsets that poll() returned and that a new leader lacked
+  DatedCount read_and_lost_dates;                  // the same, dated by the election
+  friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
+  FIELDS(elections_clean, elections_unclean, isr_shrinks, isr_expands, unavailable, created, log_end, ends, appended,
+         latest, overtaken, preloaded, preloaded_removed, preloaded_compacted, believed, leading, dead, truncations,
+         under_replicated, under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since,
+         compacted, undecided, aborted, read_and_lost, read_and_lost_dates)
+};
+
+/// A note worth telling, with its time and teller.
+struct StoryEvent {
+  Instant at{};
+  HostIndex who = 0;
+  std::uint64_t event = 0;  // number of the executed event
+  std::variant<ConnectionLost, BrokerFencing, BrokerRegistered, PartitionChanged, LogTruncated, BecameLeader,
+               BrokerStateChanged, GroupStateChanged, BatchFailed, BatchError, ConsumerException, PositionSet>
+      what;
+  friend bool operator==(const StoryEvent&, const StoryEvent&) = default;
+  FIELDS(at, who, event, what)
+};
+
+template <class What>
+concept Told = requires(StoryEvent event, What what) {
+  event.what = what;
+};
+
+class History {
+ public:
+  SPECIAL_MEMBERS(History);
+
+  /// Both are known from the beginning: none moves while the run lasts.
+  using Producers = DenseMap<HostIndex, ProducerHistory>;
+  using Groups = boost::container::flat_map<std::string, GroupHistory, std::less<>>;
+
+  History() = default;
+  /// `keep_deliveries`: somebody asks for values or offsets in order of delivery.
+  History(const Scenario& scenario, CataloguePtr names, std::vector<std::string> hosts, bool keep_deliveries = false);
+
+  // --- fed by the world -------------------------------------------------------------------------------------------
+  /// A client's process has started: batches of node `node` are this host's from now on.
+  void process_started(HostIndex who, NodeId node, Instant now);
+  void process_ended(HostIndex who, Instant now);
+  void process_frozen(HostIndex who, bool frozen, Instant now);
+  /// That member was cut off from its group's coordinator from `since` until now, and had nothing in hand to work on.
+  void reachable_again(HostIndex member, Instant since, Instant now);
+  /// A partition that is there at time 0: who leads it, and where its log ends.
+  void from_the_start(TopicPartition tp, BrokerId leader, Offset log_end);
+  /// send() was called for these records (their hand-over instants are in the run; sizes too).
+  void handed_over(HostIndex producer, TopicId topic, const RecordRun& run, Instant now);
+  /// The rest of a run that send() did not take: it comes again later.
+  void not_handed_over(HostIndex producer, TopicId topic, const RecordRun& run);
+  /// These lay in the buffer of a process that is about to end.
+  void buried(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now);
+  /// The application never came to send() with these: a call before it had thrown.
+  void given_up(HostIndex producer, const RecordRun& run);
+  /// Records that were due and that send() never took.
+  void not_taken(HostIndex producer, std::int64_t count);
+  /// send() returned after it had waited that long, for metadata or memory.
+  void send_waited(HostIndex producer, Duration span);
+  /// A call of a member's application, other than poll(), threw.
+  void threw(HostIndex member, std::string_view exception);
+  /// The same of a producer's, other than send().
+  void call_threw(HostIndex producer, ErrorCode error);
+  /// Another process than before is the active controller.
+  void controller_changed() { ++controller_changes_; }
+  /// `what`: a note, by its own type. The records of a BatchClosed are taken over.
+  template <class What>
+  void note(HostIndex who, What& what, Instant now, std::uint64_t event) {
+    on(who, what, now);
+    if constexpr (Told<std::remove_const_t<What>>) tell({now, who, event, what});
+  }
+  bool has_transactions() const { return has_transactions_; }
+  /// A leader has appended this batch. Only transactional records and markers matter.
+  void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
+  void polled(HostIndex member, const PollReturned& returned, Instant now);
+  void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now);
+  /// The same of one that the application looked at by itself.
+  void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);
+  void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
+  /// From now on the member waits for that.
+  void joins(HostIndex member, core::consumer::JoinStep step, Instant now);
+  /// Some partition that it took over is still behind.
+  bool catches_up(HostIndex member) const;
+  /// It has read that one to the end that a broker has last told it.
+  void caught_up(HostIndex member, TopicPartition tp, Instant now);
+  /// A broker in another rack answers a fetch.
+  void fetched_between_racks(HostIndex member, std::int64_t bytes);
+  /// Its process ended with these in its hands.
+  void dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now);
+  /// Payload::way of a batch of that producer, for the parts of latency to keep.
+  std::optional<std::uint32_t>& way_of(HostIndex producer, PayloadId id) {
+    return producers_.at(producer).payloads.at(id).way;
+  }
+
+  /// The judge reads this batch now, as the next of its partition's log: it is durable on every replica and behind
+  /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see ReadLog::pass().
+  /// `overtook`: an earlier one of its producer lies behind it; its records are told apart at the end.
+  void retire(TopicPartition tp, const Batch& batch, bool opens, bool overtook);
+  /// That batch will be read soon.
+  [[gnu::always_inline]] void look_ahead(PayloadId id) const {
+    if (const auto host = producer_of(id)) producers_.at(*host).payloads.look_ahead(id);
+  }
+  /// Retention took from every replica what lies below these offsets. `held`: batches of it that are still on their way
+  /// to an application.
+  void forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held);
+
+  // --- read by the judge ------------------------------------------------------------------------------------------
+  /// Null when the host is no producer.
+  const ProducerHistory* producer(HostIndex host) const;
+  /// By group name; null when there is none.
+  const GroupHistory* group(std::string_view name) const;
+  const Producers& producers() const { return producers_; }
+  const Groups& groups() const { return groups_; }
+  const PartitionHistory& partition(TopicPartition tp) const;
+  const PartitionMap<PartitionHistory>& partitions() const { return partitions_; }
+  std::int64_t controller_changes() const { return controller_changes_; }
+  /// Whose batch that is; null for preloaded and brokers' own ones.
+  const Payload* payload(PayloadId id) const;
+  std::optional<HostIndex> producer_of(PayloadId id) const {
+    const auto found = nodes_.find(id.client);
+    return found == nodes_.end() ? std::nullopt : std::optional{found->second};
+  }
+  /// What the retired part of a log held; its end() is 0 when there is none.
+  const ReadLog& retired(TopicPartition tp) const;
+  const std::vector<StoryEvent>& story() const { return story_; }
+  const std::string& host_name(HostIndex host) const { return hosts_.at(host); }
+  /// The record `delta` above the base offset of its batch: its index with its producer, and when it was handed over.
+  static std::pair<std::int64_t, Instant> record(const Payload& payload, std::int32_t delta);
+
+  friend bool operator==(const History&, const History&) = default;
+  FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
+         story_, retired_, controller_changes_, keep_deliveries_, has_transactions_)
+  NOT_STATE(names_)
+
+ private:
+  // history_producers.cpp
+  Payload& answered(ProducerHistory& at, PayloadId id, Payload::State state, Instant now);
+  void on(HostIndex who, BatchClosed& note, Instant now);
+  void on(HostIndex who, const BatchSent& note, Instant now);
+  void on(HostIndex who, const BatchAcked& note, Instant now);
+  void on(HostIndex who, const BatchFailed& note, Instant now);
+  void on(HostIndex who, const BatchError& note, Instant now);
+  void on(HostIndex who, const RecordsRejected& note, Instant now);
+  void on(HostIndex who, const ProducerIdentity& note, Instant now);
+  void on(HostIndex who, const SegmentsDeleted& note, Instant now);
+  void on(HostIndex who, const LogCompacted& note, Instant now);
+  // history_groups.cpp
+  void on(HostIndex who, const PartitionsAssigned& note, Instant now);
+  void on(HostIndex who, const PartitionsRevoked& note, Instant now);
+  void on(HostIndex who, const OffsetsCommitted& note, Instant now);
+  void on(HostIndex who, const ClientError& note, Instant now);
+  void on(HostIndex who, const ConsumerException& note, Instant now);
+  void on(HostIndex who, const GroupStateChanged& note, Instant now);
+  void on(HostIndex who, const PositionSet& note, Instant now);
+  // history_partitions.cpp
+  void on(HostIndex who, const LogAppended& note, Instant now);
+  void on(HostIndex who, const BecameLeader& note, Instant now);
+  void on(HostIndex who, const BecameFollower& note, Instant now);
+  void on(HostIndex who, const BrokerStateChanged& note, Instant now);
+  void on(HostIndex who, const PartitionChanged& note, Instant now);
+  void on(HostIndex who, const LogDirFailed& note, Instant now);
+  void on(HostIndex who, const LogTruncated& note, Instant now);
+  template <class Other>
+  void on(HostIndex, const Other&, Instant) {
+    static_assert(!std::is_same_v<Other, BatchClosed>, "its records are taken over");
+  }
+
+  const GroupHistory* group_of(HostIndex member) const {
+    const auto found = group_by_host_.find(member);
+    return found == group_by_host_.end() ? nullptr : &groups_.nth(found->second)->second;
+  }
+  GroupHistory* group_of(HostIndex member) {
+    return const_cast<GroupHistory*>(static_cast<const History*>(this)->group_of(member));
+  }
+  void give_up(GroupHistory& group, HostIndex member, Instant now);
+  void log_ends_at(TopicPartition tp, std::int64_t end, Instant now);
+  void await_readers(TopicPartition tp, Instant now);
+  void follow_service(PartitionHistory& at, Instant now) const;
+  void tell(StoryEvent event);
+
+  CataloguePtr names_;
+  std::vector<std::string> hosts_;
+  DenseMap<HostIndex, std::size_t> group_by_host_;  // its place in groups_
+  Producers producers_;
+  Groups groups_;
+  PartitionMap<PartitionHistory> partitions_;
+  DenseMap<std::int32_t, HostIndex> nodes_;  // client node id -> producer
+  std::map<TopicId, std::int32_t> min_isr_;
+  std::map<TopicPartition, std::vector<std::string>> from_beginning_;  // groups that begin there; -1: whole topics
+  std::set<HostIndex> idle_;                                           // brokers that are down, starting or frozen
+  std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
+  std::vector<StoryEvent> story_;
+  PartitionMap<ReadLog> retired_;
+  std::int64_t controller_changes_ = 0;
+  bool keep_deliveries_ = false;
+  bool has_transactions_ = false;
+};
+
+}  // namespace kafkasim::sim

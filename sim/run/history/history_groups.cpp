@@ -1,0 +1,376 @@
+#include <algorithm>
+#include <cstdint>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/history/takeovers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using State = GroupStateChanged::State;
+
+bool under_way(State state) { return state == State::preparing_rebalance || state == State::completing_rebalance; }
+
+void renew(GapMeter& gap, std::int64_t change, Instant now) {
+  if (change > 0) gap.due(change, now);
+  if (change < 0) gap.withdrawn(-change, now);
+}
+
+// Records are due while the leader's log holds some that were not handed out, readable yet or not: the partition's
+// position or log end has moved. By how many more there are now; the group's own gap is that of all its partitions.
+std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_t log_end, Instant now) {
+  const auto standing = group.standing.find(tp);
+  if (standing == group.standing.end()) return 0;
+  GapMeter& gap = group.gap_by_partition[tp];
+  const std::int64_t change = std::max<std::int64_t>(0, log_end - standing->second.next) - gap.outstanding();
+  renew(gap, change, now);
+  return change;
+}
+
+// Call it before the range is added to `handed_out`, so that a redelivered record counts once.
+void count_aborted(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range, Instant now) {
+  const auto aborted = partition.aborted.find(range.batch->leader_epoch);
+  if (aborted == partition.aborted.end()) return;
+  each_gap(at.handed_out, range.first.value(), range.first.value() + range.count,
+           [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
+}
+
+}  // namespace
+
+void DeliveredPartition::forget_cut(LeaderEpoch epoch, std::int64_t begin) {
+  for (auto& [older, end] : reached) {
+    if (older >= epoch) return;
+    if (end <= begin) continue;
+    handed_out.erase(begin, end);
+    worked.erase(begin, end);
+    end = begin;
+  }
+}
+
+void DeliveredPartition::take_up(std::int64_t begin, std::int64_t end) {
+  auto at = dropped.lower_bound(begin);
+  if (at != dropped.begin() && std::prev(at)->second.end > begin) --at;
+  while (at != dropped.end() && at->first < end) {
+    const auto [first, rest] = *at;
+    at = dropped.erase(at);
+    if (first < begin) dropped[first] = {begin, rest.member, rest.at};
+    if (rest.end > end) dropped[end] = rest;
+  }
+}
+
+std::vector<Unworked> GroupHistory::unworked() const {
+  std::vector<Unworked> all;
+  for (const auto& [tp, part] : partitions) {
+    const auto until = committed.find(tp);
+    if (until == committed.end()) continue;
+    for (const auto& [first, one] : part.dropped)
+      if (first < until->second.value())
+        all.push_back({tp, std::min(one.end, until->second.value()) - first, one.member, one.at});
+  }
+  return all;
+}
+
+std::int64_t GroupHistory::aborted_reads() const {
+  std::int64_t records = 0;
+  for (const auto& [tp, part] : partitions) records += part.aborted.total();
+  return records;
+}
+
+std::int64_t GroupHistory::abandoned() const {
+  const auto skipped = acted_on.find({WorkAct::given_up, TopicId{}});
+  if (skipped == acted_on.end()) return 0;
+  std::int64_t records = 0;
+  for (const auto& [source, numbers] : skipped->second) {
+    records += numbers.size();
+    if (const auto later = done.find(source); later != done.end())
+      for (const auto& [begin, end] : numbers.intervals()) records -= later->second.count(begin, end);
+  }
+  return records;
+}
+
+const PositionJump* GroupHistory::jump_over(TopicPartition tp, std::int64_t offset) const {
+  const auto found = jumps.find(tp);
+  if (found == jumps.end()) return nullptr;
+  for (const PositionJump& jump : found->second)
+    if (jump.from <= offset && offset < jump.to) return &jump;
+  return nullptr;
+}
+
+Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp, Instant now) {
+  constexpr Duration kSilence = 5s;  // less is how long a batch may take
+  if (const auto frozen = group.frozen_since.find(owner); frozen != group.frozen_since.end()) return frozen->second;
+  const auto known = group.gap_by_partition.find(tp);
+  const auto waiting = known == group.gap_by_partition.end() ? std::nullopt : known->second.open(now);
+  return waiting && waiting->begin + kSilence <= now ? waiting->begin : now;
+}
+
+void reads_again(GroupHistory& group, HostIndex member, Instant since, Instant now) {
+  const auto owned = group.owned.find(member);
+  if (owned == group.owned.end() || group.rebalances.empty()) return;
+  for (const TopicPartition tp : owned->second)
+    if (group.last_owner.at(tp) == member) group.rebalances.back().pauses.push_back({tp, since, now});
+}
+
+std::int64_t DeliveredPartition::end() const {
+  std::int64_t greatest = 0;
+  for (const auto& [epoch, end] : reached) greatest = std::max(greatest, end);
+  return greatest;
+}
+
+void History::polled(HostIndex member, const PollReturned& returned, Instant now) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  for (const PolledRecords& range : returned.records) {
+    DeliveredPartition& at = group->partitions[range.partition];
+    const std::int64_t begin = range.first.value();
+    const std::int64_t end = begin + range.count;
+    at.forget_cut(range.batch->leader_epoch, begin);
+    if (!at.dropped.empty()) at.take_up(begin, end);
+    if (range.batch->transactional) count_aborted(at, partition(range.partition), range, now);
+    group->delivered += range.count;
+    group->redelivered += at.handed_out.insert(begin, end);
+    at.delivered += range.count;
+    at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
+    std::int64_t& reached = at.reached[range.batch->leader_epoch];
+    reached = std::max(reached, end);
+    group->gap_by_partition[range.partition].answered(0, now);
+    if (keep_deliveries_)
+      group->deliveries.push_back(
+          {member, range.partition, range.first, range.count, range.skip, range.batch->payload, now});
+    const Payload* payload = this->payload(range.batch->payload);
+    if (payload == nullptr) continue;
+    each_part(payload->runs, range.skip, range.count,
+              [&](const RecordRun& run) { group->end_to_end.add_run(now - run.handed_over, run.spacing, run.count); });
+  }
+  if (!returned.records.empty()) {
+    group->last_delivery = now;
+    group->gap.answered(0, now);
+  }
+  std::int64_t change = 0;
+  for (const auto& [tp, next] : returned.next_offsets) {
+    group->standing[tp] = {next.value(), true};
+    if (!group->behind.empty()) note_reading(*group, member, tp, false, now);
+    change += renew_partition(*group, tp, partitions_[tp].log_end, now);
+  }
+  renew(group->gap, change, now);
+}
+
+void History::fetched_between_racks(HostIndex member, std::int64_t bytes) {
+  if (GroupHistory* group = group_of(member)) group->bytes_between_racks += bytes;
+}
+
+void History::threw(HostIndex member, std::string_view exception) {
+  GroupHistory* group = group_of(member);
+  if (group == nullptr) return;
+  ++group->exceptions[std::string{exception}];
+  ++group->members[member].exceptions[std::string{exception}];
+}
+
+void History::on(HostIndex who, const PositionSet& note, Instant now) {
+  GroupHistory* group = group_of(who);
+  if (group == nullptr) return;
+  group->reads_since = std::min(group->reads_since, now);
+  const PartitionHistory& partition = partitions_[note.partition];
+  const auto [standing, fresh] = group->standing.try_emplace(note.partition);
+  if (!standing->second.known) {
+    // What a partition held before the group came was never meant for it; of one that was added later, all is. Whoever
+    // would begin at the beginning and seeks elsewhere passes over what lies between.
+    const bool passes_over = !fresh && note.why == PositionSet::Why::seek;
+    group->began[note.partition] = partition.created > group->reads_since || passes_over ? 0 : note.position.value();
+  }
+  const std::int64_t before = standing->second.known ? standing->second.next : group->began[note.partition];
+  if (note.position.value() > before) group->jumps[note.partition].push_back({before, note.position.value(), now});
+  standing->second = {note.position.value(), true};
+  if (note.position.value() >= partition.log_end) note_reading(*group, who, note.partition, true, now);
+  renew(group->gap, renew_partition(*group, note.partition, partition.log_end, now), now);
+}
+
+// The leader's log ends there now.
+void History::log_ends_at(TopicPartition tp, std::int64_t end, Instant now) {
+  PartitionHistory& partition = partitions_[tp];
+  partition.ends.follow(partition.log_end, now);
+  partition.log_end = end;
+  for (auto& [name, group] : groups_) renew(group.gap, renew_partition(group, tp, end, now), now);
+}
+
+namespace {
+
+// The first time is told with all it knows, of the others how many and until when.
+void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, std::int64_t distinct,
+               const WorkIncident& first) {
+  WorkIncident& incident = group.work.try_emplace({act, tp}, first).first->second;
+  incident.records += records;
+  incident.distinct += distinct;
+  incident.last = first.last;
+}
+
+}  // namespace
+
+void History::processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  group->processed += count;
+  DeliveredPartition& at = group->partitions[tp];
+  at.processed += count;
+  const std::int64_t again = at.worked.insert(first.value(), first.value() + count);
+  if (again == 0) return;
+  WorkIncident incident;
+  incident.first = incident.last = now;
+  incident.member = member;
+  incident.offset = first;
+  count_act(*group, WorkAct::again, tp, again, 0, incident);
+}
+
+void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Instant now, std::uint64_t event) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  // Deduplication is about copies, so each copy in a log counts as a record of its own.
+  const bool by_offset = act == WorkAct::known;
+  const RecordSource source = by_offset ? RecordSource{0, what.record.partition} : what.record.origin.source;
+  const std::int64_t number = by_offset ? what.record.offset.value() : what.record.origin.number;
+  const bool repeated = group->acted_on[{act, what.to}][source].insert(number, number + 1) > 0;
+  count_act(*group, act, what.record.partition, 1, repeated ? 0 : 1,
+            {.first = now,
+             .last = now,
+             .event = event,
+             .member = member,
+             .offset = what.record.offset,
+             .key = what.key,
+             .to = what.to});
+  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::buried_again, what, now, event);
+}
+
+void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  ++group->processed;
+  DeliveredPartition& at = group->partitions[what.record.partition];
+  ++at.processed;
+  at.worked.insert(what.record.offset.value(), what.record.offset.value() + 1);
+  const RecordOrigin& origin = what.record.origin;
+  if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0)
+    return acted(member, WorkAct::again, what, now, event);
+  // Without keys it is the partition that has an order.
+  Offset& latest =
+      group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, origin.offset).first->second;
+  if (origin.offset < latest) acted(member, WorkAct::overtaken, what, now, event);
+  latest = std::max(latest, origin.offset);
+}
+
+void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  if (count > 0) group->partitions[tp].dropped[first.value()] = {first.value() + count, member, now};
+}
+
+// The member's partitions have no owner since then, unless somebody else has them already.
+void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
+  for (const TopicPartition tp : group.owned[member]) {
+    if (group.last_owner.at(tp) == member) group.ownerless_since.try_emplace(tp, since);
+    note_loss(group, member, tp, since);
+  }
+  group.owned.erase(member);
+}
+
+void History::reachable_again(HostIndex member, Instant since, Instant now) {
+  GroupHistory* group = group_of(member);
+  if (group == nullptr || !group->owned.contains(member) || group->rebalances.empty()) return;
+  for (const TopicPartition tp : group->owned.at(member)) {
+    const auto waiting = group->gap_by_partition[tp].open(now);
+    const Instant begin = waiting ? std::max(since, waiting->begin) : now;
+    if (group->last_owner.at(tp) == member && begin + GapMeter::kWindow <= now)
+      group->rebalances.back().pauses.push_back({tp, begin, now});
+  }
+}
+
+void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
+  GroupHistory* group = group_of(who);
+  if (group == nullptr) return;
+  group->reads_since = std::min(group->reads_since, now);
+  std::vector<TopicPartition>& owned = group->owned[who] = note.partitions;
+  owned.insert(owned.end(), note.kept.begin(), note.kept.end());
+  ++group->members[who].assigned;
+  // The latest rebalance that led to this generation; whoever assigns itself partitions knows of none.
+  const auto latest = std::find_if(group->rebalances.rbegin(), group->rebalances.rend(), [&](const Rebalance& one) {
+    return !note.generation.known() || one.generation == note.generation;
+  });
+  Rebalance* const rebalance = latest == group->rebalances.rend() ? nullptr : &*latest;
+  for (const TopicPartition tp : note.partitions) {
+    const auto [before, first] = group->last_owner.try_emplace(tp, who);
+    Instant since = now;
+    if (const auto lost = group->ownerless_since.find(tp); lost != group->ownerless_since.end()) {
+      since = lost->second;
+      group->ownerless_since.erase(lost);
+    } else if (before->second != who) {
+      since = read_until(*group, before->second, tp, now);  // it does not know yet that it was put out
+    }
+    if (before->second != who && rebalance != nullptr) ++rebalance->moved;
+    before->second = who;
+    if (since >= now || rebalance == nullptr) continue;
+    rebalance->pauses.push_back({tp, since, now});
+    note_takeover(*group,
+                  {.partition = tp, .member = who, .generation = note.generation, .since = since, .assigned = now});
+  }
+}
+
+void History::on(HostIndex who, const PartitionsRevoked& note, Instant now) {
+  GroupHistory* group = group_of(who);
+  if (group == nullptr) return;
+  auto& owned = group->owned[who];
+  MemberHistory& member = group->members[who];
+  ++(note.lost ? member.lost : member.revoked);
+  for (const TopicPartition tp : note.partitions) {
+    const auto owner = group->last_owner.find(tp);
+    const bool still_its_own = owner == group->last_owner.end() || owner->second == who;
+    if (still_its_own) group->ownerless_since.try_emplace(tp, note.lost ? read_until(*group, who, tp, now) : now);
+    std::erase(owned, tp);
+    note_loss(*group, who, tp, now);
+  }
+}
+
+void History::on(HostIndex who, const OffsetsCommitted& note, Instant now) {
+  GroupHistory* group = group_of(who);
+  if (group == nullptr) return;
+  for (const auto& [tp, offset] : note.offsets) {
+    group->committed[tp] = offset;
+    PartitionHistory& partition = partitions_[tp];
+    partition.ends.follow(partition.log_end, now);
+    const std::int64_t lag = std::max<std::int64_t>(0, partition.ends.ends().back() - offset.value());
+    keep_commit(group->commits[tp], {offset, now, lag});
+  }
+}
+
+void History::on(HostIndex who, const ClientError& note, Instant) {
+  GroupHistory* group = group_of(who);
+  if (group == nullptr) return;
+  ++group->errors[note.error];
+  ++group->members[who].errors[note.error];
+}
+
+void History::on(HostIndex who, const ConsumerException& note, Instant) {
+  threw(who, note.exception.empty() ? exception_name(note.error) : note.exception);
+}
+
+void History::on(HostIndex, const GroupStateChanged& note, Instant now) {
+  const auto found = groups_.find(names_->group(note.group));
+  if (found == groups_.end()) return;
+  GroupHistory& group = found->second;
+  const bool before = under_way(group.state);
+  const bool after = under_way(note.state);
+  if (after && !before) {
+    Rebalance rebalance;
+    rebalance.begin = now;
+    rebalance.reason = note.reason;
+    group.rebalances.push_back(std::move(rebalance));
+  }
+  if (!group.rebalances.empty() && (before || after)) {
+    Rebalance& last = group.rebalances.back();
+    last.generation = note.generation;
+    last.members = note.members;
+    if (before && !after) last.end = now;
+  }
+  group.state = note.state;
+}
+
+}  // namespace kafkasim::sim

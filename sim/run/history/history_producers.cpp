@@ -1,0 +1,294 @@
+#include <algorithm>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::int32_t records_in(const RecordRuns& runs) {
+  std::int32_t count = 0;
+  for (const RecordRun& run : runs) count += run.count;
+  return count;
+}
+
+}  // namespace
+
+void RunMeter::add(TopicPartition tp, const RecordRun& records) {
+  const std::int64_t end = records.first + records.count;
+  if (records.first == next_ && tp == partition_ && records_ > 0 && ahead_.empty()) {  // the row goes on
+    records_ += records.count;
+    next_ = end;
+    return;
+  }
+  if (records.first > next_) {
+    ahead_.emplace(records.first, std::pair{end, tp});
+    return;
+  }
+  take(records.first, end, tp);
+  if (ahead_.empty() || ahead_.begin()->first > next_) return;
+  auto at = ahead_.begin();
+  for (; at != ahead_.end() && at->first <= next_; ++at) take(at->first, at->second.first, at->second.second);
+  ahead_.erase(ahead_.begin(), at);
+}
+
+// The turn of these records has come.
+void RunMeter::take(std::int64_t first, std::int64_t end, TopicPartition tp) {
+  if (first < next_ || tp == TopicPartition{}) {  // sent again, or refused
+    next_ = std::max(next_, end);
+    return;
+  }
+  if (tp != partition_) {
+    if (records_ > 0) ++lengths_[records_];
+    partition_ = tp;
+    records_ = 0;
+  }
+  records_ += end - first;
+  next_ = end;
+}
+
+std::map<std::int64_t, std::int64_t> RunMeter::lengths() const {
+  std::map<std::int64_t, std::int64_t> all = lengths_;
+  if (records_ > 0) ++all[records_];
+  return all;
+}
+
+void History::handed_over(HostIndex producer, TopicId, const RecordRun& run, Instant) {
+  ProducerHistory& at = producers_.at(producer);
+  at.first_sent = std::min(at.first_sent, run.handed_over);
+  at.counts.sent += run.count;
+  hand_over(at.gap, run.count, run.handed_over);
+}
+
+void History::not_handed_over(HostIndex producer, TopicId, const RecordRun& run) {
+  ProducerHistory& at = producers_.at(producer);
+  at.counts.sent -= run.count;
+  at.gap.withdrawn(run.count, run.handed_over);
+}
+
+void History::buried(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now) {
+  ProducerHistory& at = producers_.at(producer);
+  at.unsent.push_back({tp, run.first, run.count, run.handed_over, now, ErrorCode::NONE});
+  at.by_partition[tp].sent += run.count;
+  if (tp.partition < 0) return at.runs.skip(run);
+  at.runs.add(tp, run);
+  hand_over(at.gap_by_partition[tp], run.count, run.handed_over);  // until their process ends, which is now
+  hand_over(partitions_[tp].unavailable, run.count, run.handed_over);
+}
+
+void History::given_up(HostIndex producer, const RecordRun& run) {
+  ProducerHistory& at = producers_.at(producer);
+  at.not_taken += run.count;
+  at.runs.skip(run);
+}
+
+void History::not_taken(HostIndex producer, std::int64_t count) { producers_.at(producer).not_taken += count; }
+
+void History::send_waited(HostIndex producer, Duration span) { producers_.at(producer).blocked.add(span); }
+
+void History::on(HostIndex who, BatchClosed& note, Instant now) {
+  ProducerHistory& at = producers_.at(who);
+  Payload& payload = at.payloads.append(note.payload);
+  payload.partition = note.partition;
+  payload.size_bytes = note.size_bytes;
+  payload.records = records_in(note.runs);
+  payload.runs = std::move(note.runs);
+  payload.closed = now;
+  ++at.open_batches;
+  INVARIANT(payload.records > 0, "a batch holds records");
+  const Instant oldest = payload.runs.front().handed_over;
+  const std::int64_t records = payload.records;
+  if (at.split_records > 0) {
+    at.split_records -= records;
+    INVARIANT(at.split_records >= 0, "a batch that was too large goes again in parts");
+    return;
+  }
+  at.by_partition[note.partition].sent += records;
+  hand_over(at.gap_by_partition[note.partition], records, oldest);
+  hand_over(partitions_[note.partition].unavailable, records, oldest);
+  for (const RecordRun& run : payload.runs) at.runs.add(note.partition, run);
+}
+
+void History::on(HostIndex who, const BatchSent& note, Instant) {
+  ProducerHistory& at = producers_.at(who);
+  if (note.attempt > 0) {
+    if (Payload* again = at.payloads.find(note.payload)) again->resent = true;
+    return;
+  }
+  const Payload& payload = at.payloads.at(note.payload);
+  ++at.batches;
+  ++at.batch_records[payload.records];
+  ++at.batch_bytes[payload.size_bytes];
+}
+
+// The batch has its one answer: whoever waited for it is told.
+Payload& History::answered(ProducerHistory& at, PayloadId id, Payload::State state, Instant now) {
+  Payload& payload = at.payloads.at(id);
+  INVARIANT(payload.state == Payload::State::pending, "a batch is answered once");
+  payload.state = state;
+  payload.done = now;
+  --at.open_batches;
+  const auto tell = [&](GapMeter& gap) {
+    if (state == Payload::State::acked)
+      gap.answered(payload.records, now);
+    else
+      gap.failed(payload.records, now);
+  };
+  tell(at.gap);
+  tell(at.gap_by_partition[payload.partition]);
+  tell(partitions_[payload.partition].unavailable);
+  return payload;
+}
+
+void History::on(HostIndex who, const BatchAcked& note, Instant now) {
+  ProducerHistory& at = producers_.at(who);
+  Payload& payload = answered(at, note.payload, Payload::State::acked, now);
+  payload.base_offset = note.base_offset;
+  at.last_acked = now;
+  at.counts.acked += payload.records;
+  at.by_partition[payload.partition].acked += payload.records;
+  for (const RecordRun& run : payload.runs) at.latency.add_run(now - run.handed_over, run.spacing, run.count);
+}
+
+void History::on(HostIndex who, const BatchFailed& note, Instant now) {
+  ProducerHistory& at = producers_.at(who);
+  Payload& payload = answered(at, note.payload, Payload::State::failed, now);
+  payload.error = note.error;
+  at.counts.failed += payload.records;
+  at.by_partition[payload.partition].failed += payload.records;
+  note.each_outcome(payload.records,
+                    [&](std::int32_t, std::int32_t count, ErrorCode error) { at.exceptions[error] += count; });
+}
+
+void History::on(HostIndex who, const BatchError& note, Instant) {
+  ProducerHistory& at = producers_.at(who);
+  ++at.errors[note.error];
+  if (!note.retried) return;
+  if (note.error != ErrorCode::MESSAGE_TOO_LARGE) {
+    ++at.retries;
+    return;
+  }
+  // It was split, which is no retry. Its parts follow: the same records, which wait on.
+  at.split_records += at.payloads.at(note.payload).records;
+  at.payloads.erase(note.payload);
+  --at.open_batches;
+}
+
+void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
+  ProducerHistory& at = producers_.at(who);
+  at.counts.failed += note.run.count;
+  at.by_partition[note.partition].sent += note.run.count;
+  at.by_partition[note.partition].failed += note.run.count;
+  at.unsent.push_back({note.partition, note.run.first, note.run.count, note.run.handed_over, now, note.error});
+  at.exceptions[note.error] += note.run.count;
+  at.runs.skip(note.run);
+  at.gap.failed(note.run.count, now);
+  for (auto& [tp, partition] : partitions_) {
+    const std::int64_t count = at.unsent.back().concern(tp) ? note.run.count : 0;
+    // A full buffer is no partition's fault; it shows that those which do not answer still do not.
+    const bool still = tp.topic == note.partition.topic && note.error == ErrorCode::BUFFER_EXHAUSTED;
+    if (count == 0 && !still) continue;
+    for (GapMeter* gap : {&at.gap_by_partition[tp], &partition.unavailable}) {
+      hand_over(*gap, count, note.run.handed_over);
+      gap->failed(count, now);
+    }
+  }
+}
+
+void History::retire(TopicPartition tp, const Batch& batch, bool opens, bool overtook) {
+  ReadLog& log = retired_[tp];
+  log.pass(batch, opens);
+  const auto host = producer_of(batch.payload);
+  if (!host) return;
+  PayloadTable<Payload>& payloads = producers_.at(*host).payloads;
+  const Payload* payload = payloads.find(batch.payload);
+  if (payload == nullptr) return;
+  const bool settled = payload->state == Payload::State::acked && !payload->resent && !overtook;
+  if (log.add(*host, batch.payload, *payload, settled)) payloads.erase(batch.payload);
+}
+
+void History::on(HostIndex who, const ProducerIdentity& note, Instant) { producers_.at(who).epoch = note.epoch; }
+
+// Truth is what the leader has: followers delete by their own checks.
+void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
+  const auto count = [&](HostIndex host, std::int64_t records) {
+    producers_.at(host).counts.removed += records;
+    producers_.at(host).by_partition[note.partition].removed += records;
+  };
+  const auto remove = [&](PayloadId id, std::int64_t records) {
+    const HostIndex host = *producer_of(id);
+    Removal& removal = producers_.at(host).removed.try_emplace(id, Removal{note.log_start}).first->second;
+    if (note.leader && !std::exchange(removal.counted, true)) count(host, records);
+  };
+  if (PartitionHistory& at = partitions_[note.partition]; note.leader)
+    at.preloaded_removed = std::max(at.preloaded_removed, std::min(note.log_start.value(), at.preloaded));
+  if (const auto read = retired_.find(note.partition); read != retired_.end())
+    for (ReadSegment& segment : read->second.segments()) {
+      if (segment.end > note.log_start) break;
+      const bool first = note.leader && !std::exchange(segment.removed, true);
+      for (const ReadRecords& records : segment.records) {
+        if (records.kept())
+          remove(records.payload, records.count);
+        else if (first)
+          count(records.producer, records.count);
+      }
+    }
+  // What compaction took before is counted already.
+  const auto left_of = [&](PayloadId id, const Payload& known) {
+    const auto& compacted = producers_.at(*producer_of(id)).compacted;
+    const auto before = compacted.find(note.partition);
+    std::int64_t records = known.records;
+    if (before != compacted.end())
+      for (const RecordRun& run : known.runs) records -= before->second.counted.count(run.first, run.first + run.count);
+    return records;
+  };
+  for (const PayloadId id : note.batches)
+    if (const Payload* known = payload(id)) remove(id, left_of(id, *known));
+}
+
+// Each replica compacts by itself: what is missing in a log may have been taken when another one was the leader's.
+void History::on(HostIndex, const LogCompacted& note, Instant) {
+  for (const CompactedRecords& taken : note.records) {
+    for (const OffsetRun& run : taken.records)
+      partitions_[note.partition].compacted.insert(taken.base_offset.value() + run.first,
+                                                   taken.base_offset.value() + run.end());
+    const Payload* known = payload(taken.batch);
+    if (known == nullptr) {
+      for (const OffsetRun& run : taken.records)
+        if (const std::int64_t begin = taken.base_offset.value() + run.first; note.leader)
+          partitions_[note.partition].preloaded_compacted.insert(begin, begin + run.count);
+      continue;
+    }
+    ProducerHistory& producer = producers_.at(*producer_of(taken.batch));
+    CompactedAway& away = producer.compacted[note.partition];
+    for (const OffsetRun& run : taken.records)
+      each_part(known->runs, run.first, run.count, [&](const RecordRun& records) {
+        const std::int64_t begin = records.first, end = records.first + records.count;
+        away.anywhere.insert(begin, end);
+        if (!note.leader) return;
+        const std::int64_t fresh = records.count - away.counted.insert(begin, end);
+        producer.counts.removed += fresh;
+        producer.by_partition[note.partition].removed += fresh;
+      });
+  }
+}
+
+void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held) {
+  for (const auto& [tp, start] : gone)
+    if (const auto read = retired_.find(tp); read != retired_.end()) read->second.drop_below(start);
+  for (auto& [host, producer] : producers_)
+    std::erase_if(producer.removed, [&, &payloads = producer.payloads](const auto& removal) {
+      const Payload* payload = payloads.find(removal.first);
+      INVARIANT(payload != nullptr, "what was removed is known until it is forgotten");
+      const auto start = gone.find(payload->partition);
+      if (start == gone.end() || removal.second.below > start->second || held.contains(removal.first)) return false;
+      // A copy of what was sent twice may still come.
+      if (payload->state != Payload::State::acked || payload->resent) return false;
+      payloads.erase(removal.first);
+      return true;
+    });
+  for (auto& [host, producer] : producers_) producer.payloads.tidy();
+}
+
+}  // namespace kafkasim::sim

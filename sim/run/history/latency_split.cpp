@@ -1,0 +1,119 @@
+#include "sim/run/history/latency_split.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::string_view kPartNames[kLatencyParts] = {"client_queue", "retries",     "network",  "broker_queue",
+                                                        "append",       "replication", "purgatory"};
+
+Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cast<std::size_t>(which)]; }
+
+}  // namespace
+
+std::string_view name(LatencyPart which) { return kPartNames[static_cast<std::size_t>(which)]; }
+
+LatencySplits::Way* LatencySplits::way_of(PayloadId id, const History& history) {
+  const Payload* const batch = history.payload(id);
+  return batch == nullptr || !batch->way ? nullptr : &ways_.at(*batch->way);
+}
+
+void LatencySplits::on(HostIndex who, const BatchSent& note, Instant now, History& history) {
+  std::optional<std::uint32_t>& handle = history.way_of(who, note.payload);
+  if (!handle) handle = ways_.put({.first_sent = now});
+  Way& way = ways_.at(*handle);
+  way = {.first_sent = way.first_sent, .sent = now, .awaits_replicas = way.awaits_replicas};
+}
+
+void LatencySplits::on(HostIndex who, const BatchFailed& note, Instant, History& history) {
+  if (const auto handle = std::exchange(history.way_of(who, note.payload), std::nullopt)) ways_.drop(*handle);
+}
+
+void LatencySplits::note_served(const Envelope& request, Instant now, const History& history) {
+  const auto* produce = std::get_if<ProduceRequest>(&std::get<Request>(request.body));
+  if (produce == nullptr) return;
+  for (const ProduceRequest::Partition& one : produce->partitions) {
+    Way* const way = way_of(one.batch.payload, history);
+    if (way == nullptr) continue;
+    way->arrived = request.arrived;
+    way->began = request.began;
+    way->served = now;
+    way->awaits_replicas = produce->acks == Acks::all;
+    if (produce->acks != Acks::none)
+      requests_.emplace(std::pair{request.connection, request.correlation}, one.batch.payload);
+  }
+}
+
+void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now,
+                                 const History& history) {
+  const auto [begin, end] = requests_.equal_range({connection, correlation});
+  for (auto one = begin; one != end; ++one)
+    if (Way* const way = way_of(one->second, history)) way->replied = now;
+  requests_.erase(begin, end);
+}
+
+void LatencySplits::on(HostIndex who, const LogAppended& note, Instant, History& history) {
+  if (note.payload == PayloadId{}) return;
+  if (const Way* const way = way_of(note.payload, history); way != nullptr && way->awaits_replicas)
+    appended_[who][note.partition].push_back({note.to, note.payload});
+}
+
+void LatencySplits::on(HostIndex who, const HighWatermarkMoved& note, Instant now, History& history) {
+  const auto leader = appended_.find(who);
+  if (leader == appended_.end()) return;
+  const auto found = leader->second.find(note.partition);
+  if (found == leader->second.end()) return;
+  Ring<Waiting>& waiting = found->second;
+  for (; !waiting.empty() && waiting.front().to <= note.to; waiting.pop_front())
+    if (Way* const way = way_of(waiting.front().payload, history)) way->committed = now;
+}
+
+// Another leadership: what was appended before is not this leader's to complete.
+void LatencySplits::on(HostIndex who, const BecameLeader& note, Instant, History&) {
+  appended_[who].erase(note.partition);
+}
+void LatencySplits::on(HostIndex who, const BecameFollower& note, Instant, History&) {
+  appended_[who].erase(note.partition);
+}
+
+// Stages of an earlier attempt that was served late are clamped into the way of the last one: the sum stays exact.
+void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, History& history) {
+  const Payload* payload = history.payload(note.payload);
+  INVARIANT(payload != nullptr, "the history knows a batch that is acknowledged");
+  const RecordRuns& runs = payload->runs;
+  INVARIANT(payload->way, "an acknowledged batch was sent before");
+  const Way at = ways_.take(*std::exchange(history.way_of(who, note.payload), std::nullopt));
+  const auto stage = [&](Instant instant, Instant after, Instant before) {
+    return instant == kNever ? before : std::clamp(instant, after, before);
+  };
+  const Instant first = stage(at.first_sent, runs.front().handed_over, now);
+  const Instant sent = stage(at.sent, first, now);
+  LatencyParts parts{};
+  part(parts, LatencyPart::client_queue) = first - runs.front().handed_over;
+  part(parts, LatencyPart::retries) = sent - first;
+  if (at.served == kNever) {
+    part(parts, LatencyPart::network) = now - sent;
+  } else {
+    const Instant arrived = stage(at.arrived, sent, now);
+    const Instant began = stage(at.began, arrived, now);
+    const Instant served = stage(at.served, began, now);
+    const Instant replied = stage(at.replied, served, now);
+    const Instant committed = stage(at.committed, served, replied);
+    part(parts, LatencyPart::network) = (arrived - sent) + (now - replied);
+    part(parts, LatencyPart::broker_queue) = began - arrived;
+    part(parts, LatencyPart::append) = served - began;
+    part(parts, LatencyPart::replication) = committed - served;
+    part(parts, LatencyPart::purgatory) = replied - committed;
+  }
+  auto& sums = producers_[who].parts;
+  for (const RecordRun& run : runs) sums[0].add_run(first - run.handed_over, run.spacing, run.count);
+  for (std::size_t i = 1; i < kLatencyParts; ++i) sums[i].add(parts[i], payload->records);
+  last_ = {note.payload, parts, payload->records};
+}
+
+}  // namespace kafkasim::sim

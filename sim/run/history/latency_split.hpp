@@ -1,0 +1,120 @@
+// Where the time of acknowledged records went: the parts of a batch's way add up to its latency exactly.
+#pragma once
+
+#include <array>
+#include <boost/container/flat_map.hpp>
+#include <cstdint>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+#include "core/base/dense_map.hpp"
+#include "core/base/ring.hpp"
+#include "core/protocol/notes.hpp"
+#include "sim/run/history/histogram.hpp"
+#include "sim/run/kernel/slab.hpp"
+#include "sim/run/net/connection.hpp"
+
+namespace kafkasim::sim {
+
+class History;
+
+/// In the order of a batch's way. With acks=0 only the first two exist.
+enum class LatencyPart : std::uint8_t {
+  client_queue,  // handed over -> first written to a connection: linger, memory, a full pipeline, no known leader
+  retries,       // -> written by the attempt that was acknowledged: lost requests, time-outs, back-offs
+  network,       // on the way to the broker's machine, and back from the reply to the application
+  broker_queue,  // -> an io thread takes it: network thread, request queue
+  append,        // -> served by the io thread
+  replication,   // -> the leader's high watermark has passed the batch (acks=all)
+  purgatory,     // -> the reply: other partitions of its request were not done
+};
+inline constexpr std::size_t kLatencyParts = 7;
+std::string_view name(LatencyPart part);
+
+/// Durations by part.
+using LatencyParts = std::array<Duration, kLatencyParts>;
+
+/// A value, fed by the world beside the history; nothing in a run depends on it.
+class LatencySplits {
+ public:
+  struct Producer {
+    std::array<LatencyHistogram, kLatencyParts> parts;  // per record
+    friend bool operator==(const Producer&, const Producer&) = default;
+    FIELDS(parts)
+  };
+  /// The batch acknowledged last: parts of its first record.
+  struct Last {
+    PayloadId payload;
+    LatencyParts parts{};
+    std::int64_t records = 0;
+    friend bool operator==(const Last&, const Last&) = default;
+    FIELDS(payload, parts, records)
+  };
+
+  /// Before the first batch: nobody will ask.
+  void leave_out() { left_out_ = true; }
+  /// `what`: a note, by its own type. `history` has heard of a BatchAcked already.
+  template <class What>
+  void note(HostIndex who, const What& what, Instant now, History& history) {
+    if (!left_out_) on(who, what, now, history);
+  }
+  /// An io thread is done with a produce request and hands it to the broker's code.
+  void served(const Envelope& request, Instant now, const History& history) {
+    if (!left_out_) note_served(request, now, history);
+  }
+  /// The broker gave its reply to that request.
+  void replied(ConnectionId connection, Correlation correlation, Instant now, const History& history) {
+    if (!requests_.empty()) note_replied(connection, correlation, now, history);
+  }
+
+  const DenseMap<HostIndex, Producer>& producers() const { return producers_; }
+  const Last& last() const { return last_; }
+
+  friend bool operator==(const LatencySplits&, const LatencySplits&) = default;
+  FIELDS(producers_, ways_, requests_, appended_, last_)
+  NOT_STATE(left_out_)
+
+ private:
+  // A batch without an answer; instants of its latest attempt, kNever = not there yet.
+  struct Way {
+    Instant first_sent = kNever, sent = kNever;
+    Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
+    bool awaits_replicas = false;  // acks=all, as of the latest attempt that was served
+    friend bool operator==(const Way&, const Way&) = default;
+    FIELDS(first_sent, sent, arrived, began, served, committed, replied, awaits_replicas)
+  };
+  struct Waiting {
+    Offset to;
+    PayloadId payload;
+    friend bool operator==(const Waiting&, const Waiting&) = default;
+    FIELDS(to, payload)
+  };
+
+  void note_served(const Envelope& request, Instant now, const History& history);
+  void note_replied(ConnectionId connection, Correlation correlation, Instant now, const History& history);
+  void on(HostIndex who, const BatchSent& note, Instant now, History& history);
+  void on(HostIndex who, const BatchFailed& note, Instant now, History& history);
+  void on(HostIndex who, const BatchAcked& note, Instant now, History& history);
+  void on(HostIndex who, const LogAppended& note, Instant now, History& history);
+  void on(HostIndex who, const HighWatermarkMoved& note, Instant now, History& history);
+  void on(HostIndex who, const BecameLeader& note, Instant now, History& history);
+  void on(HostIndex who, const BecameFollower& note, Instant now, History& history);
+  template <class Other>
+  static void on(HostIndex, const Other&, Instant, History&) {}
+
+  /// Null: it is not under way.
+  Way* way_of(PayloadId id, const History& history);
+
+  DenseMap<HostIndex, Producer> producers_;
+  Slab<Way> ways_;  // see Payload::way
+
+  // Of requests that are being served, or parked.
+  boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
+  // By a leader, above its high watermark: what is acknowledged when that has passed it.
+  DenseMap<HostIndex, PartitionMap<Ring<Waiting>>> appended_;
+  Last last_;
+  bool left_out_ = false;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,60 @@
+#include "sim/run/history/takeovers.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Null when that member has caught up there, or never took it over.
+Takeover* open_takeover(GroupHistory& group, HostIndex member, TopicPartition tp) {
+  const auto found = group.behind.find(tp);
+  if (found == group.behind.end()) return nullptr;
+  Takeover& takeover = group.takeovers.at(found->second);
+  INVARIANT(takeover.partition == tp, "a takeover is of one partition");
+  return takeover.member == member ? &takeover : nullptr;
+}
+
+}  // namespace
+
+void note_takeover(GroupHistory& group, const Takeover& takeover) {
+  // Whoever had it until now may not know yet that it was put out.
+  if (const auto before = group.behind.find(takeover.partition); before != group.behind.end())
+    group.takeovers.at(before->second).lost = takeover.assigned;
+  group.behind[takeover.partition] = group.takeovers.size();
+  group.takeovers.push_back(takeover);
+}
+
+void note_reading(GroupHistory& group, HostIndex member, TopicPartition tp, bool to_the_end, Instant now) {
+  Takeover* takeover = open_takeover(group, member, tp);
+  if (takeover == nullptr) return;
+  takeover->first = std::min(takeover->first, now);
+  if (!to_the_end) return;
+  takeover->level = now;
+  group.behind.erase(tp);
+}
+
+void note_loss(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now) {
+  Takeover* takeover = open_takeover(group, member, tp);
+  if (takeover == nullptr) return;
+  takeover->lost = now;
+  group.behind.erase(tp);
+}
+
+void History::joins(HostIndex member, core::consumer::JoinStep step, Instant now) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "whoever joins has a group");
+  group->members[member].joins.push_back({now, step});
+}
+
+bool History::catches_up(HostIndex member) const {
+  const GroupHistory* group = group_of(member);
+  return group != nullptr && !group->behind.empty();
+}
+
+void History::caught_up(HostIndex member, TopicPartition tp, Instant now) {
+  if (GroupHistory* group = group_of(member)) note_reading(*group, member, tp, true, now);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,5 @@
+# Runs the process of each machine: threads, sockets, storage, effects and crashes.
+kafkasim_module(host HOT PCH world
+  DEPENDS world schema
+  SOURCES effects.cpp life_cycle.cpp make_program.cpp runtime_client.cpp runtime_server.cpp settings.cpp sockets.cpp
+    storage.cpp)

@@ -1,0 +1,196 @@
+// What a process wants done, done in its order. The only way from the system into the world.
+#include <algorithm>
+
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/host/storage.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/observer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct Performer {
+  World& world;
+  Host& host;
+  Instant durable{};  // what is told after a flush that was waited for is told when it is done
+
+  void operator()(OpenChannel& open) {
+    INVARIANT(!host.channels.contains(open.channel), "a channel is opened once");
+    const Host* peer = nullptr;
+    for (const Host& candidate : world.hosts)
+      if (candidate.node == open.peer) peer = &candidate;
+    INVARIANT(peer != nullptr, "a process connects to a node that exists");
+    host.channels[open.channel] =
+        world.network.connect(host.index, host.generation, open.channel, peer->index, world.scheduler, world.luck);
+  }
+
+  void operator()(CloseChannel& close) {
+    if (const auto found = host.channels.find(close.channel); found != host.channels.end())
+      close_client_end(world, found->second, Envelope::Kind::fin);
+  }
+
+  void operator()(SendRequest& send) {
+    const auto found = host.channels.find(send.channel);
+    INVARIANT(found != host.channels.end(), "a request is written to an open channel");
+    if (host.role == Role::producer) world.hooks().request_written(world, host, send.request);
+    const ConnectionId connection = found->second;
+    world.network.transmit(connection, send.correlation, send.bytes, std::move(send.request),
+                           std::max(world.now(), durable), world.scheduler, world.luck);
+    wrote_request(world, connection, send.correlation, send.bytes, send.send_buffer);
+  }
+
+  void operator()(SendReply& reply) {
+    const std::int64_t bytes = wire_size(reply.response);
+    Instant written{};
+    world.splits.replied(reply.to.connection, reply.to.correlation, world.now(), world.history);
+    if (!finish(reply.to, written)) return;
+    Instant ready = std::max(written, durable);
+    if (const auto* const fetched = std::get_if<FetchResponse>(&reply.response)) {
+      count_traffic(reply.to, bytes);
+      ready = bytes_read(world, host, *fetched, ready);
+    }
+    if (ready > written) {
+      written = ready;
+      hold_until(reply.to, ready);
+    }
+    world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response), written,
+                           world.scheduler, world.luck);
+    try_read(world, reply.to.connection);
+  }
+
+  void operator()(NoReply& none) {
+    Instant written{};
+    if (finish(none.to, written)) try_read(world, none.to.connection);
+  }
+
+  void operator()(DropConnection& drop) { close_server_end(world, drop.of.connection, Envelope::Kind::fin); }
+
+  void operator()(SetTimer& set) {
+    std::uint16_t index = 0;
+    TimerSlot& slot = host.timer(set.key, index);
+    slot.deadline = set.at == kNever ? kNever : std::max(set.at, world.now());
+    if (slot.deadline == kNever || slot.event_at <= slot.deadline) return;
+    slot.event_at = slot.deadline;
+    world.scheduler.schedule(slot.deadline, host.index, event_kind::timer,
+                             std::uint32_t{host.generation} << 16 | index);
+  }
+
+  void operator()(FlushLog& flush) {
+    const Instant done = synced(world, host, flush.partition, flush.end, flush.waits);
+    if (flush.waits) durable = std::max(durable, done);
+  }
+  void operator()(ResizeThreads& threads) {
+    host.io_threads.free_at.resize(static_cast<std::size_t>(threads.io), world.now());
+    host.network_threads.resize(static_cast<std::size_t>(threads.network), world.now());
+    const auto accepted = host.accepted;
+    for (const ConnectionId id : accepted)
+      if (world.network.connection(id).network_thread >= threads.network)
+        close_server_end(world, id, Envelope::Kind::fin);
+  }
+
+  void operator()(Halt&) { crash(world, host); }
+  void operator()(Terminate&) { begin_exit(world, host); }
+  void operator()(ClientClosed&) { process_gone(world, host); }
+  void operator()(SendUnblocked&) { world.hooks().send_unblocked(world, host); }
+  void operator()(PollReturned& polled) { world.hooks().poll_returned(world, host, std::move(polled)); }
+  void operator()(ListenerCalled& called) { world.hooks().listener_called(world, host, called); }
+  void operator()(CallReturned& returned) {
+    if (world.observer != nullptr) world.observer->call_returned(world, host.index, returned);
+    world.hooks().call_returned(world, host, returned);
+  }
+
+  void operator()(Note& note) {
+    std::visit([&](auto& what) { tell(what, note); }, note);
+  }
+
+  // The note does not say whether the batch is a transaction marker, so the history gets the batch itself.
+  void report_append(const LogAppended& appended) {
+    const core::Broker* broker = host.broker();
+    const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(appended.partition);
+    if (replica == nullptr || !replica->is_leader() || appended.from < replica->log().first_held()) return;
+    if (const Batch* batch = replica->log().batch_at(appended.from))
+      world.history.leader_appended(appended.partition, *batch, world.now());
+  }
+
+  // `what` is what `note` holds.
+  template <class What>
+  void tell(What& what, const Note& note) {
+    // The history takes the records of a batch over, whoever else hears of them does so before.
+    constexpr bool closed = std::is_same_v<What, BatchClosed>;
+    if constexpr (std::is_same_v<What, LogTruncated>)
+      host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
+    if constexpr (std::is_same_v<What, ReplicaDeleted>) {
+      host.disk.deleted(what.partition);
+      host.page_cache.deleted(what.partition);
+    }
+    if constexpr (std::is_same_v<What, SegmentsDeleted>)  // no event shows what retention has taken
+      world.scheduler.fingerprint().absorb(host.index,
+                                           static_cast<std::uint64_t>(what.partition.topic.value()) << 32 |
+                                               static_cast<std::uint32_t>(what.partition.partition),
+                                           static_cast<std::uint64_t>(what.log_start.value()),
+                                           std::uint64_t{what.leader});
+    if constexpr (!closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
+    if constexpr (std::is_same_v<What, LogAppended>)
+      if (world.history.has_transactions()) report_append(what);
+    world.invariants.note(world, host.index, what);
+    world.splits.note(host.index, what, world.now(), world.history);
+    if (world.observer != nullptr) world.observer->noted(world, host.index, note);
+    // What became of records: the application above hears of it.
+    constexpr bool settles = closed || std::is_same_v<What, BatchAcked> || std::is_same_v<What, BatchFailed> ||
+                             std::is_same_v<What, RecordsRejected>;
+    if constexpr (settles)
+      if (host.role == Role::producer) world.hooks().producer_note(world, host, note);
+    if constexpr (std::is_same_v<What, LogCompacted>)  // nor what compaction has
+      world.scheduler.fingerprint().absorb(host.index,
+                                           static_cast<std::uint64_t>(what.partition.topic.value()) << 32 |
+                                               static_cast<std::uint32_t>(what.partition.partition),
+                                           static_cast<std::uint64_t>(what.upto.value()),
+                                           static_cast<std::uint64_t>(what.records.size()));
+    if constexpr (closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
+  }
+
+  // What leaves a rack for a reader is what clouds charge for. Who has no rack sits beside broker 1.
+  void count_traffic(RequestToken token, std::int64_t bytes) {
+    const Host& reader = world.hosts[world.network.connection(token.connection).client];
+    if (reader.role != Role::consumer) return;
+    const std::string& rack = reader.rack.empty() ? world.hosts.front().rack : reader.rack;
+    if (rack != host.rack) world.history.fetched_between_racks(reader.index, bytes);
+  }
+
+  // The answer is not ready yet: its network thread waits for the disk.
+  void hold_until(RequestToken token, Instant ready) {
+    Connection& on = world.network.connection(token.connection);
+    host.network_threads[on.network_thread] = std::max(host.network_threads[on.network_thread], ready);
+    on.readable_from = std::max(on.readable_from, ready);
+  }
+
+  // The request is answered: the connection's next one may be read once the network thread has written the reply.
+  bool finish(RequestToken token, Instant& written) {
+    Connection& on = world.network.connection(token.connection);
+    if (!on.server_open || on.server_generation != host.generation) return false;
+    INVARIANT(on.muted, "a reply ends the request that is being worked on");
+    Instant& thread = host.network_threads[on.network_thread];
+    thread = std::max(world.now(), thread) + world.plan->costs.network_thread.draw_duration(0);
+    written = thread;
+    on.muted = false;
+    on.readable_from = thread;
+    return true;
+  }
+};
+
+}  // namespace
+
+void perform(World& world, Host& host, Outbox& outbox) {
+  const std::uint16_t generation = host.generation;
+  Performer performer{.world = world, .host = host};
+  for (Effect& effect : outbox.effects()) {
+    std::visit(performer, effect);
+    if (host.generation != generation) break;  // the process ended itself: nothing more is done for it
+  }
+  outbox.clear();
+}
+
+}  // namespace kafkasim::sim

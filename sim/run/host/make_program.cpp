@@ -1,0 +1,102 @@
+// The process that a machine starts, at time 0 and later.
+#include <algorithm>
+
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/settings.hpp"
+#include "sim/run/host/storage.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::vector<NodeId> bootstrap_of(const World& world, const std::vector<int>& listed) {
+  std::vector<NodeId> nodes;
+  nodes.reserve(listed.size());
+  for (const int id : listed) nodes.push_back(NodeId{id});
+  if (nodes.empty())
+    for (const Host& host : world.hosts)
+      if (host.role == Role::broker) nodes.push_back(host.node);
+  return nodes;
+}
+
+Program make_consumer(World& world, Host& host) {
+  const ConsumerDriver& driver = *View{world}.consumer_driver(host.index);
+  const GroupSpec& group = world.scenario().consumers[driver.group];
+  const View view{world};
+  const std::vector<NodeId> bootstrap = bootstrap_of(world, group.bootstrap);
+  const ConsumerConfig config = consumer_settings(host, driver.member);
+  if (!group.assign.empty()) {
+    std::vector<TopicPartition> partitions;
+    for (const AssignedPartition& one : group.assign)
+      partitions.push_back(TopicPartition{view.topic(one.topic), one.partition});
+    const GroupId id = group.has_id() ? view.group(group.name) : GroupId{};
+    return core::Consumer{host.node, host.name, id, config, world.plan->names, partitions, bootstrap};
+  }
+  std::vector<TopicId> topics;
+  for (const std::string& name : driver.member.topics) topics.push_back(view.topic(name));
+  const MemberSpec& member = driver.member;
+  core::Consumer consumer{host.node, host.name, view.group(group.name), config, world.plan->names,
+                          topics,    bootstrap, !member.pattern.empty()};
+  consumer.listen(listens(member));
+  return consumer;
+}
+
+}  // namespace
+
+core::consumer::Listens listens(const MemberSpec& member) {
+  return {member.on_revoked.acts() || member.pipeline.transactional(),
+          member.on_assigned.acts() || keeps_own_offsets(member)};
+}
+
+Program make_program(World& world, Host& host, bool formed) {
+  const ClusterSpec& cluster = world.scenario().cluster;
+  const BrokerConfig config = broker_settings(world, host);
+  switch (host.role) {
+    case Role::broker: {
+      core::LogDir disk = std::move(*host.log_dir);
+      host.io_threads.free_at.resize(static_cast<std::size_t>(config.num_io_threads), world.now());
+      host.network_threads.resize(static_cast<std::size_t>(config.num_network_threads), world.now());
+      host.log_dir.reset();
+      std::uint64_t incarnation = 0;
+      if (formed)
+        incarnation = disk.metadata.brokers.at(host.node).incarnation;
+      else
+        incarnation = world.next_incarnation++;
+      const std::int64_t scanned = formed ? 0 : disk.bytes_to_recover(config.num_recovery_threads_per_data_dir);
+      core::Broker broker{host.node,       config,      world.plan->names, NodeId{101},
+                          std::move(disk), incarnation, host.rack,         formed};
+      broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
+      return broker;
+    }
+    case Role::controller: {
+      // A single controller commits a batch with one fsync (R3.8). Even the fastest disk takes some time for it.
+      const Duration commit = std::max(Duration{1}, Duration{world.plan->fsync.quantile(1, 2)});
+      if (host.metadata) {
+        core::DurableMetadata disk = std::move(*host.metadata);
+        host.metadata.reset();
+        return core::Controller{host.node, config, world.plan->names, cluster.elr, commit, std::move(disk)};
+      }
+      return core::Controller{host.node, config, world.plan->names, cluster.elr, commit};
+    }
+    case Role::producer: {
+      host.node = NodeId{world.next_client_node++};
+      const ProducerSpec& spec = world.scenario().producers[View{world}.producer_driver(host.index)->spec];
+      ProducerConfig settings = producer_settings(host, spec);
+      settings.transactional_id = View{world}.transactional_id(spec.transactional_id);
+      return core::Producer{host.node, settings, bootstrap_of(world, spec.bootstrap)};
+    }
+    case Role::consumer:
+      host.node = NodeId{world.next_client_node++};
+      return make_consumer(world, host);
+    case Role::admin:
+      host.node = NodeId{world.next_client_node++};
+      return core::Admin{host.node, bootstrap_of(world, {})};
+    case Role::queue:
+    case Role::sender:
+    case Role::worker:
+      return {};
+  }
+  return {};
+}
+
+}  // namespace kafkasim::sim

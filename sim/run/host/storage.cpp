@@ -1,0 +1,176 @@
+#include "sim/run/host/storage.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace kafkasim::sim {
+namespace {
+
+// `stored`: what is kept of it while no process has it open.
+const core::Log& log_of(const Host& host, TopicPartition tp, const core::StoredReplica& stored) {
+  const core::Broker* broker = host.broker();
+  const core::Partition* running = broker == nullptr ? nullptr : broker->partition(tp);
+  return running == nullptr ? stored.log : running->log();
+}
+
+template <class Visit>
+void each_log(const Host& host, Visit&& visit) {
+  if (const core::LogDir* disk = disk_of(host))
+    for (const auto& [tp, stored] : disk->replicas) visit(tp, log_of(host, tp, stored));
+}
+
+// Bytes of the log before what is not written out yet. Where the log has forgotten the batches there, only the disk
+// knows; where retention has taken them, the log begins.
+std::int64_t written_out(const core::Log& log, const Disk::Point& durable) {
+  const core::Segment& oldest = log.segments().front();
+  if (durable.offset < oldest.base) return oldest.position;
+  return durable.offset < log.first_held() ? durable.position : log.position_at(durable.offset);
+}
+
+Duration transfer(const World& world, std::int64_t bytes) {
+  return time_of(bytes, world.scenario().cluster.disk.throughput_bytes);
+}
+
+// One batch: what a slower disk adds to its write into the page cache, and the stall that strikes few of them.
+Duration delay_of(const World& world, const Host& host, TopicPartition tp, std::int64_t bytes, Choices& choices) {
+  constexpr Duration kAppend = 20us;  // HostCosts::append, median
+  const DiskQueue& disk = host.disks.at(dir_of(host, tp));
+  const Duration sound = kAppend + transfer(world, bytes);
+  Duration delay = disk.slower == disk.than ? Duration{} : std::max(Duration{}, disk.scaled(sound) - sound);
+  if (const auto& stalls = world.scenario().cluster.disk.stalls) {
+    const auto draw = choices.below(Choice::disk_stall, static_cast<std::uint64_t>(stalls->share.denominator));
+    if (draw < static_cast<std::uint64_t>(stalls->share.numerator)) delay += disk.scaled(stalls->length);
+  }
+  return delay;
+}
+
+// Serves whoever waits for that disk. What the system writes in the background has it when nobody does, and a third of
+// it meanwhile: reads go first twice (mq-deadline, writes_starved). When more waits to be written than 15 % of 16 GB of
+// memory (half way from vm.dirty_background_ratio to vm.dirty_ratio), it has three quarters.
+Instant served_by(const World& world, DiskQueue& disk, Instant from, Duration cost) {
+  const Duration patience = disk.scaled(transfer(world, 2'400'000'000));
+  const Instant begin = std::max(disk.busy_until, from);
+  const Duration behind = std::max(Duration{}, disk.writes_until - begin);
+  const Duration own = disk.serve(from, cost) - begin;
+  const Duration pressed = std::min(own, std::max(Duration{}, behind - patience) / 3);
+  Duration written = 3 * pressed;
+  written += std::min((own - pressed) / 2, behind - written);
+  disk.busy_until += written;
+  disk.writes_until = disk.busy_until + behind - written;
+  return disk.busy_until;
+}
+
+}  // namespace
+
+const core::LogDir* disk_of(const Host& host) {
+  if (const core::Broker* broker = host.broker()) return &broker->disk();
+  return host.log_dir ? &*host.log_dir : nullptr;
+}
+
+Disk::Point point_at(const Host& host, TopicPartition tp, Offset offset) {
+  const core::LogDir* disk = disk_of(host);
+  if (disk == nullptr) return {offset};
+  const auto found = disk->replicas.find(tp);
+  return {offset, found == disk->replicas.end() ? 0 : log_of(host, tp, found->second).position_at(offset)};
+}
+
+Duration time_of(std::int64_t bytes, std::int64_t per_second) {
+  return Duration{bytes / per_second * 1'000'000'000 + bytes % per_second * 1'000'000'000 / per_second};
+}
+
+std::size_t dir_of(const Host& host, TopicPartition tp) {
+  const core::LogDir* disk = disk_of(host);
+  if (disk == nullptr) return 0;
+  const auto found = disk->replicas.find(tp);
+  return found == disk->replicas.end() ? 0 : static_cast<std::size_t>(found->second.dir);
+}
+
+// sendfile of what is not in memory blocks the network thread until the disk has it.
+Instant bytes_read(World& world, Host& host, const FetchResponse& response, Instant from) {
+  if (host.page_cache.holds_all()) return from;
+  Instant done = from;
+  for (const FetchResponse::Partition& part : response.partitions) {
+    if (part.records.empty()) continue;
+    const Offset cached = host.page_cache.cached_from(part.partition);
+    std::int64_t cold = 0;
+    for (const Batch& batch : part.records)
+      if (batch.base_offset < cached) cold += batch.size_bytes;
+    if (cold > 0) done = served_by(world, host.disks.at(dir_of(host, part.partition)), done, transfer(world, cold));
+  }
+  return done;
+}
+
+Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool waits) {
+  const Disk::Point flushed = point_at(host, tp, end);
+  std::int64_t dirty = 0;
+  if (const core::Broker* broker = host.broker(); broker != nullptr && broker->partition(tp) != nullptr)
+    dirty = std::max<std::int64_t>(
+        0, flushed.position - written_out(broker->partition(tp)->log(), host.disk.durable_end(tp)));
+  host.disk.flushed(tp, flushed);
+  DiskQueue& disk = host.disks.at(dir_of(host, tp));
+  const Distribution& fsync = world.plan->fsync;
+  const std::int64_t draw =
+      fsync.is_constant()
+          ? 0
+          : static_cast<std::int64_t>(world.luck.of(disk.luck).below(Choice::disk_stall, ~std::uint64_t{0}));
+  const Duration writing = transfer(world, dirty);
+  if (!waits) disk.write_behind(world.now(), writing);
+  served_by(world, disk, world.now(),
+            (waits ? writing : Duration{}) + fsync.draw_duration(static_cast<std::uint64_t>(draw)));
+  disk.busy_until += disk.extra_fsync;
+  return disk.busy_until;
+}
+
+Duration append_delay(const World& world, const Host& host, const Request& request, Choices& choices) {
+  Duration delay{};
+  if (const auto* produce = std::get_if<ProduceRequest>(&request))
+    for (const ProduceRequest::Partition& part : produce->partitions)
+      delay += delay_of(world, host, part.partition, part.batch.size_bytes, choices);
+  return delay;
+}
+
+Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices) {
+  Duration delay{};
+  if (const auto* fetched = std::get_if<FetchResponse>(&response))
+    for (const FetchResponse::Partition& part : fetched->partitions)
+      for (const Batch& batch : part.records) delay += delay_of(world, host, part.partition, batch.size_bytes, choices);
+  return delay;
+}
+
+void write_back(World& world, Host& host) {
+  std::map<TopicPartition, Disk::Point> ends;
+  std::map<TopicPartition, std::int64_t> clean;
+  std::int64_t written = 0;
+  each_log(host, [&](TopicPartition tp, const core::Log& log) {
+    ends[tp] = {log.log_end(), log.end_position()};
+    clean[tp] = written_out(log, host.disk.durable_end(tp));
+    written += log.end_position();
+  });
+  host.disk.scan(world.now(), world.scenario().cluster.disk.writeback, ends);
+  each_log(host, [&](TopicPartition tp, const core::Log& log) {
+    host.page_cache.wrote(tp, log.log_end(), written);
+    const std::int64_t bytes = written_out(log, host.disk.durable_end(tp)) - clean.at(tp);
+    if (bytes > 0) host.disks.at(dir_of(host, tp)).write_behind(world.now(), transfer(world, bytes));
+  });
+  host.page_cache.trim(written, world.scenario().cluster.host.page_cache_bytes);
+}
+
+// The logs grew together: each keeps the same share of its tail.
+void fill_page_cache(World& world, Host& host) {
+  const std::int64_t capacity = world.scenario().cluster.host.page_cache_bytes;
+  std::int64_t written = 0;
+  each_log(host, [&](TopicPartition, const core::Log& log) { written += log.end_position(); });
+  each_log(host, [&](TopicPartition tp, const core::Log& log) {
+    host.page_cache.wrote(tp, log.log_end(), written);
+    if (written <= capacity) return;
+    const std::int64_t cold = log.end_position() - capacity / (written / 1'000 + 1) * (log.end_position() / 1'000 + 1);
+    if (cold > 0) host.page_cache.cold_below(tp, log.offset_at_position(cold));
+  });
+}
+
+void empty_page_cache(Host& host) {
+  host.page_cache.clear();
+  each_log(host, [&](TopicPartition tp, const core::Log& log) { host.page_cache.cold_below(tp, log.log_end()); });
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,499 @@
+#include "sim/run/simulation/build_world.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/controller/placement.hpp"
+#include "core/group/coordinator.hpp"
+#include "core/protocol/broker_settings.hpp"
+#include "core/protocol/topic_settings.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/questions.hpp"
+#include "sim/run/expect/recorder.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/host/storage.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/simulation/catalogue_of.hpp"
+#include "sim/run/simulation/gc_roots.hpp"
+#include "sim/run/timeline/network_faults.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/record_keys.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kStartsWithCluster = 5s;  // who starts before counts as one who was there
+
+// Whom hosts and applications tell what happens to them.
+constexpr Hooks kHooks{.catch_up = catch_up,
+                       .hear_success = hear_success,
+                       .after_step = after_step,
+                       .process_started = on_process_started,
+                       .process_ending = on_process_ending,
+                       .process_ended = on_process_ended,
+                       .shutdown_begun = on_shutdown_begun,
+                       .freezing = on_freezing,
+                       .thawed = on_thawed,
+                       .send_unblocked = on_send_unblocked,
+                       .producer_note = on_producer_note,
+                       .request_written = on_request_written,
+                       .poll_returned = on_poll_returned,
+                       .call_returned = on_call_returned,
+                       .listener_called = on_listener_called,
+                       .caught = caught,
+                       .call_answered = call_answered,
+                       .call_made = call_made,
+                       .operator_answered = operator_answered};
+
+struct Builder {
+  World world;
+  const Scenario& scenario;
+  std::vector<Question> questions;
+
+  explicit Builder(std::shared_ptr<const Scenario> from) : scenario{*from}, questions{questions_of(scenario)} {
+    auto plan = std::make_shared<Plan>();
+    plan->scenario = std::move(from);
+    plan->hooks = kHooks;
+    plan->names = catalogue_of(scenario);
+    plan->fsync = distribution_of(scenario.cluster.disk.fsync);
+    plan->may_retire = keepers(scenario).empty();
+    plan->brokers_stay = brokers_stay(scenario);
+    plan->each_send_seen = waits_for_growth(domain::producers);
+    plan->each_record_seen = scenario.wakes_for_each_record || waits_for_growth(domain::consumers);
+    plan->one_by_one = looks_at_each_record(scenario);
+    for (const TopicSpec& topic : scenario.topics)
+      if (plan->one_by_one) plan->preloaded_keys.push_back(preloaded_keys(scenario, topic));
+    const auto& topics = plan->names->topics;
+    for (const std::string& name : compacted_topics(scenario))
+      plan->compacted.push_back(
+          TopicId{static_cast<std::int32_t>(std::find(topics.begin(), topics.end(), name) - topics.begin())});
+    world.processed.resize(scenario.consumers.size());
+    auto conditions = std::make_shared<TimelineConditions>();
+    std::vector<Diagnostic> unused;
+    for (const Entry& entry : scenario.timeline) {
+      plan->acting_number.push_back(static_cast<std::uint32_t>(plan->acting.size()));
+      if (!only_looks(entry.verb)) plan->acting.push_back(plan->acting_number.size() - 1);
+      conditions->when.push_back(
+          entry.when.kind == When::Kind::condition
+              ? compile_condition(entry.when.condition, entry.when.condition_place, scenario, unused)
+              : Condition{});
+      const bool awaits = (entry.verb == Verb::wait && !entry.wait_for) || entry.verb == Verb::restart;
+      conditions->wait.push_back(awaits && !entry.condition.empty()
+                                     ? compile_condition(entry.condition, entry.condition_place, scenario, unused)
+                                     : Condition{});
+      conditions->expectations.push_back(expectations_of(entry, unused));
+      if (watches(entry)) plan->watchful.push_back(conditions->expectations.size() - 1);
+    }
+    std::vector<Condition> lines;
+    for (const auto& items : conditions->expectations)
+      for (const TimelineExpectation& item : items)
+        for (const auto& alternative : item.alternatives)
+          lines.insert(lines.end(), alternative.begin(), alternative.end());
+    for (Condition& line : closing_lines(scenario)) lines.push_back(std::move(line));
+    world.metric_history = watch_metrics(lines);
+    plan->conditions = std::move(conditions);
+    world.plan = std::move(plan);
+    world.luck = SeededLuck{scenario.seed};
+  }
+
+  template <class Test>
+  bool asks(Test&& test) const {
+    return std::any_of(questions.begin(), questions.end(), test);
+  }
+
+  // A `when` or a `wait` for what grows between events: it has to come true on time.
+  bool waits_for_growth(Domains of) const {
+    return asks([of](const Question& question) {
+      return question.acts && question.name->growth != nullptr && question.name->dimension == Dimension::count &&
+             (question.name->domains & of) != 0;
+    });
+  }
+
+  std::vector<TimelineExpectation> expectations_of(const Entry& entry, std::vector<Diagnostic>& diagnostics) const {
+    std::vector<TimelineExpectation> items;
+    for (const ExpectLine& line : entry.lines) {
+      TimelineExpectation item{.text = line.text, .alternatives = {}};
+      const auto compile = [&](const ExpectLine& one) {
+        return compile_condition(one.text, one.place, scenario, diagnostics);
+      };
+      if (line.any.empty()) item.alternatives.push_back({compile(line)});
+      for (const auto& alternative : line.any) {
+        item.alternatives.emplace_back();
+        for (const ExpectLine& one : alternative) item.alternatives.back().push_back(compile(one));
+      }
+      items.push_back(std::move(item));
+    }
+    return items;
+  }
+
+  // --- machines ---------------------------------------------------------------------------------------------------
+
+  Host& add_host(Role role, NodeId node, std::string name, std::string rack) {
+    Host host;
+    host.node = node;
+    host.name = std::move(name);
+    host.role = role;
+    host.index = static_cast<HostIndex>(world.hosts.size());
+    host.luck = world.luck.asker(host.name);
+    host.rack = std::move(rack);
+    const BrokerConfig& config = config_of(node);
+    // The controller's event loop is one thread (R3.7).
+    host.io_threads.free_at.assign(role == Role::broker ? static_cast<std::size_t>(config.num_io_threads) : 1, kStart);
+    host.network_threads.assign(static_cast<std::size_t>(config.num_network_threads), kStart);
+    world.hosts.push_back(std::move(host));
+    return world.hosts.back();
+  }
+
+  const BrokerConfig& config_of(NodeId node) const {
+    const auto own = scenario.cluster.broker_configs.find(node.value());
+    return own == scenario.cluster.broker_configs.end() ? scenario.cluster.config : own->second;
+  }
+
+  std::string rack_of(int broker) const {
+    const auto rack = scenario.cluster.racks.find(broker);
+    return rack == scenario.cluster.racks.end() ? "" : rack->second;
+  }
+
+  void hosts() {
+    const ClusterSpec& cluster = scenario.cluster;
+    for (int i = 1; i <= cluster.brokers; ++i)
+      add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(i));
+    add_host(Role::controller, NodeId{101}, "controller 101", "");  // on a machine that no rack takes down
+    for (const ProducerSpec& producer : scenario.producers)
+      add_host(Role::producer, NodeId{}, producer.name, producer.rack);
+    for (std::size_t g = 0; g < scenario.consumers.size(); ++g) group_hosts(g);
+    if (std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
+                    [](const Entry& entry) { return by_operator(entry.verb); }))
+      add_host(Role::admin, NodeId{}, "operator", "");
+    for (const QueueSpec& queue : scenario.queues) add_host(Role::queue, NodeId{}, queue.name, "");
+    for (const SenderSpec& sender : scenario.senders) add_host(Role::sender, NodeId{}, sender.name, "");
+    for (const QueueGroupSpec& group : scenario.receivers)
+      for (int number = 1; number <= group.members; ++number)
+        add_host(Role::worker, NodeId{}, group.name + "/" + std::to_string(number), "");
+  }
+
+  // How often an entry strikes at most.
+  int times(const Entry& entry) const {
+    const When& when = entry.when;
+    if (when.kind != When::Kind::every) return 1;
+    const Duration end = when.until == Duration{} ? scenario.duration.value_or(when.from) : when.until;
+    return static_cast<int>((end - when.from) / when.period) + 1;
+  }
+
+  // Members of the start, then one host for every member a `join` will add.
+  void group_hosts(std::size_t g) {
+    const GroupSpec& group = scenario.consumers[g];
+    int last = 0;
+    for (const MemberSpec& member : group.members) {
+      add_member(g, member, false);
+      last = std::max(last, member.number);
+    }
+    for (const Entry& entry : scenario.timeline) {
+      if (entry.verb != Verb::join) continue;
+      for (const Target& target : entry.targets)
+        for (int i = 0; target.name == group.name && i < entry.members * times(entry); ++i) {
+          MemberSpec member = entry.targets.size() == 1 ? entry.member : group.prototype;
+          member.number = ++last;
+          add_member(g, member, true);
+        }
+    }
+  }
+
+  void add_member(std::size_t g, const MemberSpec& member, bool later) {
+    const GroupSpec& group = scenario.consumers[g];
+    const std::string name = group.name + "/" + std::to_string(member.number);
+    Host& host = add_host(Role::consumer, NodeId{}, name, member.rack);
+    ConsumerDriver driver;
+    driver.host = host.index;
+    driver.group = g;
+    driver.member = member;
+    driver.joins_later = later;
+    driver.process = distribution_of(member.process);
+    driver.process_poll = distribution_of(member.process_poll);
+    driver.stream = stream(scenario.seed, "consumer/" + name + "/process");
+    world.consumers.push_back(std::move(driver));
+  }
+
+  void network() {
+    const NetworkSpec& spec = scenario.cluster.network;
+    TopologySpec topology;
+    topology.latency = Duration{spec.latency.first};
+    topology.between_racks = scenario.cluster.racks.empty() ? Duration{} : spec.between_racks;
+    topology.clients = spec.clients;
+    for (const Host& host : world.hosts) {
+      const bool client = host.role != Role::broker && host.role != Role::controller;
+      // A client without a rack sits beside the first one.
+      topology.hosts.push_back({host.rack.empty() ? rack_of(1) : host.rack, client, host.name});
+    }
+    NetworkCosts costs;
+    if (spec.latency.kind != DistributionSpec::Kind::constant) {
+      costs.latency = distribution_of(spec.latency);
+      topology.latency = {};  // drawn for each envelope
+    }
+    costs.jitter = jitter_of(spec.jitter);
+    costs.bandwidth_bits = spec.bandwidth_bits;
+    world.network = Network{Topology{topology}, costs};
+  }
+
+  // --- metadata and logs ------------------------------------------------------------------------------------------
+
+  std::vector<std::vector<BrokerId>> replicas_of(const TopicSpec& topic) {
+    std::vector<std::vector<BrokerId>> replicas;
+    for (const auto& list : topic.assignment) {
+      replicas.emplace_back();
+      for (const int id : list) replicas.back().push_back(BrokerId{id});
+    }
+    if (!replicas.empty()) return replicas;
+    return placed(topic.name, topic.partitions, topic.replication_factor);
+  }
+
+  std::vector<std::vector<BrokerId>> placed(std::string_view topic, std::int32_t partitions, std::int32_t factor) {
+    std::vector<core::UsableBroker> usable;
+    for (int i = 1; i <= scenario.cluster.brokers; ++i) usable.push_back({BrokerId{i}, rack_of(i), false});
+    Choices& choices = world.luck.of(world.luck.asker("placement")).about(topic);
+    core::Placement placement = core::place_replicas(std::move(usable), partitions, factor, choices);
+    INVARIANT(placement.error == ErrorCode::NONE, "the reader refuses a replication factor above the brokers");
+    return std::move(placement.replicas);
+  }
+
+  MetadataImage metadata() {
+    MetadataImage image;
+    if (scenario.cluster.elr) {  // then one value of the cluster counts, whatever a broker's file says
+      BrokerConfig minimum;
+      minimum.min_insync_replicas = scenario.cluster.config.min_insync_replicas;
+      image.settings[BrokerId{}] = {SharedValue{minimum}, dynamic_bit("min.insync.replicas")};
+    }
+    std::vector<BrokerId> active;
+    for (int i = 1; i <= scenario.cluster.brokers; ++i) {
+      active.push_back(BrokerId{i});
+      image.replay(RegisterBrokerRecord{BrokerId{i},
+                                        {.epoch = BrokerEpoch{image.end},
+                                         .incarnation = world.next_incarnation++,
+                                         .rack = rack_of(i),
+                                         .fenced = false,
+                                         .in_controlled_shutdown = false,
+                                         .offline_replicas = {}}});
+    }
+    const auto add_topic = [&](TopicId id, const TopicConfig& config, std::vector<std::vector<BrokerId>> replicas) {
+      image.replay(TopicRecord{id, config});
+      for (std::size_t p = 0; p < replicas.size(); ++p)
+        image.replay(
+            PartitionRecord{{id, static_cast<std::int32_t>(p)}, core::new_partition(std::move(replicas[p]), active)});
+    };
+    std::int32_t next = 0;
+    for (const TopicSpec& topic : scenario.topics) add_topic(TopicId{next++}, topic.config, replicas_of(topic));
+    const BrokerConfig& config = scenario.cluster.config;
+    const auto add_internal = [&](std::string_view name, TopicConfig settings, std::int32_t partitions,
+                                  std::int32_t replicas) {
+      const TopicId id{next++};
+      const bool transactions = name == kTransactionsTopic;
+      if (transactions ? scenario.cluster.lacks_transactions_topic : scenario.cluster.lacks_offsets_topic) return;
+      make_coordinators_topic(settings, config, transactions);
+      const auto factor = std::min<std::int32_t>(replicas, scenario.cluster.brokers);
+      add_topic(id, settings, placed(name, partitions, factor));
+    };
+    if (world.plan->names->offsets_topic == TopicId{next}) {
+      TopicConfig offsets;
+      offsets.min_insync_replicas = config.min_insync_replicas;
+      add_internal(kOffsetsTopic, offsets, config.offsets_topic_num_partitions,
+                   config.offsets_topic_replication_factor);
+    }
+    if (world.plan->names->transactions_topic == TopicId{next}) {
+      add_internal(kTransactionsTopic, {}, config.transaction_state_log_num_partitions,
+                   config.transaction_state_log_replication_factor);
+    }
+    return image;
+  }
+
+  // Preloaded records lie on every replica, flushed and below the checkpointed high watermark, in epoch 0.
+  core::StoredReplica stored(TopicPartition tp, const MetadataImage& image) const {
+    core::StoredReplica replica;
+    replica.log = core::Log{image.topics.at(tp.topic)};
+    replica.log.assign_epoch_start(LeaderEpoch{0});
+    if (static_cast<std::size_t>(tp.topic.value()) >= scenario.topics.size()) return replica;
+    const TopicSpec& topic = scenario.topics[static_cast<std::size_t>(tp.topic.value())];
+    if (!topic.preload) return replica;
+    const PreloadSpec& preload = *topic.preload;
+    const KeyModel keys = preloaded_keys(scenario, topic);
+    std::uint32_t serial = 0;
+    for (std::int64_t done = 0; done < preload.records; done += preload.batch) {
+      const auto count = static_cast<std::int32_t>(std::min(preload.batch, preload.records - done));
+      Batch batch;
+      batch.set_records(count);
+      batch.size_bytes = static_cast<std::int32_t>(kBatchHeaderBytes + count * (preload.value_size + 8));
+      RecordKeys known;
+      for (std::int64_t i = done; keys.keyed() && i < done + count; ++i) {
+        const std::string key = keys.text(i);
+        const auto key_bytes = static_cast<std::int32_t>(key.size());
+        batch.size_bytes += key_bytes;
+        known.push_back({key_hash(key), static_cast<std::int32_t>(preload.value_size + 8) + key_bytes, false});
+      }
+      if (world.plan->compacts(tp.topic) && keys.keyed()) batch.keys = RecordKeysPtr{std::move(known)};
+      batch.max_timestamp = kStart - preload.spacing * (preload.records - done - count);
+      batch.spacing = preload.spacing;
+      batch.payload = {0, ++serial};
+      const core::AppendResult result = replica.log.append_as_leader(batch, LeaderEpoch{0});
+      INVARIANT(result.appended(), "preloaded batches are legal");
+    }
+    replica.log.flush();
+    replica.high_watermark = replica.log.log_end();
+    replica.recovery_point = replica.log.log_end();
+    return replica;
+  }
+
+  // --- processes --------------------------------------------------------------------------------------------------
+
+  Duration drawn(const Host& host, Choice what, Duration below) {
+    if (below <= Duration::zero()) return {};  // an interval of 0 has no phase
+    const auto bound = static_cast<std::uint64_t>(nanoseconds(below));
+    return Duration{static_cast<std::int64_t>(world.luck.of(host.luck).below(what, bound))};
+  }
+
+  // Producers that start with the cluster had their ids before. Nobody else has asked a broker for one.
+  bool anybody_has_ids() const {
+    return std::any_of(scenario.producers.begin(), scenario.producers.end(), [](const ProducerSpec& producer) {
+      return producer.config.enable_idempotence && !producer.manual_start && producer.start.low < kStartsWithCluster;
+    });
+  }
+
+  Duration drawn(const Host& host, const DurationRange& start) {
+    if (start.low == start.high) return start.low;
+    return start.low + drawn(host, Choice::start_time, start.high - start.low + Duration{1});
+  }
+
+  void cluster() {
+    const MetadataImage image = metadata();
+    world.last_metadata = image;
+    for (Host& host : world.hosts) {
+      if (host.role != Role::broker) continue;
+      core::LogDir disk;
+      disk.metadata = image;
+      const DiskSpec& spec = scenario.cluster.disk;
+      disk.dirs.assign(static_cast<std::size_t>(spec.dirs), {.capacity = spec.capacity_bytes.value_or(kUnlimited)});
+      host.disks.resize(static_cast<std::size_t>(spec.dirs));
+      for (std::size_t dir = 0; dir < host.disks.size(); ++dir)
+        host.disks[dir].luck = world.luck.asker(host.name + " disk " + std::to_string(dir + 1));
+      for (const auto& [tp, registration] : image.partitions)
+        if (std::find(registration.replicas.begin(), registration.replicas.end(), host.node) !=
+            registration.replicas.end()) {
+          const std::int32_t dir = disk.next_dir();
+          core::StoredReplica& replica = disk.replicas.edit().emplace(tp, stored(tp, image)).first->second;
+          replica.dir = dir;
+          host.disk.flushed(tp, {replica.log.log_end(), replica.log.end_position()});
+        }
+      host.log_dir = std::move(disk);
+      fill_page_cache(world, host);
+      host.program = make_program(world, host, true);
+      host.state = ProcessState::running;
+      if (anybody_has_ids()) host.broker()->set_producer_ids(std::int64_t{host.index} * kProducerIdBlock);
+      world.scheduler.schedule(kStart + drawn(host, Choice::timer_phase, Disk::kScan), host.index,
+                               event_kind::writeback, 0);
+    }
+    std::map<BrokerId, Duration> first_heartbeat;
+    for (Host& host : world.hosts) {
+      if (host.role != Role::broker) continue;
+      const Duration phase = drawn(host, Choice::timer_phase, config_of(host.node).broker_heartbeat_interval);
+      first_heartbeat[host.node] = phase;
+      host.broker()->set_heartbeat_phase(phase);
+      call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
+    }
+    for (Host& host : world.hosts)
+      if (host.role == Role::controller) form_controller(host, image, first_heartbeat);
+    for (const auto& [tp, registration] : image.partitions)
+      if (const core::Log* log = View{world}.log(tp, registration.leader))
+        world.history.from_the_start(tp, registration.leader, log->log_end());
+  }
+
+  // A broker whose next heartbeat is due at T was last heard of one interval before (README-crash fact 1).
+  void form_controller(Host& host, const MetadataImage& image, const std::map<BrokerId, Duration>& first_heartbeat) {
+    host.program = make_program(world, host, true);
+    auto& controller = std::get<core::Controller>(host.program);
+    controller.form(image, std::int64_t{scenario.cluster.brokers} * kProducerIdBlock, kStart);
+    for (const auto& [broker, phase] : first_heartbeat)
+      controller.assume_contact(broker, kStart + phase - config_of(broker).broker_heartbeat_interval);
+    host.state = ProcessState::running;
+    call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
+  }
+
+  void clients() {
+    for (std::size_t i = 0; i < scenario.producers.size(); ++i) producer(i);
+    for (ConsumerDriver& driver : world.consumers)
+      if (!driver.joins_later && !driver.member.manual_start)
+        start_at(driver.host, start_of(driver), driver.member.stop);
+    for (const Host& host : world.hosts)
+      if (host.role == Role::admin) start_at(host.index, Duration{}, std::nullopt);
+    queues::furnish(world);
+  }
+
+  // Members of a group are processes of their own. Unless told when, they start somewhen in a heartbeat interval, so
+  // that what happens at a given instant meets them between other heartbeats in each run. A timeline with drawn
+  // instants sees to that itself: then, and where some are told when, the others are there from the beginning.
+  Duration start_of(const ConsumerDriver& driver) {
+    const MemberSpec& member = driver.member;
+    const GroupSpec& group = scenario.consumers[driver.group];
+    const bool dated = std::any_of(group.members.begin(), group.members.end(),
+                                   [](const MemberSpec& one) { return one.start.has_value(); });
+    if (member.start) return drawn(world.hosts[driver.host], *member.start);
+    if (member.manual || !group.assign.empty() || dated || draws_instants(scenario.timeline)) return {};
+    const Duration interval = member.config.heartbeat_interval;
+    return drawn(world.hosts[driver.host], Choice::start_time, std::min(interval, member.stop.value_or(interval)));
+  }
+
+  void producer(std::size_t i) {
+    const ProducerSpec& spec = scenario.producers[i];
+    const Host* host = View{world}.find(spec.name);
+    INVARIANT(host != nullptr, "every producer has a host");
+    ProducerDriver driver;
+    driver.host = host->index;
+    driver.spec = i;
+    for (const std::string& topic : spec.topics) driver.topics.push_back(View{world}.topic(topic));
+    driver.keys = KeyModel{spec.key, stream(scenario.seed, "producer/" + spec.name + "/keys").word()};
+    driver.value_seed = stream(scenario.seed, "producer/" + spec.name + "/values").word();
+    driver.value_size = distribution_of(spec.value_size);
+    driver.key_size = distribution_of(spec.key_size);
+    driver.time_offset = distribution_of(spec.timestamp_offset);
+    if (!spec.member.empty()) {
+      driver.member = View{world}.find(spec.member)->index;
+      consumer_driver(world, *driver.member)->sender = host->index;
+    }
+    world.producers.push_back(std::move(driver));
+    if (!spec.manual_start) start_at(host->index, drawn(*host, spec.start), std::nullopt);
+  }
+
+  void start_at(HostIndex index, Duration start, std::optional<Duration> stop) {
+    Host& host = world.hosts[index];
+    host.state = ProcessState::starting;
+    world.scheduler.schedule(kStart + start, index, event_kind::started, host.generation);
+    if (stop) world.scheduler.schedule(kStart + *stop, index, event_kind::stop_client, host.generation);
+  }
+};
+
+}  // namespace
+
+World build_world(std::shared_ptr<const Scenario> scenario) {
+  Builder builder{std::move(scenario)};
+  builder.hosts();
+  builder.network();
+  std::vector<std::string> names;
+  for (const Host& host : builder.world.hosts) names.push_back(host.name);
+  // A poll() that the timeline makes is told with what it returned.
+  const bool polls = std::any_of(builder.scenario.timeline.begin(), builder.scenario.timeline.end(),
+                                 [](const Entry& entry) { return entry.verb == Verb::poll; });
+  builder.world.history = History{
+      builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const Question& question) {
+        const bool of_readers = (question.name->domains & domain::consumers) != 0;
+        const bool timed = question.name->past == Past::polls || (question.name->past == Past::dates && of_readers);
+        return question.name->past == Past::deliveries || (timed && question.over_time);
+      })};
+  builder.cluster();
+  builder.clients();
+  begin_timeline(builder.world);
+  return std::move(builder.world);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,258 @@
+// The work that a run waits for in its settle phase.
+#include "sim/run/simulation/settled.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "core/group/coordinator.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct Pending {
+  const World& world;
+  const View& view;
+  bool first_only;
+  std::vector<Message> found;
+
+  bool enough() const { return first_only && !found.empty(); }
+
+  void collect() {
+    for (const auto step : {&Pending::brokers, &Pending::partitions, &Pending::producers,
+                            &Pending::requests_without_acks, &Pending::groups, &Pending::restarts})
+      if (!enough()) (this->*step)();
+    for (Message& work : queues::pending(world)) found.push_back(std::move(work));
+  }
+
+  void brokers() {
+    for (const Host& host : world.hosts) {
+      if (host.role != Role::broker) continue;
+      const BrokerRegistration* registration = view.metadata().broker(host.node);
+      if (!host.up())
+        found.push_back({"summary.pending.broker-down", {{"broker", host.name}}});
+      else if (registration == nullptr || registration->fenced)
+        found.push_back({"summary.pending.broker-fenced", {{"broker", host.name}}});
+    }
+  }
+
+  void partitions() {
+    for (const auto& [tp, registration] : view.metadata().partitions) {
+      if (enough()) return;
+      const auto pending = [&, tp = tp](const char* id) {
+        found.push_back({id, {{"partition", world.plan->names->name(tp)}}});
+      };
+      const core::Partition* leader = view.leader_replica(tp);
+      if (leader == nullptr || !leader->is_leader()) {
+        pending("summary.pending.partition.no-leader");
+        continue;
+      }
+      if (registration.isr.size() < registration.replicas.size()) pending("summary.pending.partition.under-replicated");
+      if (leader->high_watermark() < leader->log().log_end()) pending("summary.pending.partition.uncommitted");
+      for (const BrokerId replica : registration.replicas)
+        if (const core::Log* log = view.log(tp, replica); log != nullptr && log->log_end() != leader->log().log_end()) {
+          pending("summary.pending.partition.replicas-differ");
+          break;
+        }
+    }
+  }
+
+  void producers() {
+    for (const Host& host : world.hosts)
+      if (const core::Producer* producer = host.producer();
+          producer != nullptr && !producer->closed() && !producer->quiescent())
+        found.push_back({"summary.pending.unacknowledged", {{"producer", host.name}}});
+    for (const ProducerDriver& driver : world.producers)
+      if (!driver.queue.empty() && driver.queue.front().again)
+        found.push_back({"summary.pending.resend", {{"producer", world.hosts[driver.host].name}}});
+  }
+
+  // With acks=0 a producer does not wait for its requests, so only the network knows of them.
+  void requests_without_acks() {
+    std::set<HostIndex> senders;
+    world.network.envelopes().each([&](const Envelope& envelope) {
+      const auto* produce = std::get_if<ProduceRequest>(std::get_if<Request>(&envelope.body));
+      if (produce == nullptr || produce->acks != Acks::none) return;
+      const Connection& connection = world.network.connection(envelope.connection);
+      if (connection.server_open && connection.client_open && !connection.severed &&
+          world.hosts[connection.client].up() &&
+          world.hosts[connection.client].generation == connection.client_generation)
+        senders.insert(connection.client);
+    });
+    for (const HostIndex host : senders)
+      found.push_back({"summary.pending.in-flight", {{"producer", world.hosts[host].name}}});
+  }
+
+  // A fault that ends before the run must end, or a restart, will start this member again.
+  bool will_restart(const Host& host) const {
+    const Scenario& scenario = world.scenario();
+    const Instant bound = scenario.duration ? later(kStart + *scenario.duration, scenario.settle) : kNever;
+    for (std::size_t i = 0; i < scenario.timeline.size(); ++i) {
+      const Verb verb = scenario.timeline[i].verb;
+      const EntryState& state = world.timeline.entries[i];
+      if (verb == Verb::restart && state.starting)
+        for (std::size_t h = 0; h < std::min<std::size_t>(state.restarted, state.hosts.size()); ++h)
+          if (state.hosts[h] == host.index) return true;
+      if (verb != Verb::crash && verb != Verb::power_loss && verb != Verb::shutdown) continue;
+      for (const FaultOn& fault : state.in_force)
+        if (fault.host == host.index && fault.until >= world.now() && fault.until < bound) return true;
+    }
+    return false;
+  }
+
+  void restarts() {
+    for (const Host& host : world.hosts)
+      if ((host.role == Role::consumer || host.role == Role::worker) &&
+          (host.start_waits || ((host.state == ProcessState::down || host.stop_begun) && will_restart(host))))
+        found.push_back({"summary.pending.restart", {{"consumer", host.name}}});
+  }
+
+  // The next owner of the partition will get records: unread ones, or those after the last commit.
+  bool has_work(const GroupSpec& spec, TopicPartition tp) const {
+    const GroupId id = view.group(spec.name);
+    const core::Partition* leader = view.leader_replica(tp);
+    if (unread_of(view, spec.name, tp) > 0 || leader == nullptr) return true;
+    const auto& committed = view.coordinator(id)->committed(id);
+    const auto at = committed.find(tp);
+    return position_of(view, spec.name, tp) > (at == committed.end() ? leader->log().log_start() : at->second.offset);
+  }
+
+  // A partition that a running member subscribes to and that no running member has. The group is stable.
+  void unowned(const GroupSpec& spec, const std::vector<const ConsumerDriver*>& running) {
+    if (spec.used_by_timeline) return;  // the timeline may have changed the subscriptions
+    std::set<TopicPartition> owned;
+    std::set<std::string_view> topics;
+    for (const ConsumerDriver* driver : running) {
+      for (const TopicPartition tp : world.hosts[driver->host].consumer()->assignment()) owned.insert(tp);
+      if (!driver->member.manual) topics.insert(driver->member.topics.begin(), driver->member.topics.end());
+    }
+    for (const TopicPartition tp : partitions_read(view, spec))
+      if (!owned.contains(tp) && topics.contains(world.plan->names->topic(tp.topic)) && has_work(spec, tp))
+        return found.push_back(
+            {"summary.pending.partition.no-owner", {{"partition", world.plan->names->name(tp)}, {"group", spec.name}}});
+  }
+
+  // A member reads on while its partitions hold records it has not handed out, or has not worked through.
+  void member(const Host& host, const core::Consumer& consumer) {
+    const ConsumerDriver* driver = view.consumer_driver(host.index);
+    if (!driver->to_process.empty() || driver->work.busy() || driver->step == ConsumerDriver::Step::committing ||
+        driver->step == ConsumerDriver::Step::closing) {
+      found.push_back({"summary.pending.busy", {{"consumer", host.name}}});
+      return;
+    }
+    for (const TopicPartition tp : consumer.assignment()) {
+      const core::Partition* leader = view.leader_replica(tp);
+      if (leader == nullptr) continue;
+      // Who stands behind the end of a log that was cut goes back with its next fetch, and may have all to read again.
+      if (consumer.position(tp) != leader->high_watermark()) {
+        found.push_back(
+            {"summary.pending.behind", {{"consumer", host.name}, {"partition", world.plan->names->name(tp)}}});
+        return;
+      }
+    }
+  }
+
+  void groups() {
+    for (std::size_t g = 0; g < world.scenario().consumers.size(); ++g) {
+      const GroupSpec& spec = world.scenario().consumers[g];
+      bool any = false;
+      std::vector<const ConsumerDriver*> running;
+      for (const ConsumerDriver& driver : world.consumers) {
+        if (driver.group != g) continue;
+        const Host& host = world.hosts[driver.host];
+        const core::Consumer* consumer = host.consumer();
+        if (host.state == ProcessState::starting && !driver.joins_later)
+          found.push_back({host.generation == 0 ? "summary.pending.starting" : "summary.pending.restart",
+                           {{"consumer", host.name}}});
+        if (consumer == nullptr || !host.up() || consumer->closed()) continue;
+        running.push_back(&driver);
+        if (driver.member.manual) continue;  // it does nothing by itself
+        any = true;
+        member(host, *consumer);
+      }
+      if (!any || !spec.assign.empty()) continue;
+      const std::size_t known = found.size();
+      group(spec);
+      if (found.size() == known) unowned(spec, running);
+    }
+  }
+
+  // Whoever is left will read on for a member that is gone, once the coordinator misses it.
+  void unmissed(const GroupSpec& spec, const core::ClassicGroup& group) {
+    const auto gone = std::find_if(group.members().begin(), group.members().end(), [&](const auto& member) {
+      const Host* host = view.find(member.second.client);
+      return host != nullptr && !host->up();
+    });
+    if (gone == group.members().end()) return;
+    for (const TopicPartition tp : partitions_read(view, spec))
+      if (owner_of(view, spec.name, tp) == nullptr && unread_of(view, spec.name, tp) > 0) {
+        found.push_back(
+            {"summary.pending.dead-member",
+             {{"consumer", gone->second.client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
+        return;
+      }
+  }
+
+  void group(const GroupSpec& spec) {
+    const GroupId id = view.group(spec.name);
+    const core::GroupCoordinator* coordinator = view.coordinator(id);
+    const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(id);
+    if (state == nullptr || state->state() != core::GroupState::stable) {
+      found.push_back({"summary.pending.not-stable", {{"group", spec.name}}});
+      return;
+    }
+    unmissed(spec, *state);
+    for (const ConsumerDriver& driver : world.consumers) {
+      const Host& host = world.hosts[driver.host];
+      const core::Consumer* consumer = host.consumer();
+      if (world.scenario().consumers[driver.group].name != spec.name || consumer == nullptr) continue;
+      if (driver.member.manual) continue;
+      if (driver.member.commit == CommitMode::none ||
+          (driver.member.commit == CommitMode::automatic && !driver.member.config.enable_auto_commit))
+        continue;
+      // A commit that failed, or left out a partition whose position awaited validation, is made up for with the next
+      // records, and none may come (C-33, SubscriptionState.allConsumed).
+      if (driver.member.commit != CommitMode::automatic) {
+        if (driver.unanswered > 0) found.push_back({"summary.pending.commit-response", {{"consumer", host.name}}});
+        continue;
+      }
+      for (const TopicPartition tp : consumer->assignment()) {
+        const auto& committed = coordinator->committed(id);
+        const auto at = committed.find(tp);
+        const Offset known = at == committed.end() ? Offset{} : at->second.offset;
+        const core::Partition* leader = view.leader_replica(tp);
+        if (leader != nullptr && consumer->position(tp) > known && consumer->position(tp) > leader->log().log_start())
+          found.push_back(
+              {"summary.pending.not-committed", {{"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
+      }
+    }
+  }
+};
+
+}  // namespace
+
+std::vector<Message> unsettled_work(const World& world) {
+  const View view{world};
+  Pending pending{world, view, false, {}};
+  pending.collect();
+  return std::move(pending.found);
+}
+
+std::vector<std::string> unsettled_work_text(const World& world) {
+  std::vector<std::string> texts;
+  for (const Message& work : unsettled_work(world)) texts.push_back(work.text());
+  return texts;
+}
+
+bool is_settled(const World& world) {
+  const View view{world};
+  Pending pending{world, view, true, {}};
+  pending.collect();
+  return pending.found.empty();
+}
+
+}  // namespace kafkasim::sim

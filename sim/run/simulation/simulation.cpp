@@ -1,0 +1,201 @@
+#include "sim/run/simulation/simulation.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/questions.hpp"
+#include "sim/run/expect/recorder.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/run/simulation/build_world.hpp"
+#include "sim/run/simulation/history_gc.hpp"
+#include "sim/run/simulation/settled.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/workload/drivers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Steps of event_kind::end (its target).
+constexpr std::uint16_t kDurationOver = 0;
+constexpr std::uint16_t kLook = 1;
+constexpr std::uint16_t kBound = 2;
+// How often a settling run looks whether anything is left to do.
+constexpr Duration kLookEvery = 100ms;
+// In events: often enough for what they leave behind to be still in a processor's cache when it is forgotten.
+constexpr std::uint64_t kTidyEvery = 1 << 11;
+
+// Tidying looks at every partition and machine: a large cluster lets more events pass, so that it costs each the same.
+bool tidies_at(const World& world, std::uint64_t events) {
+  if (events % kTidyEvery != 0) return false;
+  constexpr std::uint64_t kEventsForEach = 16;
+  const std::uint64_t looks = View{world}.metadata().partitions.size() + world.hosts.size();
+  return events / kTidyEvery % (1 + looks * kEventsForEach / kTidyEvery) == 0;
+}
+
+// A frozen process finds these when it wakes; the kernel below it goes on with the others.
+bool waits_for_thaw(std::uint16_t kind) {
+  return kind == event_kind::served || kind == event_kind::handled || kind == event_kind::timer ||
+         kind == event_kind::written || kind == event_kind::application || kind == event_kind::stopped ||
+         kind == event_kind::stop_client;
+}
+
+}  // namespace
+
+Simulation::Simulation(std::shared_ptr<const Scenario> scenario) : world_{build_world(std::move(scenario))} {
+  // The state at time 0 is known, not only what the first event touches.
+  world_.touched = domain::all;
+  record_changes(world_.metric_history, view());
+  patience_ = patience_of(world_);
+  if (world_.scenario().duration)
+    world_.scheduler.schedule(kStart + *world_.scenario().duration, kDurationOver, event_kind::end, 0);
+}
+
+void Simulation::leave_out_latency_parts() {
+  const std::vector<Question> questions = questions_of(world_.scenario());
+  const bool asked =
+      std::any_of(questions.begin(), questions.end(), [](const Question& one) { return one.name->name == "latency"; });
+  if (!asked) world_.splits.leave_out();
+}
+
+bool Simulation::step() {
+  if (over()) return false;
+  Event event;
+  if (!world_.scheduler.next(event)) {
+    world_.phase = Phase::over;
+    return false;
+  }
+  watchdog_.watch(world_, event);
+  if (world_.metric_history.grows) record_growth(world_.metric_history, world_);
+  if (Scheduler::looks(event)) {
+    on_entry(world_, entry_of(world_, event), event.target);
+  } else {
+    if (world_.observer != nullptr) world_.observer->executing(world_, events(), event);
+    world_.touched = 0;
+    dispatch(event);
+    if ((world_.touched & world_.metric_history.domains) != 0) record_changes(world_.metric_history, view());
+    // A restart goes on after events that touch nothing, too.
+    if ((world_.touched & world_.awaited) != 0 || world_.awaited == domain::all) observe_timeline(world_);
+  }
+  if (tidies_at(world_, events())) retire_verified(world_);
+  if (world_.phase == Phase::traffic && !world_.scenario().duration && !world_.timeline.over && timeline_is_over()) {
+    world_.timeline.over = true;
+    const Instant end = end_of_traffic(world_);
+    if (end > world_.now()) {
+      world_.scheduler.schedule(end, kDurationOver, event_kind::end, 0);
+    } else {
+      look_at_the_end(world_);
+      end_step(kDurationOver);
+    }
+  }
+  return true;
+}
+
+bool Simulation::timeline_is_over() const {
+  if (world_.timeline.unfinished == 0 || now() >= timeline_ends_by_) return true;
+  return now() >= patience_ &&
+         std::none_of(world_.timeline.entries.begin(), world_.timeline.entries.end(), [this](const EntryState& entry) {
+           return entry.status == EntryStatus::started && entry.deadline != kNever && entry.deadline >= now();
+         });
+}
+
+void Simulation::run() {
+  while (step()) {
+  }
+}
+
+void Simulation::strike(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
+  const Duration at = scenario->timeline.at(entry).when.at.low;
+  go_on_with(std::move(scenario));
+  schedule_entry(world_, kStart + at, entry, entry_step::strike);
+}
+
+void Simulation::change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
+  INVARIANT(world_.timeline.entries.at(entry).struck == kNever, "an entry is changed before it strikes");
+  auto plan = std::make_shared<Plan>(go_on_with(std::move(scenario)));
+  auto conditions = std::make_shared<TimelineConditions>(*plan->conditions);
+  plan->conditions = conditions;
+  conditions->wait[entry] = {};  // what it awaited was of the old one's doing
+  world_.plan = std::move(plan);
+}
+
+const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
+  INVARIANT(scenario->timeline.size() == world_.scenario().timeline.size(), "the same entries stand in both scenarios");
+  auto plan = std::make_shared<Plan>(*world_.plan);
+  plan->scenario = std::move(scenario);
+  world_.awaited = domain::all;
+  world_.plan = std::move(plan);
+  patience_ = patience_of(world_);
+  return *world_.plan;
+}
+
+void Simulation::dispatch(const Event& event) {
+  if (event.kind == event_kind::packet) return on_packet(world_, event.payload);
+  if (event.kind == event_kind::retransmit)
+    return world_.network.retransmit(event.payload, event.target == 1, world_.scheduler, world_.luck);
+  if (event.kind == event_kind::entry) return on_entry(world_, entry_of(world_, event), event.target);
+  if (event.kind == event_kind::end) return end_step(event.target);
+
+  Host& host = world_.hosts.at(event.target);
+  if (host.frozen && waits_for_thaw(event.kind)) {
+    host.stash.push_back(event);
+    return;
+  }
+  switch (event.kind) {
+    case event_kind::read:
+      return on_read(world_, event.payload);
+    case event_kind::served:
+      return on_served(world_, host, event.payload);
+    case event_kind::handled:
+      return on_handled(world_, host, event.payload);
+    case event_kind::written:
+      return on_written(world_, host, event.payload);
+    case event_kind::timer:
+      return on_timer(world_, host, event.payload);
+    case event_kind::teardown:
+      return on_teardown(world_, host, event.payload);
+    case event_kind::started:
+      return on_started(world_, host, event.payload);
+    case event_kind::stopped:
+      return on_stopped(world_, host, event.payload);
+    case event_kind::application:
+      return on_application(world_, host, event.payload);
+    case event_kind::writeback:
+      on_writeback(world_, host);
+      return;
+    case event_kind::stop_client:
+      if (event.payload == host.generation) shut_down(world_, host);
+      return;
+    default:
+      INVARIANT(false, "every kind of event is handled");
+  }
+}
+
+// The traffic ends; a settling run looks now and then whether it is done; at the bound it ends as it stands.
+void Simulation::end_step(std::uint16_t step) {
+  if (step == kDurationOver) {
+    if (world_.phase != Phase::traffic) return;
+    strike_at_the_end(world_);
+    stop_traffic(world_);
+    if (world_.scenario().settle == Duration{}) {
+      world_.phase = Phase::over;
+      return;
+    }
+    world_.phase = Phase::settling;
+    put_right(world_);
+    world_.scheduler.schedule(world_.now() + kLookEvery, kLook, event_kind::end, 0);
+    world_.scheduler.schedule(world_.now() + world_.scenario().settle, kBound, event_kind::end, 0);
+  } else if (world_.phase == Phase::settling) {
+    complete_restarts(world_);
+    if (step == kBound || is_settled(world()))
+      world_.phase = Phase::over;
+    else
+      world_.scheduler.schedule(world_.now() + kLookEvery, kLook, event_kind::end, 0);
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,62 @@
+// A run as a value: build it from a scenario, advance it one event at a time, copy it half way.
+#pragma once
+
+#include <algorithm>
+#include <memory>
+#include <string>
+
+#include "sim/run/simulation/watchdog.hpp"
+#include "sim/run/world/observer.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+
+class Simulation {
+ public:
+  /// Time 0 of the scenario (one variant, seed inside).
+  explicit Simulation(std::shared_ptr<const Scenario> scenario);
+
+  /// Before the first step: nobody will ask for parts of latency, unless a line of the scenario does.
+  void leave_out_latency_parts();
+
+  /// Executes the next event. False, and nothing happens, when the run is over. Throws RunStopped, after which the
+  /// run cannot go on.
+  bool step();
+  /// To the end.
+  void run();
+
+  // For trials that leave a run half way; `scenario` differs from the run's own in that entry of the timeline alone.
+  /// The entry waits for an instant that never comes: it strikes as `scenario` has it, at an instant that lies ahead.
+  void strike(std::shared_ptr<const Scenario> scenario, std::size_t entry);
+  /// The entry has not struck yet, and when it does is the same in both: what it does then is for `scenario` to say.
+  void change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry);
+
+  /// A run without a duration stops waiting for its timeline at this instant, or earlier.
+  void end_timeline_by(Instant at) { timeline_ends_by_ = std::min(timeline_ends_by_, at); }
+
+  bool over() const { return world_.phase == Phase::over; }
+  Instant now() const { return world_.now(); }
+  /// Of the next event; kNever when there is none.
+  Instant next_at() { return over() ? kNever : world_.scheduler.next_at(); }
+  std::uint64_t events() const { return world_.scheduler.executing(); }
+  const Fingerprint& fingerprint() const { return world_.scheduler.fingerprint(); }
+  View view() const { return View{world_}; }
+  const World& world() const { return world_; }
+  /// For the trace; not part of the value.
+  void observe(EventObserver* observer) { world_.observer = observer; }
+
+ private:
+  const Plan& go_on_with(std::shared_ptr<const Scenario> scenario);
+  void dispatch(const Event& event);
+  void end_step(std::uint16_t step);
+
+  bool timeline_is_over() const;
+
+  World world_;
+  Watchdog watchdog_;
+  Instant patience_ = kNever;  // see patience_of()
+  Instant timeline_ends_by_ = kNever;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,79 @@
+#include "sim/run/simulation/watchdog.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "sim/common/util/run_limits.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/simulation/settled.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/expression/value.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::uint64_t kStepsPerCheck = 1024;
+// A million events within a millisecond are a loop. The largest clusters start with a small fraction of that.
+constexpr std::uint64_t kMostIdleChecks = 1000;
+constexpr Duration kProgress = 1ms;
+
+std::string position(const World& world) {
+  const std::string& variant = world.scenario().variant;
+  return "the run" + (variant.empty() ? "" : " of variant " + variant) + " with seed " +
+         std::to_string(world.scenario().seed) + " stopped at " + duration_text(world.now() - kStart) +
+         " of simulated time";
+}
+
+std::string pending_work(const World& world) {
+  constexpr std::size_t kShown = 3;
+  std::vector<std::string> pending = unsettled_work_text(world);
+  if (world.phase == Phase::traffic)
+    pending.insert(pending.begin(), world.scenario().duration
+                                        ? "the traffic until " + duration_text(*world.scenario().duration)
+                                        : "the timeline, because the scenario has no duration");
+  std::string text;
+  for (std::size_t i = 0; i < std::min(pending.size(), kShown); ++i)
+    text += (i == 0 ? "; pending: " : "; ") + pending[i];
+  return pending.size() > kShown ? text + "; and " + std::to_string(pending.size() - kShown) + " more" : text;
+}
+
+const char* advice_for(Role role) {
+  if (role == Role::broker || role == Role::controller)
+    return "; give the intervals and backoffs under cluster.config, and the network latency, at least 1 ms";
+  return "; lower its rate, or give its processing time, intervals and backoffs at least 1 ms";
+}
+
+}  // namespace
+
+void Watchdog::check(const World& world, const Event& event) {
+  const std::uint64_t events = world.scheduler.executing(), most = run_limits.max_events;
+  countdown_ = events > most ? 1 : std::min(kStepsPerCheck - 1, most - events) + 1;
+  if (const StopReason reason = run_limits.requested; reason != StopReason::none)
+    throw RunStopped{reason, position(world) + (reason == StopReason::timeout ? pending_work(world) : "")};
+  if (events > most)
+    throw RunStopped{StopReason::event_limit,
+                     "--max-events " + std::to_string(most) + " was reached: " + position(world) + pending_work(world)};
+
+  if (world.now() - progress_at_ >= kProgress) {
+    progress_at_ = world.now();
+    idle_checks_ = votes_ = 0;
+    return;
+  }
+  // The distance varies, so that the checks do not always meet the same step of a loop.
+  countdown_ = std::max<std::uint64_t>(1, countdown_ - std::min<std::uint64_t>(countdown_, idle_checks_ % 7));
+  if (event.kind != event_kind::packet && event.kind != event_kind::retransmit && event.kind != event_kind::entry &&
+      event.kind != event_kind::end) {
+    if (votes_ == 0) suspect_ = event.target;  // a majority vote in constant memory
+    votes_ = suspect_ == event.target ? votes_ + 1 : votes_ - 1;
+  }
+  if (++idle_checks_ < kMostIdleChecks) return;
+  const Host& host = world.hosts[suspect_];
+  throw RunStopped{StopReason::no_progress,
+                   position(world) + ", because a million events did not advance it by 1 ms. " +
+                       (votes_ == 0 ? "A timeline entry or a link repeats its work without a pause"
+                                    : host.name + " repeats its work without a pause" + advice_for(host.role))};
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,125 @@
+// restart: a clean stop, a while, a start; of all at once, or one by one.
+#include <algorithm>
+
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/strikes.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool restarts_while_settling(const Host& host) { return host.role == Role::consumer || host.role == Role::worker; }
+
+void schedule_restart(World& world, std::size_t entry, Duration after, std::uint16_t step) {
+  schedule_entry(world, world.now() + after, entry, step);
+}
+
+void start_after(World& world, std::size_t entry, HostIndex host) {
+  const DurationRange& down = world.scenario().timeline[entry].down;
+  schedule_restart(world, entry, draw_instant(world, entry, down),
+                   static_cast<std::uint16_t>(entry_step::start + host));
+}
+
+void stop_one(World& world, std::size_t index, HostIndex which) {
+  EntryState& state = world.timeline.entries[index];
+  Host& host = world.hosts[which];
+  if (host.state == ProcessState::down) {
+    start_after(world, index, which);
+    return;
+  }
+  state.stopping.emplace_back(which, host.generation);
+  shut_down(world, host);
+}
+
+void stop_next(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  state.starting = true;
+  stop_one(world, index, state.hosts[state.restarted++]);
+}
+
+void start_the_stopped(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  for (std::size_t i = 0; i < state.stopping.size();) {
+    const auto [host, generation] = state.stopping[i];
+    if (world.hosts[host].generation == generation) {
+      ++i;
+      continue;
+    }
+    state.stopping.erase(state.stopping.begin() + static_cast<std::ptrdiff_t>(i));
+    start_after(world, index, host);
+  }
+}
+
+bool all_started(const World& world, const EntryState& state) {
+  return std::all_of(state.hosts.begin(), state.hosts.end(),
+                     [&](HostIndex host) { return world.hosts[host].state == ProcessState::running; });
+}
+
+}  // namespace
+
+bool strikes::restart(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  state.starting = true;
+  if (state.hosts.empty()) return true;
+  if (world.scenario().timeline[index].one_by_one) {
+    state.restarted = 0;
+    stop_next(world, index);
+    return false;
+  }
+  const std::vector<HostIndex> hosts = state.hosts;
+  for (const HostIndex host : hosts) stop_one(world, index, host);
+  state.restarted = hosts.size();
+  return true;
+}
+
+void on_restart_step(World& world, std::size_t index, std::uint16_t step) {
+  if (world.phase != Phase::traffic &&
+      (step == entry_step::next || !restarts_while_settling(world.hosts[step - entry_step::start])))
+    return;
+  if (step == entry_step::next) {
+    stop_next(world, index);
+  } else {
+    Host& host = world.hosts[step - entry_step::start];
+    start_with(world, host, world.scenario().timeline[index]);
+    note_undone(world, {host.index}, Verb::start);
+  }
+}
+
+// Processes that are gone are started again after `down`; once the last of them runs the next is due.
+void observe_restart(World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  EntryState& state = world.timeline.entries[index];
+  if (!state.starting || state.hosts.empty()) return;
+  start_the_stopped(world, index);
+  if (!state.stopping.empty()) return;
+  if (!entry.one_by_one) {
+    if (!all_started(world, state)) return;
+    state.starting = false;
+    end_entry(world, index);
+    return;
+  }
+  if (world.hosts[state.hosts[state.restarted - 1]].state != ProcessState::running) return;
+  if (!entry.condition.empty() && !world.plan->conditions->wait[index].holds(View{world})) return;
+  state.starting = false;
+  if (state.restarted < state.hosts.size()) {
+    schedule_restart(world, index, draw_instant(world, index, entry.between), entry_step::next);
+    return;
+  }
+  end_entry(world, index);
+  finish(world, index);
+}
+
+void complete_restarts(World& world) {
+  for (const std::size_t index : world.plan->watchful) {
+    const EntryState& state = world.timeline.entries[index];
+    const bool consumers = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
+      return restarts_while_settling(world.hosts[process.first]);
+    });
+    if (world.scenario().timeline[index].verb == Verb::restart && consumers) start_the_stopped(world, index);
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,422 @@
+#include "sim/run/timeline/timeline_runner.hpp"
+
+#include <algorithm>
+
+#include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/recorder.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+
+bool draws_instants(const std::vector<Entry>& timeline) {
+  const auto drawn = [](const DurationRange& range) { return range.low != range.high; };
+  return std::any_of(timeline.begin(), timeline.end(), [&drawn](const Entry& entry) {
+    if (entry.verb == Verb::expect || entry.verb == Verb::note) return false;  // what is asked never changes a run
+    return drawn(entry.when.at) || drawn(entry.wait_draw.value_or(DurationRange{}));
+  });
+}
+
+Duration draw_instant(World& world, std::size_t entry, const DurationRange& range) {
+  const std::int64_t span = nanoseconds(range.high - range.low);
+  if (span == 0) return range.low;
+  Choices& choices = world.luck.of(world.timeline.entries[entry].luck);
+  const std::uint64_t drawn = choices.below(Choice::timeline_instant, static_cast<std::uint64_t>(span) + 1);
+  return range.low + Duration{static_cast<std::int64_t>(drawn)};
+}
+
+namespace {
+
+// An `expect` or `note` that follows what stands above it. It is no step of the script: what comes below does not wait
+// for it, and the run does not go on for its sake.
+bool in_passing(const Entry& entry) { return only_looks(entry.verb) && entry.when.kind == When::Kind::previous; }
+
+bool repeats(const Entry& entry) { return entry.when.kind == When::Kind::every; }
+
+// `every` without `until` goes on as long as the traffic does, which does not wait for its end.
+bool endless(const Entry& entry) { return repeats(entry) && entry.when.until == Duration{}; }
+
+// No run without a duration goes on for its sake any more.
+void release(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  if (!state.awaited) return;
+  state.awaited = false;
+  INVARIANT(world.timeline.unfinished > 0, "an entry is awaited once");
+  --world.timeline.unfinished;
+}
+
+// Ages and outages grow while nothing happens: how often somebody looks whether they are what an entry waits for.
+// In runs of more than an hour less often.
+void look_again(World& world, std::size_t index) {
+  const Duration step = std::max<Duration>(10ms, world.scenario().duration.value_or(Duration{}) / 360'000);
+  world.scheduler.schedule_look(world.now() + step, entry_step::look, event_kind::entry,
+                                static_cast<std::uint32_t>(index));
+}
+
+// A call may never return, as that of a process that stands still. A run without a duration does not wait for it
+// forever.
+void lose_patience_later(World& world, std::size_t index) {
+  if (world.scenario().duration) return;
+  EntryState& state = world.timeline.entries[index];
+  state.deadline = world.now() + 1h + world.scenario().timeline[index].call.timeout;
+  world.scheduler.schedule_look(state.deadline, entry_step::deadline, event_kind::entry,
+                                static_cast<std::uint32_t>(index));
+}
+
+// Every broker in service has what the controller has committed.
+bool brokers_know(const World& world) {
+  const MetadataImage& truth = View{world}.metadata();
+  return std::all_of(world.hosts.begin(), world.hosts.end(), [&truth](const Host& host) {
+    if (host.broker() == nullptr || !host.up() || host.frozen) return true;
+    const BrokerRegistration* registered = truth.broker(host.broker()->id());
+    return registered == nullptr || registered->fenced || host.broker()->image().end >= truth.end;
+  });
+}
+
+// Entries that wait for this one: those `after` its id.
+void arm_followers(World& world, std::size_t index, bool first_strike) {
+  const auto& entries = world.scenario().timeline;
+  if (!first_strike || entries[index].id.empty()) return;
+  for (std::size_t i = 0; i < entries.size(); ++i)
+    if (entries[i].when.kind == When::Kind::after && entries[i].when.id == entries[index].id)
+      schedule_entry(world, world.timeline.entries[index].struck + draw_instant(world, i, entries[i].when.at), i,
+                     entry_step::strike);
+}
+
+// The next in line, which waited for the one before it; who looks in passing does so first.
+void arm_next(World& world, std::size_t next) {
+  const auto& entries = world.scenario().timeline;
+  for (; next < entries.size() && entries[next].when.kind == When::Kind::previous; ++next) {
+    const bool looks = in_passing(entries[next]);
+    if (world.timeline.entries[next].status == EntryStatus::waiting)
+      schedule_entry(world, world.now(), next, entry_step::strike);
+    if (!looks) return;
+  }
+}
+
+void strike(World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  EntryState& state = world.timeline.entries[index];
+  if (world.phase != Phase::traffic) return;
+  const bool first = state.struck == kNever;
+  if (repeats(entry)) {
+    const Instant next = world.now() + entry.when.period;
+    state.again = endless(entry) || next <= kStart + entry.when.until ? next : kNever;
+    if (state.again != kNever) schedule_entry(world, next, index, entry_step::strike);
+  } else if (state.status != EntryStatus::waiting) {
+    return;
+  }
+  state.status = EntryStatus::started;
+  world.awaited = domain::all;
+  // A wait takes effect when its condition comes true; everything else takes effect now.
+  if (first) record_before_entry(world.metric_history, View{world}, index, false);
+  if (entry.verb != Verb::wait && first) state.struck = world.now();
+  world.touched |= domain::timeline;
+  const bool done = act(world, index);
+  if (entry.verb != Verb::wait || state.struck != kNever) arm_followers(world, index, first);  // it may hold already
+  if (entry.lasts && state.status != EntryStatus::failed) {
+    const Instant end = world.now() + draw_instant(world, index, *entry.lasts);
+    last_until(world, index, end);
+    schedule_entry(world, end, index, entry_step::undo);
+  }
+  if (entry.verb == Verb::wait && !done && world.plan->conditions->wait[index].ages()) look_again(world, index);
+  if (entry.verb != Verb::wait && entry.verb != Verb::restart && !done) lose_patience_later(world, index);
+  if (done && state.status == EntryStatus::started) finish(world, index);
+}
+
+void came_true(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  record_before_entry(world.metric_history, View{world}, index, false);
+  state.struck = world.now();
+  world.awaited = domain::all;
+  world.touched |= domain::timeline;
+  arm_followers(world, index, true);
+  if (heard_of(world, index)) finish(world, index);
+}
+
+// It will not happen, nor will what waits for it: a run without a duration does not wait for them.
+void give_up(World& world, std::size_t index) {
+  const auto& entries = world.scenario().timeline;
+  if (!in_passing(entries[index])) release(world, index);
+  const bool struck = world.timeline.entries[index].struck != kNever;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (world.timeline.entries[i].status != EntryStatus::waiting) continue;
+    const bool next = i == index + 1 && entries[i].when.kind == When::Kind::previous;
+    const bool after = entries[i].when.kind == When::Kind::after && entries[i].when.id == entries[index].id;
+    if (next || (after && !struck)) give_up(world, i);
+  }
+}
+
+void fail(World& world, std::size_t index) {
+  world.timeline.entries[index].status = EntryStatus::failed;
+  world.touched |= domain::timeline;
+  give_up(world, index);
+}
+
+void observe_wait(World& world, std::size_t index) {
+  if (world.timeline.entries[index].struck != kNever) {
+    if ((world.touched & domain::brokers) != 0 && brokers_know(world)) finish(world, index);
+  } else if ((world.touched & world.plan->conditions->wait[index].domains()) != 0 &&
+             world.plan->conditions->wait[index].holds(View{world})) {
+    came_true(world, index);
+  }
+}
+
+void check_when(World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  EntryState& state = world.timeline.entries[index];
+  if (!world.plan->conditions->when[index].holds(View{world})) {
+    state.holding_since = kNever;
+    return;
+  }
+  if (state.holding_since != kNever) return;
+  state.holding_since = world.now();
+  schedule_entry(world, world.now() + entry.when.lasting, index, entry_step::strike);
+}
+
+// What observe_timeline() asks of an event for that entry, as it stands.
+Domains awaited_by(const World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  const EntryState& state = world.timeline.entries[index];
+  if (entry.verb == Verb::restart) return domain::all;
+  if (state.status == EntryStatus::waiting)
+    return entry.when.kind == When::Kind::condition ? world.plan->conditions->when[index].domains() : 0;
+  if (state.status != EntryStatus::started) return 0;
+  if (entry.verb == Verb::shutdown) return domain::hosts;
+  if (entry.verb != Verb::wait || entry.wait_for) return 0;
+  return state.struck == kNever ? world.plan->conditions->wait[index].domains() : domain::brokers;
+}
+
+void look(World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  const EntryState& state = world.timeline.entries[index];
+  if (world.phase != Phase::traffic) return;
+  if (state.status == EntryStatus::waiting && entry.when.kind == When::Kind::condition)
+    check_when(world, index);
+  else if (state.status != EntryStatus::started || entry.verb != Verb::wait || state.struck != kNever)
+    return;
+  else if (world.plan->conditions->wait[index].holds(View{world}))
+    return came_true(world, index);
+  look_again(world, index);
+}
+
+}  // namespace
+
+bool heard_of(World& world, std::size_t index) {
+  constexpr Duration kLongest = 200ms;  // far above any publication: a broker that is cut off never hears of it
+  const auto& entries = world.scenario().timeline;
+  const bool decided =
+      !entries[index].wait_for && (world.plan->conditions->wait[index].domains() & domain::metadata) != 0;
+  std::size_t next = index + 1;
+  while (next < entries.size() && in_passing(entries[next])) ++next;
+  const bool acts =
+      next < entries.size() && entries[next].when.kind == When::Kind::previous && entries[next].verb != Verb::wait;
+  if (!decided || !acts || brokers_know(world)) return true;
+  for (std::size_t i = index + 1; i < next; ++i) schedule_entry(world, world.now(), i, entry_step::strike);
+  EntryState& state = world.timeline.entries[index];
+  state.deadline = world.now() + kLongest;
+  schedule_entry(world, state.deadline, index, entry_step::deadline);
+  return false;
+}
+
+void schedule_entry(World& world, Instant at, std::size_t entry, std::uint16_t step) {
+  if (only_looks(world.scenario().timeline[entry].verb))
+    world.scheduler.schedule_look(at, step, event_kind::entry, static_cast<std::uint32_t>(entry));
+  else
+    world.scheduler.schedule(at, step, event_kind::entry, world.plan->acting_number[entry]);
+}
+
+std::size_t entry_of(const World& world, const Event& event) {
+  return Scheduler::looks(event) ? event.payload : world.plan->acting.at(event.payload);
+}
+
+void begin_timeline(World& world) {
+  const auto& entries = world.scenario().timeline;
+  world.timeline.entries.resize(entries.size());
+  world.timeline.unfinished =
+      entries.size() - static_cast<std::size_t>(std::count_if(entries.begin(), entries.end(), in_passing));
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const When& when = entries[i].when;
+    world.timeline.entries[i].luck = world.luck.asker("timeline " + entries[i].luck);
+    if (when.kind == When::Kind::at)
+      schedule_entry(world, kStart + draw_instant(world, i, when.at), i, entry_step::strike);
+    if (when.kind == When::Kind::every) schedule_entry(world, kStart + when.from, i, entry_step::strike);
+    if (when.kind == When::Kind::condition && world.plan->conditions->when[i].ages()) look_again(world, i);
+  }
+  arm_next(world, 0);
+}
+
+namespace {
+
+// Longer than any time-out with which brokers and members notice each other's death.
+constexpr Duration kMinute = 60s;
+
+// Whoever begins late gets his minute, too, and a number of records the time that it takes, as far as that is an hour.
+Instant traffic_needs(const World& world, Instant end) {
+  constexpr std::int64_t kHour = 3600;
+  const auto sends = [&end](const auto& producer) {
+    if (producer.manual_start) return;
+    const Instant start = kStart + producer.start.high;
+    if (start > kStart) end = std::max(end, start + kMinute);
+    const std::int64_t rate = producer.rate.per_1000s;
+    if (!producer.count || rate == 0 || *producer.count / rate > kHour / 1000) return;
+    end = std::max(end, start + std::chrono::seconds{*producer.count * 1000 / rate + 1});
+  };
+  for (const ProducerSpec& producer : world.scenario().producers) sends(producer);
+  for (const SenderSpec& sender : world.scenario().senders) sends(sender);
+  for (const QueueGroupSpec& group : world.scenario().receivers)
+    if (!group.manual_start && group.start.high > Duration{}) end = std::max(end, kStart + group.start.high + kMinute);
+  for (const GroupSpec& group : world.scenario().consumers)
+    for (const MemberSpec& member : group.members)
+      if (member.start && !member.manual_start && member.start->high > Duration{})
+        end = std::max(end, kStart + member.start->high + kMinute);
+  return end;
+}
+
+}  // namespace
+
+Instant patience_of(const World& world) {
+  Instant end = kStart;
+  bool conditions = false;
+  for (const Entry& entry : world.scenario().timeline) {
+    const bool waits = entry.when.kind == When::Kind::condition || entry.verb == Verb::restart;
+    conditions = conditions || waits;
+    for (const Duration span : {entry.when.at.high, entry.when.lasting, entry.when.from, entry.when.until,
+                                entry.lasts.value_or(DurationRange{}).high, entry.call.timeout,
+                                entry.verb == Verb::wait ? entry.within : Duration{},
+                                entry.wait_draw.value_or(DurationRange{}).high, waits ? Duration{1h} : Duration{}})
+      end = later(end, span);
+    for (std::size_t i = 0; entry.verb == Verb::restart && i < world.hosts.size(); ++i)
+      end = later(later(end, entry.down.high), entry.between.high);
+  }
+  return conditions ? end : kNever;
+}
+
+Instant end_of_traffic(const World& world) {
+  const auto& entries = world.scenario().timeline;
+  const Timeline& timeline = world.timeline;
+  if (timeline.latest_at == kNever)
+    return world.producers.empty() && world.consumers.empty() && world.queues.servers.empty()
+               ? world.now()
+               : traffic_needs(world, world.now() + kMinute);
+  const Entry& latest = entries[timeline.latest];
+  // A step of a script is over when its answer is there.
+  const bool answered = on_consumer(latest.verb) || in_transaction(latest.verb) || latest.verb == Verb::wait ||
+                        latest.verb == Verb::send || latest.verb == Verb::resend || latest.verb == Verb::flush ||
+                        latest.verb == Verb::create_topic || latest.verb == Verb::delete_records ||
+                        latest.verb == Verb::reset_offsets || latest.verb == Verb::delete_group ||
+                        latest.verb == Verb::fence || latest.verb == Verb::abort_transaction;
+  if (answered) return world.now();
+  Instant end = timeline.latest_at;
+  for (std::size_t i = 0; i < entries.size(); ++i)
+    if (entries[i].lasts && timeline.entries[i].struck != kNever)
+      end = std::max(end, timeline.entries[i].struck + entries[i].lasts->high);
+  return traffic_needs(world, std::max(end + kMinute, world.now()));
+}
+
+void on_entry(World& world, std::size_t index, std::uint16_t step) {
+  const Entry& entry = world.scenario().timeline[index];
+  EntryState& state = world.timeline.entries[index];
+  if (step == entry_step::strike) {
+    if (entry.when.kind == When::Kind::condition) {
+      // `lasting`: only if it has held since this was armed.
+      if (state.status != EntryStatus::waiting || state.holding_since == kNever ||
+          world.now() != state.holding_since + entry.when.lasting)
+        return;
+    }
+    strike(world, index);
+  } else if (step == entry_step::undo) {
+    expire(world, index);
+  } else if (step == entry_step::look) {
+    look(world, index);
+  } else if (step == entry_step::next || step >= entry_step::start) {
+    on_restart_step(world, index, step);
+  } else if (state.status == EntryStatus::started && world.now() == state.deadline) {
+    if (entry.verb == Verb::wait && state.struck != kNever)
+      finish(world, index);
+    else if (entry.wait_for)
+      came_true(world, index);
+    else
+      fail(world, index);
+  }
+}
+
+void fail_entry(World& world, std::size_t index, std::string why) {
+  world.timeline.entries[index].got = std::move(why);
+  fail(world, index);
+}
+
+void finish(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  state.status = EntryStatus::done;
+  const Verb verb = world.scenario().timeline[index].verb;
+  const bool without_call = verb == Verb::shutdown || verb == Verb::start || verb == Verb::join || verb == Verb::leave;
+  if (without_call && state.got.empty() && !world.scenario().timeline[index].gets.empty()) state.got = "ok";
+  if (in_passing(world.scenario().timeline[index])) return;
+  if (!only_looks(world.scenario().timeline[index].verb)) {
+    world.timeline.latest = index;
+    world.timeline.latest_at = world.now();
+  }
+  if (state.again == kNever || endless(world.scenario().timeline[index])) release(world, index);
+  arm_next(world, index + 1);
+}
+
+void strike_at_the_end(World& world) {
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
+    if (world.timeline.entries[i].again == world.now()) strike(world, i);
+}
+
+void look_at_the_end(World& world) {
+  const auto& entries = world.scenario().timeline;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const bool due = i == 0 || world.timeline.entries[i - 1].status == EntryStatus::done;
+    if (in_passing(entries[i]) && due) strike(world, i);
+  }
+}
+
+bool watches(const Entry& entry) {
+  return entry.when.kind == When::Kind::condition || entry.verb == Verb::restart || entry.verb == Verb::shutdown ||
+         (entry.verb == Verb::wait && !entry.wait_for);
+}
+
+void observe_timeline(World& world) {
+  if (world.phase != Phase::traffic) return;
+  const auto& entries = world.scenario().timeline;
+  for (const std::size_t i : world.plan->watchful) {
+    EntryState& state = world.timeline.entries[i];
+    if (state.status == EntryStatus::waiting && entries[i].when.kind == When::Kind::condition &&
+        (world.touched & world.plan->conditions->when[i].domains()) != 0)
+      check_when(world, i);
+    if (entries[i].verb == Verb::restart) observe_restart(world, i);
+    if (state.status != EntryStatus::started) continue;
+    if (entries[i].verb == Verb::wait && !entries[i].wait_for) observe_wait(world, i);
+    if (entries[i].verb == Verb::shutdown && (world.touched & domain::hosts) != 0) {
+      const bool gone = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
+        return world.hosts[process.first].generation != process.second;
+      });
+      if (gone) finish(world, i);
+    }
+  }
+  world.awaited = 0;
+  for (const std::size_t i : world.plan->watchful) world.awaited |= awaited_by(world, i);
+}
+
+void call_answered(World& world, std::size_t index, std::string_view exception) {
+  EntryState& state = world.timeline.entries[index];
+  INVARIANT(state.unanswered > 0, "an answer belongs to a call under way");
+  if (!exception.empty())
+    state.got = std::string{exception};
+  else if (state.got.empty())
+    state.got = "ok";
+  world.touched |= domain::timeline;
+  if (--state.unanswered == 0 && state.status == EntryStatus::started) finish(world, index);
+}
+
+void call_made(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  INVARIANT(state.unmade > 0, "each member makes the call once");
+  if (--state.unmade == 0 && state.status == EntryStatus::started) finish(world, index);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,350 @@
+// The loop of a consumer's application: poll, process, commit, poll again.
+#include <algorithm>
+
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/world/observer.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Step = ConsumerDriver::Step;
+using Offsets = std::vector<OffsetCommitRequest::Partition>;
+
+// poll(Duration) of the usual loop; with data it returns at once, so it only bounds how often an idle loop turns.
+constexpr Duration kPollTimeout = 100ms;
+
+template <class Call>
+void call_consumer(World& world, ConsumerDriver& driver, Call&& call) {
+  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
+  });
+}
+
+// The loop's next step: what the timeline asked for, else a poll.
+void poll_or_call(World& world, ConsumerDriver& driver) {
+  if (!driver.calls.empty())
+    make_call(world, driver);
+  else if (!driver.member.manual && reads_something(std::get<core::Consumer>(world.hosts[driver.host].program)) &&
+           !waits_before_poll(world, driver))
+    poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
+}
+
+std::int64_t records_in(const Ring<PolledRecords>& ranges) {
+  std::int64_t count = 0;
+  for (const PolledRecords& range : ranges) count += range.count;
+  return count;
+}
+
+// One poll more gets the rest: what a client knows of a log's end is as old as its last fetch.
+bool is_near_the_end(const World& world, TopicPartition tp, Offset next, const PollReturned& polled) {
+  const core::Partition* const leader = View{world}.leader_replica(tp);
+  std::int64_t handed_out = 0;
+  for (const PolledRecords& range : polled.records)
+    if (range.partition == tp) handed_out += range.count;
+  return leader == nullptr || leader->high_watermark() - next <= handed_out;
+}
+
+// Who took a partition over has caught up there once its client knows of nothing more, and there is no more.
+void follow_takeovers(World& world, const Host& host, const PollReturned& polled) {
+  const core::Consumer* consumer = host.consumer();
+  if (consumer == nullptr || !world.history.catches_up(host.index)) return;
+  for (const auto& [tp, next] : polled.next_offsets)
+    if (const auto lag = consumer->current_lag(tp); lag && *lag <= 0 && is_near_the_end(world, tp, next, polled))
+      world.history.caught_up(host.index, tp, world.now());
+}
+
+// Works through the next `count` records of what was handed out: they are processed now.
+void count_processed(World& world, ConsumerDriver& driver, std::int64_t count) {
+  if (count > 0) world.touched |= domain::consumers;
+  while (count > 0) {
+    INVARIANT(!driver.to_process.empty(), "only what was handed out is processed");
+    PolledRecords& front = driver.to_process.front();
+    const std::int64_t part = std::min<std::int64_t>(count, front.count - driver.done_of_front);
+    world.history.processed(driver.host, front.partition, front.first + driver.done_of_front,
+                            static_cast<std::int32_t>(part), world.now());
+    driver.done_of_front += part;
+    count -= part;
+    if (driver.done_of_front == front.count) {
+      driver.to_process.pop_front();
+      driver.done_of_front = 0;
+    }
+  }
+}
+
+// Records whose time has come are processed.
+void count_done(World& world, ConsumerDriver& driver) {
+  std::int64_t done = 0;
+  if (!driver.finish.empty() && std::max(driver.finish.back().second, driver.able_from) <= world.now()) {  // mostly all
+    for (const auto& [count, end] : driver.finish) done += count;
+    driver.finish.clear();
+    return count_processed(world, driver, done);
+  }
+  driver.each_done(world.now() + Duration{1}, [&](std::int64_t count, Instant) { done += count; });
+  count_processed(world, driver, done);
+  while (done > 0) {
+    auto& [count, end] = driver.finish.front();
+    const std::int64_t taken = std::min(done, count);
+    done -= taken;
+    count -= taken;
+    if (count == 0) driver.finish.pop_front();
+  }
+}
+
+// When the application does something again: at the end of its records, or at each where somebody waits for that.
+void wake_for_records(World& world, ConsumerDriver& driver) {
+  const auto& [count, end] = driver.finish.front();
+  const Instant last = driver.finish.back().second;
+  wake_member(world, driver,
+              std::max(world.now(), world.plan->each_record_seen ? end - driver.per_record * (count - 1) : last));
+}
+
+void begin_processing(World& world, ConsumerDriver& driver) {
+  driver.step = Step::processing;
+  driver.processing_began = world.now();
+  const std::int64_t count =
+      driver.member.commit == CommitMode::sync_record ? 1 : records_in(driver.to_process) - driver.done_of_front;
+  Instant at = world.now();
+  if (std::exchange(driver.first_of_poll, false)) at += drawn_time(driver, driver.process_poll);
+  driver.finish.clear();
+  driver.per_record = driver.process.is_constant() ? drawn_time(driver, driver.process) : Duration{};
+  // Processing ends after 146 years of the run at the latest, so that the sums cannot overflow.
+  constexpr Instant kLatestEnd = at_nanoseconds(nanoseconds(kNever) / 2);
+  at = std::min(at, kLatestEnd);
+  if (driver.process.is_constant()) {
+    if (driver.per_record > 1s && count > 0) driver.per_record = std::min(driver.per_record, (kLatestEnd - at) / count);
+    at += driver.per_record * count;
+    driver.finish.emplace_back(count, at);
+  } else {
+    for (std::int64_t i = 0; i < count; ++i) {
+      at = std::min(at + driver.process.draw_duration(driver.stream.word()), kLatestEnd);
+      driver.finish.emplace_back(1, at);
+    }
+  }
+  wake_for_records(world, driver);
+}
+
+void after_processing(World& world, ConsumerDriver& driver) {
+  if (driver.member.commit == CommitMode::sync_record) {
+    // commitSync of the offset after the record just done.
+    const PolledRecords& front = driver.to_process.front();
+    const Offset next = front.first + driver.done_of_front + 1;
+    const Offsets offsets{{front.partition, next, front.batch->leader_epoch}};
+    count_processed(world, driver, 1);
+    ask_commit(world, driver, offsets, true);
+  } else if (!commit_polled(world, driver)) {
+    next_poll(world, driver);
+  }
+}
+
+}  // namespace
+
+Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution) {
+  return distribution.draw_duration(distribution.is_constant() ? 0 : driver.stream.word());
+}
+
+void ask_commit(World& world, ConsumerDriver& driver, std::optional<Offsets> offsets, bool wait) {
+  const std::int32_t call = driver.next_call++;
+  ++driver.unanswered;
+  if (world.observer != nullptr) world.observer->call_began(world, driver.host);
+  if (wait) {
+    driver.step = Step::committing;
+    driver.awaited_call = call;
+  }
+  call_consumer(world, driver, [&](core::Consumer& consumer, Turn& turn) {
+    if (wait)
+      consumer.commit_sync(call, std::move(offsets), turn);
+    else
+      consumer.commit_async(call, std::move(offsets), turn);
+  });
+}
+
+void next_poll(World& world, ConsumerDriver& driver) {
+  if (driver.close_after) {
+    driver.step = Step::closing;
+    if (driver.sender) shut_down(world, world.hosts[*driver.sender]);
+    call_consumer(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.close(turn); });
+    return;
+  }
+  Instant at = world.now() + std::exchange(driver.sleep, Duration{});
+  at = std::max(at, driver.poll_began + driver.member.poll_every);
+  driver.step = Step::waiting;
+  if (at > world.now())
+    wake_member(world, driver, at);
+  else
+    poll_or_call(world, driver);
+}
+
+bool commit_polled(World& world, ConsumerDriver& driver) {
+  const bool waits = driver.member.commit == CommitMode::sync;
+  if (waits || driver.member.commit == CommitMode::async) ask_commit(world, driver, std::nullopt, waits);
+  return waits;
+}
+
+void wake_member(World& world, ConsumerDriver& driver, Instant at) {
+  driver.wake = next_wake(driver);
+  world.scheduler.schedule(at, driver.host, event_kind::application,
+                           std::uint32_t{world.hosts[driver.host].generation} << 16 | driver.wake);
+}
+
+void poll(World& world, ConsumerDriver& driver, Duration timeout) {
+  driver.step = Step::polling;
+  driver.poll_began = world.now();
+  call_consumer(world, driver, [timeout](core::Consumer& consumer, Turn& turn) { consumer.poll(timeout, turn); });
+}
+
+void count_processed(World& world, ConsumerDriver& driver) {
+  count_processed(world, driver, records_in(driver.to_process) - driver.done_of_front);
+}
+
+void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
+  ConsumerDriver* driver = consumer_driver(world, host.index);
+  INVARIANT(driver != nullptr, "only a consumer polls");
+  if (driver->step == Step::closing || driver->step == Step::ended) return;
+  INVARIANT(driver->step == Step::polling, "a poll returns once");
+  const bool one_by_one = driver->member.one_by_one();
+  if (one_by_one) leave_what_is_not_due(world, *driver, polled);
+  if (world.observer != nullptr) world.observer->poll_returned(world, host.index, polled);
+  if (!polled.next_offsets.empty()) world.history.polled(host.index, polled, world.now());
+  follow_takeovers(world, host, polled);
+  driver->first_of_poll = true;
+  if (one_by_one)
+    take_in(world, *driver, polled);
+  else
+    for (PolledRecords& range : polled.records) driver->to_process.push_back(std::move(range));
+  // The application goes on in an event of its own: the client is still inside the call that ended the poll.
+  driver->step = !has_work(*driver) || driver->member.manual ? Step::waiting : Step::idle;
+  driver->commit_due = driver->member.commit == CommitMode::before && driver->step == Step::idle;
+  if (!polled.exception.empty() && !driver->member.manual && !driver->member.polls_after_errors)
+    driver->close_after = true;  // the loop ends; try-with-resources closes the consumer
+  call_over(world, *driver, polled.exception);
+  // Some exceptions come at once and from every call: a loop that goes on all the same takes its time, too.
+  constexpr Duration kThrownLoop = 1ms;
+  const bool at_once = !polled.exception.empty() && driver->poll_began == world.now();
+  wake_member(world, *driver, at_once ? world.now() + kThrownLoop : world.now());
+}
+
+void on_call_returned(World& world, Host& host, const CallReturned& returned) {
+  if (host.role == Role::admin) {
+    world.hooks().operator_answered(world, static_cast<std::size_t>(returned.call), returned.error);
+    return;
+  }
+  if (host.role == Role::producer) return on_producer_call_returned(world, host, returned);
+  ConsumerDriver* driver = consumer_driver(world, host.index);
+  INVARIANT(driver != nullptr, "only a consumer makes calls");
+  if (!returned.exception.empty()) world.history.threw(host.index, returned.exception);
+  if (const auto unheard = driver->unheard.find(returned.call); unheard != driver->unheard.end()) {
+    const std::size_t entry = unheard->second;
+    driver->unheard.erase(unheard);
+    world.hooks().call_answered(world, entry, returned.exception);
+    return;
+  }
+  if (driver->step == Step::listening && returned.call == driver->awaited_call)
+    return wake_member(world, *driver, world.now());  // commitSync() in the listener
+  if (driver->step == Step::calling && returned.call == driver->awaited_call) {
+    driver->step = Step::waiting;
+    call_over(world, *driver, returned.exception);
+    wake_member(world, *driver, world.now());
+    return;
+  }
+  INVARIANT(driver->unanswered > 0, "a commit has one outcome");
+  --driver->unanswered;
+  if (driver->step != Step::committing || returned.call != driver->awaited_call) return;
+  // A failed commit is reported and the loop goes on, as most applications do: the next poll rejoins (C-33).
+  driver->step = has_work(*driver) ? Step::idle : Step::waiting;
+  const bool promised = driver->member.pipeline.on() && driver->member.commit == CommitMode::before;  // at most once
+  if (returned.error != ErrorCode::NONE && (promised || driver->member.commit == CommitMode::sync_record)) {
+    driver->to_process.clear();  // CommitFailedException leaves the loop over this poll's records
+    driver->done_of_front = 0;
+    if (driver->member.one_by_one()) drop_work(world, *driver);
+    driver->step = Step::waiting;
+  }
+  wake_member(world, *driver, world.now());
+}
+
+void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) {
+  if (driver.member.one_by_one() && (number & kWorkEvent) != 0) return work_event(world, driver, number & ~kWorkEvent);
+  if (number != driver.wake) return;
+  switch (driver.step) {
+    case Step::idle:
+      if (driver.member.one_by_one()) put_back(world, driver);
+      if (std::exchange(driver.commit_due, false)) {
+        ask_commit(world, driver, std::nullopt, true);
+        return;
+      }
+      if (driver.member.one_by_one()) return begin_work(world, driver);
+      begin_processing(world, driver);
+      return;
+    case Step::processing:
+      if (driver.member.pipeline.on()) return pipeline_goes_on(world, driver);
+      INVARIANT(!driver.member.one_by_one(), "threads have events of their own");
+      if (driver.member.commit != CommitMode::sync_record) {
+        count_done(world, driver);
+        if (!driver.finish.empty()) return wake_for_records(world, driver);
+      }
+      driver.finish.clear();
+      after_processing(world, driver);
+      return;
+    case Step::waiting: {
+      const Instant earliest = driver.poll_began + driver.member.poll_every;
+      driver.asleep = false;
+      if (driver.sleep > Duration{} || world.now() < earliest || driver.close_after)
+        next_poll(world, driver);
+      else
+        poll_or_call(world, driver);
+      return;
+    }
+    case Step::listening:
+      return listen(world, driver);
+    case Step::polling:
+    case Step::committing:
+    case Step::calling:
+    case Step::closing:
+    case Step::ended:
+      return;
+  }
+}
+
+// A process that dies or stands still in the middle of its records has done those whose time had come.
+void interrupted(World& world, ConsumerDriver& driver) {
+  if (driver.step == Step::processing && !driver.member.one_by_one()) count_done(world, driver);
+}
+
+namespace {
+
+// What a frozen or ended process has worked through was counted then.
+bool works(const Host& host, const ConsumerDriver& driver) {
+  return driver.step == Step::processing && host.up() && !host.frozen;
+}
+
+}  // namespace
+
+std::int64_t done_before(const Host& host, const ConsumerDriver& driver, Instant until,
+                         std::optional<TopicPartition> partition) {
+  std::int64_t done = 0;
+  if (works(host, driver)) driver.each_done(until, [&](std::int64_t count, Instant) { done += count; });
+  if (!partition) return done;
+  std::int64_t there = 0, skip = driver.done_of_front;
+  for (auto range = driver.to_process.begin(); done > 0; ++range) {
+    const std::int64_t part = std::min<std::int64_t>(done, range->count - std::exchange(skip, 0));
+    if (range->partition == *partition) there += part;
+    done -= part;
+  }
+  return there;
+}
+
+void done_instants(const Host& host, const ConsumerDriver& driver, Instant from, Instant until,
+                   std::vector<Instant>& out) {
+  if (!works(host, driver)) return;
+  driver.each_done(until, [&](std::int64_t, Instant at) {
+    if (at >= from) out.push_back(at);
+  });
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,46 @@
+// Steps of a consumer's application that several files of this folder share.
+#pragma once
+
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+
+/// poll(timeout) of the application.
+void poll(World& world, ConsumerDriver& driver, Duration timeout);
+/// What was worked through is committed as the member's `commit` says. True: the application waits for the answer.
+bool commit_polled(World& world, ConsumerDriver& driver);
+/// commitSync() or commitAsync() of these offsets, or of all positions.
+void ask_commit(World& world, ConsumerDriver& driver,
+                std::optional<std::vector<OffsetCommitRequest::Partition>> offsets, bool wait);
+/// The loop turns: what has to come before the next poll, then that.
+void next_poll(World& world, ConsumerDriver& driver);
+/// A time of the application's own.
+Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution);
+/// All that was handed out is worked through now.
+void count_processed(World& world, ConsumerDriver& driver);
+/// False: since unsubscribe() there is nothing to poll for: the loop stands still until the member subscribes again.
+inline bool reads_something(const core::Consumer& consumer) {
+  return consumer.subscribed() || !consumer.assignment().empty();
+}
+/// The application's next event.
+void wake_member(World& world, ConsumerDriver& driver, Instant at);
+/// The first call that the timeline has asked for (member_calls.cpp).
+void make_call(World& world, ConsumerDriver& driver);
+/// The call that was being made for the timeline, if any, has ended: what it threw, or nothing.
+void call_over(World& world, ConsumerDriver& driver, std::string_view exception);
+/// The process ended: nobody makes these calls any more.
+void calls_lost(World& world, ConsumerDriver& driver);
+/// The application event it waited for.
+void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number);
+/// Numbers of the application's events: of those that a member's threads wait for the highest bit is set.
+constexpr std::uint32_t kWakes = 0xffff;
+constexpr std::uint32_t kWorkEvent = 0x8000;
+inline std::uint32_t next_wake(const ConsumerDriver& driver) {
+  return (driver.wake + 1) & (driver.member.one_by_one() ? kWorkEvent - 1 : kWakes);
+}
+/// An event while its rebalance listener is at work.
+void listen(World& world, ConsumerDriver& driver);
+/// The process dies now: what it had worked through by now counts as processed.
+void interrupted(World& world, ConsumerDriver& driver);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,166 @@
+#include "sim/run/workload/drivers.hpp"
+
+#include <algorithm>
+
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/producer_steps.hpp"
+#include "sim/run/workload/record_steps.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+// Hosts of one kind are numbered in a row: mostly the first look is the last.
+template <class Driver>
+Driver* driver_of(std::vector<Driver>& drivers, HostIndex host) {
+  if (drivers.empty()) return nullptr;
+  const auto in_a_row = static_cast<std::size_t>(host - drivers.front().host);
+  if (in_a_row < drivers.size() && drivers[in_a_row].host == host) return &drivers[in_a_row];
+  const auto found =
+      std::find_if(drivers.begin(), drivers.end(), [host](const Driver& driver) { return driver.host == host; });
+  return found == drivers.end() ? nullptr : &*found;
+}
+}  // namespace
+
+ProducerDriver* producer_driver(World& world, HostIndex host) { return driver_of(world.producers, host); }
+
+ConsumerDriver* consumer_driver(World& world, HostIndex host) { return driver_of(world.consumers, host); }
+
+void on_application(World& world, Host& host, std::uint32_t payload) {
+  if (is_beside_kafka(host.role)) return queues::on_event(world, host, payload);
+  if ((payload >> 16) != host.generation || !host.up()) return;
+  if (ProducerDriver* producer = producer_driver(world, host.index)) producer_event(world, *producer);
+  if (ConsumerDriver* consumer = consumer_driver(world, host.index)) consumer_event(world, *consumer, payload & 0xffff);
+}
+
+void on_process_started(World& world, Host& host) {
+  if (is_beside_kafka(host.role)) return queues::on_started(world, host);
+  world.history.process_started(host.index, host.node, world.now());
+  if (host.role == Role::controller) world.history.controller_changed();
+  if (ProducerDriver* driver = producer_driver(world, host.index)) {
+    start_producer(world, *driver);
+    wake_producer(world, *driver, world.now());
+    producer_ready(world, *driver);
+  } else if (ConsumerDriver* consumer = consumer_driver(world, host.index)) {
+    consumer->step = ConsumerDriver::Step::waiting;
+    consumer->to_process.clear();
+    consumer->done_of_front = 0;
+    consumer->finish.clear();
+    consumer->commit_due = false;
+    consumer->unanswered = 0;
+    consumer->sleep = {};
+    consumer->asleep = false;
+    consumer->poll_began = kStart - consumer->member.poll_every;
+    consumer->wake = next_wake(*consumer);
+    start_work(world, *consumer);
+    world.scheduler.schedule(world.now(), host.index, event_kind::application,
+                             std::uint32_t{host.generation} << 16 | consumer->wake);
+  }
+}
+
+void on_process_ending(World& world, Host& host) {
+  if (ProducerDriver* producer = producer_driver(world, host.index)) end_producer(world, *producer);
+}
+
+void on_process_ended(World& world, Host& host) {
+  if (is_beside_kafka(host.role)) return queues::on_ended(world, host);
+  world.history.process_ended(host.index, world.now());
+  if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
+    interrupted(world, *driver);
+    driver->step = ConsumerDriver::Step::ended;
+    driver->close_after = false;
+    std::int64_t done = driver->done_of_front;
+    for (const PolledRecords& range : driver->to_process) {
+      world.history.dropped(host.index, range.partition, range.first + done, range.count - done, world.now());
+      done = 0;
+    }
+    driver->to_process.clear();
+    calls_lost(world, *driver);
+    end_work(world, host, *driver);
+  } else if (ProducerDriver* producer = producer_driver(world, host.index)) {
+    producer->blocked = false;
+    producer->queue.clear();
+    producer->under_way.clear();
+    if (producer->member) producer->manual.clear();  // nobody is left who would have it sent
+    call_lost(world, *producer);
+  }
+}
+
+void on_shutdown_begun(World& world, Host& host) {
+  if (is_beside_kafka(host.role)) return queues::on_shutdown(world, host);
+  using Step = ConsumerDriver::Step;
+  if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
+    // A loop that is told to stop works through what the last poll returned, and commits that. A call that waits is
+    // woken up, but for a listener within it, which ends first.
+    host.stop_waits =
+        driver->step == Step::idle || driver->step == Step::processing || driver->step == Step::committing;
+    if (host.stop_waits) {
+      driver->close_after = true;
+    } else {
+      if (driver->sender) shut_down(world, world.hosts[*driver->sender]);
+      if (driver->step == Step::calling && driver->calling)  // its outcome still goes to the timeline entry
+        driver->unheard.emplace(driver->awaited_call, *std::exchange(driver->calling, std::nullopt));
+      (driver->step == Step::listening ? driver->listener.within : driver->step) = Step::closing;
+    }
+  } else if (ProducerDriver* producer = producer_driver(world, host.index)) {
+    stop_sending(world, *producer);
+  }
+}
+
+void on_freezing(World& world, Host& host) {
+  if (is_beside_kafka(host.role)) return queues::on_freezing(world, host);
+  world.history.process_frozen(host.index, true, world.now());
+  // A record with a commit of its own is counted with that.
+  ConsumerDriver* consumer = consumer_driver(world, host.index);
+  if (consumer != nullptr && consumer->member.commit != CommitMode::sync_record) interrupted(world, *consumer);
+  if (consumer != nullptr && consumer->sender) freeze(world, world.hosts[*consumer->sender]);
+  if (ProducerDriver* producer = producer_driver(world, host.index)) settle_sends(world, *producer);
+}
+
+void on_thawed(World& world, Host& host) {
+  if (is_beside_kafka(host.role)) return queues::on_thawed(world, host);
+  world.history.process_frozen(host.index, false, world.now());
+  if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
+    driver->able_from = world.now();
+    if (driver->sender) thaw(world, world.hosts[*driver->sender]);
+  }
+  if (ProducerDriver* driver = producer_driver(world, host.index)) {
+    driver->able_from = world.now();
+    wake_producer(world, *driver, world.now());
+  }
+}
+
+void stop_traffic(World& world) {
+  for (ProducerDriver& driver : world.producers) end_traffic(world, driver);
+  queues::stop_traffic(world);
+}
+
+void set_process(ConsumerDriver& driver, const Distribution& process) { driver.process = process; }
+
+void sleep_between_polls(World& world, ConsumerDriver& driver, Duration span) {
+  const Host& host = world.hosts[driver.host];
+  if (!driver.member.manual || driver.step != ConsumerDriver::Step::waiting || !host.up()) {
+    driver.sleep += span;
+    return;
+  }
+  driver.asleep = true;
+  wake_member(world, driver, world.now() + span);
+}
+
+bool leave_group(World& world, Host& host) {
+  ConsumerDriver* driver = consumer_driver(world, host.index);
+  INVARIANT(driver != nullptr, "only members leave");
+  if (host.state == ProcessState::down) return false;
+  // Who has not started yet closes before its first poll; a call of the timeline ends first.
+  if (host.state == ProcessState::starting || driver->step == ConsumerDriver::Step::calling)
+    driver->close_after = true;
+  else
+    shut_down(world, host);
+  return true;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,179 @@
+// Calls that the timeline makes on a member: poll, commit, seek, pause, subscribe.
+#include <algorithm>
+
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/world/observer.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Step = ConsumerDriver::Step;
+
+constexpr std::string_view kIllegalState = "IllegalStateException";
+
+core::Consumer& consumer_of(World& world, const ConsumerDriver& driver) {
+  return std::get<core::Consumer>(world.hosts[driver.host].program);
+}
+
+template <class Call>
+void on_member(World& world, const ConsumerDriver& driver, Call&& call) {
+  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
+  });
+}
+
+TopicPartition id_of(const World& world, const AssignedPartition& named) {
+  return {View{world}.topic(named.topic), named.partition};
+}
+
+std::optional<std::vector<OffsetCommitRequest::Partition>> given_offsets(const World& world, const CallSpec& call) {
+  if (call.offsets.empty()) return std::nullopt;
+  std::vector<OffsetCommitRequest::Partition> offsets;
+  for (const auto& [named, offset] : call.offsets)
+    offsets.push_back({id_of(world, named), Offset{offset}, LeaderEpoch{}});
+  return offsets;
+}
+
+// A call that does not block: the application goes on at once.
+void goes_on(World& world, ConsumerDriver& driver, std::string_view exception) {
+  driver.step = Step::waiting;
+  call_over(world, driver, exception);
+  wake_member(world, driver, world.now());
+}
+
+void commit_call(World& world, ConsumerDriver& driver, std::size_t entry, const CallSpec& call) {
+  const std::int32_t number = driver.next_call++;
+  auto offsets = given_offsets(world, call);
+  if (!call.async) {
+    driver.step = Step::calling;
+    driver.awaited_call = number;
+    on_member(world, driver,
+              [&](core::Consumer& consumer, Turn& turn) { consumer.commit_sync(number, std::move(offsets), turn); });
+    return;
+  }
+  driver.unheard.emplace(number, entry);
+  driver.calling.reset();
+  on_member(world, driver,
+            [&](core::Consumer& consumer, Turn& turn) { consumer.commit_async(number, std::move(offsets), turn); });
+  goes_on(world, driver, {});
+  world.hooks().call_made(world, entry);
+}
+
+std::vector<TopicPartition> seeked(World& world, const ConsumerDriver& driver, const CallSpec& call) {
+  if (call.partitions.empty()) return consumer_of(world, driver).assignment();
+  std::vector<TopicPartition> partitions;
+  for (const AssignedPartition& named : call.partitions) partitions.push_back(id_of(world, named));
+  return partitions;
+}
+
+void seek_call(World& world, ConsumerDriver& driver, const CallSpec& call) {
+  const std::vector<TopicPartition> partitions = seeked(world, driver, call);
+  if (call.to == CallSpec::To::time && call.offsets.empty()) {
+    const std::int32_t number = driver.next_call++;
+    driver.step = Step::calling;
+    driver.awaited_call = number;
+    const Instant time = call.time.from_now ? world.now() + call.time.time : kStart + call.time.time;
+    on_member(world, driver,
+              [&](core::Consumer& consumer, Turn& turn) { consumer.seek_to_time(number, partitions, time, turn); });
+    return;
+  }
+  bool assigned = !call.offsets.empty() || !partitions.empty() || call.to != CallSpec::To::offset;
+  on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) {
+    for (const auto& [named, offset] : call.offsets)
+      assigned = assigned && consumer.seek(id_of(world, named), Offset{offset}, turn);
+    if (!call.offsets.empty()) return;
+    for (const TopicPartition tp : partitions) {
+      if (call.to == CallSpec::To::offset) assigned = assigned && consumer.seek(tp, Offset{call.offset}, turn);
+      if (call.to == CallSpec::To::beginning) assigned = assigned && consumer.seek_to(tp, OffsetSpec::earliest);
+      if (call.to == CallSpec::To::end) assigned = assigned && consumer.seek_to(tp, OffsetSpec::latest);
+    }
+  });
+  goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
+}
+
+void pause_call(World& world, ConsumerDriver& driver, const CallSpec& call, bool paused) {
+  bool assigned = true;
+  for (const TopicPartition tp : seeked(world, driver, call))
+    assigned = consumer_of(world, driver).pause(tp, paused) && assigned;
+  goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
+}
+
+void subscribe_call(World& world, ConsumerDriver& driver, const CallSpec& call) {
+  const GroupSpec& group = world.scenario().consumers[driver.group];
+  std::vector<TopicId> topics;
+  for (const std::string& name : call.topics.empty() ? group.topics : call.topics)
+    topics.push_back(View{world}.topic(name));
+  bool allowed = false;
+  on_member(world, driver,
+            [&](core::Consumer& consumer, Turn& turn) { allowed = consumer.subscribe(std::move(topics), turn); });
+  goes_on(world, driver, allowed ? std::string_view{} : kIllegalState);
+}
+
+void unsubscribe_call(World& world, ConsumerDriver& driver) {
+  on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) { consumer.unsubscribe(turn); });
+  driver.to_process.clear();
+  driver.done_of_front = 0;
+  if (driver.step != Step::listening) goes_on(world, driver, {});  // else after its listener
+}
+
+}  // namespace
+
+void call_member(World& world, ConsumerDriver& driver, std::size_t entry) {
+  const Host& host = world.hosts[driver.host];
+  if (host.state != ProcessState::running && host.state != ProcessState::starting) {
+    world.hooks().call_answered(world, entry, "not running");
+    return;
+  }
+  driver.calls.push_back(entry);
+  // An application without a loop of its own waits for nothing but this.
+  const auto* const consumer = std::get_if<core::Consumer>(&host.program);  // none before it has started
+  const bool idle = driver.member.manual || (consumer != nullptr && !reads_something(*consumer));
+  if (idle && driver.step == Step::waiting && !driver.asleep && host.up()) wake_member(world, driver, world.now());
+}
+
+void make_call(World& world, ConsumerDriver& driver) {
+  INVARIANT(driver.step == Step::waiting, "a call is made between two steps");
+  const std::size_t entry = driver.calls.front();
+  driver.calls.pop_front();
+  driver.calling = entry;
+  if (world.observer != nullptr) world.observer->call_began(world, driver.host);
+  const Entry& asked = world.scenario().timeline[entry];
+  if (asked.verb == Verb::poll) {
+    // Who polls again has worked through what the last poll returned, and commits that first.
+    const bool worked = !driver.to_process.empty();
+    count_processed(world, driver);
+    if (worked && commit_polled(world, driver)) {
+      driver.calls.push_front(entry);
+      driver.calling.reset();
+      return;
+    }
+    if (!reads_something(consumer_of(world, driver))) return goes_on(world, driver, kIllegalState);
+    poll(world, driver, asked.call.timeout);
+  }
+  if (asked.verb == Verb::commit) commit_call(world, driver, entry, asked.call);
+  if (asked.verb == Verb::seek) seek_call(world, driver, asked.call);
+  if (asked.verb == Verb::pause || asked.verb == Verb::resume)
+    pause_call(world, driver, asked.call, asked.verb == Verb::pause);
+  if (asked.verb == Verb::unsubscribe) unsubscribe_call(world, driver);
+  if (asked.verb == Verb::subscribe) subscribe_call(world, driver, asked.call);
+}
+
+void call_over(World& world, ConsumerDriver& driver, std::string_view exception) {
+  if (!driver.calling) return;
+  const std::size_t entry = *driver.calling;
+  driver.calling.reset();
+  world.hooks().call_answered(world, entry, exception);
+}
+
+void calls_lost(World& world, ConsumerDriver& driver) {
+  constexpr std::string_view kWhy = "the process ended before the call returned";
+  if (driver.calling) world.hooks().call_answered(world, *driver.calling, kWhy);
+  driver.calling.reset();
+  for (const std::size_t entry : std::exchange(driver.calls, {})) world.hooks().call_answered(world, entry, kWhy);
+  for (const auto& [call, entry] : std::exchange(driver.unheard, {})) world.hooks().call_answered(world, entry, kWhy);
+}
+
+}  // namespace kafkasim::sim

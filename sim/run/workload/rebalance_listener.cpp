@@ -1,0 +1,63 @@
+// What an application's rebalance listener does (ConsumerRebalanceListener): its thread is inside poll(), unsubscribe()
+// or close() meanwhile.
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/host/runtime.hpp"
+#include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/world/observer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Step = ConsumerDriver::Step;
+
+template <class Call>
+void in_listener(World& world, const ConsumerDriver& driver, Call&& call) {
+  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>) call(program, turn);
+  });
+}
+
+}  // namespace
+
+void on_listener_called(World& world, Host& host, const ListenerCalled& called) {
+  ConsumerDriver* driver = consumer_driver(world, host.index);
+  INVARIANT(driver != nullptr, "only a consumer has a rebalance listener");
+  INVARIANT(driver->step != Step::listening, "a listener is called by one thread");
+  driver->listener = {driver->step, called.event, false};
+  driver->step = Step::listening;
+  wake_member(world, *driver, world.now());
+}
+
+void listen(World& world, ConsumerDriver& driver) {
+  if (waits_before_rebalance(world, driver)) return;
+  const MemberSpec& member = driver.member;
+  const ListenerSpec& does =
+      driver.listener.event == ListenerCalled::Event::assigned ? member.on_assigned : member.on_revoked;
+  if (!std::exchange(driver.listener.begun, true)) {
+    if (driver.listener.event == ListenerCalled::Event::assigned) seek_own_offsets(world, driver);
+    if (!does.commits) {
+      const Distribution takes = distribution_of(does.takes);
+      const std::uint64_t draw = takes.is_constant() ? 0 : driver.stream.word();
+      return wake_member(world, driver, world.now() + takes.draw_duration(draw));
+    }
+    const std::int32_t call = driver.next_call++;
+    driver.awaited_call = call;
+    if (world.observer != nullptr) world.observer->call_began(world, driver.host);
+    return in_listener(world, driver, [call](core::Consumer& consumer, Turn& turn) {
+      consumer.commit_sync(call, std::nullopt, turn);
+    });
+  }
+  const bool unsubscribed = driver.listener.within == Step::waiting;
+  driver.step = driver.listener.within;
+  in_listener(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.listener_returned(turn); });
+  if (!unsubscribed) return;  // the call ends in its own way
+  call_over(world, driver, {});
+  wake_member(world, driver, world.now());
+}
+
+}  // namespace kafkasim::sim

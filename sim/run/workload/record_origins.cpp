@@ -1,0 +1,80 @@
+// Which record it is that an application holds, wherever it was stored since, and copies of it for other topics.
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/producer_steps.hpp"
+#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const PreloadSpec& preload_of(const World& world, TopicPartition tp) {
+  const auto& preload = world.scenario().topics.at(static_cast<std::size_t>(tp.topic.value())).preload;
+  INVARIANT(preload.has_value(), "whatever no producer sent lay there at time 0");
+  return *preload;
+}
+
+bool is_preloaded(const RecordOrigin& record) { return record.source.preloaded.topic.known(); }
+
+// As a consumer's output would name it: the text it was given, or whose it is and which.
+GivenText copy_of(const World& world, const RecordOrigin& record) {
+  GivenText copy;
+  copy.says_key = true;
+  copy.key = key_of(world, record);
+  const std::string number = "#" + std::to_string(record.number);
+  if (is_preloaded(record)) {
+    copy.value = world.plan->names->name(record.source.preloaded) + number;
+    copy.value_size = preload_of(world, record.source.preloaded).value_size;
+    return copy;
+  }
+  const ProducerDriver& producer = *View{world}.producer_driver(record.source.producer);
+  const auto given = producer.given.find(record.number);
+  copy.value = given == producer.given.end() ? world.hosts[record.source.producer].name + number : given->second.value;
+  copy.value_size = value_bytes(producer, record.number);
+  return copy;
+}
+
+}  // namespace
+
+std::vector<RecordInHand> records_of(const World& world, const PolledRecords& range) {
+  std::vector<RecordInHand> records;
+  records.reserve(static_cast<std::size_t>(range.count));
+  const auto add = [&](RecordSource source, std::int64_t number) {
+    const Offset offset = range.first + std::ssize(records);
+    records.push_back({range.partition, offset, {source, number, range.partition, offset}});
+  };
+  const auto found = world.contents.find(range.batch->payload);
+  if (found == world.contents.end()) {
+    const std::int64_t before =
+        (std::int64_t{range.batch->payload.serial} - 1) * preload_of(world, range.partition).batch;
+    for (std::int32_t i = 0; i < range.count; ++i) add({0, range.partition}, before + range.skip + i);
+    return records;
+  }
+  const ProducerDriver& producer = *View{world}.producer_driver(found->second.producer);
+  // What a pipeline makes of a record is another one; retry topics hold the same.
+  const bool same = world.scenario().producers[producer.spec].pipeline.empty();
+  each_part(found->second.runs, range.skip, range.count, [&](const RecordRun& run) {
+    for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
+      add({producer.host, {}}, number);
+      if (const auto before = producer.sent_on.find(number); same && before != producer.sent_on.end())
+        records.back().origin = before->second;
+    }
+  });
+  return records;
+}
+
+std::optional<std::string> key_of(const World& world, const RecordOrigin& record) {
+  if (!is_preloaded(record)) return key_of(*View{world}.producer_driver(record.source.producer), record.number);
+  const auto topic = static_cast<std::size_t>(record.source.preloaded.topic.value());
+  const KeyModel& keys = world.plan->preloaded_keys.at(topic);
+  return keys.keyed() ? std::optional{keys.text(record.number)} : std::nullopt;
+}
+
+void send_on(World& world, ProducerDriver& sender, const RecordOrigin& record, TopicId topic) {
+  const std::int64_t number = sender.next_index++;
+  sender.given[number] = copy_of(world, record);
+  sender.sent_on[number] = record;
+  sender.manual.push_back({.index = number, .topic = topic});
+  drive_manual(world, sender);
+}
+
+}  // namespace kafkasim::sim

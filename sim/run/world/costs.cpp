@@ -1,0 +1,40 @@
+#include "sim/run/world/costs.hpp"
+#include <algorithm>
+
+namespace kafkasim::sim {
+namespace {
+
+inline Duration draw(const Distribution& distribution, Choices& choices) {
+  return Duration{std::max<std::int64_t>(0, distribution.draw(choices, Choice::service_time))};
+}
+
+std::int64_t batches_in(const Response& response) {
+  std::int64_t count = 0;
+  if (const auto* fetch = std::get_if<FetchResponse>(&response))
+    for (const auto& part : fetch->partitions) count += static_cast<std::int64_t>(part.records.size());
+  return count;
+}
+
+}  // namespace
+
+Duration HostCosts::serve(const Request& message, std::int64_t bytes, Choices& choices) const {
+  Duration cost = draw(request, choices);
+  if (const auto* produce = std::get_if<ProduceRequest>(&message))
+    for (std::size_t i = 0; i < produce->partitions.size(); ++i) cost += draw(append, choices);
+  return cost + Duration{bytes * 1'000'000'000 / copy_bytes_per_second};
+}
+
+Duration HostCosts::handle(const Response& response, std::int64_t bytes, Choices& choices) const {
+  if (const auto* metadata = std::get_if<MetadataFetchResponse>(&response)) {
+    if (metadata->records.empty()) return {};
+    // The mean of two draws keeps the recorded range, but two brokers are rarely at opposite ends of it. No recorded
+    // leader change lost more than one record at 40 records/s.
+    const Duration first = draw(publish, choices);
+    return (first + draw(publish, choices)) / 2;
+  }
+  Duration cost{};
+  for (std::int64_t i = batches_in(response); i > 0; --i) cost += draw(append, choices);
+  return cost + Duration{bytes * 1'000'000'000 / copy_bytes_per_second};
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,37 @@
+// What work costs a host. Constants with their sources; docs/accuracy.md lists them.
+#pragma once
+
+#include <cstdint>
+
+#include "core/base/choices.hpp"
+#include "core/base/time.hpp"
+#include "core/protocol/message.hpp"
+#include "sim/run/kernel/distribution.hpp"
+
+namespace kafkasim::sim {
+
+/// Service times of brokers and controllers. All are estimates except `publish`. On a real cluster, partitions resumed
+/// 33 to 72 ms after a fencing (mean 50 ms). The controller's linger time, its fsync and one fetch take 28 ms of that,
+/// which is the same for all brokers. Two brokers applied a record 1 to 36 ms apart (median 8 to 10 ms).
+struct HostCosts {
+  struct Share {
+    std::int64_t numerator;
+    std::int64_t denominator;
+  };
+  static constexpr Share kP99{99, 100};
+
+  Distribution network_thread = Distribution::constant(5'000);            // per message, ns
+  Distribution request = Distribution::lognormal(50'000, kP99, 300'000);  // per request, io thread
+  Distribution append = Distribution::lognormal(20'000, kP99, 200'000);   // per batch written
+  Distribution publish = Distribution::uniform(5'000'000, 39'000'000);    // a broker applies a metadata change
+  std::int64_t copy_bytes_per_second = 2'000'000'000;                     // memory copies, checksums
+
+  friend bool operator==(const HostCosts&, const HostCosts&) = default;
+
+  /// io thread time of a request of so many bytes at a broker or controller.
+  Duration serve(const Request& message, std::int64_t bytes, Choices& choices) const;
+  /// Time before a response takes effect at a broker: a follower's append, the publication of metadata.
+  Duration handle(const Response& response, std::int64_t bytes, Choices& choices) const;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,87 @@
+// What has become of the scenario's timeline entries: when each struck, what it struck, when it ended.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/base/time.hpp"
+#include "sim/run/kernel/luck.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+/// waiting: for the entry above, or for its instant. started: its action is under way (a wait, a send, a shutdown).
+/// done: the next entry may start. failed: a wait ran out of time, an expect did not hold; what follows never happens.
+enum class EntryStatus : std::uint8_t { waiting, started, done, failed };
+
+/// A fault that an entry has put on one machine. Its strikes may overlap: each lasts its own time.
+struct FaultOn {
+  HostIndex host = 0;
+  std::uint16_t generation = 0;  // of the process it struck
+  Instant since{};
+  Instant until = kNever;  // `for:` is over; kNever: somebody undoes it
+  friend bool operator==(const FaultOn&, const FaultOn&) = default;
+  FIELDS(host, generation, since, until)
+};
+
+struct EntryState {
+  Asker luck = 0;
+  EntryStatus status = EntryStatus::waiting;
+  Instant struck = kNever;                            // took effect (under `every`: the first time)
+  Instant ended = kNever;                             // undone
+  std::vector<HostIndex> hosts;                       // what it struck; an id used as a target means these
+  std::vector<FaultOn> in_force;                      // on machines; those on links stand below
+  Instant until = kNever;                             // the last `for:` of its strikes is over then
+  std::vector<std::pair<HostIndex, HostIndex>> cuts;  // directions it cut and has not mended
+  std::vector<std::pair<HostIndex, std::uint16_t>>
+      stopping;                    // shutdown, restart: processes it waits for, by generation
+  std::vector<HostIndex> senders;  // of a hold or drop that names them
+  std::vector<HostIndex> receivers;
+  bool catching = false;            // such a one is in force
+  std::int64_t caught = 0;          // messages it has caught
+  std::vector<std::uint32_t> held;  // those kept back, oldest first
+  std::size_t restarted = 0;        // restart one by one: hosts that have been told to stop so far
+  bool starting = false;            // ... and the last of them has not started yet, or `next.when` does not hold
+  std::int64_t unanswered = 0;      // send: records without an answer; poll, commit, ...: calls
+  std::int64_t unmade = 0;          // commit async: members that have not come to it
+  Instant deadline = kNever;        // of a wait
+  Instant holding_since = kNever;   // `when ... lasting`
+  Instant again = kNever;           // `every`: the next time
+  bool awaited = true;              // a run without a duration goes on for it
+  bool active = false;              // a fault that can still be undone
+  std::string got;                  // answer of a call, exception or error code; "ok"
+
+  friend bool operator==(const EntryState&, const EntryState&) = default;
+  FIELDS(luck, status, struck, ended, hosts, in_force, until, cuts, stopping, senders, receivers, catching, caught,
+         held, restarted, starting, unanswered, unmade, deadline, holding_since, again, awaited, active, got)
+};
+
+/// A line of a timeline `expect`, judged when it was due.
+struct TimelineCheck {
+  std::size_t entry = 0;
+  std::string text;
+  bool holds = false;
+  std::string value;
+  Instant at{};
+  friend bool operator==(const TimelineCheck&, const TimelineCheck&) = default;
+  FIELDS(entry, text, holds, value, at)
+};
+
+struct Timeline {
+  std::vector<EntryState> entries;    // as in Scenario::timeline
+  std::vector<TimelineCheck> checks;  // in order of time
+  std::size_t unfinished = 0;         // entries that may still act, or look at an instant of their own
+  std::size_t catching = 0;           // holds and drops in force
+  std::size_t latest = 0;             // the entry that was done last; those that only look left out
+  Instant latest_at = kNever;         // kNever: none has
+  bool over = false;                  // every entry has run; what the last one did may still show
+
+  friend bool operator==(const Timeline&, const Timeline&) = default;
+  FIELDS(entries, checks, unfinished, catching, latest, latest_at, over)
+};
+
+}  // namespace kafkasim::sim

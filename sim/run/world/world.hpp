@@ -1,0 +1,101 @@
+// Everything a run consists of, as plain data. The folders next to this file act on it; Simulation wraps it.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/base/special_members.hpp"
+#include "core/protocol/catalogue.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/history/interval_set.hpp"
+#include "sim/run/history/latency_split.hpp"
+#include "sim/run/history/record_work.hpp"
+#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/scheduler.hpp"
+#include "sim/run/net/network.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/costs.hpp"
+#include "sim/run/world/domains.hpp"
+#include "sim/run/world/hooks.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/invariants.hpp"
+#include "sim/run/world/metric_history.hpp"
+#include "sim/run/world/producer_driver.hpp"
+#include "sim/run/world/queue_state.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+/// Phases of a run: traffic until the duration is over, then settling, then over.
+enum class Phase : std::uint8_t { traffic, settling, over };
+
+struct TimelineConditions;
+
+/// What never changes during a run; shared by copies.
+struct Plan {
+  std::shared_ptr<const Scenario> scenario;
+  CataloguePtr names;
+  Hooks hooks;
+  HostCosts costs;
+  Distribution fsync;
+  bool may_retire =
+      false;  // old records are forgotten: see sim/run/simulation/history_gc.hpp and sim/run/simulation/gc_roots.hpp
+  bool brokers_stay = false;             // the same: no process of theirs ends, and no disk loses anything
+  bool each_send_seen = false;           // a `when` or `wait` for `sent`: no record is handed over later than it is due
+  bool each_record_seen = false;         // the same of `processed`: an application wakes after each record
+  bool one_by_one = false;               // some application looks at each of its records: what batches hold is kept
+  std::vector<TopicId> compacted;        // topics of clients that are compacted at some time: the same, for their keys
+  std::vector<KeyModel> preloaded_keys;  // ... and these, by topic
+  std::vector<std::size_t> acting;       // timeline entries that do more than look, in order: events name them by
+  std::vector<std::uint32_t> acting_number;  // ... their number there, [entry]: one more `expect` renames none
+  std::vector<std::size_t> watchful;         // entries that look at the world after each event
+  std::shared_ptr<const TimelineConditions> conditions;
+
+  bool compacts(TopicId topic) const { return std::find(compacted.begin(), compacted.end(), topic) != compacted.end(); }
+};
+
+class EventObserver;
+
+struct World {
+  World();
+  SPECIAL_MEMBERS(World);
+
+  std::shared_ptr<const Plan> plan;
+  Scheduler scheduler;
+  SeededLuck luck;
+  Network network;
+  std::vector<Host> hosts;
+  std::vector<ProducerDriver> producers;
+  std::vector<ConsumerDriver> consumers;
+  QueueRoom queues;
+  Timeline timeline;
+  History history;
+  Invariants invariants;
+  LatencySplits splits;
+  MetricHistory metric_history;
+  MetadataImage last_metadata;                                 // the committed truth when no controller runs
+  std::map<PayloadId, BatchContents> contents;                 // for applications that look at each one, and keys
+  std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
+  Phase phase = Phase::traffic;
+  Domains touched = domain::all;
+  Domains awaited = domain::all;  // by the timeline, as of its last look; all: an entry has moved on since
+  std::uint64_t next_incarnation = 1;
+  std::int32_t next_client_node = 1001;
+  Outbox outbox;                      // scratch; empty between events
+  EventObserver* observer = nullptr;  // not state: sees, never acts
+
+  const Scenario& scenario() const { return *plan->scenario; }
+  const Hooks& hooks() const { return plan->hooks; }
+  Instant now() const { return scheduler.now(); }
+
+  FIELDS(scheduler, luck, network, hosts, producers, consumers, queues, timeline, history, invariants, splits,
+         metric_history, last_metadata, contents, processed, phase, touched, next_incarnation, next_client_node)
+  NOT_STATE(plan, awaited, outbox, observer)
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,137 @@
+#include "sim/scenario/import/spring_names.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include "sim/scenario/literals/number_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
+
+bool is_number(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+struct SpringName {
+  std::string_view property, setting;
+};
+
+constexpr SpringName kProducer[] = {
+    {"acks", "acks"},
+    {"batchsize", "batch.size"},
+    {"buffermemory", "buffer.memory"},
+    {"clientid", "client.id"},
+    {"compressiontype", "compression.type"},
+    {"retries", "retries"},
+    {"transactionidprefix", "transactional.id"},
+};
+
+constexpr SpringName kConsumer[] = {
+    {"autocommitinterval", "auto.commit.interval.ms"},
+    {"autooffsetreset", "auto.offset.reset"},
+    {"clientid", "client.id"},
+    {"enableautocommit", "enable.auto.commit"},
+    {"fetchmaxwait", "fetch.max.wait.ms"},
+    {"fetchminsize", "fetch.min.bytes"},
+    {"groupid", "group.id"},
+    {"heartbeatinterval", "heartbeat.interval.ms"},
+    {"isolationlevel", "isolation.level"},
+    {"maxpollinterval", "max.poll.interval.ms"},
+    {"maxpollrecords", "max.poll.records"},
+};
+
+struct SpringUnit {
+  std::string_view name;
+  std::int64_t nanoseconds;
+};
+
+constexpr SpringUnit kUnits[] = {{"ns", 1},
+                                 {"us", 1'000},
+                                 {"ms", 1'000'000},
+                                 {"s", 1'000'000'000},
+                                 {"m", 60'000'000'000},
+                                 {"h", 3'600'000'000'000},
+                                 {"d", 86'400'000'000'000}};
+
+// "1m" -> 60000 ms, "1h30m" of ISO's "PT1H30M" too; -1: it is none.
+std::int64_t milliseconds(std::string_view text) {
+  constexpr std::int64_t kMost = 4'000'000'000'000'000'000;  // nothing that is added to it runs over
+  std::int64_t sum = 0;
+  while (!text.empty()) {
+    const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+    const std::size_t end = std::min(text.find_first_of("0123456789", digits), text.size());
+    const auto number = read_integer(text.substr(0, digits));
+    const auto* const unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const SpringUnit& one) {
+      return one.name == text.substr(digits, end - digits);
+    });
+    if (!number.ok() || number.value > 10'000 || sum > kMost || unit == std::end(kUnits)) return -1;
+    sum += number.value * unit->nanoseconds;
+    text.remove_prefix(end);
+  }
+  return sum % 1'000'000 == 0 ? sum / 1'000'000 : -1;
+}
+
+}  // namespace
+
+std::string spring_path(std::string_view written) {
+  constexpr std::string_view kOwn = ".properties.";
+  std::string path;
+  bool own = false;  // from here on Kafka's names
+  for (std::size_t i = 0; i < written.size(); ++i) {
+    const std::size_t end = written[i] == '[' ? written.find(']', i) : std::string_view::npos;
+    if (end != std::string_view::npos) {
+      const std::string_view inside = written.substr(i + 1, end - i - 1);
+      if (!is_number(inside)) path.append(path.ends_with('.') ? "" : ".").append(inside);
+      i = end;
+    } else if (own || (written[i] != '-' && written[i] != '_')) {
+      path += own ? written[i] : small(written[i]);
+    }
+    own = own || path.ends_with(kOwn);
+  }
+  return path;
+}
+
+std::string_view kafka_name(Section section, std::string_view property) {
+  const auto find = [&](const auto& names) {
+    const auto* const found = std::find_if(std::begin(names), std::end(names),
+                                           [&](const SpringName& one) { return one.property == property; });
+    return found == std::end(names) ? std::string_view{} : found->setting;
+  };
+  return section == Section::producer ? find(kProducer) : find(kConsumer);
+}
+
+std::string kafka_value(std::string_view setting, const std::string& value) {
+  std::string text;
+  for (const char c : trimmed(value)) text += small(c);
+  if (is_number(text)) return text;
+  if (setting.ends_with(".ms")) {
+    if (text.starts_with('p')) std::erase_if(text, [](char c) { return c == 'p' || c == 't'; });
+    const std::int64_t span = milliseconds(text);
+    return span < 0 || text.empty() ? value : std::to_string(span);
+  }
+  if (!setting.ends_with(".bytes") && setting != "batch.size" && setting != "buffer.memory") return value;
+  const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+  const std::string unit = text.substr(digits);
+  const int shift = unit == "b" ? 0 : unit == "kb" ? 10 : unit == "mb" ? 20 : unit == "gb" ? 30 : -1;
+  const auto count = read_integer(text.substr(0, digits));
+  return shift >= 0 && count.ok() && count.value < 1'000'000 ? std::to_string(count.value << shift) : value;
+}
+
+bool is_about_connections(std::string_view property) {
+  constexpr std::string_view kBeginnings[] = {"ssl",
+                                              "security",
+                                              "jaas",
+                                              "bootstrap",
+                                              "clientid",
+                                              "keyserializer",
+                                              "keydeserializer",
+                                              "valueserializer",
+                                              "valuedeserializer",
+                                              "admin"};
+  return std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
+                     [&](std::string_view beginning) { return property.starts_with(beginning); });
+}
+
+}  // namespace kafkasim::sim

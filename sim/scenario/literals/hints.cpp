@@ -1,0 +1,73 @@
+#include "sim/scenario/literals/hints.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kListedCandidates = 20;
+
+/// Edits (insert, delete, replace, swap of neighbours) that turn `a` into `b`.
+std::size_t edit_distance(std::string_view a, std::string_view b) {
+  std::vector<std::size_t> before(b.size() + 1);
+  std::vector<std::size_t> last(b.size() + 1);
+  std::vector<std::size_t> now(b.size() + 1);
+  std::iota(last.begin(), last.end(), std::size_t{0});
+  for (std::size_t i = 1; i <= a.size(); ++i) {
+    now[0] = i;
+    for (std::size_t j = 1; j <= b.size(); ++j) {
+      now[j] = std::min({last[j] + 1, now[j - 1] + 1, last[j - 1] + (a[i - 1] == b[j - 1] ? 0U : 1U)});
+      if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) now[j] = std::min(now[j], before[j - 2] + 1);
+    }
+    before = last;
+    last = now;
+  }
+  return last[b.size()];
+}
+
+/// The parts of a dotted name in alphabetical order: the right words in the wrong order are a slip, too.
+std::vector<std::string> sorted_words(std::string_view name) {
+  std::vector<std::string> words(1);
+  for (const char c : name) {
+    if (c == '.' || c == '_')
+      words.emplace_back();
+    else
+      words.back() += c;
+  }
+  std::sort(words.begin(), words.end());
+  return words;
+}
+
+}  // namespace
+
+std::optional<std::string> nearest(std::string_view name, const std::vector<std::string>& candidates) {
+  if (name.size() > 80) return std::nullopt;
+  std::optional<std::string> best;
+  std::size_t best_distance = 0;
+  for (const std::string& candidate : candidates) {
+    const std::size_t allowed = std::max<std::size_t>(1, std::min(name.size(), candidate.size()) / 3);
+    const std::size_t distance = edit_distance(name, candidate);
+    const bool nothing_in_common = distance >= std::max(name.size(), candidate.size());
+    if (distance == 0 || distance > allowed || nothing_in_common) continue;
+    if (!best || distance < best_distance) {
+      best = candidate;
+      best_distance = distance;
+    }
+  }
+  if (best) return best;
+  const auto same_words = std::find_if(candidates.begin(), candidates.end(), [&](const std::string& candidate) {
+    return candidate != name && sorted_words(candidate) == sorted_words(name);
+  });
+  return same_words == candidates.end() ? std::nullopt : std::optional<std::string>(*same_words);
+}
+
+std::string hint(std::string_view name, const std::vector<std::string>& candidates) {
+  if (const auto found = nearest(name, candidates)) return "; did you mean '" + *found + "'?";
+  if (candidates.empty() || candidates.size() > kListedCandidates) return {};
+  std::string all;
+  for (const std::string& candidate : candidates) all += (all.empty() ? "" : ", ") + candidate;
+  return "; expected one of: " + all;
+}
+
+}  // namespace kafkasim::sim

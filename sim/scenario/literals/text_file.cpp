@@ -1,0 +1,33 @@
+#include "sim/scenario/literals/text_file.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+namespace kafkasim::sim {
+
+std::optional<std::string> read_text_file(const std::string& path) {
+  std::ifstream file{path, std::ios::binary};
+  if (!file.is_open()) return std::nullopt;
+  std::string text(kMaxFileBytes + 1, '\0');
+  file.read(text.data(), static_cast<std::streamsize>(text.size()));
+  text.resize(static_cast<std::size_t>(file.gcount()));
+  if (file.bad() || text.size() > kMaxFileBytes) return std::nullopt;
+  mend_line_ends(text);
+  return text;
+}
+
+void mend_line_ends(std::string& text) {
+  if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
+}
+
+std::string no_text(const std::string& path) {
+  std::error_code error;
+  const auto status = std::filesystem::status(path, error);
+  if (status.type() == std::filesystem::file_type::not_found) return "there is no such file";
+  if (std::filesystem::is_directory(status)) return "this is a directory; name the files in it: " + path + "/*.yaml";
+  const auto size = std::filesystem::file_size(path, error);
+  return !error && size > kMaxFileBytes ? "the file is larger than 1 MiB" : "cannot read this file";
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,82 @@
+// The cluster and the topics that a scenario describes.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/protocol/broker_settings.hpp"
+#include "core/protocol/config.hpp"
+#include "sim/scenario/model/traffic_spec.hpp"
+#include "sim/scenario/model/values.hpp"
+
+namespace kafkasim::sim {
+
+struct NetworkSpec {
+  DistributionSpec latency{.first = 200'000};    // one way, between machines of one rack
+  DistributionSpec jitter{.first = 100'000};     // uniform 0..jitter added when constant
+  std::int64_t bandwidth_bits = 10'000'000'000;  // per link direction, bit/s
+  Duration between_racks = 500us;                // added
+  Duration clients = 300us;                      // added on links to clients
+};
+
+struct HostSpec {
+  DurationRange start{3s, 3s};              // start command to first registration attempt
+  DurationRange stop{700ms, 700ms};         // grant of a shutdown to the end of the process
+  DurationRange teardown{20ms, 60ms};       // kill to the reset of its connections
+  std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
+  std::int64_t page_cache_bytes = std::int64_t{8} << 30;
+};
+
+/// `p99.9 200ms`: one write in a thousand stands still for that long.
+struct StallSpec {
+  Ratio share;  // of the writes
+  Duration length{};
+};
+
+struct DiskSpec {
+  std::int64_t throughput_bytes = 500'000'000;  // per second
+  DistributionSpec fsync{.first = 2'000'000};
+  Duration writeback = 30s;                    // age at which the system flushes dirty pages
+  std::optional<std::int64_t> capacity_bytes;  // of each log directory
+  std::optional<StallSpec> stalls;
+  int dirs = 1;  // log directories, a disk each; the first holds the metadata log too
+};
+
+struct ClusterSpec {
+  int brokers = 3;
+  int controllers = 1;
+  std::map<int, std::string> racks;  // broker id -> rack; empty = no racks
+  BrokerConfig config;
+  std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
+  bool elr = true;                             // eligible.leader.replicas.version 1
+  bool lacks_offsets_topic = false;            // its replication factor is set above the number of brokers
+  bool lacks_transactions_topic = false;       // the same
+  NetworkSpec network;
+  HostSpec host;
+  DiskSpec disk;
+};
+
+struct PreloadSpec {
+  std::int64_t records = 0;
+  Duration spacing{};
+  std::int64_t batch = 1;
+  std::int64_t value_size = 100;
+  KeySpec key;
+};
+
+struct TopicSpec {
+  std::string name;
+  int partitions = 1;
+  int replication_factor = 3;
+  std::vector<std::vector<int>> assignment;  // empty: placed by the controller's rule (R3.32)
+  TopicConfig config;
+  bool invalid_config = false;  // of a create_topic or alter_config that wants to hear INVALID_CONFIG
+  std::optional<PreloadSpec> preload;
+  Place place;
+};
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,87 @@
+// The limits on the size of a scenario. The table is in limits.cpp, and docs/limits.md lists it for users.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "sim/scenario/model/values.hpp"
+
+namespace kafkasim::sim {
+
+enum class InputLimit : std::uint8_t {
+  // Sums over a file with all of its variants.
+  variants,
+  variant_values,
+  description_bytes,
+  samples,
+  pattern_work,
+  // Sums over one variant.
+  startup_bytes,
+  topics,
+  partitions,
+  replicas,
+  preloaded_batches,
+  preloaded_keys,
+  producers,
+  members,
+  client_partitions,
+  worker_threads,
+  await_loops,
+  burst_records,
+  zipf_keys,
+  repetitions,
+  send_records,
+  repeated_send_records,
+  // Single values.
+  topic_partitions,
+  broker_threads,
+  group_members,
+  producer_loops,
+  keys,
+  record_bytes,
+  summed_days,
+  expression_length,
+  expression_depth,
+  expression_operators,
+  pattern_length,
+  pattern_depth,
+  pattern_size,
+};
+inline constexpr std::size_t kInputLimits = static_cast<std::size_t>(InputLimit::pattern_size) + 1;
+
+/// The largest accepted amount.
+std::int64_t limit_of(InputLimit limit);
+
+/// The error message for an amount above the limit. Pass 0 if counting stopped at the limit.
+std::string limit_problem(InputLimit limit, std::int64_t amount = 0);
+
+/// Sum and product of amounts that are not negative. They saturate instead of overflowing.
+std::int64_t capped_sum(std::int64_t a, std::int64_t b);
+std::int64_t capped_product(std::int64_t a, std::int64_t b);
+
+/// Ends the reading of a file, because reading on could exhaust time or memory. load_scenario() reports it.
+struct InputTooLarge {
+  Place place;
+  std::string message;
+};
+
+/// Throws InputTooLarge if a single amount is above its limit.
+void require_within(InputLimit limit, std::int64_t amount, const Place& place);
+
+/// The sums so far. Add an amount before allocating anything by it.
+class InputUsage {
+ public:
+  /// Also adds the amount's memory to `startup_bytes`. Throws InputTooLarge if either sum exceeds its limit.
+  void add(InputLimit limit, std::int64_t amount, const Place& place);
+  /// What may still be added.
+  std::int64_t left(InputLimit limit) const;
+  /// The usage with which the next variant begins: only the sums over the file remain.
+  InputUsage for_next_variant() const;
+
+ private:
+  std::array<std::int64_t, kInputLimits> sums_{};
+};
+
+}  // namespace kafkasim::sim

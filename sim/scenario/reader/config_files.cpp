@@ -1,0 +1,151 @@
+#include "sim/scenario/reader/config_files.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/properties.hpp"
+#include "sim/scenario/literals/text_file.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/setting_kinds.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::optional<Section> section_at(std::string_view path) {
+  if (path.starts_with("cluster")) return Section::broker;
+  if (path.starts_with("topics")) return Section::topic;
+  if (path.starts_with("producers")) return Section::producer;
+  if (path.starts_with("consumers")) return Section::consumer;
+  if (path.starts_with("pipelines")) return path.ends_with("producer.config") ? Section::producer : Section::consumer;
+  return std::nullopt;
+}
+
+void put_setting(Node& map, Field field) {
+  std::erase_if(map.fields, [&](const Field& before) { return before.key == field.key; });
+  map.fields.push_back(std::move(field));
+}
+
+Field text_field(std::string key, const Place& place, std::string value) {
+  Field field{std::move(key), place, {}};
+  field.value.kind = Node::Kind::text;
+  field.value.text = std::move(value);
+  field.value.quoted = true;
+  field.value.place = place;
+  return field;
+}
+
+class ConfigFiles {
+ public:
+  ConfigFiles(Diagnostics& diagnostics, const std::string& folder) : diagnostics_{diagnostics}, folder_{folder} {}
+
+  // A file's name, or a list of names and maps, of which the last word counts.
+  bool expand(Node& config, Section section) {
+    if (!config.is_text() && !config.is_list()) return false;
+    Node map;
+    map.kind = Node::Kind::map;
+    map.place = config.place;
+    if (config.is_text()) read(config, section, map);
+    for (const Node& item : config.items) {
+      if (item.is_text()) read(item, section, map);
+      for (const Field& field : item.fields) put_setting(map, field);
+      if (!item.is_text() && !item.is_map())
+        diagnostics_.error(item.place, "each item in a list of settings must be a file name or a map of settings");
+    }
+    const bool file = config.is_text() || std::any_of(config.items.begin(), config.items.end(),
+                                                      [](const Node& item) { return item.is_text(); });
+    if (section == Section::broker && file) say_silence(map);
+    config = std::move(map);
+    return true;
+  }
+
+ private:
+  void read(const Node& name, Section section, Node& map) {
+    const std::string path = folder_.empty() || name.text.starts_with('/') ? name.text : folder_ + "/" + name.text;
+    const auto text = read_text_file(path);
+    if (!text) {
+      diagnostics_.error(
+          name.place, "cannot read " + in_quotes(path) +
+                          "; write a map of Kafka settings, or the path of a properties file relative to the scenario");
+      return;
+    }
+    diagnostics_.add_source(path, *text);
+    std::vector<std::string> ignored;
+    for (const Property& property : parse_properties(*text)) {
+      const bool known = find_setting(section, property.key) != nullptr || is_of_a_listener(property.key) ||
+                         was_removed(property.key) ||
+                         (section == Section::consumer && find_setting(Section::group, property.key) != nullptr);
+      if (known)
+        take(property, section, {path, property.line, property.column}, map);
+      else
+        ignored.push_back(reads_as_setting(section, property.key, property.value) ? property.key : "...");
+    }
+    if (const std::string marked = marked_name(*text); find_setting(section, marked) != nullptr)
+      diagnostics_.warning({path, 1, 1}, "Kafka reads the byte order mark before " + in_quotes(marked) +
+                                             " as part of the name; save the file without a byte order mark");
+    if (ignored.empty()) return;
+    std::string names;
+    for (std::size_t i = 0; i < std::min<std::size_t>(ignored.size(), 3); ++i)
+      names += (i == 0 ? "" : ", ") + in_quotes(ignored[i]);
+    if (ignored.size() > 3) names += " and " + std::to_string(ignored.size() - 3) + " more";
+    diagnostics_.warning(name.place, in_quotes(path) + ": Kafka 4.3 ignores these unknown " +
+                                         std::string(section_name(section)) + " settings: " + names);
+  }
+
+  // What Kafka takes and a simulation does not have is left out, as `kafkasim import` does: the file need not change.
+  void take(const Property& property, Section section, const Place& place, Node& map) {
+    const std::string value{trimmed(property.value)};
+    const KafkaSetting* setting = find_setting(section, property.key);
+    const bool sound = setting != nullptr && check_setting(*setting, value).empty();
+    const std::string problem = sound ? unmodelled_value(section, property.key, value) : "";
+    if (problem.empty())
+      put_setting(map, text_field(property.key, place, value));
+    else
+      diagnostics_.warning(place, in_quotes(property.key) + " is ignored: " + problem);
+  }
+
+  // A broker that is told nothing makes topics of 1 partition with 1 replica; a scenario has more replicas.
+  void say_silence(Node& map) {
+    std::string silent;
+    for (const char* name : {"num.partitions", "default.replication.factor"}) {
+      if (map.find(name) != nullptr) continue;
+      put_setting(map, text_field(name, map.place, "1"));
+      silent += (silent.empty() ? "" : " and ") + in_quotes(name);
+    }
+    if (!silent.empty())
+      diagnostics_.warning(map.place, "the settings do not include " + silent +
+                                          ", so topics without their own value use Kafka's default of 1");
+  }
+
+  Diagnostics& diagnostics_;
+  const std::string& folder_;
+};
+
+}  // namespace
+
+bool expand_config_file(Diagnostics& diagnostics, std::string_view path, Node& value, const std::string& folder) {
+  const std::optional<Section> section = section_at(path);
+  const bool config = section && path.ends_with(".config") && !path.ends_with("brokers.config");
+  if (config) return ConfigFiles{diagnostics, folder}.expand(value, *section);
+  bool any = false;  // `producers.p: { config: FILE }`
+  if (section)
+    for (Field& field : value.fields)
+      any = expand_config_file(diagnostics, std::string{path} + "." + field.key, field.value, folder) || any;
+  return any;
+}
+
+bool expand_config_files(Diagnostics& diagnostics, Node& root, const std::string& folder) {
+  bool any = false;
+  for (Field& part : root.fields) {
+    if (part.key != "variants") {
+      any = expand_config_file(diagnostics, part.key, part.value, folder) || any;
+      continue;
+    }
+    for (Field& variant : part.value.fields)
+      for (Field& path : variant.value.fields)
+        any = expand_config_file(diagnostics, path.key, path.value, folder) || any;
+  }
+  return any;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,281 @@
+#include "sim/scenario/reader/reader.hpp"
+
+#include <utility>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <sstream>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/text_file.hpp"
+#include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/traits.hpp"
+#include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/parts.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+/// Top-level keys with one value each.
+void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
+  top.read("name", scenario.name);
+  if (!top.wrote("name")) top.error("name", "a scenario needs a 'name'");
+  top.read("about", scenario.about);
+  if (const Node* release = top.text("kafka"); release != nullptr && release->text != "4.3") {
+    const bool real = release->text.find_first_not_of("0123456789.") == std::string::npos;
+    context.error(release->place, real ? not_modelled("Kafka " + release->text) + "; only 4.3 is supported"
+                                       : "'" + release->text + "' is not a Kafka release; only 4.3 is supported");
+  }
+  std::int64_t seed = 1;
+  if (top.read("seed", seed)) scenario.seed = static_cast<std::uint64_t>(seed);
+  top.read("duration", scenario.duration);
+  top.read("settle", scenario.settle);
+}
+
+/// Of a scenario that has nothing beside Kafka.
+void need_topics(Context& context, const SectionReader& top, const Node* topics) {
+  const char* const problem = "a scenario needs at least one topic";
+  if (!top.wrote("topics"))
+    top.error("topics", problem);
+  else if (topics != nullptr && topics->fields.empty())
+    context.error(topics->place, problem);
+}
+
+/// Coordinators go by the partitions that their topic has; the setting is for one that Kafka itself creates.
+void count_partitions_of(Scenario& scenario, std::string_view internal, std::int32_t BrokerConfig::*setting) {
+  for (const TopicSpec& topic : scenario.topics) {
+    if (topic.name != internal) continue;
+    const std::int32_t count =
+        topic.assignment.empty() ? topic.partitions : static_cast<std::int32_t>(topic.assignment.size());
+    scenario.cluster.config.*setting = count;
+    for (auto& [broker, config] : scenario.cluster.broker_configs) config.*setting = count;
+  }
+}
+
+/// Names first, so that the order of the sections in the file does not matter.
+Scenario read_scenario(Context& context, const Node& root) {
+  Scenario scenario;
+  scenario.variant = context.variant;
+  const SectionReader top(context, root, "", "");
+  if (!root.is_map()) return scenario;
+  check_sizing_settings(root);
+  read_head(context, top, scenario);
+  read_cluster(context, top.map("cluster"), scenario.cluster);
+  const Node* topics = top.map("topics");
+  if (!top.wrote("queues") && !top.wrote("direct")) need_topics(context, top, topics);
+  if (topics != nullptr) require_within(InputLimit::topics, std::ssize(topics->fields), topics->place);
+  read_topics(context, topics, scenario.cluster, scenario.topics);
+  check_internal_topics(context, scenario.cluster);
+  read_queues(context, top.map("queues"), top.map("direct"), scenario.queues);
+  count_partitions_of(scenario, "__consumer_offsets", &BrokerConfig::offsets_topic_num_partitions);
+  count_partitions_of(scenario, "__transaction_state", &BrokerConfig::transaction_state_log_num_partitions);
+  const Field* timeline = top.field("timeline");
+  // Once for all of them: thousands of variants would each look at thousands of names.
+  if (context.first)
+    for (const Field* variant : context.variants) declare_name(context, variant->key, "variant", variant->place);
+  const Node* entries = timeline == nullptr ? nullptr : &timeline->value;
+  declare_entries(context, entries);
+  read_producers(context, top.map("producers"), scenario.producers);
+  read_consumers(context, top.map("consumers"), scenario.consumers);
+  read_pipelines(context, top.map("pipelines"), scenario);
+  read_queue_clients(context, top.map("producers"), top.map("consumers"), scenario);
+  read_timeline(context, entries, scenario.consumers, scenario.timeline);
+  count_joins_and_senders(context, scenario);
+  check_changed_settings(context, scenario);
+  add_joining_instances(scenario);
+  note_used_groups(scenario);
+  check_queue_entries(context, scenario.timeline);
+  for (const Entry& entry : scenario.timeline)
+    for (GroupSpec& group : scenario.consumers)
+      if (entry.verb == Verb::join && entry.targets.size() == 1 && entry.targets.front().name == group.name)
+        add_topics(group, entry.member);
+  if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
+  if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
+  if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);
+  check_timeline(context, scenario.timeline, scenario.duration);
+  warn_of_idle_producers(context, scenario.producers, scenario.duration);
+  warn_of_failing_keys(context, scenario);
+  warn_of_missing_client_rack(context, scenario);
+  add_senders(scenario);
+  count_scenario(context, root, scenario);
+  return scenario;
+}
+
+std::string folder_of(const std::string& path) {
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? std::string{} : path.substr(0, slash);
+}
+
+/// Lays one variant's paths over the tree.
+void apply_variant(Diagnostics& diagnostics, Node& root, const Field& variant) {
+  for (const Field& setting : variant.value.fields) {
+    if (setting.value.kind == Node::Kind::nothing)
+      diagnostics.error(setting.place, "'" + setting.key + "' has no value");
+    else
+      set_path(diagnostics, root, setting.key, setting.value, setting.place);
+  }
+}
+
+/// The variants to read: their fields, or one nullptr when there are none.
+std::vector<const Field*> variants_of(Diagnostics& diagnostics, const Node& root) {
+  const Node* all = root.find("variants");
+  if (all == nullptr) return {nullptr};
+  if (!all->is_map() || all->fields.empty()) {
+    diagnostics.error(
+        all->place,
+        "'variants' must be a map from name to settings, such as { acks-1: { producers.p.config: { acks: 1 } } }");
+    return {nullptr};
+  }
+  require_within(InputLimit::variants, std::ssize(all->fields), all->place);
+  std::vector<const Field*> variants;
+  for (const Field& field : all->fields) {
+    if (!field.value.is_map())
+      diagnostics.error(field.place,
+                        "variant '" + field.key + "' must be a map from path to value; write {} for no changes");
+    variants.push_back(&field);
+  }
+  return variants;
+}
+
+/// The lines of `expect`. With thousands of variants there may be thousands that concern one of them alone: a variant's
+/// tree holds its own, the first one's all, so that each is read once.
+class ExpectLines {
+ public:
+  explicit ExpectLines(Node* expect) {
+    if (expect == nullptr) return;
+    items_ = std::exchange(expect->items, {});
+    for (std::size_t i = 0; i < items_.size(); ++i) {
+      const bool own = items_[i].fields.size() == 1 && items_[i].fields.front().key != "any";
+      (own ? own_[items_[i].fields.front().key] : common_).push_back(i);
+    }
+  }
+
+  /// The YAML values that every variant gets.
+  std::int64_t common_values() const {
+    std::int64_t count = 0;
+    for (const std::size_t line : common_) count += count_yaml_values(items_[line]);
+    return count;
+  }
+
+  void put_into(Node& root, const std::string& variant, bool first) const {
+    if (items_.empty()) return;
+    if (first) {
+      root.find("expect")->items = items_;
+      return;
+    }
+    std::vector<std::size_t> lines = common_;
+    if (const auto own = own_.find(variant); own != own_.end())
+      lines.insert(lines.end(), own->second.begin(), own->second.end());
+    std::sort(lines.begin(), lines.end());
+    for (const std::size_t line : lines) root.find("expect")->items.push_back(items_[line]);
+    if (lines.empty()) std::erase_if(root.fields, [](const Field& field) { return field.key == "expect"; });
+  }
+
+ private:
+  std::vector<Node> items_;
+  std::vector<std::size_t> common_;
+  std::map<std::string, std::vector<std::size_t>> own_;  // by variant
+};
+
+/// Reads one scenario for each variant. Throws InputTooLarge.
+void read_variants(Diagnostics& diagnostics, const Node& base, const std::string& path, std::string_view text,
+                   const LoadOptions& options, Loaded& loaded) {
+  const std::vector<const Field*> variants = variants_of(diagnostics, base);
+  const bool several = variants.front() != nullptr;
+  static const std::vector<const Field*> kNoVariants;
+  Node common = base;  // to all variants: without their settings, which are many when they are
+  if (several) common.find("variants")->fields.resize(1);
+  const ExpectLines expect{common.find("expect")};
+  if (several) {
+    constexpr std::int64_t kValuesPerEntry = 20;  // an entry takes as much memory as so many values
+    const Node* timeline = common.find("timeline");
+    const std::int64_t entries = timeline == nullptr ? 0 : std::ssize(timeline->items);
+    const std::int64_t each = count_yaml_values(common) + expect.common_values() + kValuesPerEntry * entries;
+    require_within(InputLimit::variant_values, each * std::ssize(variants), base.find_field("variants")->place);
+  }
+  InputUsage usage;
+  std::vector<Node> trees;
+  for (const Field* variant : variants) {
+    Node root = common;
+    expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
+    if (variant != nullptr) apply_variant(diagnostics, root, *variant);
+    for (const std::string& setting : options.sets) apply_set(diagnostics, root, setting, folder_of(path));
+    Context context{.diagnostics = diagnostics,
+                    .folder = folder_of(path),
+                    .variants = several ? variants : kNoVariants,
+                    .variant = variant != nullptr ? variant->key : "",
+                    .first = variant == variants.front(),
+                    .usage = usage};
+    Scenario scenario = read_scenario(context, root);
+    usage = context.usage.for_next_variant();
+    scenario.file = path;
+    scenario.question = question_of(text);
+    if (options.seed) scenario.seed = *options.seed;
+    loaded.scenarios.push_back(std::move(scenario));
+    trees.push_back(std::move(root));
+  }
+  if (diagnostics.has_errors()) {
+    const std::vector<Diagnostic> findings = diagnostics.sorted();
+    for (const Node& tree : trees) loaded.faulty.add(tree, findings);
+  }
+  find_traits(loaded.scenarios, trees, variants);
+}
+
+}  // namespace
+
+std::string question_of(std::string_view text) {
+  while (text.starts_with('#')) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    if (line.ends_with('?')) return std::string{line.substr(std::min(line.size(), line.find_first_not_of("# ")))};
+    text.remove_prefix(std::min(text.size(), line.size() + 1));
+  }
+  return "";
+}
+
+Loaded load_scenario(const std::string& path, std::string_view text, const LoadOptions& options) {
+  Diagnostics diagnostics;
+  diagnostics.add_source(path, text.substr(0, kMaxFileBytes));
+  Node base = parse_yaml(path, text, diagnostics);
+  const bool malformed = diagnostics.has_errors();
+  expand_config_files(diagnostics, base, folder_of(path));
+  Loaded loaded;
+  if (malformed) loaded.faulty.add_all();
+  if (base.kind == Node::Kind::nothing && !diagnostics.has_errors())
+    diagnostics.error({path, 1, 1}, "the file is empty; a scenario needs a name and a topic");
+  try {
+    if (base.kind != Node::Kind::nothing) read_variants(diagnostics, base, path, text, options, loaded);
+  } catch (const InputTooLarge& excess) {
+    diagnostics.error(excess.place, excess.message);
+    loaded.scenarios.clear();
+  }
+  loaded.diagnostics = diagnostics.sorted();
+  if (has_errors(loaded.diagnostics)) loaded.drafts = std::exchange(loaded.scenarios, {});
+  return loaded;
+}
+
+Loaded load_scenario_file(const std::string& path, const LoadOptions& options) {
+  std::ifstream file(path, std::ios::binary);
+  std::string text;
+  if (file) {
+    text.resize(kMaxFileBytes + 1);
+    file.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(file.gcount()));
+  }
+  if (!file.is_open() || file.bad()) {
+    Loaded loaded;
+    loaded.diagnostics.push_back({Diagnostic::Severity::error, {path, 0, 0}, no_text(path), {}});
+    return loaded;
+  }
+  mend_line_ends(text);
+  Loaded loaded = load_scenario(path, text, options);
+  loaded.text = std::move(text);
+  return loaded;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,328 @@
+// The modelled settings: Kafka's name, the member it sets, what it does.
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+#include <variant>
+
+#include "core/base/invariant.hpp"
+#include "core/broker/channels.hpp"
+#include "core/group/assignor.hpp"
+#include "sim/scenario/literals/iso_duration.hpp"
+#include "sim/scenario/literals/java_double.hpp"
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/option_table.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+template <class Config>
+struct Binding {
+  std::string_view name;
+  std::variant<Duration Config::*, std::int32_t Config::*, std::int64_t Config::*, bool Config::*> member;
+  std::string_view doc;
+};
+
+struct Special {
+  Section section;
+  std::string_view name;
+  std::string_view doc;
+};
+
+#include "sim/scenario/schema/kafka_bindings.inc"
+
+template <class Config, std::size_t N>
+const Binding<Config>* find_binding(const Binding<Config> (&table)[N], std::string_view name) {
+  for (const Binding<Config>& binding : table)
+    if (binding.name == name) return &binding;
+  return nullptr;
+}
+
+/// In nanoseconds: Kafka names it in the setting.
+std::int64_t unit_of(std::string_view name) {
+  return name.ends_with(".minutes") ? 60'000'000'000 : name.ends_with(".seconds") ? 1'000'000'000 : 1'000'000;
+}
+
+/// Whether a negative time turns the limit or the periodic task off. Any other negative time acts like 0.
+bool negative_is_endless(std::string_view name) {
+  return name == "retention.ms" || name == "connections.max.idle.ms" || name == "log.flush.scheduler.interval.ms" ||
+         name == "replica.high.watermark.checkpoint.interval.ms";
+}
+
+/// The longest time that is stored for a setting. Backoffs and periods are doubled and added to the current time, so
+/// they need room below the end of the clock. Kafka itself limits linger.ms to 32 bits.
+Duration longest_stored(std::string_view name) {
+  constexpr Duration kTenYears = 3650 * 24h;
+  if (name == "linger.ms") return std::chrono::milliseconds{std::numeric_limits<std::int32_t>::max()};
+  const bool grows = name.find("backoff") != std::string_view::npos || name.starts_with("socket.connection.setup.");
+  const bool period = name == "leader.imbalance.check.interval.seconds" || name == "replica.lag.time.max.ms" ||
+                      name == "unclean.leader.election.interval.ms" || name.ends_with(".check.interval.ms");
+  return grows || period ? kTenYears : kNever.time_since_epoch();
+}
+
+/// Kafka's validators accept smaller values, but no broker or client works with them.
+constexpr std::pair<std::string_view, std::int64_t> kLeastUsable[] = {
+    {"broker.heartbeat.interval.ms", 0},
+    {"broker.session.timeout.ms", 1},
+    {"heartbeat.interval.ms", 0},
+    {"initial.broker.registration.timeout.ms", 0},
+    {"log.flush.interval.ms", 0},
+    {"replica.lag.time.max.ms", 0},
+    {"replica.socket.timeout.ms", 1},
+    {"request.timeout.ms", 1},
+    {"session.timeout.ms", 1},
+    {"socket.connection.setup.timeout.max.ms", 1},
+    {"socket.connection.setup.timeout.ms", 1},
+};
+
+/// Why the simulator cannot run with this number; empty if it can.
+std::string unusable_number(Section section, std::string_view name, std::string_view text) {
+  const KafkaSetting* setting = find_setting(section, name);
+  if (setting == nullptr || !is_modelled(section, name)) return {};
+  const std::optional<std::int64_t> number = setting_number(*setting, text);
+  if (!number) return {};
+  if ((name == "socket.receive.buffer.bytes" || name == "send.buffer.bytes") && *number < 1 && *number != -1)
+    return "'" + std::string(name) + "' must be at least 1, or -1 for the system default: Java rejects other sizes";
+  for (const auto& [bounded, least] : kLeastUsable)
+    if (name == bounded && *number < least)
+      return "'" + std::string(name) + "' must be at least " + std::to_string(least) + " in the simulator";
+  return {};
+}
+
+template <class Config>
+void store(Config& config, const Binding<Config>& binding, const KafkaSetting& setting, std::string_view text) {
+  if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) {
+    config.*(*flag) = text.starts_with('t') || text.starts_with('T');
+    return;
+  }
+  const std::int64_t number = setting_number(setting, text).value_or(0);
+  if (const auto* small = std::get_if<std::int32_t Config::*>(&binding.member))
+    config.*(*small) = static_cast<std::int32_t>(number);
+  if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member)) config.*(*large) = number;
+  if (const auto* span = std::get_if<Duration Config::*>(&binding.member)) {
+    const std::int64_t unit = unit_of(setting.name);
+    const Duration longest = longest_stored(setting.name);
+    if (number < 0)
+      config.*(*span) = negative_is_endless(setting.name) ? kNever.time_since_epoch() : Duration{};
+    else
+      config.*(*span) = number > longest.count() / unit ? longest : Duration{number * unit};
+    // Kafka's clients compare whole milliseconds, so they do not rebootstrap twice within one.
+    if (number == 0 && setting.name == "metadata.recovery.rebootstrap.trigger.ms") config.*(*span) = 1ms;
+  }
+}
+
+template <class Config, std::size_t N>
+bool store_if_bound(Config& config, const Binding<Config> (&table)[N], Section section, std::string_view name,
+                    std::string_view text) {
+  const Binding<Config>* binding = find_binding(table, name);
+  if (binding == nullptr) return false;
+  const KafkaSetting* setting = find_setting(section, name);
+  INVARIANT(setting != nullptr, "a modelled setting is a real one");
+  store(config, *binding, *setting, text);
+  return true;
+}
+
+template <class Config>
+std::string value_text(const Config& config, const Binding<Config>& binding) {
+  if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) return config.*(*flag) ? "true" : "false";
+  if (const auto* small = std::get_if<std::int32_t Config::*>(&binding.member)) return std::to_string(config.*(*small));
+  if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member))
+    return config.*(*large) == kUnlimited ? "-1" : std::to_string(config.*(*large));
+  const Duration span = config.*(*std::get_if<Duration Config::*>(&binding.member));
+  const std::int64_t unit = unit_of(binding.name);
+  return span == kNever.time_since_epoch() ? "-1" : std::to_string(span.count() / unit);
+}
+
+template <class Config, std::size_t N>
+void add_values(SettingValues& values, const Config& config, const Binding<Config> (&table)[N]) {
+  for (const Binding<Config>& binding : table)
+    if (!binding.name.starts_with("internal.")) values.emplace_back(binding.name, value_text(config, binding));
+}
+
+std::vector<std::string> split(std::string_view text) {
+  std::vector<std::string> parts;
+  while (!text.empty()) {
+    const std::size_t comma = text.find(',');
+    parts.emplace_back(trimmed(text.substr(0, comma)));
+    text.remove_prefix(comma == std::string_view::npos ? text.size() : comma + 1);
+  }
+  return parts;
+}
+
+/// Of a share from 0 to 1.
+std::int32_t millionths(std::string_view text) {
+  return static_cast<std::int32_t>(std::lround(read_java_double(text).value_or(0) * 1e6));
+}
+
+/// Kafka takes it in any case.
+bool is_none(std::string_view text) { return text.size() == 4 && (text.front() == 'n' || text.front() == 'N'); }
+
+std::string recovery_strategy(const ClientConfig& config) { return config.rebootstrap ? "rebootstrap" : "none"; }
+
+/// Kafka takes class names; people write the assignors' own names.
+std::string assignor(std::string_view text) {
+  constexpr std::string_view kPackage = "org.apache.kafka.clients.consumer.";
+  if (text.starts_with(kPackage)) text.remove_prefix(kPackage.size());
+  if (text == "RangeAssignor") return "range";
+  if (text == "RoundRobinAssignor") return "roundrobin";
+  if (text == "StickyAssignor") return "sticky";
+  if (text == "CooperativeStickyAssignor") return "cooperative-sticky";
+  return std::string(text);
+}
+
+std::string apply_strategy(ConsumerConfig& config, std::string_view text) {
+  std::vector<std::string> names;
+  for (const std::string& part : split(text)) names.push_back(assignor(part));
+  if (names.empty()) return "needs at least one assignor";
+  for (const std::string& name : names)
+    if (core::find_assignor(name) == nullptr)
+      return "unknown assignor '" + name + "'; the assignors are range, roundrobin, sticky and cooperative-sticky";
+  config.partition_assignment_strategy = names;
+  return {};
+}
+
+}  // namespace
+
+bool is_modelled(Section section, std::string_view name) { return !setting_doc(section, name).empty(); }
+
+std::string_view setting_doc(Section section, std::string_view name) {
+  for (const Special& special : kSpecial)
+    if (special.section == section && special.name == name) return special.doc;
+  const auto doc = [](const auto* binding) { return binding == nullptr ? std::string_view{} : binding->doc; };
+  if (section == Section::broker) return doc(find_binding(kBroker, name));
+  if (section == Section::topic) return doc(find_binding(kTopic, name));
+  if (section == Section::group) return {};
+  if (const auto* shared = find_binding(kClient, name)) return shared->doc;
+  return section == Section::producer ? doc(find_binding(kProducer, name)) : doc(find_binding(kConsumer, name));
+}
+
+std::string apply_setting(BrokerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::broker, name, text); !problem.empty()) return problem;
+  const auto in_ms = [&](std::int64_t unit) {
+    const auto value = read_integer(text);
+    return !value.ok() || value.value < 0 ? std::int64_t{-1} : value.value * unit;
+  };
+  if (name == "log.retention.minutes") config.log_retention_ms = in_ms(60'000);
+  if (name == "log.retention.hours") config.log_retention_ms = in_ms(3'600'000);
+  if (name == "log.roll.hours") config.log_roll_ms = in_ms(3'600'000);
+  if (name == "log.message.timestamp.type") config.log_append_time = text == "LogAppendTime";
+  if (name == "log.cleanup.policy") {
+    config.log_deletes = text.find("delete") != std::string_view::npos;
+    config.log_compacts = text.find("compact") != std::string_view::npos;
+  }
+  if (name == "replica.selector.class") {
+    config.rack_aware_selector = text == kRackAwareSelector;
+    if (!config.rack_aware_selector && !text.empty() && text != "null")
+      return not_modelled("replica.selector.class '" + std::string(text) + "'") + "; the only supported class is " +
+             std::string(kRackAwareSelector);
+  }
+  if (name == "log.cleaner.min.cleanable.ratio") config.log_cleaner_min_cleanable_ratio = millionths(text);
+  if (name == "log.cleaner.io.max.bytes.per.second") {
+    constexpr double kAll = 9e18;
+    const double most = read_java_double(text).value_or(kAll);
+    config.log_cleaner_io_max_bytes = most < kAll ? static_cast<std::int64_t>(std::max(most, 0.0)) : kUnlimited;
+  }
+  store_if_bound(config, kBroker, Section::broker, name, text);
+  if (name == "num.replica.fetchers" && config.num_replica_fetchers > core::kMaxFetchers)
+    return not_modelled("more than " + std::to_string(core::kMaxFetchers) + " fetcher threads");
+  return {};
+}
+
+std::string apply_setting(TopicConfig& config, std::string_view name, std::string_view text) {
+  if (name == "message.timestamp.type") config.log_append_time = text == "LogAppendTime";
+  if (name == "min.cleanable.dirty.ratio") config.min_cleanable_dirty_ratio = millionths(text);
+  if (name == "cleanup.policy") {
+    config.deletes = text.find("delete") != std::string_view::npos;
+    config.compacts = text.find("compact") != std::string_view::npos;
+  }
+  store_if_bound(config, kTopic, Section::topic, name, text);
+  return {};
+}
+
+std::string apply_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::producer, name, text); !problem.empty()) return problem;
+  if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
+  if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
+  if (name == "partitioner.class" && text != kRoundRobinPartitioner)  // the reader of producers sees to it
+    return not_modelled("partitioner.class '" + std::string(text) + "'") + "; the only supported class is " +
+           std::string(kRoundRobinPartitioner);
+  // Which one it is, the world knows: it numbers them all.
+  if (name == "transactional.id" && text != "null") config.transactional_id = TransactionalId{0};
+  if (!store_if_bound(config, kProducer, Section::producer, name, text))
+    store_if_bound(config.client, kClient, Section::producer, name, text);
+  return {};
+}
+
+std::string apply_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
+  if (std::string problem = unusable_number(Section::consumer, name, text); !problem.empty()) return problem;
+  if (name == "auto.offset.reset") {
+    constexpr std::string_view kByDuration = "by_duration:";
+    if (text.starts_with(kByDuration)) {
+      const std::optional<Duration> back = read_iso_duration(text.substr(kByDuration.size()));
+      if (!back) return "'" + std::string(text) + "' needs a duration after the colon, such as PT1H, PT30M or P7D";
+      config.auto_offset_reset = OffsetReset::by_duration;
+      config.auto_offset_reset_duration = *back;
+    } else if (text != "earliest" && text != "latest" && text != "none") {
+      return "'" + std::string(text) +
+             "' is not valid; write earliest, latest, none or a value such as by_duration:PT1H";
+    } else {
+      config.auto_offset_reset = text == "earliest" ? OffsetReset::earliest
+                                 : text == "latest" ? OffsetReset::latest
+                                                    : OffsetReset::none;
+    }
+  }
+  if (name == "isolation.level") config.read_committed = text == "read_committed";
+  if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
+  if (name == "partition.assignment.strategy") return apply_strategy(config, text);
+  if (name == "group.protocol" && text != "classic" && text != "CLASSIC")
+    return not_modelled("group.protocol '" + std::string(text) + "'") + "; only classic is supported";
+  if (name == "group.instance.id" && text.empty()) return "the value must not be empty: the client refuses to start";
+  if (name == "group.instance.id") config.group_instance_id = text == "null" ? "" : text;
+  if (name == "client.rack") config.client_rack = text == "null" ? "" : text;
+  if (!store_if_bound(config, kConsumer, Section::consumer, name, text))
+    store_if_bound(config.client, kClient, Section::consumer, name, text);
+  return {};
+}
+
+SettingValues setting_values(const BrokerConfig& config) {
+  SettingValues values;
+  if (config.rack_aware_selector) values.emplace_back("replica.selector.class", kRackAwareSelector);
+  add_values(values, config, kBroker);
+  return values;
+}
+
+SettingValues setting_values(const TopicConfig& config) {
+  SettingValues values;
+  add_values(values, config, kTopic);
+  return values;
+}
+
+SettingValues setting_values(const ProducerConfig& config) {
+  SettingValues values{{"acks", config.acks == Acks::all ? "all" : config.acks == Acks::leader ? "1" : "0"}};
+  values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));
+  add_values(values, config, kProducer);
+  add_values(values, config.client, kClient);
+  return values;
+}
+
+SettingValues setting_values(const ConsumerConfig& config) {
+  SettingValues values{{"auto.offset.reset", config.auto_offset_reset == OffsetReset::earliest ? "earliest"
+                                             : config.auto_offset_reset == OffsetReset::latest ? "latest"
+                                             : config.auto_offset_reset == OffsetReset::none
+                                                 ? "none"
+                                                 : "by_duration:" + iso_duration(config.auto_offset_reset_duration)},
+                       {"isolation.level", config.read_committed ? "read_committed" : "read_uncommitted"},
+                       {"metadata.recovery.strategy", recovery_strategy(config.client)}};
+  std::string assignors;
+  for (const std::string& one : config.partition_assignment_strategy) assignors += (assignors.empty() ? "" : ",") + one;
+  values.emplace_back("partition.assignment.strategy", assignors);
+  if (!config.group_instance_id.empty()) values.emplace_back("group.instance.id", config.group_instance_id);
+  if (!config.client_rack.empty()) values.emplace_back("client.rack", config.client_rack);
+  add_values(values, config, kConsumer);
+  add_values(values, config.client, kClient);
+  return values;
+}
+
+}  // namespace kafkasim::sim

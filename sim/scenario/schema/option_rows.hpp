@@ -1,0 +1,16 @@
+// The rows of the option table, by part of the file.
+#pragma once
+
+#include <span>
+
+#include "sim/scenario/schema/option_table.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Option> cluster_options();     // top level, cluster, topics
+std::span<const Option> queue_options();       // queues, direct
+std::span<const Option> client_options();      // producers, consumers
+std::span<const Option> timeline_options();    // timeline
+std::span<const Option> unmodelled_options();  // known, but an error
+
+}  // namespace kafkasim::sim

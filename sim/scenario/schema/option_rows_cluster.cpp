@@ -1,0 +1,127 @@
+// clang-format off
+#include "sim/scenario/schema/option_rows.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+using K = ValueKind;
+
+constexpr Option kClusterRows[] = {
+    {"name", K::text, "", "The title of the scenario, in one line. It is required.", "The leader crashes under load"},
+    {"about", K::text, "",
+     "A longer description. The run summary and the HTML report show it with the title.",
+     "Compares acks=1 with acks=all."},
+    {"kafka", K::words, "4.3", "The Kafka release to simulate. Only 4.3 is available.", "4.3", "4.3"},
+    {"seed", K::count, "1", "The random seed. It determines every random value in the run.", "7"},
+    {"duration", K::duration, "determined by the timeline",
+     "How long the producers send and the timeline runs, in simulated time. The settle phase follows it.",
+     "60s", "", 1},
+    {"settle", K::duration, "2min",
+     "The longest time that the run continues after `duration`, so that the cluster can recover and consumers can "
+     "catch up. With `0s` the run ends at `duration` and no fault is repaired.", "5min"},
+
+    {"cluster", K::section, "", "The brokers, the controller, and the network and disks that they use."},
+    {"cluster/brokers", K::count, "3", "The number of brokers. Their ids are 1, 2, 3 and so on.", "5", "", 1, 100},
+    {"cluster/controllers", K::count, "1",
+     "The number of KRaft controllers. Only one is supported. It has the id 101 and its own machine.", "1", "", 1, 1},
+    {"cluster/racks", K::free_form, "",
+     "The rack of each broker (`broker.rack`). A list assigns its racks to brokers 1, 2, 3 and so on, and repeats if "
+     "it is too short. A map lists the brokers of each rack and must include every broker.",
+     "[a, b, c]", "[a, b, c] or { a: [1, 4], b: [2] }"},
+    {"cluster/config", K::config, "",
+     "Kafka broker settings for all brokers and the controller.", "{ min.insync.replicas: 2 }", "broker"},
+    {"cluster/brokers.config", K::named, "",
+     "Kafka settings for individual brokers, by broker id, such as `{ 2: { num.io.threads: 1 } }`. They override "
+     "`cluster.config`."},
+    {"cluster/brokers.config/*", K::config, "",
+     "Kafka broker settings for this broker. They override `cluster.config`.", "{ num.io.threads: 1 }", "broker"},
+    {"cluster/features", K::section, "",
+     "The finalized feature levels of the cluster, as `kafka-features.sh` sets them."},
+    {"cluster/features/eligible.leader.replicas.version", K::count, "1",
+     "Level 1 enables eligible leader replicas (ELR, KIP-966). Level 0 disables them.", "0", "", 0, 1},
+    {"cluster/features/transaction.version", K::count, "2",
+     "The transaction protocol. At level 2 (KIP-890) every transaction has a new producer epoch, and the first batch "
+     "for a partition adds that partition to the transaction. Levels 0 and 1 use the older protocol.", "1", "", 0, 2},
+
+    {"cluster/network", K::section, "", "The network that connects brokers, the controller and clients."},
+    {"cluster/network/latency", K::duration_distribution, "0.2ms",
+     "The one-way latency between two brokers in the same rack. It is the base latency of every link.", "1ms"},
+    {"cluster/network/jitter", K::duration_distribution, "0.1ms",
+     "A random delay that is added to each message. A plain duration means a uniform distribution from 0 to that "
+     "duration.", "0.5ms"},
+    {"cluster/network/bandwidth", K::bandwidth, "10Gbit/s",
+     "The bandwidth of each machine's network link, in each direction.", "1Gbit/s"},
+    {"cluster/network/between.racks", K::added_duration, "+0.5ms",
+     "The one-way latency that is added between machines in different racks.", "+2ms"},
+    {"cluster/network/clients", K::added_duration, "+0.3ms",
+     "The one-way latency that is added between a client and a broker.", "+10ms"},
+
+    {"cluster/host", K::section, "", "The start time, stop time and memory of the broker machines."},
+    {"cluster/host/start", K::draw, "3s",
+     "The time that a broker or controller process needs to start. A broker then makes its first attempt to register "
+     "with the controller.", "10s"},
+    {"cluster/host/stop", K::draw, "0.7s",
+     "The time that a broker process needs to exit after the controller has approved its controlled shutdown.", "2s"},
+    {"cluster/host/teardown", K::draw, "20ms..60ms",
+     "The time from the crash of a process, a client included, until its machine resets the TCP connections.",
+     "5ms..10ms"},
+    {"cluster/host/recovery", K::throughput, "100MiB/s",
+     "The speed at which a broker scans unflushed log segments after an unclean shutdown. It applies to each "
+     "recovery thread (`num.recovery.threads.per.data.dir`).", "20MiB/s"},
+    {"cluster/host/page.cache", K::size, "8GiB",
+     "The size of each broker's page cache, which holds the most recently written data. A fetch of older data must "
+     "read from the disk.", "512MiB", "", 1},
+
+    {"cluster/disk", K::section, "", "The disks of the brokers. The values apply to each log directory."},
+    {"cluster/disk/throughput", K::throughput, "500MB/s",
+     "The speed of the disk. Reads and writes share it.", "100MB/s"},
+    {"cluster/disk/fsync", K::duration_distribution, "2ms",
+     "The time of one fsync, not counting the time to write the unflushed data.", "10ms"},
+    {"cluster/disk/writeback", K::duration, "30s",
+     "The age at which the operating system writes dirty pages to the disk. It checks every 5 s. A `power_loss` "
+     "destroys data that is not on the disk yet.", "5s"},
+    {"cluster/disk/capacity", K::size, "unlimited",
+     "The size of each log directory. A directory goes offline when its log segments exceed this size.", "2GiB", "", 1},
+    {"cluster/disk/stalls", K::free_form, "",
+     "Occasional slow appends, written as a percentile and a duration. `p99.9 200ms` delays one append in a thousand "
+     "by 200 ms.", "p99.9 200ms", "p99.9 200ms"},
+    {"cluster/disk/dirs", K::count, "1",
+     "The number of log directories on each broker (JBOD). Each has its own disk. The first one also holds the "
+     "metadata log.", "2", "", 1, 100},
+
+    {"topics", K::named, "",
+     "The topics that exist at the start: a map from topic name to topic. A scenario needs at least one topic, "
+     "unless it has `queues` or `direct`."},
+    {"topics/*", K::section, "",
+     "One topic. Write `{}` for the defaults. You can also list `__consumer_offsets` or `__transaction_state` to "
+     "choose its assignment or settings."},
+    {"topics/*/partitions", K::count, "1",
+     "The number of partitions. The broker setting `num.partitions` changes the default.", "6", "", 1, 10000},
+    {"topics/*/replication.factor", K::count, "3, or the number of brokers",
+     "The number of replicas of each partition. It cannot exceed the number of brokers. The broker setting "
+     "`default.replication.factor` changes the default.", "2", "", 1, 100},
+    {"topics/*/assignment", K::free_form, "",
+     "The replica assignment: one list of broker ids for each partition, with the preferred leader first. It "
+     "replaces `partitions` and `replication.factor`. Without it, the placement depends on the random seed.",
+     "[[1, 2, 3], [2, 3, 1]]", "[[1, 2, 3], [2, 3, 1]]"},
+    {"topics/*/config", K::config, "", "Kafka topic settings.", "{ min.insync.replicas: 2 }", "topic"},
+    {"topics/*/preload", K::section, "",
+     "Records that are already in the topic when the run starts. Every replica has them on its disk, in leader epoch "
+     "0."},
+    {"topics/*/preload/records", K::count, "",
+     "The number of records in each partition. It is required.", "100000", "", 1, 1'000'000'000'000},
+    {"topics/*/preload/spacing", K::duration, "0s",
+     "The time between the timestamps of consecutive records. The last record has the timestamp 0s, the start of the "
+     "run.", "1s"},
+    {"topics/*/preload/batch", K::count, "1",
+     "The number of records in each batch. Larger batches use less memory in the simulator.", "100", "", 1, 1'000'000},
+    {"topics/*/preload/value.size", K::size, "100B", "The size of each record's value.", "1KiB"},
+    {"topics/*/preload/key", K::key_model, "none", "The keys of the records.", "sequence(100)"},
+};
+
+}  // namespace
+
+std::span<const Option> cluster_options() { return kClusterRows; }
+
+}  // namespace kafkasim::sim

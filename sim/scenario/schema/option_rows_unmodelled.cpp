@@ -1,0 +1,64 @@
+// clang-format off
+// Keys and verbs that the reader recognizes only to report that they are not modelled.
+#include "sim/scenario/schema/option_rows.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
+
+constexpr Option unmodelled(std::string_view path, std::string_view doc = "") {
+  return {path, ValueKind::free_form, "", doc, "", "", 0, kNoLimit, false};
+}
+
+constexpr Option kUnmodelledRows[] = {
+    unmodelled("sweep", "Parameter sweeps. Use `variants` and `--seeds` instead."),
+    unmodelled("cluster/combined", "Nodes that are both broker and controller."),
+    unmodelled("cluster/zookeeper", "ZooKeeper mode."),
+    unmodelled("cluster/features/group.version", "The feature level of the consumer group protocol (KIP-848)."),
+    unmodelled("cluster/features/share.version", "The feature level of share groups (KIP-932)."),
+    unmodelled("cluster/features/metadata.version", "The metadata version."),
+    unmodelled("cluster/features/kraft.version", "The feature level of the KRaft quorum."),
+    unmodelled("cluster/features/streams.version", "The feature level of Streams groups."),
+    unmodelled("producers/*/principal", "The producer's identity for ACLs and quotas."),
+    unmodelled("consumers/*/share", "Share groups."),
+    unmodelled("consumers/*/acknowledge", "The acknowledgement mode of a share group."),
+    unmodelled("consumers/*/principal", "The consumer's identity for ACLs and quotas."),
+    unmodelled("timeline/*/join/share", "Adding members to a share group."),
+    unmodelled("timeline/*/damage", "Corrupting the bytes of a log."),
+    unmodelled("timeline/*/damage/partition"),
+    unmodelled("timeline/*/damage/cut"),
+    unmodelled("timeline/*/damage/flip"),
+    unmodelled("timeline/*/damage/append"),
+    unmodelled("timeline/*/acknowledge", "Acknowledging records in a share group."),
+    unmodelled("timeline/*/acknowledge/partitions"),
+    unmodelled("timeline/*/acknowledge/offsets"),
+    unmodelled("timeline/*/acknowledge/gets"),
+    unmodelled("timeline/*/delete_topic", "Deleting a topic."),
+    unmodelled("timeline/*/delete_topic/gets"),
+    unmodelled("timeline/*/reassign/throttle", "Throttling the replication traffic of a reassignment."),
+    unmodelled("timeline/*/add_broker", "Adding a broker to the cluster."),
+    unmodelled("timeline/*/add_broker/gets"),
+    unmodelled("timeline/*/add_broker/rack"),
+    unmodelled("timeline/*/add_broker/config"),
+    unmodelled("timeline/*/remove_broker", "Removing a broker from the cluster."),
+    unmodelled("timeline/*/remove_broker/gets"),
+    unmodelled("timeline/*/acl", "Changing ACLs."),
+    unmodelled("timeline/*/acl/principal"),
+    unmodelled("timeline/*/acl/deny"),
+    unmodelled("timeline/*/acl/allow"),
+    unmodelled("timeline/*/acl/resource"),
+    unmodelled("timeline/*/acl/gets"),
+    unmodelled("timeline/*/quota", "Setting client quotas."),
+    unmodelled("timeline/*/quota/producer_byte_rate"),
+    unmodelled("timeline/*/quota/consumer_byte_rate"),
+    unmodelled("timeline/*/quota/request_percentage"),
+    unmodelled("timeline/*/quota/gets"),
+};
+
+}  // namespace
+
+std::span<const Option> unmodelled_options() { return kUnmodelledRows; }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,96 @@
+#include "sim/scenario/schema/setting_kinds.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include "sim/scenario/literals/hints.hpp"
+
+namespace kafkasim::sim {
+
+std::string unmodelled_value(Section section, std::string_view name, std::string_view value) {
+  if (needs_another_protocol(name)) return "it belongs to a group protocol that is not modelled";
+  BrokerConfig broker;
+  TopicConfig topic;
+  ProducerConfig producer;
+  ConsumerConfig consumer;
+  return section == Section::broker     ? apply_setting(broker, name, value)
+         : section == Section::topic    ? apply_setting(topic, name, value)
+         : section == Section::producer ? apply_setting(producer, name, value)
+                                        : apply_setting(consumer, name, value);
+}
+
+bool reads_as_setting(Section section, std::string_view name, std::string_view value) {
+  const auto is_part = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' ||
+           c == '-';
+  };
+  if (value.empty() || value.front() == '=' || !std::all_of(name.begin(), name.end(), is_part)) return false;
+  return name.find('.') != std::string_view::npos || nearest(name, setting_names(section));
+}
+
+bool is_of_a_listener(std::string_view name) { return name.starts_with("listener.name."); }
+
+bool is_about_surroundings(std::string_view name) {
+  constexpr std::string_view kBeginnings[] = {"ssl.",
+                                              "sasl.",
+                                              "security.",
+                                              "listener",
+                                              "advertised.",
+                                              "controller.listener",
+                                              "inter.broker.",
+                                              "log.dirs",
+                                              "metadata.log.dir",
+                                              "metric",
+                                              "kafka.metrics",
+                                              "broker.id",
+                                              "node.id",
+                                              "process.roles",
+                                              "controller.quorum.",
+                                              "client.id",
+                                              "client.dns.lookup",
+                                              "bootstrap.",
+                                              "key.serializer",
+                                              "value.serializer",
+                                              "key.deserializer",
+                                              "value.deserializer",
+                                              "authorizer.",
+                                              "principal.builder",
+                                              "super.users",
+                                              "allow.everyone",
+                                              "early.start.listeners",
+                                              "auto.include.jmx",
+                                              "enable.metrics.push",
+                                              "delegation.token.",
+                                              "connection.failed",
+                                              "interceptor.classes",
+                                              "config.providers"};
+  return name == "log.dir" || std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
+                                          [&](std::string_view beginning) { return name.starts_with(beginning); });
+}
+
+bool needs_another_protocol(std::string_view name) {
+  return name == "group.remote.assignor" || name == "share.acknowledgement.mode" || name == "share.acquire.mode";
+}
+
+bool was_removed(std::string_view name) {
+  constexpr std::string_view kNames[] = {"inter.broker.protocol.version",
+                                         "log.message.format.version",
+                                         "message.format.version",
+                                         "log.message.timestamp.difference.max.ms",
+                                         "message.timestamp.difference.max.ms",
+                                         "message.downconversion.enable",
+                                         "log.message.downconversion.enable",
+                                         "control.plane.listener.name",
+                                         "broker.id.generation.enable",
+                                         "reserved.broker.max.id",
+                                         "delegation.token.master.key",
+                                         "offsets.commit.required.acks",
+                                         "host.name",
+                                         "port",
+                                         "advertised.host.name",
+                                         "advertised.port"};
+  return name.starts_with("zookeeper.") || name.starts_with("password.encoder.") ||
+         std::find(std::begin(kNames), std::end(kNames), name) != std::end(kNames);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,47 @@
+// clang-format off
+#include "sim/scenario/schema/option_table.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr TargetForm kTargetForms[] = {
+    {"broker N", TargetKind::broker, "The broker with this id.", "broker 2"},
+    {"all brokers", TargetKind::all_brokers,
+     "Every broker, running or not. The controller is not included.", "all brokers"},
+    {"random broker", TargetKind::random_broker, "One running broker, selected by the random seed.", "random broker"},
+    {"controller", TargetKind::controller, "The controller. You can also write `controller 101`.", "controller"},
+    {"rack NAME", TargetKind::rack,
+     "Every broker in this rack, and every client with this `rack`. The controller is in no rack.", "rack a"},
+    {"leader of PARTITION", TargetKind::leader_of,
+     "The broker that leads the partition according to the controller. If the partition has no leader, the target is "
+     "empty.", "leader of orders-0"},
+    {"followers of PARTITION", TargetKind::followers_of,
+     "The brokers of all replicas except the leader, whether they are in sync or not.", "followers of orders-0"},
+    {"follower N of PARTITION", TargetKind::follower_of,
+     "The Nth of those followers in the order of the replica assignment, starting at 1.", "follower 1 of orders-0"},
+    {"random follower of PARTITION", TargetKind::random_follower_of,
+     "One of those followers, selected by the random seed.", "random follower of orders-0"},
+    {"replicas of PARTITION", TargetKind::replicas_of,
+     "The brokers of all replicas, including the leader.", "replicas of orders-0"},
+    {"preferred leader of PARTITION", TargetKind::preferred_leader_of,
+     "The first broker in the replica assignment.", "preferred leader of orders-0"},
+    {"coordinator of NAME", TargetKind::coordinator_of,
+     "The broker that is the group coordinator of this group, or the transaction coordinator of this transactional "
+     "producer.", "coordinator of billing"},
+    {"CLIENT", TargetKind::client,
+     "All processes of the producer, consumer group or pipeline with this name. The name of a RabbitMQ queue or "
+     "Redis stream means its server.", "billing"},
+    {"CLIENT/N", TargetKind::client,
+     "One member of a group, or one instance of a producer or pipeline. Numbers start at 1.", "billing/2"},
+    {"clients", TargetKind::clients, "Every producer, consumer and pipeline.", "clients"},
+    {"others", TargetKind::others,
+     "Every broker, controller and Kafka client that the entry does not name elsewhere.", "others"},
+    {"ID", TargetKind::entry,
+     "The machines that the entry with this id acted on. Use it to refer to the old leader after a failover.", "kill"},
+};
+
+}  // namespace
+
+std::span<const TargetForm> target_forms() { return kTargetForms; }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,132 @@
+// The settings of `start` and `restart`, checked together with those that the process has by then.
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <initializer_list>
+#include <limits>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/sections/config_rules.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+class SettingChanges {
+ public:
+  SettingChanges(Context& context, const Scenario& scenario) : context_{context}, brokers_{context.broker_settings} {
+    for (const ProducerSpec& spec : scenario.producers) {
+      // Any other delivery.timeout.ms than the one that the client derives was written in the file.
+      const Duration derived = std::max(ProducerConfig{}.delivery_timeout, least_delivery_timeout(spec.config));
+      ChangedProducer producer{spec.config, spec.idempotence.has_value(), spec.config.delivery_timeout != derived};
+      producer.config.enable_idempotence = spec.idempotence.value_or(true);
+      producers_.emplace(spec.name, producer);
+    }
+    for (const GroupSpec& group : scenario.consumers)
+      for (const MemberSpec& member : group.members)
+        members_.emplace(group.name + "/" + std::to_string(member.number), member.config);
+  }
+
+  /// A target that is resolved during the run, such as a leader, may be any broker.
+  void change(const std::vector<Target>& targets, const UserSettings& user, std::set<std::string>& seen) {
+    for (const Target& target : targets) {
+      if (target.kind == TargetKind::entry) {
+        const auto struck = context_.struck.find(target.name);
+        if (struck != context_.struck.end() && seen.insert(target.name).second) change(struck->second, user, seen);
+      } else if (target.kind == TargetKind::client) {
+        change_clients(producers_, target.name, user);
+        change_clients(members_, target.name, user);
+      } else if (target.kind != TargetKind::controller) {
+        change_brokers(target, user);
+      }
+    }
+  }
+
+ private:
+  struct ChangedProducer {
+    ProducerConfig config;
+    bool idempotence_written = false;
+    bool delivery_timeout_written = false;
+  };
+
+  void refuse(const UserSettings& user, std::initializer_list<std::string_view> names, const std::string& text) {
+    for (const std::string_view name : names)
+      if (user.has(name)) return context_.error(user.place(name, {}), text + ": the client refuses to start");
+  }
+
+  void change_brokers(const Target& target, const UserSettings& user) {
+    warn_of_cluster_settings(context_, user);
+    for (const std::string_view name : {"offsets.topic.replication.factor", "transaction.state.log.replication.factor"})
+      if (user.has(name))
+        context_.warning(user.place(name, {}),
+                         in_quotes(name) + " has no effect here: internal topics are created only at the start");
+    for (auto& [id, texts] : brokers_)
+      if (target.kind != TargetKind::broker || target.number == id) start_broker(context_, texts, user);
+  }
+
+  template <class Client>
+  void change_clients(std::map<std::string, Client>& clients, const std::string& name, const UserSettings& user) {
+    if (const auto one = clients.find(name); one != clients.end()) change_client(one->second, user);
+    const std::string prefix = name + "/";
+    for (auto at = clients.lower_bound(prefix); at != clients.end() && at->first.starts_with(prefix); ++at)
+      change_client(at->second, user);
+  }
+
+  void change_client(ChangedProducer& producer, const UserSettings& user) {
+    ProducerConfig& config = producer.config;
+    for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
+    producer.idempotence_written = producer.idempotence_written || user.has("enable.idempotence");
+    producer.delivery_timeout_written = producer.delivery_timeout_written || user.has("delivery.timeout.ms");
+    if (config.enable_idempotence && producer.idempotence_written && config.acks != Acks::all)
+      refuse(user, {"acks", "enable.idempotence"}, "enable.idempotence: true needs acks: all");
+    if (config.enable_idempotence && producer.idempotence_written && config.retries == 0)
+      refuse(user, {"retries", "enable.idempotence"}, "enable.idempotence: true needs retries above 0");
+    if (config.enable_idempotence && config.max_in_flight > 5)
+      refuse(user, {"max.in.flight.requests.per.connection", "enable.idempotence"},
+             "the idempotent producer allows at most 5 requests in flight");
+    if (producer.delivery_timeout_written && config.delivery_timeout < least_delivery_timeout(config))
+      refuse(user, {"delivery.timeout.ms", "linger.ms", "request.timeout.ms"},
+             "delivery.timeout.ms must be at least linger.ms + request.timeout.ms");
+  }
+
+  void change_client(ConsumerConfig& config, const UserSettings& user) {
+    for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
+    if (config.heartbeat_interval >= config.session_timeout)
+      refuse(user, {"session.timeout.ms", "heartbeat.interval.ms"},
+             "heartbeat.interval.ms must be below session.timeout.ms");
+  }
+
+  Context& context_;
+  std::map<int, SettingTexts> brokers_;
+  std::map<std::string, ChangedProducer> producers_;
+  std::map<std::string, ConsumerConfig> members_;
+};
+
+}  // namespace
+
+Duration least_delivery_timeout(const ProducerConfig& config) {
+  constexpr Duration kLargest = std::chrono::milliseconds{std::numeric_limits<std::int32_t>::max()};
+  return std::min(std::min(config.linger, kLargest) + config.client.request_timeout, kLargest);
+}
+
+void check_changed_settings(Context& context, const Scenario& scenario) {
+  if (context.changed_settings.empty()) return;
+  std::vector<const Entry*> entries;
+  for (const Entry& entry : scenario.timeline)
+    if (context.changed_settings.contains({entry.place.line, entry.place.column})) entries.push_back(&entry);
+  // The order of the file stands in for the order in time unless every entry has a fixed time.
+  if (std::all_of(entries.begin(), entries.end(), [](const Entry* one) { return one->when.kind == When::Kind::at; }))
+    std::stable_sort(entries.begin(), entries.end(),
+                     [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
+  SettingChanges changes{context, scenario};
+  for (const Entry* entry : entries) {
+    std::set<std::string> seen;
+    changes.change(entry->targets, context.changed_settings.at({entry->place.line, entry->place.column}), seen);
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,187 @@
+// `config:` maps: Kafka's own settings by Kafka's own names.
+#include <algorithm>
+#include <type_traits>
+
+#include "core/protocol/topic_settings.hpp"
+#include "sim/scenario/schema/setting_kinds.hpp"
+#include "sim/scenario/sections/section.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+std::string home_of(Section section) {
+  switch (section) {
+    case Section::broker:
+      return "cluster.config";
+    case Section::topic:
+      return "topics.NAME.config";
+    case Section::producer:
+      return "producers.NAME.config";
+    case Section::consumer:
+    case Section::group:
+      return "consumers.NAME.config";
+  }
+  return {};
+}
+
+/// One line for all of them; the first ones are named.
+void sum_up(Context& context, const std::vector<const Field*>& fields) {
+  if (fields.empty()) return;
+  if (fields.size() == 1) {
+    context.warning(fields.front()->place,
+                    in_quotes(fields.front()->key) +
+                        " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
+    return;
+  }
+  std::string names;
+  const std::size_t shown = std::min<std::size_t>(fields.size(), 3);
+  for (std::size_t i = 0; i < shown; ++i) names += (i == 0 ? "" : ", ") + in_quotes(fields[i]->key);
+  if (shown < fields.size()) names += " and " + std::to_string(fields.size() - shown) + " more";
+  context.warning(
+      fields.front()->place,
+      std::to_string(fields.size()) +
+          " settings about connections, security, directories or metrics have no effect in the simulator: " + names);
+}
+
+void unknown_setting(Context& context, const Field& field, Section section) {
+  if (was_removed(field.key)) {
+    context.warning(field.place, in_quotes(field.key) + " was removed in Kafka 4.0: it has no effect");
+    return;
+  }
+  const std::string what =
+      "Kafka 4.3 has no " + std::string(section_name(section)) + " setting " + in_quotes(field.key);
+  if (field.value.kind == Node::Kind::nothing) {
+    context.error(
+        field.place,
+        in_quotes(field.key) +
+            " has no value: inside { } a comma ends the value before it; quote that value, or write a list [a, b]");
+    return;
+  }
+  const auto names = setting_names(section);
+  if (const auto other = other_section(section, field.key)) {
+    context.error(field.place,
+                  what + "; it is a " + std::string(section_name(*other)) + " setting: write it under " +
+                      (context.in_pipeline ? std::string{section_name(*other)} + ".config" : home_of(*other)));
+  } else {
+    const auto found = nearest(field.key, names);
+    context.error(field.place, what + (found ? "; did you mean " + in_quotes(*found) + "?" : ""));
+  }
+}
+
+/// The value as one text; lists are joined with commas, as in Kafka's own files.
+std::optional<std::string> setting_text(Context& context, const Field& field, const KafkaSetting& setting) {
+  if (field.value.is_text()) return field.value.text;
+  if (field.value.is_list() && setting.type == SettingType::list) {
+    std::string joined;
+    for (const Node* item : sound_items(context, field.value)) joined += (joined.empty() ? "" : ",") + item->text;
+    return joined;
+  }
+  const std::string found = field.value.kind == Node::Kind::nothing
+                                ? " has no value"
+                                : " must be a single value, not " + std::string(kind_name(field.value));
+  context.error(field.value.kind == Node::Kind::nothing ? field.place : field.value.place,
+                in_quotes(field.key) + found);
+  return std::nullopt;
+}
+
+template <class Config>
+void read_setting(Context& context, const Field& field, Section section, Config& config, bool may_be_refused,
+                  UserSettings& settings, std::vector<const Field*>& surroundings) {
+  const KafkaSetting* setting = find_setting(section, field.key);
+  if (setting == nullptr && section == Section::consumer) setting = find_setting(Section::group, field.key);
+  if (setting == nullptr && is_of_a_listener(field.key)) {
+    surroundings.push_back(&field);
+    return;
+  }
+  // Brokers keep what they do not know: it may be a plugin's.
+  if (setting == nullptr && may_be_refused && section == Section::topic && field.value.is_text()) {
+    settings.refused = true;
+    return;
+  }
+  if (setting == nullptr) {
+    unknown_setting(context, field, section);
+    return;
+  }
+  const bool modelled = is_modelled(setting->section, field.key);
+  // Kept scenarios have only the names of settings that are not modelled.
+  const bool name_alone = !modelled && field.value.kind == Node::Kind::nothing;
+  const auto text = name_alone ? std::optional<std::string>{""} : setting_text(context, field, *setting);
+  if (!text) return;
+  const std::string problem = name_alone ? "" : check_setting(*setting, *text);
+  if (!problem.empty() && may_be_refused) {
+    settings.refused = true;
+    return;
+  }
+  if (!problem.empty()) {
+    context.error(field.value.place,
+                  in_quotes(field.key) + (modelled ? ": " + problem : " cannot have this value in Kafka"));
+    return;
+  }
+  const std::string unfit = apply_setting(config, field.key, *text);
+  if (!unfit.empty()) {
+    context.error(field.value.place, unfit);
+    return;
+  }
+  settings.places[field.key] = field.place;
+  settings.texts[field.key] = *text;
+  if (section == Section::consumer && field.key == "group.id") {
+    context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
+    return;
+  }
+  if (!modelled && is_about_surroundings(field.key))
+    surroundings.push_back(&field);
+  else if (!modelled)
+    context.warning(field.place,
+                    in_quotes(field.key) +
+                        " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
+}
+
+/// Rules of ProducerConfig and ConsumerConfig that involve unmodelled settings.
+void check_unmodelled_client_settings(Context& context, const Node& map, const UserSettings& user) {
+  const auto text_of = [&](std::string_view name) {
+    const auto found = user.texts.find(name);
+    return found == user.texts.end() ? std::string{} : found->second;
+  };
+  const std::string two_phases = text_of("transaction.two.phase.commit.enable");
+  if ((two_phases.starts_with('t') || two_phases.starts_with('T')) && user.has("transaction.timeout.ms"))
+    context.error(user.place("transaction.timeout.ms", map.place),
+                  "two-phase commit does not allow 'transaction.timeout.ms': the client refuses to start");
+  if (map.find("group.protocol") != nullptr && !user.has("group.protocol")) return;  // another protocol, reported
+  for (const auto& [name, text] : user.texts)
+    if (needs_another_protocol(name) && !text.empty())
+      context.error(user.place(name, map.place),
+                    in_quotes(name) + " cannot be set with group.protocol: classic: the client refuses to start");
+}
+
+/// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.
+int fineness(std::string_view setting) {
+  return setting.ends_with(".hours") ? 0 : setting.ends_with(".minutes") ? 1 : 2;
+}
+
+}  // namespace
+
+template <class Config>
+UserSettings read_config(Context& context, const Node* node, Section section, Config& config, bool may_be_refused) {
+  UserSettings settings;
+  if (node == nullptr) return settings;
+  std::vector<const Field*> surroundings;
+  for (const int unit : {0, 1, 2})
+    for (const Field& field : node->fields)
+      if (fineness(field.key) == unit)
+        read_setting(context, field, section, config, may_be_refused, settings, surroundings);
+  sum_up(context, surroundings);
+  if (section == Section::producer || section == Section::consumer)
+    check_unmodelled_client_settings(context, *node, settings);
+  if constexpr (std::is_same_v<Config, TopicConfig>)
+    for (const auto& [name, place] : settings.places) config.own |= own_bit(name);
+  return settings;
+}
+
+template UserSettings read_config(Context&, const Node*, Section, BrokerConfig&, bool);
+template UserSettings read_config(Context&, const Node*, Section, TopicConfig&, bool);
+template UserSettings read_config(Context&, const Node*, Section, ProducerConfig&, bool);
+template UserSettings read_config(Context&, const Node*, Section, ConsumerConfig&, bool);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,81 @@
+// Questions to bet on before a run is seen, and the answers that are offered.
+#include <algorithm>
+
+#include "sim/scenario/sections/parts.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+constexpr std::size_t kFewestAnswers = 2;
+constexpr std::size_t kMostAnswers = 9;  // one key chooses
+
+/// `concerned`: the run of this variant has a say in it.
+void read_answer(Context& context, const Node& item, bool concerned, std::vector<AnswerSpec>& answers) {
+  if (!item.is_map() || item.fields.size() != 1) {
+    context.error(item.place,
+                  "each item must be one answer of the form TEXT: CONDITION, such as 'nothing is lost: lost() == 0'");
+    return;
+  }
+  const Field& field = item.fields.front();
+  const bool known =
+      std::any_of(answers.begin(), answers.end(), [&](const AnswerSpec& other) { return other.text == field.key; });
+  if (known) context.error(field.place, "the answer " + in_quotes(field.key) + " is listed twice");
+  if (field.value.kind == Node::Kind::nothing)
+    context.error(field.place, "the answer " + in_quotes(field.key) + " has no condition");
+  AnswerSpec answer{field.key, {}};
+  const bool reads = field.value.kind != Node::Kind::nothing && (concerned || context.first);
+  if (reads) answer.lines = read_expect(context, field.value);
+  if (!concerned) answer.lines.clear();  // they were read for their mistakes
+  answers.push_back(std::move(answer));
+}
+
+void check_names(Context& context, const SectionReader& section, const AskSpec& ask) {
+  if (!ask.until.empty() && !context.ids.contains(ask.until))
+    section.error("until",
+                  "no timeline entry has the id " + in_quotes(ask.until) + hint(ask.until, keys_of(context.ids)));
+  std::vector<std::string> variants;
+  for (const Field* variant : context.variants) variants.push_back(variant->key);
+  if (!ask.variant.empty() && std::find(variants.begin(), variants.end(), ask.variant) == variants.end())
+    section.error("variant", "unknown variant " + in_quotes(ask.variant) +
+                                 (variants.empty() ? "; the scenario has none" : hint(ask.variant, variants)));
+}
+
+AskSpec read_question(Context& context, const Node& node) {
+  AskSpec ask;
+  const SectionReader section(context, node, "ask/*", "ask");
+  if (!node.is_map()) return ask;
+  section.read("question", ask.question);
+  section.read("until", ask.until);
+  section.read("variant", ask.variant);
+  section.read("overlooked", ask.overlooked);
+  section.read("next", ask.next);
+  check_names(context, section, ask);
+  for (const char* required : {"question", "answers"})
+    if (!section.wrote(required)) section.error(required, "a question needs " + in_quotes(required));
+  const Field* answers = section.field("answers");
+  if (answers == nullptr) return ask;
+  const std::vector<Node>& items = answers->value.items;
+  if (!answers->value.is_list() || items.size() < kFewestAnswers || items.size() > kMostAnswers) {
+    section.error("answers", "'answers' must be a list of " + std::to_string(kFewestAnswers) + " to " +
+                                 std::to_string(kMostAnswers) + " answers, each with a condition");
+    return ask;
+  }
+  for (const Node* item : sound_items(context, answers->value))
+    read_answer(context, *item, ask.concerns(context.variant), ask.answers);
+  return ask;
+}
+
+}  // namespace
+
+std::vector<AskSpec> read_ask(Context& context, const Node& node) {
+  std::vector<AskSpec> all;
+  if (!node.is_list()) {
+    context.error(node.place, "'ask' must be a list of questions, not " + std::string(kind_name(node)));
+    return all;
+  }
+  for (const Node* item : sound_items(context, node)) all.push_back(read_question(context, *item));
+  return all;
+}
+
+}  // namespace kafkasim::sim

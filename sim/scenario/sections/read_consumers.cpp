@@ -1,0 +1,240 @@
+#include <algorithm>
+#include <set>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/topic_pattern.hpp"
+#include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/parts.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+CommitMode commit_mode(const std::string& word) {
+  if (word == "sync") return CommitMode::sync;
+  if (word == "async") return CommitMode::async;
+  if (word == "sync.record") return CommitMode::sync_record;
+  if (word == "before") return CommitMode::before;
+  if (word == "none") return CommitMode::none;
+  return CommitMode::automatic;
+}
+
+/// `commit` and enable.auto.commit say the same thing: either may say it, not both differently.
+void settle_commit(Context& context, const SectionReader& section, const UserSettings& user, MemberSpec& member) {
+  std::string word;
+  const bool said = section.read("commit", word);
+  if (said) member.commit = commit_mode(word);
+  if (user.has("enable.auto.commit")) {
+    const bool automatic = member.config.enable_auto_commit;
+    if (said && automatic != (member.commit == CommitMode::automatic))
+      context.error(user.place("enable.auto.commit", section.place()),
+                    "'commit: " + word + "' contradicts enable.auto.commit");
+    if (!said && automatic) member.commit = CommitMode::automatic;
+    if (!said && !automatic && member.commit == CommitMode::automatic) member.commit = CommitMode::none;
+  }
+  member.config.enable_auto_commit = member.commit == CommitMode::automatic;
+}
+
+void read_process(Context&, const SectionReader& section, MemberSpec& member) {
+  const Field* field = section.field("process");
+  if (field == nullptr) return;
+  member.manual = field->value.is_text() && field->value.text == "manual";
+  if (!member.manual) section.read("process", member.process);
+}
+
+/// Topics to subscribe to, of a group, a member or a `join`.
+void read_topics_of(Context& context, const SectionReader& section, std::vector<std::string>& topics) {
+  std::vector<const Node*> items;
+  if (!section.wrote("topics") || !section.read("topics", items)) return;
+  topics.clear();
+  for (const Node* item : items) {
+    const bool known = context.topics.contains(item->text);
+    if (!known && context.queues.contains(item->text))
+      context.error(item->place, "'" + item->text + "' is not a topic; write queue: " + item->text);
+    else if (!known)
+      context.error(item->place, "unknown topic '" + item->text + "'" + hint(item->text, keys_of(context.topics)));
+    topics.push_back(item->text);
+  }
+}
+
+/// Kafka's own topics, which a pattern leaves out unless exclude.internal.topics is false.
+bool internal(std::string_view topic) { return topic == "__consumer_offsets" || topic == "__transaction_state"; }
+
+/// The topics that a member's pattern matches, as a whole; also those that the run creates.
+void match_topics(Context& context, const SectionReader& section, MemberSpec& member) {
+  const Node* node = section.text("pattern");
+  if (node != nullptr) member.pattern = node->text;
+  if (node == nullptr && section.wrote("topics")) member.pattern.clear();
+  if (node != nullptr && section.wrote("topics"))
+    section.error("pattern", "a member cannot have both 'topics' and 'pattern'");
+  if (member.pattern.empty()) return;
+  member.topics.clear();
+  const TopicPattern pattern{member.pattern};
+  const Place& place = node != nullptr ? node->place : section.place();
+  if (!pattern.problem().empty()) {
+    if (node != nullptr) section.error("pattern", pattern.problem());
+    member.pattern = "[";  // members inherit it: it is still invalid, and quick to reject
+    return;
+  }
+  constexpr std::int64_t kStepsPerElement = 10;  // of compiling
+  const std::int64_t allowed = context.usage.left(InputLimit::pattern_work);
+  std::int64_t budget = allowed - kStepsPerElement * pattern.size();
+  for (const auto& [topic, partitions] : context.topics)
+    if (pattern.matches(topic, budget) && !(internal(topic) && member.config.exclude_internal_topics))
+      member.topics.push_back(topic);
+  if (budget < 0) throw InputTooLarge{place, limit_problem(InputLimit::pattern_work)};
+  context.usage.add(InputLimit::pattern_work, allowed - budget, place);
+  if (member.topics.empty() && node != nullptr)
+    context.warning(node->place, in_quotes(member.pattern) +
+                                     " matches no topic of the scenario; a pattern must match the whole name");
+}
+
+/// `commit`, or how long the listener takes.
+void read_listener(const SectionReader& section, std::string_view key, ListenerSpec& listener) {
+  const Node* node = section.text(key);
+  if (node == nullptr) return;
+  listener = {};
+  listener.commits = node->text == "commit";
+  if (listener.commits) return;
+  if (node->text.find_first_of("0123456789") == std::string::npos)
+    section.error(key, in_quotes(node->text) + " is neither 'commit' nor a duration, such as 200ms");
+  else
+    section.read(key, listener.takes);
+}
+
+void read_subscription(Context& context, const SectionReader& section, GroupSpec& group) {
+  std::vector<const Node*> items;
+  if (section.read("assign", items))
+    for (const Node* item : items) {
+      AssignedPartition partition;
+      if (read_partition(context, item->text, item->place, partition.topic, partition.partition, false))
+        group.assign.push_back(partition);
+    }
+  if ((section.has("topics") || section.has("pattern")) && section.has("assign"))
+    section.error("assign", "a consumer cannot both subscribe to topics and 'assign' partitions manually");
+  if (!section.wrote("topics") && !section.wrote("assign") && !section.wrote("pattern"))
+    section.error("topics", section.shown() + " needs 'topics', 'pattern' or 'assign'");
+}
+
+/// `members: 2`, or a map from member number to overrides; the largest number is the size of the group.
+void read_members(Context& context, const SectionReader& section, GroupSpec& group) {
+  const Field* field = section.field("members");
+  const std::int64_t most = limit_of(InputLimit::group_members);
+  std::int64_t size = 1;
+  const bool map = field != nullptr && field->value.is_map();
+  if (map) {
+    for (const Field& member : field->value.fields) {
+      const auto number = read_integer(member.key);
+      if (number.ok() && number.value >= 1 && number.value <= most)
+        size = std::max(size, number.value);
+      else
+        context.error(member.place, "'" + member.key + "' is not the number of a member (1, 2, ...)");
+    }
+  } else if (const Node* text = section.text("members")) {
+    const auto number = read_integer(text->text);
+    if (number.ok() && number.value >= 0 && number.value <= most)
+      size = number.value;
+    else
+      context.error(text->place, "'members' must be a number up to " + std::to_string(most) +
+                                     ", or a map from member number to overrides");
+  }
+  const Place& place = field != nullptr ? field->place : group.place;
+  context.usage.add(InputLimit::members, size, place);
+  count_member_copies(context, group.prototype, size, place);
+  for (int number = 1; number <= size; ++number) {
+    MemberSpec member = group.prototype;
+    member.number = number;
+    const Node* own = map ? field->value.find(std::to_string(number)) : nullptr;
+    if (own != nullptr) {
+      const SectionReader differs(context, *own, "consumers/*/members/*",
+                                  section.shown() + ".members." + std::to_string(number));
+      for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.assigned"})
+        if (!group.assign.empty() && differs.wrote(key))
+          differs.error(key, "a member cannot subscribe to topics if its group uses 'assign'");
+      read_member(context, differs, member);
+      add_topics(group, member);
+    }
+    group.members.push_back(std::move(member));
+  }
+}
+
+}  // namespace
+
+void note_used_groups(Scenario& scenario) {
+  const auto used = [&scenario](std::string_view client) {
+    const std::string_view name = client.substr(0, client.find('/'));
+    for (GroupSpec& group : scenario.consumers)
+      if (group.name == name) group.used_by_timeline = true;
+  };
+  for (const Entry& entry : scenario.timeline) {
+    const bool names_group =
+        entry.verb == Verb::send_offsets || entry.verb == Verb::reset_offsets || entry.verb == Verb::delete_group;
+    if (names_group) used(entry.call.group);
+    if (entry.verb == Verb::commit || entry.verb == Verb::subscribe)
+      for (const Target& target : entry.targets) used(target.name);
+  }
+}
+
+void add_topics(GroupSpec& group, const MemberSpec& member) {
+  if (member.topics == group.topics) return;
+  std::set<std::string> known(group.topics.begin(), group.topics.end());
+  for (const std::string& topic : member.topics)
+    if (known.insert(topic).second) group.topics.push_back(topic);
+}
+
+void read_member(Context& context, const SectionReader& section, MemberSpec& member) {
+  read_topics_of(context, section, member.topics);
+  section.read("static", member.is_static);
+  read_process(context, section, member);
+  section.read("process.poll", member.process_poll);
+  section.read("poll.every", member.poll_every);
+  if (const auto start = read_start(context, section, member.manual_start)) member.start = start;
+  const Duration latest = member.start.value_or(DurationRange{}).high;
+  if (section.read("stop", member.stop) && *member.stop <= latest && !member.manual_start)
+    section.error("stop", section.shown() + " stops before it starts");
+  if (section.read("rack", member.rack)) check_rack(context, section, member.rack);
+  const UserSettings user = read_config(context, section.map("config"), Section::consumer, member.config);
+  settle_commit(context, section, user, member);
+  match_topics(context, section, member);
+  read_listener(section, "on.revoked", member.on_revoked);
+  read_listener(section, "on.assigned", member.on_assigned);
+  if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
+    member.config.client.reconnect_backoff_max = member.config.client.reconnect_backoff;
+  if (member.config.heartbeat_interval >= member.config.session_timeout)
+    context.error(
+        user.place(user.has("session.timeout.ms") ? "session.timeout.ms" : "heartbeat.interval.ms", section.place()),
+        "heartbeat.interval.ms must be below session.timeout.ms: the client refuses to start");
+  if (member.manual && !member.process_poll.is_zero())
+    section.error("process.poll", "'process.poll' needs a poll loop, which 'process: manual' disables");
+  if (member.manual && (member.commit == CommitMode::before || member.commit == CommitMode::sync_record))
+    section.error("commit", "'process: manual' does not support this commit mode; write sync or async");
+  check_record_work(section, member);
+  subscribe_to_retries(member);
+  count_member_copies(context, member, 1, section.place());
+}
+
+void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& groups) {
+  if (node == nullptr) return;
+  for (const Field& field : node->fields) {
+    if (uses_queue(field.value)) continue;
+    declare_name(context, field.key, "consumer group", field.place);
+    const SectionReader section(context, field.value, "consumers/*", "consumers." + field.key);
+    GroupSpec group;
+    group.name = field.key;
+    group.place = field.place;
+    read_subscription(context, section, group);
+    std::string on_error;
+    group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
+    read_member(context, section, group.prototype);
+    read_record_work(context, section, group);
+    group.topics = group.prototype.topics;
+    read_client(context, section);
+    group.bootstrap = read_bootstrap(context, section);
+    read_members(context, section, group);
+    context.groups[field.key] = static_cast<int>(group.members.size());
+    groups.push_back(std::move(group));
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,285 @@
+// consumers: on.failure, workers, deduplicate: what an application does with its records one by one.
+#include <algorithm>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+/// A topic that failed records are sent to: it exists, and the group does not read it as its own work.
+bool read_sink_topic(Context& context, const Node& node, const MemberSpec& member, std::string& topic) {
+  if (!context.topics.contains(node.text)) {
+    context.error(node.place, "there is no topic " + in_quotes(node.text) + hint(node.text, keys_of(context.topics)) +
+                                  "; add it under 'topics', such as " + node.text + ": {}");
+    return false;
+  }
+  if (std::find(member.topics.begin(), member.topics.end(), node.text) != member.topics.end()) {
+    context.error(node.place, "the group consumes " + in_quotes(node.text) +
+                                  ", so failed records would loop; send them to a separate topic");
+    return false;
+  }
+  topic = node.text;
+  return true;
+}
+
+/// `then: dead_letter(orders-dlt)`, or one word.
+void read_then(Context& context, const SectionReader& section, const MemberSpec& member, FailureSpec& failure) {
+  const Node* node = section.text("then");
+  if (node == nullptr) return;
+  static const std::vector<std::pair<std::string, OnRecordFailure>> kFailureWords{
+      {"retry", OnRecordFailure::retry},
+      {"skip", OnRecordFailure::skip},
+      {"crash", OnRecordFailure::crash},
+      {"close", OnRecordFailure::close},
+      {"dead_letter", OnRecordFailure::dead_letter},
+      {"retry_topics", OnRecordFailure::retry_topics}};
+  const std::string_view text = trimmed(node->text);
+  const std::size_t bracket = text.find('(');
+  const std::string word{trimmed(text.substr(0, bracket))};
+  std::vector<std::string> words;
+  for (const auto& [name, then] : kFailureWords) words.push_back(name);
+  const auto found = std::find(words.begin(), words.end(), word);
+  const bool names_topic = bracket != std::string_view::npos;
+  if (found == words.end() || (names_topic && (word != "dead_letter" || text.back() != ')'))) {
+    const std::string meant = hint(word, words);
+    context.error(
+        node->place,
+        in_quotes(node->text) + " is not a valid value for 'then'" +
+            (meant.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics" : meant));
+    return;
+  }
+  failure.then = kFailureWords[static_cast<std::size_t>(found - words.begin())].second;
+  if (!names_topic) return;
+  Node topic = *node;
+  topic.text = trimmed(text.substr(bracket + 1, text.size() - bracket - 2));
+  read_sink_topic(context, topic, member, failure.dead_letter);
+}
+
+/// `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
+void read_failing_offsets(Context& context, const SectionReader& section, FailureSpec& failure) {
+  const Node* all = section.map("fail.offsets");
+  if (all == nullptr) return;
+  for (const Field& field : all->fields) {
+    RecordPlace place;
+    if (!read_partition(context, field.key, field.place, place.topic, place.partition, false)) continue;
+    std::vector<const Node*> offsets{&field.value};
+    if (field.value.is_list()) offsets = sound_items(context, field.value);
+    for (const Node* offset : offsets) {
+      const auto value = read_integer(offset->is_text() ? offset->text : "");
+      if (value.ok() && value.value >= 0)
+        failure.places.push_back({place.topic, place.partition, value.value});
+      else
+        context.error(offset->place, "an offset must be a whole number, such as { " + field.key + ": 37 }");
+    }
+  }
+}
+
+void read_retry_topics(Context& context, const Node& list, const MemberSpec& member, FailureSpec& failure) {
+  if (!list.is_list() || list.items.empty()) {
+    context.error(list.place, "'retry_topics' must be a list, such as [{ topic: orders-retry, delay: 10s }]");
+    return;
+  }
+  for (const Node* item : sound_items(context, list)) {
+    const SectionReader section(context, *item, "consumers/*/on.failure/retry_topics/*", "retry_topics");
+    RetryTopic one;
+    const Node* topic = section.text("topic");
+    if (topic == nullptr) {
+      if (!section.wrote("topic")) section.error("topic", "a retry topic needs a name, such as topic: orders-retry");
+      continue;
+    }
+    section.read("delay", one.delay);
+    if (!read_sink_topic(context, *topic, member, one.topic)) continue;
+    const bool twice = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
+                                   [&](const RetryTopic& other) { return other.topic == one.topic; });
+    if (twice)
+      context.error(topic->place, in_quotes(one.topic) + " is already a retry topic; each attempt needs its own topic");
+    else
+      failure.retry_topics.push_back(std::move(one));
+  }
+}
+
+/// What says nothing in this place, or contradicts itself.
+void check_failure(Context& context, const SectionReader& section, const FailureSpec& failure) {
+  const bool ends = failure.then == OnRecordFailure::crash || failure.then == OnRecordFailure::close;
+  const bool in_place = failure.then == OnRecordFailure::retry;
+  if (failure.then == OnRecordFailure::retry_topics && failure.retry_topics.empty() && !section.wrote("retry_topics"))
+    section.error(
+        "then",
+        "'then: retry_topics' needs a list of topics, such as retry_topics: [{ topic: orders-retry, delay: 10s }]");
+  if (failure.then != OnRecordFailure::retry_topics && !failure.retry_topics.empty())
+    section.error("then", "'retry_topics' is used only with 'then: retry_topics'; remove 'then' or 'retry_topics'");
+  const Node* then = section.text("then");
+  const bool named = then != nullptr && then->text.find('(') != std::string::npos;  // whatever became of it
+  if (failure.then == OnRecordFailure::dead_letter && failure.dead_letter.empty() && !named)
+    section.error("then", "'then: dead_letter' needs a topic, such as dead_letter(orders-dlt)");
+  if (section.has("dead_letter") && failure.then != OnRecordFailure::dead_letter &&
+      failure.then != OnRecordFailure::retry_topics)
+    section.error("dead_letter", "without retry topics, write then: dead_letter(" + failure.dead_letter + ")");
+  if (section.has("restart") && !ends)
+    context.warning(section.field("restart")->place, "'restart' applies only with 'then: crash' or 'then: close'");
+  const bool unknown = then != nullptr && in_place && trimmed(then->text) != "retry";  // that is said already
+  if (failure.retries > 0 && in_place && !unknown)
+    section.error("retries", "'then: retry' retries forever; with 'retries: " + std::to_string(failure.retries) +
+                                 "', choose what happens after the last retry, such as then: skip");
+  const bool waits = in_place || failure.retries > 0;
+  for (const std::string_view key : {"backoff", "backoff.max", "keep.polling"})
+    if (section.has(key) && !waits)
+      context.warning(section.field(key)->place,
+                      "this key has no effect without blocking retries; add a number of retries, such as retries: 3");
+  if (failure.backoff_max > Duration{} && failure.backoff_max < failure.backoff)
+    section.error("backoff.max", "'backoff.max' is below 'backoff'");
+}
+
+void read_failure(Context& context, const SectionReader& consumer, MemberSpec& member) {
+  FailureSpec& failure = member.failure;
+  const Field* field = consumer.field("on.failure");
+  if (field != nullptr && field->value.is_text()) {
+    consumer.error("on.failure",
+                   "'on.failure' must also select the records that fail, as in on.failure: { fail: 1%, then: " +
+                       field->value.text + " }");
+    return;
+  }
+  const Node* node = consumer.map("on.failure");
+  if (node == nullptr) {
+    if (consumer.has("retry_topics") && !consumer.wrote("on.failure"))
+      consumer.error("retry_topics",
+                     "'retry_topics' needs records that fail; add on.failure: { fail: 1%, then: retry_topics }");
+    return;
+  }
+  failure.given = true;
+  const SectionReader section(context, *node, "consumers/*/on.failure", consumer.shown() + ".on.failure");
+  const bool says_share = section.read("fail", failure.share);
+  std::vector<const Node*> keys;
+  if (section.read("fail.keys", keys))
+    for (const Node* key : keys) failure.keys.push_back(key->text);
+  read_failing_offsets(context, section, failure);
+  DurationRange during;
+  if (section.read("fail.during", during)) {
+    failure.during = during;
+    if (during.low == during.high)
+      section.error("fail.during", "'fail.during' must be a time interval, such as 10s..40s");
+  }
+  section.read("fail.times", failure.times);
+  section.read("retries", failure.retries);
+  section.read("backoff", failure.backoff);
+  section.read("backoff.max", failure.backoff_max);
+  section.read("keep.polling", failure.keeps_polling);
+  section.read("restart", failure.restart);
+  const Field* lists[] = {section.field("retry_topics"), consumer.field("retry_topics")};
+  for (const Field* list : lists)
+    if (list != nullptr) read_retry_topics(context, list->value, member, failure);
+  if (const Node* topic = section.text("dead_letter")) read_sink_topic(context, *topic, member, failure.dead_letter);
+  if (!failure.retry_topics.empty()) failure.then = OnRecordFailure::retry_topics;
+  read_then(context, section, member, failure);
+  if (failure.then == OnRecordFailure::crash && !failure.restart) failure.restart = 5s;
+  check_failure(context, section, failure);
+  if (says_share && failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty())
+    section.error("fail", "with 'fail: 0%' no record fails; remove 'on.failure'");
+}
+
+/// `pause.above: 1000 records`.
+void read_pause(Context& context, const SectionReader& section, WorkerSpec& workers) {
+  const Node* node = section.text("pause.above");
+  if (node == nullptr) return;
+  const std::string_view text = trimmed(node->text);
+  const std::size_t blank = std::min(text.find(' '), text.size());
+  const std::string_view unit = trimmed(text.substr(blank));
+  const auto count = read_integer(text.substr(0, blank));
+  if (count.ok() && count.value > 0 && (unit.empty() || unit == "records" || unit == "record"))
+    workers.pause_above = count.value;
+  else
+    context.error(node->place, "'pause.above' must be a number of records, such as 1000 records");
+}
+
+void read_workers(Context& context, const SectionReader& consumer, MemberSpec& member) {
+  const Field* field = consumer.field("workers");
+  if (field == nullptr) return;
+  if (field->value.is_text()) {  // workers: 4
+    const auto threads = read_integer(field->value.text);
+    if (threads.ok() && threads.value >= 1 && threads.value <= 1000)
+      member.workers.threads = static_cast<int>(threads.value);
+    else
+      context.error(field->value.place, "'workers' must be a number of threads, or { threads: 4, order: key }");
+  } else if (const Node* node = consumer.map("workers")) {
+    const SectionReader section(context, *node, "consumers/*/workers", consumer.shown() + ".workers");
+    if (!section.wrote("threads"))
+      section.error("threads", section.shown() + " needs 'threads': the number of worker threads");
+    section.read("threads", member.workers.threads);
+    std::string order;
+    if (section.read("order", order))
+      member.workers.order = order == "none"        ? WorkerSpec::Order::none
+                             : order == "partition" ? WorkerSpec::Order::partition
+                                                    : WorkerSpec::Order::key;
+    read_pause(context, section, member.workers);
+  }
+  if (member.workers.threads > 0 && member.failure.keeps_polling)
+    consumer.error("workers", "with worker threads the consumer always keeps polling; remove 'keep.polling'");
+}
+
+bool sends_on(const MemberSpec& member) {
+  return member.failure.given && (!member.failure.dead_letter.empty() || !member.failure.retry_topics.empty());
+}
+
+}  // namespace
+
+void subscribe_to_retries(MemberSpec& member) {
+  for (const RetryTopic& one : member.failure.retry_topics)
+    if (std::find(member.topics.begin(), member.topics.end(), one.topic) == member.topics.end())
+      member.topics.push_back(one.topic);
+}
+
+void check_record_work(const SectionReader& section, const MemberSpec& member) {
+  if (member.workers.threads > 0 && member.commit == CommitMode::sync_record)
+    section.error("commit",
+                  "worker threads process records concurrently, so the consumer cannot commit after each record; write "
+                  "commit: sync, which commits up to the first unfinished record");
+  if (member.manual && member.one_by_one())
+    section.error("process",
+                  "'on.failure', 'workers' and 'deduplicate' need a poll loop, which 'process: manual' disables; write "
+                  "a processing time instead");
+  if (!member.pattern.empty() && !member.failure.retry_topics.empty())
+    section.error("pattern", "retry topics need a subscription by name; write 'topics' instead of 'pattern'");
+}
+
+void read_record_work(Context& context, const SectionReader& consumer, GroupSpec& group) {
+  MemberSpec& member = group.prototype;
+  read_failure(context, consumer, member);
+  read_workers(context, consumer, member);
+  std::string by;
+  if (consumer.read("deduplicate", by))
+    member.deduplicate = by == "id" ? Deduplicate::id : by == "offset" ? Deduplicate::offset : Deduplicate::none;
+  if (!group.assign.empty() && !member.failure.retry_topics.empty())
+    consumer.error("assign", "retry topics need a subscription; write 'topics' instead of 'assign'");
+  check_record_work(consumer, member);
+  subscribe_to_retries(member);
+}
+
+void add_senders(Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers) {
+    if (!sends_on(group.prototype)) continue;
+    int members = static_cast<int>(group.members.size());
+    for (const Entry& entry : scenario.timeline)
+      for (const Target& target : entry.targets)
+        if (entry.verb == Verb::join && target.name == group.name) members += joining_members(entry, scenario.duration);
+    const FailureSpec& failure = group.prototype.failure;
+    ProducerSpec sender;
+    sender.manual_start = true;  // with its consumer
+    sender.place = group.place;
+    sender.bootstrap = group.bootstrap;
+    for (const RetryTopic& one : failure.retry_topics) sender.topics.push_back(one.topic);
+    if (!failure.dead_letter.empty()) sender.topics.push_back(failure.dead_letter);
+    for (int number = 1; number <= members; ++number) {
+      sender.member = group.name + "/" + std::to_string(number);
+      sender.name = sender.member + "/sender";
+      const auto index = static_cast<std::size_t>(number) - 1;
+      sender.rack = index < group.members.size() ? group.members[index].rack : group.prototype.rack;
+      scenario.producers.push_back(sender);
+    }
+  }
+}
+
+}  // namespace kafkasim::sim

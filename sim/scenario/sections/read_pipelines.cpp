@@ -1,0 +1,290 @@
+// pipelines: consume, process, produce. An instance is a member of a group with a producer in its process, so both are
+// read as what they are.
+#include <algorithm>
+#include <initializer_list>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+constexpr Duration kCommitInterval = 100ms;  // commit.interval.ms of Kafka Streams with exactly_once_v2
+
+void add_field(Node& map, std::string key, const Node& value) {
+  map.fields.push_back({std::move(key), value.place, value});
+}
+
+Node map_at(const Place& place) {
+  Node map;
+  map.kind = Node::Kind::map;
+  map.place = place;
+  return map;
+}
+
+Node text_at(const Place& place, std::string text) {
+  Node node;
+  node.kind = Node::Kind::text;
+  node.text = std::move(text);
+  node.place = place;
+  return node;
+}
+
+/// The settings of one of its clients: those of `config` that are for it, then its own.
+Node settings_of_client(const SectionReader& section, Section client) {
+  const bool consumer = client == Section::consumer;
+  Node all = map_at(section.place());
+  if (const Node* shared = section.map("config"))
+    for (const Field& field : shared->fields) {
+      const bool others = find_setting(Section::producer, field.key) != nullptr;
+      // Whatever neither knows is reported once.
+      if (find_setting(client, field.key) != nullptr || (consumer && !others)) all.fields.push_back(field);
+    }
+  if (const Node* own = section.map(consumer ? "consumer.config" : "producer.config"))
+    for (const Field& field : own->fields) {
+      std::erase_if(all.fields, [&](const Field& one) { return one.key == field.key; });
+      all.fields.push_back(field);
+    }
+  return all;
+}
+
+void copy_keys(const SectionReader& section, std::initializer_list<std::string_view> keys, Node& to) {
+  for (const std::string_view key : keys)
+    if (const Field* field = section.field(key)) to.fields.push_back(*field);
+}
+
+void read_promise(Context& context, const SectionReader& section, PipelineSpec& pipeline) {
+  std::string word;
+  section.read("delivery", word);
+  if (word == "at_most_once") pipeline.mode = DeliveryMode::at_most_once;
+  if (word == "transactional" || word == "exactly_once_v2") pipeline.mode = DeliveryMode::transactional;
+  if (pipeline.transactional()) pipeline.span = kCommitInterval;
+  for (const std::string_view key : {"transaction", "on.abort"})  // whoever tries another promise leaves them there
+    if (const Field* field = section.field(key); field != nullptr && !pipeline.transactional())
+      context.warning(field->place, in_quotes(key) + " has no effect without 'delivery: transactional'");
+  if (const Node* node = section.map("transaction")) {
+    const SectionReader inner(context, *node, "pipelines/*/transaction", section.shown() + ".transaction");
+    TransactionSpec transaction;
+    read_transaction_end(context, inner, transaction);
+    pipeline.records = transaction.records;
+    pipeline.span = transaction.span;
+  }
+  std::string after;
+  pipeline.seeks_back = !section.read("on.abort", after) || after == "seek";
+}
+
+void read_ends(Context& context, const SectionReader& section, PipelineSpec& pipeline, std::vector<std::string>& from) {
+  std::vector<const Node*> names;
+  if (!section.read("from", names) && !section.wrote("from"))
+    section.error("from", section.shown() + " needs 'from': the input topics");
+  for (const Node* name : names) {
+    if (!context.topics.contains(name->text))
+      context.error(name->place, "unknown topic " + in_quotes(name->text) + hint(name->text, keys_of(context.topics)));
+    else if (std::find(from.begin(), from.end(), name->text) != from.end())
+      context.error(name->place, in_quotes(name->text) + " is listed twice");
+    from.push_back(name->text);
+  }
+  const Node* to = section.text("to");
+  if (to == nullptr) {
+    if (!section.wrote("to")) section.error("to", section.shown() + " needs 'to': the output topic");
+    return;
+  }
+  if (context.topics.contains(to->text))
+    pipeline.to = to->text;
+  else
+    context.error(to->place, "unknown topic " + in_quotes(to->text) + hint(to->text, keys_of(context.topics)));
+  if (std::find(from.begin(), from.end(), to->text) != from.end())
+    context.error(to->place, section.shown() + " consumes " + in_quotes(to->text) +
+                                 ", so its output would loop; write to a separate topic");
+}
+
+MemberSpec read_instance(Context& context, const SectionReader& section, const PipelineSpec& pipeline,
+                         const std::vector<std::string>& from) {
+  Node node = map_at(section.place());
+  copy_keys(section, {"process", "start", "rack"}, node);
+  Node settings = settings_of_client(section, Section::consumer);
+  // Who writes in transactions does not read what others take back.
+  if (pipeline.transactional() && settings.find("isolation.level") == nullptr)
+    add_field(settings, "isolation.level", text_at(section.place(), "read_committed"));
+  add_field(node, "config", settings);
+  MemberSpec member;
+  member.pipeline = pipeline;
+  member.topics = from;
+  member.commit = pipeline.transactional()                      ? CommitMode::none
+                  : pipeline.mode == DeliveryMode::at_most_once ? CommitMode::before
+                                                                : CommitMode::sync;
+  const CommitMode commit = member.commit;
+  read_member(context, SectionReader{context, node, "consumers/*/members/*", section.shown()}, member);
+  if (member.commit != commit)
+    section.error("delivery",
+                  "enable.auto.commit: true conflicts with 'delivery', which decides when offsets are committed; "
+                  "remove the setting");
+  return member;
+}
+
+/// The producer of the first instance; the others differ by their names.
+ProducerSpec read_sender(Context& context, const SectionReader& section, const PipelineSpec& pipeline,
+                         const Place& place) {
+  Node node = map_at(section.place());
+  if (!pipeline.to.empty()) add_field(node, "topic", text_at(section.place(), pipeline.to));
+  Node settings = settings_of_client(section, Section::producer);
+  const Node* id = settings.find("transactional.id");
+  if (pipeline.transactional() && id == nullptr)
+    add_field(settings, "transactional.id", text_at(section.place(), pipeline.name));
+  if (!pipeline.transactional() && id != nullptr) {  // the same
+    context.warning(id->place, "'transactional.id' has no effect without 'delivery: transactional'");
+    std::erase_if(settings.fields, [](const Field& field) { return field.key == "transactional.id"; });
+  }
+  add_field(node, "config", settings);
+  ProducerSpec sender;
+  sender.name = pipeline.name;
+  sender.place = place;
+  sender.pipeline = pipeline.name;
+  if (!pipeline.to.empty())
+    read_producer(context, SectionReader{context, node, "producers/*", section.shown()}, sender);
+  sender.manual_start = true;  // with its consumer
+  return sender;
+}
+
+/// A group of the scenario, or one that is there because of this pipeline.
+GroupSpec& group_of(Context& context, const SectionReader& section, const std::string& name, const MemberSpec& member,
+                    Scenario& scenario) {
+  const auto known = std::find_if(scenario.consumers.begin(), scenario.consumers.end(),
+                                  [&](const GroupSpec& group) { return group.name == name; });
+  if (known != scenario.consumers.end()) {
+    if (!known->assign.empty())
+      section.error("group", in_quotes(name) + " uses 'assign', so a pipeline cannot join it; name another group");
+    return *known;
+  }
+  const Node* written = section.text("group");
+  declare_name(context, name, "consumer group", written == nullptr ? section.place() : written->place);
+  GroupSpec group;
+  group.name = name;
+  group.place = section.place();
+  group.prototype = member;
+  scenario.consumers.push_back(std::move(group));
+  return scenario.consumers.back();
+}
+
+/// The producer of one more, in that member's process.
+void add_instance(std::vector<ProducerSpec>& producers, const PipelineSpec& pipeline, std::string member) {
+  const auto is_one = [&](const ProducerSpec& one) { return one.pipeline == pipeline.name; };
+  const auto first = std::find_if(producers.begin(), producers.end(), is_one);
+  if (first == producers.end()) return;  // reported there
+  const std::string suffix = std::to_string(std::count_if(producers.begin(), producers.end(), is_one) + 1);
+  ProducerSpec sender = *first;
+  std::string& id = sender.transactional_id;
+  if (id.ends_with("-1") && std::next(first) != producers.end() && is_one(*std::next(first))) id.resize(id.size() - 2);
+  if (!id.empty()) id += "-" + suffix;
+  sender.name = pipeline.name + "/" + suffix;
+  sender.member = std::move(member);
+  producers.push_back(std::move(sender));
+}
+
+/// Records that come back to the pipeline that has made them go round for ever.
+void warn_of_circles(Context& context, const std::vector<GroupSpec>& groups) {
+  std::multimap<std::string, const MemberSpec*> readers;  // by topic, one instance of each pipeline
+  std::set<std::string> listed;
+  for (const GroupSpec& group : groups)
+    for (const MemberSpec& member : group.members)
+      if (member.pipeline.on() && listed.insert(member.pipeline.name).second)
+        for (const std::string& topic : member.topics) readers.emplace(topic, &member);
+  std::set<std::string> told;
+  for (const GroupSpec& group : groups)
+    for (const MemberSpec& member : group.members) {
+      const bool by_itself =  // has been refused
+          std::find(member.topics.begin(), member.topics.end(), member.pipeline.to) != member.topics.end();
+      if (!member.pipeline.on() || by_itself || !told.insert(member.pipeline.name).second) continue;
+      std::set<std::string> reached{member.pipeline.to};
+      std::vector<std::string> next{member.pipeline.to};
+      while (!next.empty()) {
+        const auto [begin, end] = readers.equal_range(next.back());
+        next.pop_back();
+        for (auto one = begin; one != end; ++one)
+          if (reached.insert(one->second->pipeline.to).second) next.push_back(one->second->pipeline.to);
+      }
+      const auto back = std::find_if(member.topics.begin(), member.topics.end(),
+                                     [&](const std::string& topic) { return reached.contains(topic); });
+      if (back == member.topics.end()) continue;
+      for (const GroupSpec& other : groups)  // one warning for all on the circle
+        for (const MemberSpec& one : other.members)
+          if (reached.contains(one.pipeline.to)) told.insert(one.pipeline.name);
+      context.warning(group.place, "the output of " + in_quotes(member.pipeline.name) +
+                                       " flows back into its input topic " + in_quotes(*back) +
+                                       ", so records loop forever");
+    }
+}
+
+}  // namespace
+
+void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
+  if (node == nullptr) return;
+  for (const Field& field : node->fields) {
+    declare_name(context, field.key, "pipeline", field.place);
+    const SectionReader section(context, field.value, "pipelines/*", "pipelines." + field.key);
+    context.in_pipeline = true;
+    PipelineSpec pipeline;
+    pipeline.name = field.key;
+    std::vector<std::string> from;
+    read_ends(context, section, pipeline, from);
+    read_promise(context, section, pipeline);
+    int instances = 0;
+    section.read("instances", instances);
+    MemberSpec member = read_instance(context, section, pipeline, from);
+    std::string by;
+    if (section.read("deduplicate", by))
+      member.deduplicate = by == "id" ? Deduplicate::id : by == "offset" ? Deduplicate::offset : Deduplicate::none;
+    ProducerSpec sender = read_sender(context, section, pipeline, field.place);
+    sender.rack = member.rack;
+    if (const Field* span = section.field("transaction"); span != nullptr && pipeline.transactional())
+      warn_of_long_transactions(context, span->place, pipeline.span, sender.config);
+    std::string name = field.key + "-group";
+    section.read("group", name);
+    GroupSpec& group = group_of(context, section, name, member, scenario);
+    add_topics(group, member);
+    context.usage.add(InputLimit::members, std::max(1, instances), field.place);
+    count_member_copies(context, member, std::max(1, instances), field.place);
+    count_producer_copies(context, sender, std::max(1, instances), field.place);
+    const std::string id = sender.transactional_id;
+    for (int number = 1; number <= std::max(1, instances); ++number) {
+      const std::string suffix = std::to_string(number);
+      member.number = group.members.empty() ? 1 : group.members.back().number + 1;
+      group.members.push_back(member);
+      sender.member = group.name + "/" + std::to_string(member.number);
+      if (instances > 0) sender.name = field.key + "/" + suffix;
+      if (instances > 1 && !id.empty()) sender.transactional_id = id + "-" + suffix;
+      scenario.producers.push_back(sender);
+    }
+    context.producers[field.key] = instances;
+    context.pipelines.insert(field.key);
+    context.groups[group.name] = static_cast<int>(group.members.size());
+    context.in_pipeline = false;
+  }
+  warn_of_circles(context, scenario.consumers);
+}
+
+void add_joining_instances(Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers) {
+    int number = 0;  // of the last member
+    for (const MemberSpec& member : group.members) number = std::max(number, member.number);
+    for (const Entry& entry : scenario.timeline)
+      for (const Target& target : entry.targets)
+        for (int i = 0;
+             entry.verb == Verb::join && target.name == group.name && i < joining_members(entry, scenario.duration);
+             ++i) {
+          const PipelineSpec& pipeline = (entry.targets.size() == 1 ? entry.member : group.prototype).pipeline;
+          ++number;
+          if (pipeline.on()) add_instance(scenario.producers, pipeline, group.name + "/" + std::to_string(number));
+        }
+  }
+}
+
+}  // namespace kafkasim::sim

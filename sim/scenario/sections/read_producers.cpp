@@ -1,0 +1,257 @@
+#include <algorithm>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+std::vector<int> read_bootstrap(Context& context, const SectionReader& section) {
+  std::vector<int> brokers;
+  std::vector<const Node*> items;
+  if (!section.read("bootstrap", items)) return brokers;
+  for (const Node* item : items) {
+    Target target;
+    if (!read_target(context, *item, target)) continue;
+    if (target.kind == TargetKind::all_brokers)
+      for (int id = 1; id <= context.brokers; ++id) brokers.push_back(id);
+    else if (target.kind == TargetKind::broker)
+      brokers.push_back(target.number);
+    else
+      context.error(item->place, "'bootstrap' must name brokers, such as [broker 2]");
+  }
+  return brokers;
+}
+
+std::optional<DurationRange> read_start(Context& context, const SectionReader& section, bool& manual) {
+  const Node* node = section.text("start");
+  if (node == nullptr) return std::nullopt;
+  manual = node->text == "manual";
+  if (manual) return std::nullopt;
+  const auto value = read_draw(node->text);
+  if (value.ok()) return value.value;
+  context.error(node->place, value.problem + "; write manual to start the client from the timeline");
+  return std::nullopt;
+}
+
+void read_client(Context& context, const SectionReader& section) {
+  const Node* node = section.text("client");
+  if (node == nullptr || node->text == "java") return;
+  const std::string shown = "'" + node->text + "'";
+  context.error(node->place, node->text == "librdkafka"
+                                 ? not_modelled("client " + shown)
+                                 : shown + " is not a known client library; only java is supported");
+}
+
+void check_rack(Context& context, const SectionReader& section, const std::string& rack) {
+  if (rack.empty() || context.racks.contains(rack)) return;
+  const std::vector<std::string> known(context.racks.begin(), context.racks.end());
+  context.warning(section.field("rack")->value.place,
+                  "no broker is in rack '" + rack + "'" +
+                      (known.empty() ? "; the cluster has no racks (cluster.racks)" : hint(rack, known)));
+}
+
+namespace {
+
+/// P-43: which combinations switch idempotence off, and which are errors.
+void settle_idempotence(Context& context, ProducerConfig& config, const UserSettings& user, const Place& place) {
+  if (!config.enable_idempotence) return;
+  const bool wanted = user.has("enable.idempotence");
+  const std::string because = "; with enable.idempotence: true the client refuses to start";
+  if (config.acks != Acks::all) {
+    if (wanted) context.error(user.place("acks", place), "the idempotent producer needs acks: all" + because);
+    config.enable_idempotence = false;
+  }
+  if (config.retries == 0) {
+    if (wanted) context.error(user.place("retries", place), "the idempotent producer needs retries above 0" + because);
+    config.enable_idempotence = false;
+  }
+  if (config.max_in_flight > 5)
+    context.error(
+        user.place("max.in.flight.requests.per.connection", place),
+        "the idempotent producer allows at most 5 requests in flight; set enable.idempotence: false for more");
+}
+
+}  // namespace
+
+void read_transaction_end(Context& context, const SectionReader& section, TransactionSpec& transaction) {
+  const Node* node = section.text("every");
+  if (node == nullptr) {
+    if (!section.wrote("every")) section.error("every", section.shown() + " needs 'every': when a transaction ends");
+    return;
+  }
+  const std::string_view text = trimmed(node->text);
+  const std::size_t blank = text.find(' ');
+  const std::string_view unit = blank == std::string_view::npos ? "" : trimmed(text.substr(blank));
+  if (unit == "records" || unit == "record") {
+    const auto count = read_integer(text.substr(0, blank));
+    if (count.ok() && count.value > 0) {
+      transaction.records = count.value;
+      return;
+    }
+  } else if (const auto span = read_duration(text); span.ok() && span.value > Duration{}) {
+    transaction.span = span.value;
+    return;
+  }
+  context.error(node->place, "'every' must be a number of records or a duration, such as 100 records or 500ms");
+}
+
+namespace {
+
+/// P-60: a setting without which there is no idempotence, where the user wrote it.
+void refuse_transactions(Context& context, const ProducerConfig& config, const UserSettings& user, const Place& place) {
+  std::string_view key = "enable.idempotence", wanted = "enable.idempotence=true";
+  if (user.has("acks") && config.acks != Acks::all)
+    key = "acks", wanted = "acks=all";
+  else if (user.has("retries") && config.retries == 0)
+    key = "retries", wanted = "retries above 0";
+  else if (config.max_in_flight > 5)
+    key = "max.in.flight.requests.per.connection", wanted = "max.in.flight.requests.per.connection up to 5";
+  context.error(user.place(key, place),
+                "a transactional.id needs " + std::string{wanted} + ": the client refuses to start");
+}
+
+/// P-60: what a transactional producer needs, and what its application's loop does.
+void read_transaction(Context& context, const SectionReader& section, const UserSettings& user,
+                      ProducerSpec& producer) {
+  const Place place = user.place("transactional.id", section.place());
+  const bool transactional = producer.config.transactional_id.known();
+  if (transactional) {
+    const Node* id = section.map("config")->find("transactional.id");
+    producer.transactional_id = id == nullptr ? "" : id->text;
+    if (producer.transactional_id.empty())
+      context.error(place, "a transactional.id must not be empty: the client refuses to start");
+    if (!producer.config.enable_idempotence) refuse_transactions(context, producer.config, user, place);
+    context.transactional.insert(producer.name);
+  }
+  if (const Node* node = section.map("transaction")) {
+    const SectionReader inner(context, *node, "producers/*/transaction", section.shown() + ".transaction");
+    TransactionSpec transaction;
+    read_transaction_end(context, inner, transaction);
+    inner.read("abort", transaction.aborted);
+    inner.read("hang", transaction.hung);
+    producer.transaction = transaction;
+    if (const Field* every = inner.field("every"); every != nullptr && transactional)
+      warn_of_long_transactions(context, every->place, transaction.span, producer.config);
+    if (!transactional)
+      section.error("transaction", "'transaction' needs a transactional.id in the producer's 'config'");
+  }
+  if (!transactional) return;
+  if (producer.rate.kind != RateSpec::Kind::none && !section.wrote("transaction"))
+    section.error("rate",
+                  "a transactional producer can send only inside transactions; add 'transaction', such as "
+                  "{ every: 100 records }");
+  if (producer.on_failure == OnSendFailure::resend)
+    section.error("on.failure", not_modelled("'on.failure: resend' for a transactional producer"));
+}
+
+/// P-31: only defaults that clash are put right.
+void settle_delivery_timeout(Context& context, ProducerConfig& config, const UserSettings& user, const Place& place) {
+  const Duration sum = least_delivery_timeout(config);
+  if (config.delivery_timeout >= sum) return;
+  if (user.has("delivery.timeout.ms"))
+    context.error(user.place("delivery.timeout.ms", place),
+                  "delivery.timeout.ms must be at least linger.ms + request.timeout.ms = " +
+                      std::to_string(sum / std::chrono::milliseconds{1}) + " ms: the client refuses to start");
+  config.delivery_timeout = sum;
+}
+
+void read_topics_of(Context& context, const SectionReader& section, ProducerSpec& producer) {
+  std::vector<const Node*> names;
+  if (section.has("topic") && section.has("topics"))
+    section.error("topics", "a producer cannot have both 'topic' and 'topics'");
+  const std::string_view key = section.has("topic") ? "topic" : "topics";
+  if (key == "topic") {
+    const Node* one = section.text("topic");
+    if (one != nullptr) names.push_back(one);
+  } else if (!section.read("topics", names) && !section.wrote("topics") && !section.wrote("topic")) {
+    section.error("topic", section.shown() + " needs 'topic': the topic to send to");
+  }
+  for (const Node* name : names) {
+    const bool known = context.topics.contains(name->text);
+    if (!known && context.queues.contains(name->text))
+      context.error(name->place, "'" + name->text + "' is not a topic; write queue: " + name->text);
+    else if (!known)
+      context.error(name->place, "unknown topic '" + name->text + "'" + hint(name->text, keys_of(context.topics)));
+    producer.topics.push_back(name->text);
+  }
+}
+
+void check_partition(Context& context, const SectionReader& section, const ProducerSpec& producer) {
+  if (producer.partition.kind != PartitionChoice::Kind::fixed) return;
+  for (const std::string& topic : producer.topics) {
+    const auto found = context.topics.find(topic);
+    if (found != context.topics.end() && producer.partition.partition >= found->second)
+      section.error("partition", "'" + topic + "' has no partition " + std::to_string(producer.partition.partition) +
+                                     "; the last partition is " + std::to_string(found->second - 1));
+  }
+}
+
+}  // namespace
+
+void read_producer(Context& context, const SectionReader& section, ProducerSpec& producer) {
+  read_topics_of(context, section, producer);
+  section.read("rate", producer.rate);
+  std::string failure;
+  if (section.read("on.failure", failure))
+    producer.on_failure = failure == "resend" ? OnSendFailure::resend
+                          : failure == "stop" ? OnSendFailure::stop
+                                              : OnSendFailure::ignore;
+  section.read("burst", producer.burst);
+  section.read("count", producer.count);
+  producer.start = read_start(context, section, producer.manual_start).value_or(producer.start);
+  if (section.read("stop", producer.stop) && *producer.stop <= producer.start.high && !producer.manual_start)
+    section.error("stop", section.shown() + " stops before it starts");
+  section.read("value.size", producer.value_size);
+  section.read("key.size", producer.key_size);
+  section.read("key", producer.key);
+  section.read("partition", producer.partition);
+  check_partition(context, section, producer);
+  section.read("timestamps", producer.timestamp_offset);
+  if (section.read("rack", producer.rack)) check_rack(context, section, producer.rack);
+  read_client(context, section);
+  producer.bootstrap = read_bootstrap(context, section);
+  const bool paced = producer.rate.kind == RateSpec::Kind::even || producer.rate.kind == RateSpec::Kind::poisson ||
+                     producer.rate.kind == RateSpec::Kind::on_off || producer.rate.kind == RateSpec::Kind::steps;
+  if (section.has("burst") && !paced)
+    section.error("burst", "'burst' needs a 'rate' other than max or await, such as 200/s");
+  const UserSettings user = read_config(context, section.map("config"), Section::producer, producer.config);
+  if (user.has("partitioner.class") && !section.has("partition"))
+    producer.partition.kind = PartitionChoice::Kind::round_robin;
+  if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
+    producer.config.client.reconnect_backoff_max = producer.config.client.reconnect_backoff;
+  if (user.has("enable.idempotence")) producer.idempotence = producer.config.enable_idempotence;
+  settle_idempotence(context, producer.config, user, section.place());
+  read_transaction(context, section, user, producer);
+  settle_delivery_timeout(context, producer.config, user, section.place());
+}
+
+void read_producers(Context& context, const Node* node, std::vector<ProducerSpec>& producers) {
+  if (node == nullptr) return;
+  for (const Field& field : node->fields) {
+    if (uses_queue(field.value)) continue;
+    declare_name(context, field.key, "producer", field.place);
+    const SectionReader section(context, field.value, "producers/*", "producers." + field.key);
+    ProducerSpec producer;
+    producer.name = field.key;
+    producer.place = field.place;
+    int instances = 0;
+    section.read("instances", instances);
+    read_producer(context, section, producer);
+    count_producer_copies(context, producer, std::max(1, instances), field.place);
+    context.producers[field.key] = instances;
+    if (instances > 1 && !producer.transactional_id.empty())
+      context.warning(section.field("instances")->value.place,
+                      "all instances have the transactional.id " + in_quotes(producer.transactional_id) +
+                          ", so each instance fences the others when it starts");
+    if (instances == 0) producers.push_back(producer);
+    for (int number = 1; number <= instances; ++number) {
+      producer.name = field.key + "/" + std::to_string(number);
+      producers.push_back(producer);
+    }
+  }
+}
+
+}  // namespace kafkasim::sim

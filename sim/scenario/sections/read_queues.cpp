@@ -1,0 +1,135 @@
+// Queues and services beside the topics.
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+/// Keys that only some kinds have.
+struct KindKey {
+  std::string_view key;
+  std::string_view kinds;
+};
+constexpr std::array<KindKey, 8> kKindKeys{{{"single.active.consumer", "classic quorum"},
+                                            {"delivery.limit", "quorum"},
+                                            {"fifo", "sqs"},
+                                            {"visibility.timeout", "sqs"},
+                                            {"max.receive.count", "sqs"},
+                                            {"retention", "sqs"},
+                                            {"saves", "redis"},
+                                            {"last.save", "redis"}}};
+
+QueueKind kind_of(std::string_view word) {
+  if (word == "quorum") return QueueKind::quorum;
+  if (word == "sqs") return QueueKind::sqs;
+  return word == "redis" ? QueueKind::redis : QueueKind::classic;
+}
+
+void read_queue(Context& context, const SectionReader& section, QueueSpec& queue) {
+  std::string kind = "classic";
+  section.read("kind", kind);
+  queue.kind = kind_of(kind);
+  for (const KindKey& one : kKindKeys)
+    if (section.has(one.key) && one.kinds.find(kind) == std::string_view::npos)
+      section.error(one.key, in_quotes(one.key) + " is allowed with 'kind: " +
+                                 std::string(one.kinds.substr(0, one.kinds.find(' '))) + "', not with " + kind);
+  queue.rabbit.quorum = queue.kind == QueueKind::quorum;
+  section.read("single.active.consumer", queue.rabbit.single_active_consumer);
+  section.read("delivery.limit", queue.rabbit.delivery_limit);
+  section.read("fifo", queue.sqs.fifo);
+  section.read("visibility.timeout", queue.sqs.visibility_timeout);
+  if (queue.kind == QueueKind::sqs && queue.sqs.visibility_timeout == Duration{} && section.has("visibility.timeout"))
+    context.warning(section.field("visibility.timeout")->place,
+                    "with a 'visibility.timeout' of 0 a received message is visible again at once, so consumers can "
+                    "receive it forever");
+  section.read("max.receive.count", queue.sqs.max_receive_count);
+  section.read("retention", queue.sqs.retention);
+  section.read("last.save", queue.last_save);
+  std::string saves;
+  const bool always = section.read("saves", saves) && saves == "always";
+  if (always && section.has("last.save"))
+    context.warning(section.field("last.save")->place, "'last.save' has no effect with saves: always");
+  if (section.has("saves"))
+    queue.saving = saves == "always"         ? queue::RedisSaving::always
+                   : saves == "every_second" ? queue::RedisSaving::every_second
+                                             : queue::RedisSaving::snapshots;
+}
+
+QueueSpec& add_queue(Context& context, const Field& field, const char* what, std::vector<QueueSpec>& all) {
+  declare_name(context, field.key, what, field.place);
+  QueueSpec& queue = all.emplace_back();
+  queue.name = field.key;
+  queue.place = field.place;
+  return queue;
+}
+
+/// Verbs for the machine of a queue, and for a client's; `slow` is one for consumers.
+constexpr std::array<Verb, 5> kMachine{Verb::crash, Verb::power_loss, Verb::start, Verb::freeze, Verb::thaw};
+
+template <class Verbs>
+bool is_one_of(const Verbs& verbs, Verb verb) {
+  return std::find(verbs.begin(), verbs.end(), verb) != verbs.end();
+}
+
+/// "" = it can be done.
+std::string queue_problem(const Context& context, const Entry& entry, const std::string& name) {
+  const std::string verb = in_quotes(row_of(entry.verb).name);
+  if (const auto queue = context.queues.find(name); queue != context.queues.end()) {
+    if (queue->second == QueueKind::service) return in_quotes(name) + " is a service; use its instances as the target";
+    if (!has_machine(queue->second))
+      return in_quotes(name) + " cannot be a target: it has no machine in the simulation";
+    return is_one_of(kMachine, entry.verb) ? "" : not_modelled(verb + " on a queue");
+  }
+  const bool works = entry.verb == Verb::slow && context.receivers.contains(name);
+  const bool stops = entry.verb == Verb::shutdown || entry.verb == Verb::restart;
+  if (works || stops || is_one_of(kMachine, entry.verb)) return "";
+  return not_modelled(verb + " on a client that uses a queue");
+}
+
+void check_targets(Context& context, const Entry& entry, const std::vector<Target>& targets) {
+  for (const Target& target : targets) {
+    const std::string name = target.name.substr(0, target.name.find('/'));
+    if (target.kind != TargetKind::client || !context.beside_kafka(name)) continue;
+    if (const std::string problem = queue_problem(context, entry, name); !problem.empty())
+      context.error(entry.place, problem);
+  }
+}
+
+}  // namespace
+
+void read_queues(Context& context, const Node* queues, const Node* services, std::vector<QueueSpec>& all) {
+  if (queues != nullptr)
+    for (const Field& field : queues->fields) {
+      QueueSpec& queue = add_queue(context, field, "queue", all);
+      read_queue(context, SectionReader{context, field.value, "queues/*", "queues." + field.key}, queue);
+      context.queues[field.key] = queue.kind;
+    }
+  if (services != nullptr)
+    for (const Field& field : services->fields) {
+      QueueSpec& service = add_queue(context, field, "service", all);
+      service.kind = QueueKind::service;
+      const SectionReader section(context, field.value, "direct/*", "direct." + field.key);
+      section.read("attempts", service.call.attempts);
+      section.read("timeout", service.call.timeout);
+      context.queues[field.key] = service.kind;
+    }
+}
+
+void check_queue_entries(Context& context, const std::vector<Entry>& timeline) {
+  for (const Entry& entry : timeline) {
+    check_targets(context, entry, entry.targets);
+    check_targets(context, entry, entry.from);
+    check_targets(context, entry, entry.to);
+    for (const std::vector<Target>& side : entry.sides) check_targets(context, entry, side);
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,193 @@
+#include "sim/scenario/sections/section.hpp"
+#include "sim/scenario/literals/model_text.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace kafkasim::sim {
+
+namespace {
+
+/// How many brackets are open at the end of `text`.
+int open_brackets(std::string_view text) {
+  int open = 0;
+  for (const char c : text) open += (c == '(' || c == '[') ? 1 : (c == ')' || c == ']') ? -1 : 0;
+  return open;
+}
+
+/// Of a value that a comma can have cut short.
+int open_brackets(const Node& node) { return node.is_text() && node.in_brackets ? open_brackets(node.text) : 0; }
+
+/// `at:10s` and `at 10s` are one word to YAML. Empty: neither.
+std::string unseparated(std::string_view key, const std::vector<std::string>& names) {
+  const std::size_t end = key.find_first_of(": ");
+  const std::string name{key.substr(0, end)};
+  if (end == std::string_view::npos || std::find(names.begin(), names.end(), name) == names.end()) return {};
+  const std::size_t value = key.find_first_not_of(": ", end);
+  if (value == std::string_view::npos) return {};
+  return (key[end] == ':' ? "a space is missing after " + in_quotes(name + ":")
+                          : "a colon is missing after " + in_quotes(name)) +
+         ": write '" + name + ": " + std::string(key.substr(value)) + "'";
+}
+
+/// As an example of how to write it: "{ acks: all }".
+std::string in_map(std::string_view key, const Node& value) {
+  return "{ " + std::string(key) + ": " + (value.is_text() ? value.text : "...") + " }";
+}
+
+std::optional<Section> section_of(const Option& config) {
+  for (const Section section : {Section::broker, Section::topic, Section::producer, Section::consumer, Section::group})
+    if (config.words == section_name(section)) return section;
+  return config.words == "altered" ? std::optional{Section::topic} : std::nullopt;
+}
+
+/// What consumers, or Kafka Streams, call something that pipelines have under another name.
+constexpr std::pair<std::string_view, std::string_view> kOfPipelines[] = {
+    {"topics", "from"}, {"topic", "to"}, {"members", "instances"}, {"processing.guarantee", "delivery"}};
+
+/// Where a key belongs that is unknown here; empty: nobody knows.
+std::string right_place(const Field& field, const std::vector<const Option*>& allowed) {
+  for (const Option* option : allowed) {
+    const std::string key{option->key()};
+    for (const auto& [other, own] : kOfPipelines)
+      if (other == field.key && own == key && option->path.starts_with("pipelines/"))
+        return "; in a pipeline, write " + in_quotes(key);
+    const auto section = option->kind == ValueKind::config ? section_of(*option) : std::nullopt;
+    if (section && find_setting(*section, field.key) != nullptr)  // of others the value is nobody's business
+      return "; it is a Kafka setting: write " + key + ": " +
+             (is_modelled(*section, field.key) ? in_map(field.key, field.value) : "{ " + field.key + ": ... }");
+    if (field.key.size() < key.size() && key.starts_with(field.key + ".") && field.value.is_map())
+      return "; write the dotted name as one key: " + key;
+    if (option->kind != ValueKind::section) continue;
+    const std::string inner = field.key.starts_with(key + ".") ? field.key.substr(key.size() + 1) : field.key;
+    const Option* below = find_option(std::string{option->path} + "/" + inner);
+    if (below != nullptr && below->modelled) return "; write " + key + ": " + in_map(inner, field.value);
+  }
+  return {};
+}
+
+}  // namespace
+
+bool cut_by_comma(Context& context, const Node& node) {
+  if (!node.is_text() || !node.in_brackets || balanced(node.text)) return false;
+  context.error(node.place,
+                open_brackets(node) > 0
+                    ? "a bracket is not closed in " + in_quotes(node.text) +
+                          ": inside { } and [ ] a comma ends the value; quote it, or write it on a line of its own"
+                    : "the brackets in " + in_quotes(node.text) + " do not match");
+  return true;
+}
+
+std::vector<const Node*> sound_items(Context& context, const Node& list) {
+  std::vector<const Node*> items;
+  int open = 0;
+  for (const Node& item : list.items) {
+    if (open > 0) {
+      open += open_brackets(item);
+      continue;
+    }
+    if (cut_by_comma(context, item)) {
+      open = std::max(0, open_brackets(item));
+      continue;
+    }
+    if (item.kind == Node::Kind::nothing)
+      context.error(item.place, "the item has no value");
+    else
+      items.push_back(&item);
+  }
+  return items;
+}
+
+SectionReader::SectionReader(Context& context, const Node& node, std::string_view pattern, std::string shown)
+    : SectionReader(context, node, options_below(pattern), std::move(shown)) {}
+
+SectionReader::SectionReader(Context& context, const Node& node, std::vector<const Option*> allowed, std::string shown)
+    : context_{context}, node_{node}, allowed_{std::move(allowed)}, shown_{std::move(shown)} {
+  if (node_.is_map()) {
+    check_keys();
+  } else {
+    context_.error(node_.place, (shown_.empty() ? std::string("a scenario") : shown_) + " must be a map of keys, not " +
+                                    std::string(kind_name(node_)));
+  }
+}
+
+const Option* SectionReader::option(std::string_view key) const {
+  const auto found = std::find_if(allowed_.begin(), allowed_.end(), [&](const Option* o) { return o->key() == key; });
+  return found == allowed_.end() ? nullptr : *found;
+}
+
+void SectionReader::check_keys() {
+  int open = 0;  // brackets open in a value that a comma cut short: what follows are its pieces, not keys
+  for (const Field& field : node_.fields) {
+    if (open > 0) {
+      open += open_brackets(field.key);
+      unusable_.insert(field.key);
+      continue;
+    }
+    const Option* known = option(field.key);
+    if (known == nullptr) {
+      unknown_key(field);
+      unusable_.insert(field.key);
+    } else if (!known->modelled) {
+      context_.error(field.place, not_modelled(in_quotes(field.key)));
+      unusable_.insert(field.key);
+    } else if (field.value.kind == Node::Kind::nothing) {
+      context_.error(field.place, in_quotes(field.key) + " has no value" +
+                                      (known->kind == ValueKind::section ? "; remove it to use the defaults" : ""));
+      unusable_.insert(field.key);
+    } else if (cut_by_comma(context_, field.value)) {
+      unusable_.insert(field.key);
+    }
+    open = std::max(0, open_brackets(field.value));
+  }
+}
+
+void SectionReader::unknown_key(const Field& field) const {
+  std::vector<std::string> names;
+  for (const Option* known : allowed_)
+    if (known->modelled) names.emplace_back(known->key());
+  const std::string where = shown_.empty() ? "" : " under " + shown_;
+  if (std::string problem = unseparated(field.key, names); !problem.empty()) {
+    context_.error(field.place, std::move(problem));
+    return;
+  }
+  if (field.value.kind == Node::Kind::nothing && !nearest(field.key, names)) {
+    context_.error(field.place, in_quotes(field.key) + " has no value and is not a known key" + where +
+                                    ": inside { } a comma ends the value before it; quote that value");
+    return;
+  }
+  const std::string elsewhere = right_place(field, allowed_);
+  context_.error(field.place, "unknown key " + in_quotes(field.key) + where +
+                                  (elsewhere.empty() ? hint(field.key, names) : elsewhere));
+}
+
+const Field* SectionReader::field(std::string_view key) const {
+  if (!node_.is_map() || unusable_.contains(std::string(key))) return nullptr;
+  return node_.find_field(key);
+}
+
+void SectionReader::error(std::string_view key, std::string message) const {
+  const Field* found = node_.is_map() ? node_.find_field(key) : nullptr;
+  context_.error(found == nullptr ? node_.place : found->place, std::move(message));
+}
+
+const Node* SectionReader::text(std::string_view key) const {
+  const Field* found = field(key);
+  if (found == nullptr) return nullptr;
+  if (found->value.is_text()) return &found->value;
+  context_.error(found->value.place,
+                 in_quotes(key) + " must be a single value, not " + std::string(kind_name(found->value)));
+  return nullptr;
+}
+
+const Node* SectionReader::map(std::string_view key) const {
+  const Field* found = field(key);
+  if (found == nullptr) return nullptr;
+  if (found->value.is_map()) return &found->value;
+  context_.error(found->value.place,
+                 in_quotes(key) + " must be a map of keys, not " + std::string(kind_name(found->value)));
+  return nullptr;
+}
+
+}  // namespace kafkasim::sim

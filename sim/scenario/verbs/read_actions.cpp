@@ -1,0 +1,159 @@
+// What an entry of the timeline does: its verb, the target and what stands beside it.
+#include <algorithm>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/model/exceptions.hpp"
+#include "sim/scenario/verbs/timeline_parts.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+/// What `gets` may say: ok, an exception's name, an error code.
+void read_gets(Context& context, const SectionReader& section, Entry& entry) {
+  if (section.option("gets") == nullptr || !section.read("gets", entry.gets)) return;
+  if (!is_answer(entry.gets))
+    context.error(
+        section.field("gets")->value.place,
+        in_quotes(entry.gets) +
+            " is not ok, an exception (such as CommitFailedException) or an error code (such as OFFSET_OUT_OF_RANGE)" +
+            hint(entry.gets, answer_names()));
+}
+
+}  // namespace
+
+namespace reads {
+
+/// `heal: all`, `heal: ID`, `release: ID`, `undo: ID`.
+void other_entry(ActionReader& in) {
+  const Node& node = in.head.value;
+  Context& context = in.context;
+  if (!node.is_text()) {
+    context.error(node.place, "the value must be the id of a timeline entry");
+    return;
+  }
+  in.entry.heal_all = in.entry.verb == Verb::heal && node.text == "all";
+  if (in.entry.heal_all) return;
+  in.entry.undo_id = node.text;
+  const auto found = context.ids.find(node.text);
+  if (found == context.ids.end()) {
+    context.error(node.place,
+                  "no timeline entry has the id " + in_quotes(node.text) + hint(node.text, keys_of(context.ids)));
+    return;
+  }
+  if (!found->second) return;  // reported there
+  const VerbRow& other = row_of(*found->second);
+  if (in.entry.verb == Verb::release && other.verb != Verb::hold)
+    context.error(node.place, in_quotes(node.text) + " is not a 'hold' entry, so it has no messages to release");
+  else if (in.entry.verb == Verb::heal && other.part != Part::links)
+    context.error(node.place, in_quotes(node.text) + " is not a network fault; use 'undo' instead of 'heal'");
+  else if (!other.undoable)
+    context.error(node.place, in_quotes(node.text) + " cannot be undone");
+}
+
+void join(ActionReader& in) {
+  const SectionReader& section = in.section;
+  Entry& entry = in.entry;
+  std::vector<const Node*> names;
+  section.read("join", names);
+  entry.members = 1;
+  section.read("members", entry.members);
+  for (const Node* name : names) {
+    const auto found =
+        std::find_if(in.groups.begin(), in.groups.end(), [&](const GroupSpec& g) { return g.name == name->text; });
+    if (found == in.groups.end()) {
+      in.context.error(name->place,
+                       "unknown group " + in_quotes(name->text) + hint(name->text, keys_of(in.context.groups)));
+      continue;
+    }
+    Target target;
+    target.kind = TargetKind::client;
+    target.name = target.text = name->text;
+    if (entry.targets.empty()) entry.member = found->prototype;
+    entry.targets.push_back(std::move(target));
+  }
+  for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.assigned", "static", "config", "process",
+                                     "process.poll", "poll.every", "commit", "rack"})
+    if (entry.targets.size() > 1 && section.has(key))
+      section.error(key, "'join' allows overrides only with a single group");
+  read_member(in.context, section, entry.member);
+  entry.member.start = DurationRange{};
+  entry.member.manual_start = false;
+}
+
+void leave(ActionReader& in) { check_clients(in, false); }
+
+void wait(ActionReader& in) {
+  Entry& entry = in.entry;
+  in.section.read("within", entry.within);
+  const Node* node = in.section.text("wait");
+  if (node == nullptr) return;
+  const std::string_view text = trimmed(node->text);
+  const bool condition = text.find_first_of("(<>=") != std::string_view::npos;
+  const bool number = !text.empty() && text[0] >= '0' && text[0] <= '9';
+  if (!number || condition) {
+    entry.condition = std::string(text);
+    entry.condition_place = node->place;
+    if (text.empty()) in.context.error(node->place, "'wait' needs a condition or a duration");
+    return;
+  }
+  const auto draw = read_draw(text);
+  if (!draw.ok()) {
+    in.context.error(node->place, draw.problem);
+    return;
+  }
+  entry.wait_draw = draw.value;
+  entry.wait_for = draw.value.low;
+  if (in.section.has("within")) in.section.error("within", "'within' is allowed only when 'wait' has a condition");
+}
+
+void restart(ActionReader& in) {
+  start(in);
+  const SectionReader& section = in.section;
+  Entry& entry = in.entry;
+  section.read("down", entry.down);
+  section.read("one_by_one", entry.one_by_one);
+  section.read("between", entry.between);
+  if (const Node* node = section.text("next.when")) {
+    entry.condition = std::string(trimmed(node->text));
+    entry.condition_place = node->place;
+    if (entry.condition.empty()) in.context.error(node->place, "'next.when' needs a condition");
+  }
+  for (const std::string_view key : {"between", "next.when"})
+    if (!entry.one_by_one && section.wrote(key)) section.error(key, in_quotes(key) + " needs 'one_by_one: true'");
+}
+
+void slow(ActionReader& in) {
+  check_clients(in, false);
+  in.section.read("process", in.entry.process);
+  if (!in.section.wrote("process")) in.section.error("slow", "'slow' needs 'process': the time per record");
+}
+
+void sleep(ActionReader& in) {
+  check_clients(in, false);
+  if (!in.section.wrote("for")) in.section.error("sleep", "'sleep' needs 'for': the time to block the consumer");
+}
+
+void rate(ActionReader& in) {
+  check_clients(in, true);
+  in.section.read("to", in.entry.rate);
+  if (!in.section.wrote("to")) in.section.error("rate", "'rate' needs 'to': the new rate");
+}
+
+void expect(ActionReader& in) { in.entry.lines = read_expect(in.context, in.head.value); }
+
+void note(ActionReader& in) { in.section.read("note", in.entry.text); }
+
+}  // namespace reads
+
+void read_action(ActionReader& in) {
+  if (in.section.option(in.head.key)->kind == ValueKind::targets)
+    in.entry.targets = read_target_list(in.context, in.head.value);
+  if (in.section.option("for") != nullptr) in.section.read("for", in.entry.lasts);
+  if (const VerbRow& row = row_of(in.entry.verb); row.read != nullptr) row.read(in);
+  read_gets(in.context, in.section, in.entry);
+  if (!in.entry.id.empty()) in.context.struck[in.entry.id] = in.entry.targets;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,185 @@
+// What can be run and yet says something else than its author means.
+#include <algorithm>
+#include <map>
+
+#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+using Instants = std::vector<std::optional<DurationRange>>;
+
+bool stops_machines(Verb verb) { return verb == Verb::crash || verb == Verb::power_loss || verb == Verb::shutdown; }
+
+/// Both sides of a cut are the same machine.
+bool cut_from_itself(const Entry& entry) {
+  return entry.verb == Verb::cut && entry.targets.size() == 1 && entry.from.size() == 1 &&
+         entry.targets.front().text == entry.from.front().text;
+}
+
+/// A partition that names no controller leaves it connected to all sides, so it fences no broker.
+bool leaves_controller_out(const Entry& entry) {
+  const auto is_client = [](const Target& target) {
+    return target.kind == TargetKind::client || target.kind == TargetKind::clients;
+  };
+  int sides_with_brokers = 0;
+  for (const std::vector<Target>& side : entry.sides) {
+    for (const Target& target : side)
+      if (target.kind == TargetKind::controller || target.kind == TargetKind::others ||
+          target.kind == TargetKind::entry)
+        return false;
+    sides_with_brokers += std::all_of(side.begin(), side.end(), is_client) ? 0 : 1;
+  }
+  return sides_with_brokers > 1;
+}
+
+/// Brokers that are stopped a second time before anything could have started them.
+void warn_of_stopped(Context& context, const std::vector<Entry>& timeline, const Instants& instants) {
+  struct Stop {
+    Duration from{};
+    Duration until{};
+    int line = 0;
+  };
+  std::map<std::string, Stop> stopped;
+  for (std::size_t i = 0; i < timeline.size(); ++i) {
+    const Entry& entry = timeline[i];
+    if (entry.verb == Verb::start || entry.verb == Verb::restart || entry.verb == Verb::undo) stopped.clear();
+    if (!stops_machines(entry.verb) || !instants[i] || entry.when.kind == When::Kind::every) continue;
+    for (const Target& target : entry.targets) {
+      if (target.kind != TargetKind::broker) continue;
+      const auto before = stopped.find(target.text);
+      if (before != stopped.end() && instants[i]->low > before->second.from && instants[i]->high < before->second.until)
+        context.warning(entry.place, in_quotes(target.text) + " is already down at that time (see line " +
+                                         std::to_string(before->second.line) + ")");
+      if (entry.verb == Verb::shutdown) continue;  // it takes its time: a crash may cut it short
+      const Duration until = entry.lasts ? instants[i]->low + entry.lasts->low : Duration::max();
+      stopped[target.text] = {instants[i]->high, until, entry.place.line};
+    }
+  }
+}
+
+/// The keys that somebody writes to one of these places.
+class WrittenKeys {
+ public:
+  void add(const KeySpec& key) {
+    if (key.kind == KeySpec::Kind::constant) words_.push_back(key.constant);
+    if (key.kind != KeySpec::Kind::none && key.kind != KeySpec::Kind::constant)
+      numbered_ = std::max(numbered_, key.keys);
+  }
+  bool contains(const std::string& key) const {
+    const auto number = read_integer(key.starts_with('k') ? std::string_view{key}.substr(1) : "");
+    const bool numbered =
+        number.ok() && number.value >= 0 && number.value < numbered_ && key == "k" + std::to_string(number.value);
+    return numbered || std::find(words_.begin(), words_.end(), key) != words_.end();
+  }
+  /// "; the keys are k0 to k9"
+  std::string text() const {
+    if (numbered_ > 0) return "; the keys are k0 to k" + std::to_string(numbered_ - 1);
+    return words_.empty() ? "; the records have no keys" : "; the key is '" + words_.front() + "'";
+  }
+
+ private:
+  std::int64_t numbered_ = 0;
+  std::vector<std::string> words_;
+};
+
+template <class Names>
+bool share_one(const Names& a, const Names& b) {
+  return std::any_of(a.begin(), a.end(),
+                     [&b](const auto& one) { return std::find(b.begin(), b.end(), one) != b.end(); });
+}
+
+void warn_of_unwritten(Context& context, const std::vector<std::string>& failing, const WrittenKeys& written,
+                       const Place& place) {
+  for (const std::string& key : failing)
+    if (!written.contains(key))
+      context.warning(place,
+                      "no record has the key " + in_quotes(key) + ", so this key causes no failure" + written.text());
+}
+
+}  // namespace
+
+void warn_of_long_transactions(Context& context, const Place& place, Duration span, const ProducerConfig& config) {
+  if (span <= config.transaction_timeout) return;
+  context.warning(place, "this time is longer than transaction.timeout.ms, " +
+                             std::to_string(config.transaction_timeout / 1ms) +
+                             ": the coordinator aborts each of these transactions");
+}
+
+void warn_of_failing_keys(Context& context, const Scenario& scenario) {
+  // Who writes records by hand may write any key, and a pipeline those of its input.
+  const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
+                                   [](const Entry& entry) { return !entry.send.batches.empty(); });
+  for (const GroupSpec& group : scenario.consumers) {
+    if (group.prototype.failure.keys.empty() || any_key) continue;
+    WrittenKeys written;
+    bool piped = false;
+    for (const ProducerSpec& producer : scenario.producers) {
+      if (!share_one(producer.topics, group.topics)) continue;
+      piped = piped || !producer.pipeline.empty();
+      written.add(producer.key);
+    }
+    for (const TopicSpec& topic : scenario.topics)
+      if (topic.preload && share_one(std::vector{topic.name}, group.topics)) written.add(topic.preload->key);
+    if (!piped) warn_of_unwritten(context, group.prototype.failure.keys, written, group.place);
+  }
+  for (const QueueGroupSpec& group : scenario.receivers) {
+    WrittenKeys written;
+    for (const SenderSpec& sender : scenario.senders)
+      if (share_one(sender.queues, std::vector{group.queue})) written.add(sender.key);
+    warn_of_unwritten(context, group.failing_keys, written, group.place);
+  }
+}
+
+void warn_of_missing_client_rack(Context& context, const Scenario& scenario) {
+  const auto& brokers = scenario.cluster.broker_configs;
+  if (!scenario.cluster.config.rack_aware_selector &&
+      std::none_of(brokers.begin(), brokers.end(),
+                   [](const auto& broker) { return broker.second.rack_aware_selector; }))
+    return;
+  for (const GroupSpec& group : scenario.consumers) {
+    const auto member = std::find_if(group.members.begin(), group.members.end(), [](const MemberSpec& spec) {
+      return !spec.rack.empty() && spec.config.client_rack.empty();
+    });
+    if (member != group.members.end())
+      context.warning(group.place, "group " + in_quotes(group.name) +
+                                       " fetches from the leader: 'rack' only places its machine, and Kafka selects a "
+                                       "replica by client.rack; add config: { client.rack: " +
+                                       member->rack + " }");
+  }
+}
+
+void warn_of_idle_producers(Context& context, const std::vector<ProducerSpec>& producers,
+                            const std::optional<Duration>& duration) {
+  for (const ProducerSpec& producer : producers)
+    if (duration && !producer.manual_start && producer.start.low >= *duration)
+      context.warning(producer.place,
+                      in_quotes(producer.name) + " does not start before the end of the run, so it sends nothing");
+}
+
+void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const Instants& instants,
+                     const std::optional<Duration>& duration) {
+  for (std::size_t i = 0; i < timeline.size(); ++i) {
+    const Entry& entry = timeline[i];
+    if (cut_from_itself(entry))
+      context.warning(entry.place,
+                      "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
+    if (leaves_controller_out(entry))
+      context.warning(
+          entry.place,
+          "the controller is not on any side of this network partition, so it still reaches every broker and elects no "
+          "new leader; add 'controller' to one side, or to all sides if you mean this");
+    if (!row_of(entry.verb).fault) continue;
+    if (i == 0 && stops_machines(entry.verb) && entry.when.kind == When::Kind::previous)
+      context.warning(entry.place, "this entry has no time, so it happens at 0s; write at: 10s, or at: 0s");
+    if (duration && instants[i] && instants[i]->low == *duration)
+      context.warning(entry.place, "this entry happens at the very end of the run, too late to have an effect");
+  }
+  warn_of_stopped(context, timeline, instants);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,6 @@
+# Parses YAML into a tree that keeps source positions, and collects the errors and warnings.
+kafkasim_module(yaml PCH base
+  DEPENDS schema
+  USES yaml-cpp::yaml-cpp
+  SOURCES diagnostics.cpp faulty_names.cpp private_values.cpp tree.cpp yaml_hints.cpp
+  ALONE yaml.cpp)

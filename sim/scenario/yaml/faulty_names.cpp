@@ -1,0 +1,67 @@
+#include "sim/scenario/yaml/faulty_names.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "sim/scenario/yaml/diagnostics.hpp"
+#include "sim/scenario/yaml/tree.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+class ErrorPlaces {
+ public:
+  explicit ErrorPlaces(const std::vector<Diagnostic>& findings) {
+    for (const Diagnostic& finding : findings)
+      if (finding.severity == Diagnostic::Severity::error)
+        places_.emplace(finding.place.file, finding.place.line, finding.place.column);
+  }
+
+  bool at(const Place& place) const { return places_.contains({place.file, place.line, place.column}); }
+  bool within(const Field& field) const { return at(field.place) || within(field.value); }
+  bool within(const Node& node) const {
+    return at(node.place) ||
+           std::any_of(node.fields.begin(), node.fields.end(), [this](const Field& field) { return within(field); }) ||
+           std::any_of(node.items.begin(), node.items.end(), [this](const Node& item) { return within(item); });
+  }
+
+ private:
+  std::set<std::tuple<std::string, int, int>> places_;
+};
+
+}  // namespace
+
+void FaultyNames::add(const Node& root, const std::vector<Diagnostic>& findings) {
+  const ErrorPlaces errors{findings};
+  for (const Field& section : root.fields) {
+    if (section.key == "expect" || section.key == "show" || section.key == "ask" || !errors.within(section)) continue;
+    if (section.key == "cluster") names_.insert("broker");
+    const bool defines_names = section.key != "cluster" && section.key != "variants";
+    if (errors.at(section.place) || (section.key == "timeline") != section.value.is_list()) {
+      if (errors.at(section.place) || errors.at(section.value.place)) add_below(section.value);
+    } else if (defines_names) {
+      for (const Field& definition : section.value.fields)
+        if (errors.within(definition)) names_.insert(definition.key), add_below(definition.value);
+      for (const Node& entry : section.value.items)
+        if (errors.within(entry)) add_below(entry);
+    }
+  }
+}
+
+// A definition can also name others: a pipeline names its group, and an entry has an id or creates a topic.
+void FaultyNames::add_below(const Node& node) {
+  for (const Field& field : node.fields) {
+    const bool defines = field.key == "id" || field.key == "group" || field.key == "create_topic" ||
+                         field.key == "add_partitions" || field.key == "join";
+    if (defines && field.value.is_text()) names_.insert(field.value.text);
+    if (field.value.is_map()) names_.insert(field.key);
+    add_below(field.value);
+  }
+  for (const Node& item : node.items) add_below(item);
+}
+
+bool FaultyNames::covers(std::string_view word) const {
+  return all_ || names_.contains(word) || names_.contains(word.substr(0, word.find_last_of("-/.")));
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,186 @@
+#include "sim/scenario/yaml/yaml_hints.hpp"
+
+#include <algorithm>
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::string_view kNoBreakSpace = "\xc2\xa0";
+
+bool is_key_character(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.';
+}
+
+std::size_t indentation(std::string_view line) { return std::min(line.find_first_not_of(' '), line.size()); }
+
+bool ends_key(std::string_view line, std::size_t colon) {
+  return line[colon] == ':' && (colon + 1 == line.size() || line[colon + 1] == ' ');
+}
+
+// "- ..." or "key: ...": nobody begins a line of prose like that, further left than where the prose began.
+bool begins_entry(std::string_view line) {
+  line.remove_prefix(indentation(line));
+  if (line.starts_with("- ")) return true;
+  std::size_t end = 0;
+  while (end < line.size() && is_key_character(line[end])) ++end;
+  return end > 0 && end < line.size() && ends_key(line, end);
+}
+
+// Reads as much of YAML as it takes to know where quotes and brackets open.
+class SlipFinder {
+ public:
+  explicit SlipFinder(const SourceLines& lines) : lines_{lines} {}
+
+  std::optional<Slip> find() {
+    while (!slip_ && at_.line < lines_.size()) {
+      block_line();
+      at_ = {at_.line + 1, 0};
+    }
+    return slip_;
+  }
+
+ private:
+  std::string_view text() const { return lines_[at_.line]; }
+  bool behind_text() const { return at_.column >= text().size(); }
+  void skip_blanks() { at_.column = std::min(text().find_first_not_of(' ', at_.column), text().size()); }
+  void report(Spot at, std::string_view message) { slip_ = Slip{at, std::string{message}}; }
+
+  // A line outside of brackets: items, a key, a value.
+  void block_line() {
+    at_.column = indentation(text());
+    std::size_t parent = at_.column;  // what belongs to the line is indented more
+    if (text().substr(at_.column).starts_with("```"))
+      report(at_, "a Markdown code fence is not part of a scenario; remove this line");
+    if (text().substr(at_.column).starts_with(kNoBreakSpace)) no_break_space(at_.column);
+    while (text().substr(at_.column).starts_with("- ")) {
+      parent = at_.column;
+      at_.column += 2;
+      skip_blanks();
+    }
+    if (slip_ || behind_text() || text()[at_.column] == '#') return;
+    if (text()[at_.column] == '"' || text()[at_.column] == '\'') {
+      if (!quote()) return;  // a key, perhaps
+    } else if (text().find_first_of("{[|>", at_.column) != at_.column) {
+      const std::size_t key = at_.column;
+      while (!behind_text() && is_key_character(text()[at_.column])) ++at_.column;
+      if (!behind_text() && text()[at_.column] == ':' && !ends_key(text(), at_.column)) {
+        if (text().substr(at_.column + 1).starts_with(kNoBreakSpace))
+          no_break_space(at_.column + 1);
+        else if (key <= last_key_ && !text().substr(at_.column).starts_with("://"))
+          report({at_.line, at_.column + 1}, "a space is missing after the colon");
+        return;
+      }
+      if (!behind_text() && ends_key(text(), at_.column)) parent = last_key_ = key;
+    }
+    if (!behind_text() && ends_key(text(), at_.column)) {
+      ++at_.column;
+      skip_blanks();
+    }
+    value(parent);
+  }
+
+  void value(std::size_t parent) {
+    if (behind_text()) return;
+    const char first = text()[at_.column];
+    if (first == '"' || first == '\'') quote();
+    if (first == '{' || first == '[') brackets();
+    if (first != '|' && first != '>') return;
+    while (at_.line + 1 < lines_.size()) {  // a text of its own: anything may stand in it
+      const std::string_view next = lines_[at_.line + 1];
+      if (indentation(next) <= parent && indentation(next) < next.size()) return;
+      ++at_.line;
+    }
+  }
+
+  bool quote() {
+    const auto end = end_of_quote(lines_, at_);
+    if (!end) report(at_, kOpenQuote);
+    if (end) at_ = *end;
+    return end.has_value();
+  }
+
+  // From an opening bracket to behind its closing one.
+  void brackets() {
+    const std::size_t indent = indentation(text());
+    std::vector<Spot> open;
+    bool commented = false;
+    for (bool begins = true; !slip_;) {  // `begins`: a quote here opens a text
+      skip_blanks();
+      const bool comment =
+          !behind_text() && text()[at_.column] == '#' && (at_.column == 0 || text()[at_.column - 1] == ' ');
+      if (behind_text() || comment) {
+        commented = commented || comment;
+        at_ = {at_.line + 1, 0};
+        const bool over = at_.line == lines_.size();
+        if (over || (indentation(text()) <= indent && begins_entry(text()))) {
+          const Spot last = open.back();
+          report(last, std::string{"the '"} + lines_[last.line][last.column] + "' that opens here is never closed" +
+                           (commented ? "; the text after ' #' is a comment" : ""));
+        }
+        continue;
+      }
+      const char c = text()[at_.column];
+      if (begins && (c == '"' || c == '\'')) {
+        quote();
+        begins = false;
+        continue;
+      }
+      if (c == '{' || c == '[') open.push_back(at_);
+      if (c == '}' || c == ']') {
+        const char opened = lines_[open.back().line][open.back().column];
+        if (opened != (c == '}' ? '{' : '['))
+          report(open.back(), opened == '{' ? "the '{' that opens here is closed by ']'"
+                                            : "the '[' that opens here is closed by '}'");
+        open.pop_back();
+      }
+      begins = c == '{' || c == '[' || c == ',' || ends_key(text(), at_.column);
+      ++at_.column;
+      if (open.empty()) return;
+    }
+  }
+
+  void no_break_space(std::size_t column) {
+    report({at_.line, column}, "this is a no-break space; type a normal space");
+  }
+
+  const SourceLines& lines_;
+  Spot at_;
+  std::size_t last_key_ = 0;  // column of the latest key: what stands further right may be prose
+  std::optional<Slip> slip_;
+};
+
+}  // namespace
+
+SourceLines source_lines(std::string_view text) {
+  SourceLines lines;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    std::string_view line = text.substr(0, end);
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    lines.push_back(line);
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return lines;
+}
+
+std::optional<Spot> end_of_quote(const SourceLines& lines, Spot at) {
+  const char quote = lines[at.line][at.column];
+  const std::size_t indent = indentation(lines[at.line]);
+  std::size_t column = at.column + 1;
+  for (std::size_t line = at.line; line < lines.size(); ++line, column = 0) {
+    const std::string_view text = lines[line];
+    if (line > at.line && indentation(text) <= indent && begins_entry(text)) return std::nullopt;
+    for (; column < text.size(); ++column) {
+      const bool doubled = quote == '\'' && text.substr(column).starts_with("''");
+      if (doubled || (quote == '"' && text[column] == '\\'))
+        ++column;
+      else if (text[column] == quote)
+        return Spot{line, column + 1};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Slip> find_slip(const SourceLines& lines) { return SlipFinder{lines}.find(); }
+
+}  // namespace kafkasim::sim

@@ -1,2 +1,0 @@
-kafkasim_module(search PCH base
-  SOURCES lesson_search.cpp words.cpp)

@@ -1,4 +1,0 @@
-kafkasim_module(story PCH world
-  DEPENDS analysis
-  SOURCES labels.cpp story.cpp story_applications.cpp story_brokers.cpp story_clients.cpp story_entries.cpp
-    story_groups.cpp story_partitions.cpp story_timeline.cpp story_variants.cpp)

@@ -1,8 +1,0 @@
-#include "sim/world.hpp"
-
-namespace kafkasim::sim {
-
-World::World() = default;
-DEFINE_SPECIAL_MEMBERS(World)
-
-}  // namespace kafkasim::sim

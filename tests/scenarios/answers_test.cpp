@@ -1,0 +1,104 @@
+// Of the answers that a lesson offers exactly one is right.
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct AskedLesson {
+  std::string file;
+  std::vector<std::shared_ptr<const Scenario>> variants;
+  std::string wrong;
+};
+
+struct Seeds {
+  std::uint64_t first = 1, last = 1;
+  std::uint64_t events = 0;  // a lesson gets no further seed after as many; 0: it gets them all
+  std::uint64_t one_in = 1;  // of the lessons
+};
+
+std::vector<Result> answered(const AskedLesson& lesson, std::size_t question, std::uint64_t seed) {
+  std::vector<Result> results;
+  for (const auto& variant : lesson.variants) {
+    if (!variant->ask[question].concerns(variant->variant)) continue;
+    auto scenario = std::make_shared<Scenario>(*variant);
+    scenario->seed = seed;
+    RunWatch watch;
+    watch.log_level = "off";
+    watch.story = false;
+    results.push_back(*run_recorded(std::move(scenario), watch));
+  }
+  return results;
+}
+
+// How many events that took.
+std::uint64_t check_answers(AskedLesson& lesson, std::uint64_t seed) {
+  std::uint64_t events = 0;
+  for (std::size_t i = 0; i < lesson.variants.front()->ask.size(); ++i) {
+    const std::vector<Result> results = answered(lesson, i, seed);
+    for (const Result& result : results) events += result.events;
+    if (right_answers(results, i).size() == 1) continue;
+    lesson.wrong += lesson.file + ", seed " + std::to_string(seed) + ": " + results.front().asked[i].question + "\n";
+    for (const Result& result : results)
+      for (const AnswerResult& answer : result.asked[i].answers)
+        for (const auto& [line, value] : answer.figures)
+          lesson.wrong += "  " + std::string{answer.holds ? "right" : "wrong"} + ": " + line + ": " + value + "\n";
+  }
+  return events;
+}
+
+std::string wrong_answers(const Seeds& seeds) {
+  std::vector<AskedLesson> lessons;
+  for (const std::string& file : testing::shipped_scenarios())
+    if (const auto variants = testing::load(file);
+        !variants.front()->ask.empty() && testing::in_sample(file, seeds.one_in))
+      lessons.push_back({file, variants, ""});
+  std::string wrong;
+  OrderedWork pieces;
+  pieces.work = [&](std::size_t i) {
+    std::uint64_t events = 0;
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last && (seeds.events == 0 || events < seeds.events); ++seed)
+      events += check_answers(lessons[i], seed);
+  };
+  pieces.done = [&](std::size_t i) {
+    wrong += lessons[i].wrong;
+    return true;
+  };
+  run_ordered(lessons.size(), all_cores(), pieces);
+  return wrong;
+}
+
+}  // namespace
+
+TEST_CASE("every lesson asks something, and says what was overlooked", "[scenarios]") {
+  for (const std::string& file : testing::shipped_scenarios()) {
+    if (file.starts_with("reality/")) continue;
+    INFO(file);
+    const std::vector<AskSpec> asks = testing::load(file).front()->ask;
+    CHECK_FALSE(asks.empty());
+    for (const AskSpec& ask : asks) CHECK_FALSE((ask.overlooked.empty() || ask.next.empty()));
+  }
+}
+
+TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") {
+  CHECK(wrong_answers({.one_in = 4}) == "");
+}
+
+// Short lessons get all 20 seeds, long ones some: seconds instead of minutes.
+TEST_CASE("exactly one answer is right for further seeds, too", "[.][answers-of-further-seeds]") {
+  CHECK(wrong_answers({2, 20, 250'000}) == "");
+}
+
+TEST_CASE("exactly one answer is right for seeds 2 to 20", "[.][answers-of-20-seeds]") {
+  CHECK(wrong_answers({2, 20}) == "");
+}
+
+}  // namespace kafkasim::sim

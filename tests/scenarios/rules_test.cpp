@@ -1,0 +1,27 @@
+// Rules of Kafka 4.3 as small scenarios, each beside the place in its source that says so (tests/scenarios/rules).
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/reader/reader.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+using namespace kafkasim::sim;
+
+TEST_CASE("groups, transactions and logs keep Kafka's rules") {
+  std::vector<std::filesystem::path> files;
+  const std::filesystem::path rules{KAFKASIM_SOURCE_DIR "/tests/scenarios/rules"};
+  for (const auto& file : std::filesystem::directory_iterator{rules}) files.push_back(file.path());
+  std::sort(files.begin(), files.end());
+  REQUIRE(files.size() > 30);
+  for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.filename().string()) {
+      const Loaded loaded = load_scenario_file(file.string(), {});
+      for (const Diagnostic& one : loaded.diagnostics) CHECK(one.message == "");
+      REQUIRE_FALSE(loaded.scenarios.empty());
+      for (const Scenario& scenario : loaded.scenarios)
+        CHECK(testing::run_and_judge(std::make_shared<const Scenario>(scenario)) == "");
+    }
+}

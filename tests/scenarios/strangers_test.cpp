@@ -1,0 +1,116 @@
+// Whoever has nothing to do with a client does not move it: each asker has luck of its own.
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/group/coordinator.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observer.hpp"
+#include "sim/scenario/reader/reader.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+using namespace kafkasim;
+using namespace kafkasim::sim;
+
+namespace {
+
+constexpr int kOffsetsPartitions = 50;
+
+/// When each batch was acknowledged, by client.
+class Answers final : public EventObserver {
+ public:
+  bool watches_events() const override { return false; }
+  void executing(const World&, std::uint64_t, const Event&) override {}
+  void noted(const World& world, HostIndex who, const Note& note) override {
+    if (note.index() == kNoteKind<BatchAcked>) at[world.hosts[who].name].push_back(nanoseconds(world.now()));
+  }
+  std::map<std::string, std::vector<std::int64_t>> at;
+};
+
+std::map<std::string, std::vector<std::int64_t>> answers(const Scenario& scenario) {
+  Simulation simulation{std::make_shared<const Scenario>(scenario)};
+  Answers answers;
+  simulation.observe(&answers);
+  simulation.run();
+  return std::move(answers.at);
+}
+
+std::vector<Scenario> lesson(const std::string& file, std::uint64_t seed, std::vector<std::string> sets) {
+  const Loaded loaded =
+      load_scenario_file(std::string{KAFKASIM_SOURCE_DIR} + "/scenarios/" + file, {std::move(sets), seed});
+  for (const Diagnostic& diagnostic : loaded.diagnostics) FAIL_CHECK(diagnostic.message);
+  return loaded.scenarios;
+}
+
+std::vector<std::string> clients_of(const Scenario& scenario) {
+  std::vector<std::string> found;
+  for (const ProducerSpec& producer : scenario.producers) found.push_back("producers." + producer.name);
+  for (const GroupSpec& group : scenario.consumers) found.push_back("consumers." + group.name);
+  return found;
+}
+
+// A fourth broker leads what the strangers write and keeps their group's offsets: on a broker that both use they would
+// wait for each other, as in Kafka. They come when the others have found their brokers, of which any may have told
+// them.
+std::string offsets_topic() {
+  const int strangers = core::GroupCoordinator::partition_for("strangers", kOffsetsPartitions);
+  std::string rows;
+  for (int i = 0; i < kOffsetsPartitions; ++i)
+    rows += (i == 0 ? "[" : ", [") + std::to_string(i == strangers ? 4 : 1 + i % 3) + "]";
+  return "topics.__consumer_offsets={ assignment: [" + rows + "] }";
+}
+
+}  // namespace
+
+TEST_CASE("a producer, a group and a topic that others have nothing to do with leave their answers where they were",
+          "[luck]") {
+  for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
+                                 "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
+    for (const std::uint64_t seed : {1, 2}) {
+      std::vector<std::string> sets{"cluster.brokers=4", offsets_topic()};
+      for (const std::string& client : clients_of(lesson(file, seed, {}).at(0)))
+        sets.push_back(client + ".bootstrap=[broker 1, broker 2, broker 3]");
+      const std::vector<Scenario> before = lesson(file, seed, sets);
+      sets.insert(sets.end(),
+                  {"topics.elsewhere={ assignment: [[4]] }",
+                   "producers.stranger={ topic: elsewhere, rate: 300/s, start: 3s, bootstrap: [broker 4] }",
+                   "consumers.strangers={ topics: [elsewhere], members: 2, start: 3s, bootstrap: [broker 4] }"});
+      const std::vector<Scenario> after = lesson(file, seed, sets);
+      REQUIRE(before.size() == after.size());
+      for (std::size_t variant = 0; variant < before.size(); ++variant) {
+        INFO(file << " " << before[variant].variant << " seed " << seed);
+        const auto alone = answers(before[variant]);
+        auto together = answers(after[variant]);
+        CHECK(together["stranger"].size() > 1000);
+        together.erase("stranger");
+        CHECK(alone.size() > 0);
+        CHECK(alone == together);
+      }
+    }
+}
+
+TEST_CASE("one more producer, on another partition and another broker, moves no acknowledgement", "[luck]") {
+  const std::string one = R"(
+name: one producer
+duration: 20s
+cluster: { brokers: 4 }
+topics:
+  orders: { assignment: [[1]] }
+  other: { assignment: [[4]] }
+producers:
+  checkout: { topic: orders, rate: 50/s, config: { acks: all, enable.idempotence: false } }
+)";
+  const std::string more =
+      one + "  audit: { topic: other, rate: 50/s, config: { acks: all, enable.idempotence: false } }\n";
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    INFO("seed " << seed);
+    auto alone = answers(*testing::load_text(one, seed).front());
+    auto together = answers(*testing::load_text(more, seed).front());
+    CHECK(alone["checkout"].size() == 1000);
+    CHECK(alone["checkout"] == together["checkout"]);
+    CHECK(together["audit"].size() == 1000);
+    CHECK(together["audit"] != together["checkout"]);
+  }
+}

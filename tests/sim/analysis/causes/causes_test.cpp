@@ -1,0 +1,83 @@
+// The analysis against tables of scenarios: which finding answers a question, with which cause and which facts.
+#include <optional>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/why/answer.hpp"
+#include "tests/sim/analysis/causes/json_patterns.hpp"
+#include "tests/sim/scenario/reader/load.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::causes_test {
+
+Result analyzed(const std::string& scenario) { return *run_recorded(testing::load_text(scenario).at(0), {}); }
+
+std::optional<Complaint> complaint_about(const Result& result, const std::string& subject, const std::string& client) {
+  if (subject == "worst") return worst(result, "");
+  const ReadSubject read = read_subject(subject);
+  REQUIRE(read.problem == "");
+  if (read.asked.expectation > 0) return about(result, read.asked.expectation - 1);
+  REQUIRE(read.asked.harm);
+  return named_harm(result, *read.asked.harm, read.asked.number, client);
+}
+
+// The head of causes.txt describes the format.
+void check_case(const test::Case& row) {
+  INFO(row.title << "\n" << row.input);
+  const Result result = analyzed(row.input);
+  std::string subject, client, cause;
+  std::istringstream{row.title} >> subject >> client >> cause;
+  std::string json = result_document({result}), text;
+  if (subject != "run") {
+    const std::optional<Complaint> complaint = complaint_about(result, subject, client);
+    CHECK((complaint ? complaint->of : "nobody") == client);
+    if (!complaint) return;
+    const Answer answer = explain(result, *complaint);
+    json = answer_json(answer);
+    text = answer_text(answer, 120);
+    INFO(text);
+    CHECK(id_of(answer.finding.why.cause) == (cause == "unknown" ? "" : cause));
+  }
+  INFO(text);
+  CHECK(test::unmet_patterns(json, row.expected) == "");
+}
+
+TEST_CASE("a problem has the right cause and cites the right facts", "[why][analysis]") {
+  const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/analysis/causes/causes.txt"));
+  REQUIRE(rows.size() > 100);
+  for (const test::Case& row : rows) check_case(row);
+}
+
+TEST_CASE("an expectation that asks for more harm than occurred is told apart", "[why][analysis]") {
+  struct Row {
+    const char* expected;
+    bool too_little;
+  };
+  const Row rows[] = {{"gap(p) > 20s", true},           {"gap(p) < 2s", false},
+                      {"acked(p) > 5000", false},       {"lost(p) >= 5", true},
+                      {"lost(p) == 5", true},           {"rebalances(g) between 4 and 9", true},
+                      {"unavailable(t-0) < 1s", false}, {"lag(g) > 100000", true},
+                      {"max(lag(g)) > 100000", true},   {"delivered(g) == 5000", false}};
+  std::string scenario =
+      "name: x\nduration: 20s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 100/s } }\n"
+      "consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }\n"
+      "timeline: [{ at: 8s, crash: leader of t-0, for: 5s }]\nexpect:\n";
+  for (const Row& row : rows) scenario += std::string{"  - "} + row.expected + "\n";
+  const Result result = analyzed(scenario);
+  REQUIRE(result.expectations.size() == std::size(rows));
+  for (std::size_t i = 0; i < std::size(rows); ++i) {
+    INFO(rows[i].expected);
+    CHECK_FALSE(result.expectations[i].holds);
+    const Complaint complaint = about(result, i);
+    CHECK(complaint.too_little == rows[i].too_little);
+    CHECK(explain(result, complaint).headline.id() == "why.check-failed");
+  }
+  const std::optional<Complaint> gravest = worst(result, "");
+  REQUIRE(gravest);
+  CHECK_FALSE(gravest->too_little);
+}
+
+}  // namespace kafkasim::sim::causes_test

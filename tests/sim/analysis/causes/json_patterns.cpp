@@ -1,0 +1,92 @@
+#include "tests/sim/analysis/causes/json_patterns.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <span>
+#include <sstream>
+#include <vector>
+
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim::test {
+namespace {
+
+struct PatternTerm {
+  std::string key, value;
+};
+using PatternStep = std::vector<PatternTerm>;
+
+std::vector<std::string> split_at(const std::string& text, const std::string& separator) {
+  std::vector<std::string> parts;
+  for (std::size_t begin = 0; begin <= text.size();) {
+    const std::size_t end = std::min(text.find(separator, begin), text.size());
+    parts.push_back(text.substr(begin, end - begin));
+    begin = end + separator.size();
+  }
+  return parts;
+}
+
+std::vector<PatternStep> read_pattern(const std::string& pattern) {
+  std::vector<PatternStep> steps;
+  for (const std::string& text : split_at(pattern, " > ")) {
+    PatternStep& step = steps.emplace_back();
+    for (const std::string& term : split_at(text, "; ")) {
+      const std::size_t equals = term.find('=');
+      step.push_back(equals == std::string::npos ? PatternTerm{"id", term}
+                                                 : PatternTerm{term.substr(0, equals), term.substr(equals + 1)});
+    }
+  }
+  return steps;
+}
+
+bool value_matches(const nlohmann::json& value, const std::string& wanted) {
+  if (value.is_array())
+    return std::any_of(value.begin(), value.end(), [&](const auto& item) { return value_matches(item, wanted); });
+  if (value.is_number()) {
+    const std::vector<std::string> range = split_at(wanted, "..");
+    return value.get<double>() >= std::stod(range.front()) && value.get<double>() <= std::stod(range.back());
+  }
+  const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+  return wanted.starts_with('*') ? text.ends_with(wanted.substr(1)) : text == wanted;
+}
+
+bool has_term(const nlohmann::json& object, const PatternTerm& term) {
+  if (!object.is_object()) return false;
+  if (object.contains(term.key) && value_matches(object.at(term.key), term.value)) return true;
+  return (object.contains("args") && has_term(object.at("args"), term)) ||
+         (object.contains("message") && has_term(object.at("message"), term));
+}
+
+bool occurs_in(const nlohmann::json& value, std::span<const PatternStep> steps) {
+  if (steps.empty()) return true;
+  if (!value.is_structured()) return false;
+  const PatternStep& step = steps.front();
+  const bool matches = std::all_of(step.begin(), step.end(), [&](const auto& term) { return has_term(value, term); });
+  if (matches && occurs_in(value, steps.subspan(1))) return true;
+  return std::any_of(value.begin(), value.end(), [&](const auto& part) { return occurs_in(part, steps); });
+}
+
+// A negated pattern with a misspelled or renamed id would always pass.
+bool names_known_ids(const std::vector<PatternStep>& steps) {
+  for (const PatternStep& step : steps)
+    for (const PatternTerm& term : step)
+      if (term.key == "id" && find_template(term.value) == nullptr) return false;
+  return true;
+}
+
+}  // namespace
+
+std::string unmet_patterns(const std::string& json, const std::string& patterns) {
+  const nlohmann::json document = nlohmann::json::parse(json);
+  std::string unmet;
+  std::istringstream lines{patterns};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.empty() || line.starts_with('#')) continue;
+    const bool negated = line.starts_with("! ");
+    const std::vector<PatternStep> steps = read_pattern(line.substr(negated ? 2 : 0));
+    if (!names_known_ids(steps) || occurs_in(document, steps) == negated) unmet += line + "\n";
+  }
+  return unmet;
+}
+
+}  // namespace kafkasim::sim::test

@@ -1,0 +1,130 @@
+// What is asked, written or logged never changes what happens.
+#include <cstdlib>
+#include <filesystem>
+#include <functional>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/run/metrics/names.hpp"
+#include "sim/run/simulation/gc_roots.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/questions.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using testing::every_question;
+using testing::load;
+using testing::load_text;
+using testing::with_expectations;
+using testing::with_timeline_expectations;
+
+std::string fingerprint_of(std::shared_ptr<const Scenario> scenario) {
+  Simulation run{std::move(scenario)};
+  run.run();
+  return run.fingerprint().hex();
+}
+
+std::vector<std::string> some_lessons() {
+  std::vector<std::string> files = testing::shipped_scenarios();
+  std::erase_if(files, [&](const std::string& file) { return !testing::in_sample(file, 8); });
+  return files;
+}
+
+}  // namespace
+
+TEST_CASE("no measured name changes a lesson, whatever it is asked of, at the end or under way", "[asking]") {
+  for (const std::string& file : some_lessons()) {
+    const auto scenario = load(file).front();
+    INFO(file);
+    Simulation asked{with_expectations(*with_timeline_expectations(*scenario), every_question(*scenario))};
+    asked.run();
+    CHECK(asked.fingerprint().hex() == fingerprint_of(scenario));
+    // Each can be answered, too.
+    const View view = asked.view();
+    CHECK(evaluate_expectations(view, judge(view)).size() > 100);
+  }
+}
+
+// Catch-up reads want the disk while it writes out what is new; old records go as retention and readers allow.
+const char* const kLongRun = R"(
+name: backlog and retention
+duration: 6min
+cluster: { host: { page.cache: 1MB }, disk: { throughput: 100MB/s, writeback: 5s } }
+topics:
+  t: { partitions: 2, config: { internal.segment.bytes: 1000000, retention.bytes: 3000000 } }
+  old: { assignment: [[1]], preload: { records: 2000, spacing: 1s, value.size: 1MB } }
+producers:
+  live: { topic: t, rate: 40/s, value.size: 10KB }
+  plain: { topic: t, rate: 50/s, config: { enable.idempotence: false } }
+consumers:
+  backfill: { topics: [old], config: { auto.offset.reset: earliest } }
+  reader: { topics: [t], config: { auto.offset.reset: earliest } }
+timeline:
+  - { at: 60s, crash: leader of t-0, for: 20s }
+  - { at: 150s, cut: broker 2, from: broker 1, for: 40s }
+)";
+
+TEST_CASE("forgetting old records is seen by nobody: disks, retention and results are the same", "[asking]") {
+  const auto plain = load_text(kLongRun).front();
+  const auto asked = with_expectations(*plain, {"count(batches(t-0)) > 0", "in_log(live) >= 0 ever"});
+  REQUIRE(keepers(*plain).empty());
+  REQUIRE(keepers(*asked).size() == 2);
+  Simulation forgets{plain}, keeps{asked};
+  forgets.run();
+  keeps.run();
+  CHECK(forgets.fingerprint().hex() == keeps.fingerprint().hex());
+  const Verdict a = judge(forgets.view()), b = judge(keeps.view());
+  for (const auto& [host, producer] : b.producers) {
+    const RecordVerdict& seen = a.producers.at(host).all;
+    const RecordCounts& counts = forgets.view().history().producer(host)->counts;
+    CHECK(counts == keeps.view().history().producer(host)->counts);
+    CHECK(counts.removed > 0);
+    CHECK(seen.in_log.total() == producer.all.in_log.total());
+    CHECK(seen.lost.dates() == producer.all.lost.dates());
+    CHECK(seen.duplicated.dates() == producer.all.duplicated.dates());
+    CHECK(seen.reordered.dates() == producer.all.reordered.dates());
+  }
+  for (const auto& [name, group] : b.groups) {
+    CHECK(a.groups.at(name).all.skipped.total() == group.all.skipped.total());
+    CHECK(a.groups.at(name).all.out_of_order.dates() == group.all.out_of_order.dates());
+  }
+}
+
+TEST_CASE("records are counted at the instants at which they are sent, though they are handed over together",
+          "[asking]") {
+  const char* const text = R"(
+name: a producer
+duration: 2s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 100/s, stop: 1500ms } }
+timeline: [{ at: 1005ms, expect: sent(p) == 101 }]
+)";
+  const auto plain = load_text(text).front();
+  const auto asked = with_expectations(
+      *plain, {"sent(p) == 51 at 505ms", "time(sent(p) >= 51) == 500ms", "max(sent(p)) == 150", "sent(p) == 150"});
+  CHECK(testing::run_and_judge(asked).empty());
+  CHECK(fingerprint_of(plain) == fingerprint_of(asked));
+}
+
+TEST_CASE("neither the log nor files change a run", "[asking]") {
+  const auto scenario = load("durability/acks-and-a-leader-crash.yaml").front();
+  const std::string plain = fingerprint_of(scenario);
+  const std::filesystem::path folder = std::filesystem::temp_directory_path() / "kafkasim-asking-test";
+  std::filesystem::remove_all(folder);
+  std::filesystem::create_directories(folder);
+  for (const char* level : {"off", "error", "info", "trace"}) {
+    std::ostringstream log;
+    RunWatch watch{.folder = {}, .log = &log, .log_level = level, .observer = nullptr, .causes = {}, .go_on = {}};
+    CHECK(run_recorded(scenario, watch)->fingerprint == plain);
+  }
+  RunWatch files;
+  files.folder = folder;
+  CHECK(run_recorded(scenario, files)->fingerprint == plain);
+  std::filesystem::remove_all(folder);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,97 @@
+// Every command ends: limits of a run, rejected input, and commands that once ran forever or crashed.
+#include <filesystem>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/commands/whatif/trials.hpp"
+#include "sim/common/util/files.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/scratch.hpp"
+#include "tests/support/typed.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const std::string kLongRun =
+    "name: x\nduration: 100h\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 100/s } }\n"
+    "consumers: { g: { topics: [t] } }\n";
+
+}  // namespace
+
+TEST_CASE("--max-events and --timeout stop each command with status 4", "[cli]") {
+  const testing::Scratch scratch;
+  const std::string file = scratch.write(kLongRun);
+  for (const std::vector<std::string>& limit :
+       {std::vector<std::string>{"--max-events", "5000"}, std::vector<std::string>{"--timeout", "50ms"}})
+    for (std::vector<std::string> command : std::vector<std::vector<std::string>>{{"run", file},
+                                                                                  {"run", file, "--seeds", "2"},
+                                                                                  {"why", file},
+                                                                                  {"state", file, "--at", "99h"},
+                                                                                  {"explore", file, "--crash", "g"}}) {
+      command.insert(command.end(), limit.begin(), limit.end());
+      const testing::Typed typed = testing::type(command);
+      INFO(command.front() << " " << typed.err);
+      CHECK(typed.code == exit_code::limit);
+      CHECK(typed.err.find(limit.front()) != std::string::npos);
+    }
+  CHECK(testing::type({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
+}
+
+TEST_CASE("a stopped command keeps the runs that it has finished", "[cli]") {
+  const testing::Scratch scratch;
+  const std::string file = scratch.write(kLongRun + "variants: { short: { duration: 1s }, long: {} }\n");
+  CHECK(testing::type({"run", file, "--max-events", "20000", "--out", scratch.path("o")}).code == exit_code::limit);
+  CHECK(std::filesystem::exists(scratch.path("o/short/result.json")));
+  CHECK_FALSE(std::filesystem::exists(scratch.path("o/long")));
+}
+
+TEST_CASE("why and explore end where a trial changes the course of a script", "[cli]") {
+  CHECK(testing::type({"why", "idempotent-or-transactional"}).code == exit_code::holds);
+  CHECK(testing::type({"explore", "dead-letters-twice", "--crash", "billing"}).code == exit_code::fails);
+}
+
+TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
+  for (const auto& [events, further] : {std::pair{200'000U, 4U}, {200'001U, 2U}, {400'000U, 2U}, {400'001U, 1U}}) {
+    TrialPlan plan;
+    shorten(plan, events);
+    CHECK(plan.further == further);
+    CHECK(plan.shortened == (further < 4));
+  }
+}
+
+TEST_CASE("assign rejects a name with a control character", "[cli]") {
+  const testing::Typed typed = testing::type({"assign", "range", "--topic", "t:2", "--member", "a\x1b:t"});
+  CHECK(typed.code == exit_code::usage);
+  CHECK((typed.out + typed.err).find('\x1b') == std::string::npos);
+}
+
+TEST_CASE("state shows escape sequences as text", "[cli]") {
+  const testing::Scratch scratch;
+  const std::string file = scratch.write("name: \"a \\e[31m\\a\"\nduration: 2s\ntopics: { t: {} }\n");
+  CHECK(testing::type({"state", file, "--at", "1s"}).out.find_first_of("\x1b\a") == std::string::npos);
+}
+
+// The first line of each file is "# error in line N: FRAGMENT" or "# warning in line N: FRAGMENT".
+TEST_CASE("check reports each rejected scenario in its line", "[cli]") {
+  std::size_t files = 0;
+  for (const auto& file :
+       std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/scenario/reader/rejected"}) {
+    std::istringstream head{read_file(file.path())};
+    std::string severity, word, line, fragment;
+    head >> word >> severity >> word >> word >> line >> std::ws;
+    std::getline(head, fragment);
+    const testing::Typed typed = testing::type({"check", file.path().string()});
+    std::istringstream words{typed.err};
+    std::string unwrapped;
+    while (words >> word) unwrapped += word + " ";
+    INFO(file.path().filename().string() << "\n" << typed.err);
+    CHECK(typed.code == (severity == "error" ? exit_code::usage : exit_code::holds));
+    CHECK(unwrapped.find(fragment, unwrapped.find(".yaml:" + line)) != std::string::npos);
+    ++files;
+  }
+  CHECK(files > 10);
+}
+
+}  // namespace kafkasim::sim

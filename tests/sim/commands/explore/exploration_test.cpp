@@ -1,0 +1,176 @@
+// Where a crash makes a pipeline lose or repeat work, and that each finding can be run and shows the same.
+#include "sim/commands/explore/exploration.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/reader/reader.hpp"
+#include "tests/support/catch.hpp"
+
+namespace kafkasim::sim::exploration_test {
+namespace {
+
+constexpr const char* kBiller = R"(
+name: a service that reads, works and writes
+duration: 40s
+topics:
+  orders: { assignment: [[1, 2, 3]], preload: { records: 20 } }
+  bills: { assignment: [[2, 3, 1]] }
+  __consumer_offsets: { assignment: [[3, 1, 2]] }
+pipelines:
+  biller:
+    from: [orders]
+    to: bills
+    process: 10ms
+    consumer.config: { max.poll.records: 5, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 }
+    producer.config: { linger.ms: 0 }
+timeline:
+  - { at: 20s, crash: broker 1, for: 3s }
+variants:
+  at-least-once: { pipelines.biller.delivery: at_least_once }
+  at-most-once: { pipelines.biller.delivery: at_most_once }
+  transactional: { pipelines.biller.delivery: transactional, pipelines.biller.transaction: { every: 5 records } }
+)";
+
+ExplorePlan plan_for(const std::string& variant, std::size_t jobs) {
+  return {{"biller.yaml", kBiller, {}, variant, 1, false}, "biller", 5s, jobs, {}};
+}
+
+Exploration explored(const std::string& variant, std::size_t jobs = 2) {
+  std::string problem;
+  std::optional<Exploration> found = explore(plan_for(variant, jobs), problem);
+  CHECK(problem == "");
+  REQUIRE(found);
+  return std::move(*found);
+}
+
+std::pair<std::int64_t, std::int64_t> effects_of(const std::string& text) {
+  Loaded loaded = load_scenario("found.yaml", text);
+  REQUIRE(loaded.scenarios.size() == 1);
+  Simulation simulation{std::make_shared<const Scenario>(std::move(loaded.scenarios.front()))};
+  simulation.run();
+  Verdict verdict;
+  judge_effects(simulation.view(), verdict);
+  const PipelineVerdict& of = verdict.pipelines.at("biller");
+  return {of.twice.total(), of.missing.total()};
+}
+
+}  // namespace
+
+TEST_CASE("a promise says which way a crash goes wrong, and transactions have no wrong moment", "[explore]") {
+  const Exploration once = explored("at-least-once"), most = explored("at-most-once");
+  const Exploration both = explored("transactional");
+  for (const Exploration* one : {&once, &most, &both}) {
+    CAPTURE(one->variant);
+    CHECK(one->records == 5);
+    CHECK(one->left_out);
+    CHECK(one->crashes.size() > 50);
+    CHECK(one->path.parties.size() == 4);
+    CHECK(one->path.parties.front().target == "biller");
+  }
+  const auto any = [](const Exploration& found, std::int64_t Effects::*harm) {
+    return std::any_of(found.crashes.begin(), found.crashes.end(),
+                       [&](const auto& one) { return one.effects.*harm > 0; });
+  };
+  CHECK(any(once, &Effects::twice));
+  CHECK_FALSE(any(once, &Effects::missing));
+  CHECK(any(most, &Effects::missing));
+  CHECK_FALSE(any(most, &Effects::twice));
+  CHECK(both.harmful() == 0);
+  CHECK(both.examples.empty());
+  for (const auto& [found, harm] : {std::pair{&once, Harm::duplicated}, std::pair{&most, Harm::skipped}}) {
+    REQUIRE(found->examples.size() == 1);
+    const std::optional<Finding>& finding = found->examples.front().finding;
+    REQUIRE(finding);
+    CHECK(finding->harm == harm);
+    CHECK(finding->amount == 5);
+    CHECK(finding->why.cause != Cause::unknown);
+  }
+}
+
+TEST_CASE("output that is sent without its offsets is sent again, all of it", "[explore]") {
+  for (const TriedCrash& crash : explored("at-least-once").crashes) {
+    if (crash.point.party != 0) continue;
+    CAPTURE(crash.point.event, phase_message(crash.point.phase, true).id());
+    if (crash.point.phase == WorkPhase::in_hand) CHECK(crash.effects.twice == 0);
+    if (crash.point.phase == WorkPhase::all_sent) CHECK(crash.effects.twice == 5);
+    if (crash.point.phase == WorkPhase::both_sent) CHECK(crash.effects.twice == 0);
+  }
+}
+
+TEST_CASE("a scenario file of a crash shows what the fork has shown", "[explore]") {
+  for (const char* variant : {"at-least-once", "at-most-once", "transactional"}) {
+    const Exploration found = explored(variant);
+    const StruckScenario file{plan_for(variant, 1).file};
+    for (std::size_t i = 0; i < found.crashes.size(); i += 7) {
+      const TriedCrash& crash = found.crashes[i];
+      CAPTURE(variant, crash.point.event, found.path.parties[crash.point.party].target);
+      CHECK(effects_of(found.scenario_text(file, crash)) == std::pair{crash.effects.twice, crash.effects.missing});
+    }
+  }
+}
+
+TEST_CASE("a consumer that keeps its offsets beside its work has no wrong moment either", "[explore]") {
+  constexpr const char* kSink = R"(
+name: a sink
+duration: 40s
+topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 20 } } }
+consumers:
+  sink: { topics: [orders], process: 10ms, config: { max.poll.records: 5, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 } }
+variants:
+  after: { consumers.sink.commit: sync }
+  before: { consumers.sink.commit: before }
+  beside: { consumers.sink.deduplicate: offset, consumers.sink.commit: none }
+)";
+  struct Row {
+    const char* variant;
+    bool twice, missing;
+  };
+  for (const Row& row : {Row{"after", true, false}, Row{"before", false, true}, Row{"beside", false, false}}) {
+    CAPTURE(row.variant);
+    const ExplorePlan plan{{"sink.yaml", kSink, {}, row.variant, 1, true}, "sink", 5s, 2, {}};
+    std::string problem;
+    const std::optional<Exploration> found = explore(plan, problem);
+    CHECK(problem == "");
+    REQUIRE(found);
+    CHECK(found->records == 5);
+    std::int64_t twice = 0, missing = 0;
+    for (const TriedCrash& crash : found->crashes) {
+      twice = std::max(twice, crash.effects.twice);
+      missing = std::max(missing, crash.effects.missing);
+      const StruckScenario file{plan.file};
+      if (!crash.harmful) continue;
+      Loaded loaded = load_scenario("found.yaml", found->scenario_text(file, crash));
+      REQUIRE(loaded.scenarios.size() == 1);
+      Simulation simulation{std::make_shared<const Scenario>(std::move(loaded.scenarios.front()))};
+      simulation.run();
+      for (const Outcome& line : evaluate_expectations(simulation.view(), judge(simulation.view()))) CHECK(line.holds);
+    }
+    for (const ExampleCrash& example : found->examples) CHECK(example.finding);
+    CHECK((twice > 0) == row.twice);
+    CHECK((missing > 0) == row.missing);
+  }
+}
+
+TEST_CASE("any number of threads finds the same", "[explore]") {
+  const std::vector<std::vector<std::string>> none{std::vector<std::string>(1000)};
+  CHECK(exploration_json({explored("at-least-once", 1)}, none) ==
+        exploration_json({explored("at-least-once", 3)}, none));
+}
+
+TEST_CASE("a pipeline without work has no round to crash in", "[explore]") {
+  ExplorePlan plan = plan_for("at-least-once", 1);
+  plan.file.sets = {"pipelines.biller.start=manual"};
+  std::string problem;
+  CHECK_FALSE(explore(plan, problem));
+  CHECK(problem == say("explore.no-round", {{"worker", "biller"}}));
+}
+
+}  // namespace kafkasim::sim::exploration_test

@@ -1,0 +1,59 @@
+// A group as `kafka-consumer-groups --describe` prints it.
+#include "sim/commands/state/described_group.hpp"
+
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::described_group_test {
+
+TEST_CASE("the tool's tables (M-1, M-2)", "[why]") {
+  DescribedGroup group;
+  group.name = "billing";
+  group.state = "Stable";
+  group.assignor = "range";
+  group.coordinator = "broker 2";
+  group.burrow = "ERR";
+  group.partitions = {{"orders", 0, 120, 150, "billing/1-1", "billing/1", "billing/1", "OK"},
+                      {"orders", 1, std::nullopt, 70, "billing/1-1", "billing/1", "billing/1", "OK"},
+                      {"orders", 2, 40, std::nullopt, "", "", "", "STALL"}};
+  group.members = {{"billing/1-1", "", "billing/1", "billing/1", {"orders-0", "orders-1"}}};
+  CHECK(described_text(group) == R"(
+GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID     HOST            CLIENT-ID
+billing         orders          0          120             150             30              billing/1-1     billing/1       billing/1
+billing         orders          1          -               70              -               billing/1-1     billing/1       billing/1
+billing         orders          2          40              -               -               -               -               -
+
+GROUP           CONSUMER-ID     HOST            CLIENT-ID       #PARTITIONS
+billing         billing/1-1     billing/1       billing/1       2
+
+GROUP           COORDINATOR (ID)          ASSIGNMENT-STRATEGY  STATE                #MEMBERS
+billing         broker 2                  range                Stable               1
+
+Burrow: ERR (orders-2 STALL)
+)");
+}
+
+TEST_CASE("a group at an instant", "[why]") {
+  const auto scenario = testing::load_text(R"(
+name: members come and go
+duration: 60s
+topics: { t: { partitions: 3 } }
+producers: { p: { topic: t, rate: 30/s, partition: round_robin } }
+consumers: { g: { topics: [t], members: 2, static: true, config: { auto.offset.reset: earliest } } }
+timeline:
+  - { at: 40s, shutdown: g }
+)")
+                            .at(0);
+  const std::optional<DescribedGroup> working = group_at(scenario, kStart + 30s, "g");
+  REQUIRE(working);
+  CHECK(working->state == "Stable");
+  CHECK(working->remark == "");
+  CHECK(working->members.size() == 2);
+  CHECK(working->members.front().instance == "g/1");
+  REQUIRE(working->partitions.size() == 3);
+  CHECK(working->partitions.front().lag() >= 0);
+  CHECK(working->burrow == "OK");
+  CHECK_FALSE(group_at(scenario, kStart + 10000s, "g"));
+}
+
+}  // namespace kafkasim::sim::described_group_test

@@ -1,0 +1,104 @@
+// The commands `why` and `state`: their facts (questions.txt), their wording (wording.txt) and their errors.
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "sim/common/text/message.hpp"
+#include "tests/sim/analysis/causes/json_patterns.hpp"
+#include "tests/sim/scenario/reader/load.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/typed.hpp"
+
+namespace kafkasim::sim::asked_test {
+
+const char* const kLesson = "scenarios/durability/acks-and-a-leader-crash.yaml";
+
+// The second word of `command` names a file in asked/, a path from the root, or "-" for `scenario`.
+testing::Typed ask(const std::string& command, const std::string& scenario = "") {
+  std::vector<std::string> words;
+  std::istringstream text{command};
+  for (std::string word; text >> word;) words.push_back(word);
+  std::string& file = words.at(1);
+  if (file != "-") {
+    file = test::source_path(file.ends_with(".yaml") ? file : "tests/sim/commands/why/asked/" + file + ".yaml");
+    return testing::type(words);
+  }
+  file = (std::filesystem::temp_directory_path() / ("kafkasim-why-" + std::to_string(getpid()) + ".yaml")).string();
+  std::ofstream{file} << scenario;
+  testing::Typed answer = testing::type(words);
+  std::filesystem::remove(file);
+  return answer;
+}
+
+TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
+  const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/commands/why/questions.txt"));
+  REQUIRE(rows.size() > 20);
+  for (const test::Case& row : rows) {
+    const testing::Typed answer = ask(row.title + " --json", row.input);
+    INFO(row.title << "\n" << row.input);
+    REQUIRE(answer.err == "");
+    CHECK(test::unmet_patterns(answer.out, row.expected) == "");
+  }
+}
+
+// KAFKASIM_REWRITE=1 stores the present wording.
+TEST_CASE("the wording of answers", "[why]") {
+  const std::string path = test::source_path("tests/sim/commands/why/wording.txt");
+  std::vector<test::Case> rows = test::read_cases(path);
+  REQUIRE_FALSE(rows.empty());
+  for (test::Case& row : rows) {
+    const testing::Typed answer = ask(row.title, row.input);
+    if (test::rewrites_cases()) row.expected = answer.err + answer.out;
+    INFO(row.title);
+    CHECK(answer.err + answer.out == row.expected);
+  }
+  if (test::rewrites_cases()) test::write_cases(path, rows);
+}
+
+TEST_CASE("an answer does not depend on the number of threads", "[why]") {
+  const std::string command = "why queue --seeds 2 --jobs ";
+  CHECK(ask(command + "1").out == ask(command + "2").out);
+}
+
+TEST_CASE("an answer without a problem still names the failed expectations", "[why]") {
+  const std::string healthy = "name: x\nduration: 5s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 10/s } }\n";
+  const std::string failing = healthy + "expect: [lost(p) == 0, acked(p) > 1000]\n";
+  const Message failed{"why.failed-checks", {{"checks", "2"}, {"first", "2"}}};
+  CHECK(ask("why - lost", healthy).out == say("why.no-such-harm", {{"subject", "lost"}}) + "\n");
+  CHECK(ask("why - lost", failing).out == say("why.no-such-harm", {{"subject", "lost"}, {"others", failed}}) + "\n");
+  CHECK(ask("why - 1", failing).out == say("why.check-passes", {{"others", failed}}) + "\n");
+  CHECK(test::unmet_patterns(ask("why - --json --seeds 0", failing).out, "why.check-failed") == "");
+}
+
+TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
+  struct Row {
+    std::string command, arguments, says;
+  };
+  const Row rows[] = {
+      {"why", "lots", "did you mean 'lost'?"},
+      {"why", "lost:2", say("why.not-numbered")},
+      {"why", "outage:0", say("why.bad-number", {{"subject", "outage"}})},
+      {"why", "outage:9 --of checkout",
+       say("why.no-such-wait", {{"harm", "outage"}, {"number", 9}, {"of", "checkout"}})},
+      {"why", "expectation", say("why.no-number")},
+      {"why", "expectation:99", "the scenario has only"},
+      {"why", "--variant acks-2", "'acks-2'"},
+      {"why", "nobody#17", say("why.no-such-record", {{"record", "nobody#17"}})},
+      {"why", "orders-0@x", say("why.bad-record", {{"text", "orders-0@x"}})},
+      {"state", "--at 14", "has no unit"},
+      {"state", "--at 14h", "the run ends before"},
+  };
+  for (const Row& row : rows) {
+    const testing::Typed answer = ask(row.command + " " + kLesson + " " + row.arguments);
+    INFO(row.arguments);
+    CHECK(answer.code == 2);
+    CHECK(answer.out == "");
+    CHECK_THAT(answer.err, Catch::Contains(row.says));
+  }
+}
+
+}  // namespace kafkasim::sim::asked_test

@@ -1,0 +1,124 @@
+// The message catalogue against the sources: no id lacks a template, and no template is unused.
+#include "sim/common/text/catalogue.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <sstream>
+#include <string>
+
+#include "core/protocol/decision.hpp"
+#include "sim/record/facts/waits.hpp"
+#include "sim/record/result/cause.hpp"
+#include "sim/record/result/harm.hpp"
+#include "sim/run/history/latency_split.hpp"
+#include "tests/sim/scenario/reader/load.hpp"
+#include "tests/support/catch.hpp"
+
+namespace kafkasim::sim::catalogue_test {
+
+using Ids = std::set<std::string>;
+
+constexpr Cause kCauses[] = {
+#define KAFKASIM_CAUSE(name) Cause::name,
+#include "sim/record/result/causes.inc"
+#undef KAFKASIM_CAUSE
+};
+
+std::string first_word(std::string_view id) { return std::string{id.substr(0, id.find('.'))}; }
+
+Ids catalogue_ids() {
+  Ids ids;
+  for (const Template& entry : templates()) ids.emplace(entry.id);
+  return ids;
+}
+
+std::string lacking_in(const Ids& known, const Ids& wanted) {
+  std::string lacking;
+  for (const std::string& id : wanted)
+    if (!known.contains(id)) lacking += id + "\n";
+  return lacking;
+}
+
+void add_literals(const std::string& source, Ids& literals) {
+  for (std::size_t open = source.find('"'); open != std::string::npos; open = source.find('"', open + 1)) {
+    const std::size_t close = source.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-", open + 1);
+    if (close != std::string::npos && source[close] == '"') literals.insert(source.substr(open + 1, close - open - 1));
+  }
+}
+
+// String literals in sim/ that look like ids. File names and Kafka's settings look the same and are left out.
+Ids literal_ids() {
+  Ids literals, prefixes;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(test::source_path("sim"))) {
+    const std::string name = file.path().filename().string();
+    if ((name.ends_with(".cpp") || name.ends_with(".hpp")) && !name.starts_with("catalogue_"))
+      add_literals(test::read_text(file.path().string()), literals);
+  }
+  for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
+  Ids settings;
+  add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), settings);
+  std::erase_if(literals, [&](const std::string& literal) {
+    if (settings.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
+    const bool id = literal.find('.') != std::string::npos && prefixes.contains(first_word(literal));
+    return literal != "clauses" && (!id || literal.ends_with('.'));
+  });
+  return literals;
+}
+
+// Ids that are composed at run time and must have a template.
+Ids composed_ids() {
+  Ids ids;
+  for (const Cause cause : kCauses)
+    if (cause != Cause::setting_of_its_own) ids.insert("rule." + id_of(cause));
+  for (int i = 1; i <= static_cast<int>(Decision::producer_replaced); ++i)
+    ids.insert("decision." + std::string{kafkasim::name(static_cast<Decision>(i))});
+  for (std::size_t i = 0; i < kHarms; ++i) {
+    const auto harm = static_cast<Harm>(i);
+    ids.insert("total." + std::string{harm == Harm::passed ? "passed" : name(harm)});
+  }
+  for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
+  return ids;
+}
+
+TEST_CASE("every id in the sources, and every cause, decision and harm, has a template", "[text]") {
+  CHECK(lacking_in(catalogue_ids(), literal_ids()) == "");
+  CHECK(lacking_in(catalogue_ids(), composed_ids()) == "");
+}
+
+TEST_CASE("every template is used", "[text]") {
+  Ids used = literal_ids();
+  used.merge(composed_ids());
+  for (int i = 0; i <= static_cast<int>(WaitKind::cold_read); ++i)  // a kind of wait may lack a template
+    used.insert("wait." + std::string{name(static_cast<WaitKind>(i))});
+  CHECK(lacking_in(used, catalogue_ids()) == "");
+}
+
+TEST_CASE("the braces and brackets of every template are balanced", "[text]") {
+  for (const Template& entry : templates()) {
+    std::string open;
+    for (std::size_t i = 0; i < entry.text.size(); ++i) {
+      const char next = entry.text[i];
+      if (next == '\\')
+        ++i;
+      else if (open.ends_with(next == '}' ? '{' : '[') && (next == '}' || next == ']'))
+        open.pop_back();
+      else if (std::string_view{"{}[]"}.find(next) != std::string_view::npos)
+        open += next;
+    }
+    INFO(entry.id);
+    CHECK(open == "");
+  }
+}
+
+TEST_CASE("every released cause id still exists", "[text]") {
+  Ids present, released;
+  for (const Cause cause : kCauses) present.insert(id_of(cause));
+  std::istringstream lines{test::read_text(test::source_path("tests/sim/common/text/released_causes.txt"))};
+  for (std::string line; std::getline(lines, line);)
+    if (!line.starts_with('#')) released.insert(line);
+  REQUIRE(released.size() > 100);
+  CHECK(lacking_in(present, released) == "");
+}
+
+}  // namespace kafkasim::sim::catalogue_test

@@ -1,0 +1,258 @@
+// What a page is drawn from: curves, states, beliefs and fates of small runs; and the file itself.
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/present/page/page_file.hpp"
+#include "sim/record/replay/curve.hpp"
+#include "sim/record/replay/write.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using PageJson = nlohmann::json;
+
+PageJson page_of(const std::string& yaml) {
+  std::string data;
+  RunWatch watch;
+  watch.page = &data;
+  REQUIRE(run_recorded(testing::load_text(yaml).front(), watch));
+  return PageJson::parse(data);
+}
+
+// [t, v, t, v, ...] read as the page reads it.
+double read(const std::vector<page::Curve::Point>& points, std::int64_t at) {
+  for (std::size_t i = 1; i < points.size(); ++i)
+    if (at <= points[i].at) {
+      const double share =
+          static_cast<double>(at - points[i - 1].at) / static_cast<double>(points[i].at - points[i - 1].at);
+      return static_cast<double>(points[i - 1].value) +
+             share * static_cast<double>(points[i].value - points[i - 1].value);
+    }
+  return static_cast<double>(points.back().value);
+}
+
+// The states of a machine in order: "running, crashed, starting, running".
+std::string states(const PageJson& data, const std::string& machine) {
+  std::string text;
+  for (const PageJson& step : data["machines"][machine])
+    text += (text.empty() ? "" : ", ") + step[1].get<std::string>();
+  return text;
+}
+
+const char* const kLeaderDies = R"(name: leader dies
+duration: 30s
+topics: { t: { assignment: [[1, 2, 3]] } }
+producers: { p: { topic: t, rate: 100/s, config: { acks: 1 } } }
+consumers: { g: { topics: [t], members: 1 } }
+timeline:
+  - { at: 8s, freeze: [broker 2, broker 3], for: 3s }
+  - { at: 10s, crash: broker 1, for: 6s }
+)";
+
+}  // namespace
+
+TEST_CASE("a curve stays close to every step with few points", "[page]") {
+  page::Curve curve{100ms};
+  std::vector<std::pair<Instant, std::int64_t>> steps;
+  std::int64_t value = 0;
+  for (int i = 0; i < 40'000; ++i) {  // a log that grows, rests from 20 s to 25 s, and grows twice as fast
+    const Instant at = kStart + 1ms * i + (i < 20'000 ? 0s : 5s);
+    steps.emplace_back(at, value += i < 20'000 ? 2 : 4);
+    curve.add(at, value);
+  }
+  const auto points = curve.thinned(20, steps.back().first);
+  CHECK(points.size() < 40);
+  double furthest = 0;
+  for (const auto& [at, wanted] : steps)
+    furthest = std::max(furthest, std::abs(read(points, nanoseconds(at)) - static_cast<double>(wanted)));
+  CHECK(furthest < 60);
+  CHECK(read(points, 22'000'000'000) == 40'000);  // at rest: exact
+}
+
+TEST_CASE("seconds have five digits at most", "[page]") {
+  struct Row {
+    std::int64_t nanoseconds;
+    const char* text;
+  };
+  for (const Row& row : {Row{0, "0"}, Row{1'500'000'000, "1.5"}, Row{12'345'678'901, "12.34568"},
+                         Row{10'000, "0.00001"}, Row{4'000, "0"}, Row{-2'000'000'000, "-2"}})
+    CHECK(page::seconds(row.nanoseconds) == row.text);
+}
+
+TEST_CASE("columns of a table, whatever its names are", "[page]") {
+  const auto columns = page::columns_of("time_s,\"a,\"\"b\"\" p50\",c\n0.1,12.345678,NaN\n0.2,1234.56,7\n");
+  REQUIRE(columns.size() == 3);
+  CHECK(columns[1].first == "a,\"b\" p50");
+  CHECK(columns[1].second == std::vector<std::string>{"12.345", "1234.5"});
+  CHECK(columns[2].second == std::vector<std::string>{"null", "7"});
+}
+
+TEST_CASE("a page has what queues hold and their consumers have done, where there are queues", "[page][queue]") {
+  CHECK_FALSE(page_of(kLeaderDies).contains("beside"));
+  const PageJson data = page_of(
+      "name: a queue\nduration: 20s\nqueues: { jobs: {} }\nconsumers: { work: { queue: jobs, start: 10s } }\n"
+      "producers: { store: { queue: jobs, rate: 10/s, count: 50 } }\n");
+  REQUIRE(data["beside"].size() == 2);
+  const PageJson& jobs = data["beside"][0];
+  CHECK(jobs["who"] == "jobs");
+  CHECK(jobs["most"] == 50);
+  CHECK(jobs["curve"].back() == 0);
+  CHECK(data["beside"][1]["who"] == "work");
+  CHECK(data["beside"][1]["curve"].back() == 50);
+}
+
+TEST_CASE("the data of a page tell truth, belief and what was lost", "[page]") {
+  const PageJson data = page_of(kLeaderDies);
+  CHECK(states(data, "broker 1") == "running, crashed, starting, running");
+  CHECK(states(data, "broker 2") == "running, frozen, running");
+  const PageJson& log = data["partitions"]["t-0"];
+  REQUIRE(log["registration"].size() >= 2);
+  CHECK(log["registration"][0] == PageJson::parse("[0, 1, 0, [1, 2, 3]]"));
+  CHECK(log["registration"][1][1] == 2);
+  CHECK(log["beliefs"]["p"].back()[1] == 2);
+  REQUIRE(data["lost"].size() == 1);
+  const PageJson& lost = data["lost"][0];
+  const std::int64_t records = data["producers"]["p"]["counts"]["lost"];
+  CHECK(records > 150);
+  CHECK(lost["records"] == records);
+  CHECK(lost["broker"] == 1);
+  CHECK(lost["since"] > 7.9);
+  CHECK(lost["until"] < 10.1);
+  const double elected = log["registration"][1][0];
+  CHECK(lost["gone"] > elected);  // as soon as broker 2 had heard that it leads without them
+  CHECK(lost["gone"] < elected + 0.2);
+  REQUIRE(log["cuts"].size() == 1);
+  CHECK(log["cuts"][0]["from"] == lost["from"]);
+  CHECK(log["cuts"][0]["lost"] == false);
+  CHECK(data["producers"]["p"]["lost"].back() == records);
+  CHECK(data["silences"].contains("broker 1"));
+  CHECK(data["patience"]["broker 1"] == 9);
+  CHECK(data["settings"]["values"]["p"]["acks"] == "1");
+  CHECK(data["groups"]["g"]["owners"][0][1] == "g/1");
+  REQUIRE(data["closeups"].size() == 1);
+  CHECK(data["closeups"][0]["messages"].size() > 2);
+}
+
+TEST_CASE("a run of an hour tells exactly where logs stood still while a broker was dead", "[page]") {
+  page::Curve leader{2s}, follower{2s};
+  std::int64_t value = 0;
+  for (int second = 0; second < 3600; ++second) {  // dead from 600 s on for 30 s; another one leads after 9 s
+    value += second < 600 || second >= 609 ? 30 + second % 7 : 0;
+    follower.add(kStart + 1s * second, value);
+    if (second < 600 || second > 630) leader.add(kStart + 1s * second, value);
+  }
+  const auto of_leader = leader.thinned(60, kStart + 1h), of_follower = follower.thinned(60, kStart + 1h);
+  for (const std::int64_t second : {601, 604, 607})
+    CHECK(read(of_leader, second * 1'000'000'000) == read(of_follower, second * 1'000'000'000));
+}
+
+TEST_CASE("what an open transaction holds back, and whose it is", "[page]") {
+  const PageJson data = page_of(R"(name: a producer dies in its transaction
+duration: 30s
+topics: { t: { partitions: 1 } }
+producers:
+  dead: { topic: t, rate: 20/s, transaction: { every: 1s }, config: { transactional.id: d, transaction.timeout.ms: 12000 } }
+  plain: { topic: t, rate: 10/s }
+consumers: { careful: { topics: [t], members: 1, config: { isolation.level: read_committed } } }
+timeline: [ { at: 8700ms, crash: dead } ]
+)");
+  const PageJson& waits = data["held"]["t-0"];
+  REQUIRE(waits.size() == 1);
+  CHECK(waits[0][0] > 7.5);
+  CHECK(waits[0][0] < 8.8);
+  CHECK(waits[0][1] > 18);  // the coordinator looks every 10 s
+  CHECK(waits[0][2] == "dead");
+  CHECK(data["partitions"]["t-0"]["visible"].back() > waits[0][3]);
+}
+
+TEST_CASE("a power loss takes what was not on the disk, and the page says when", "[page]") {
+  const PageJson data = page_of(R"(name: lights out
+duration: 30s
+topics: { t: { assignment: [[1, 2, 3]] } }
+producers: { p: { topic: t, rate: 100/s } }
+timeline: [ { at: 10s, power_loss: all brokers, for: 2s } ]
+)");
+  const PageJson& cuts = data["partitions"]["t-0"]["cuts"];
+  REQUIRE(!cuts.empty());
+  CHECK(cuts[0]["lost"] == true);
+  CHECK(cuts[0]["t"] == 10);
+  REQUIRE(!data["lost"].empty());
+  // The page dates the loss as the story does.
+  const auto shows_loss = [&](const PageJson& line) {
+    return line["kind"] == "bad" && line["t"] == data["lost"][0]["gone"];
+  };
+  CHECK(std::any_of(data["story"].begin(), data["story"].end(), shows_loss));
+  CHECK(states(data, "broker 3").starts_with("running, without power"));
+}
+
+TEST_CASE("who cannot reach whom", "[page]") {
+  const PageJson data = page_of(R"(name: cut
+duration: 20s
+topics: { t: { partitions: 1 } }
+timeline:
+  - { at: 5s, isolate: broker 2, for: 3s }
+  - { at: 12s, cut: broker 3, from: broker 1, for: 2s }
+)");
+  CHECK(states(data, "broker 2") == "running, cut off, running");
+  CHECK(states(data, "broker 3") == "running, partly cut off, running");
+  CHECK(states(data, "broker 1") == "running");
+  const PageJson& cuts = data["cuts"];
+  REQUIRE(cuts.size() == 4);
+  CHECK(cuts[1][1].empty());
+  CHECK(cuts[2][1] == PageJson::parse(R"([["broker 1", "broker 3"], ["broker 3", "broker 1"]])"));
+}
+
+TEST_CASE("what a user wrote is text in his page", "[page]") {
+  const PageContents contents{
+      {{"a</script>", "{\"scenario\":\"</script><b>\"}\n"}}, {{"x.yaml", "<!-- {{DATA}}"}}, "run"};
+  const std::string html = page_html(contents, "<b>{{PROGRAM}}</b> & more");
+  CHECK(is_page(html));
+  CHECK(html.find("<title>&lt;b>{{PROGRAM}}&lt;/b> &amp; more</title>") != std::string::npos);
+  CHECK(html.find("</script><b>") == std::string::npos);
+  CHECK(html.find("<!-- {{DATA}}") == std::string::npos);
+  const PageJson document = PageJson::parse(page_document(contents));
+  CHECK(document["runs"][0]["run"]["scenario"] == "</script><b>");
+  CHECK(!is_page("<!DOCTYPE html><title>mine</title>"));
+  CHECK(html.find("id=\"engine\"") == std::string::npos);
+  CHECK(!document.contains("live"));
+}
+
+TEST_CASE("a page with the engine has what its scenarios were run with", "[page]") {
+  PageContents contents{{{"", "{}"}}, {{"x.yaml", "name: x"}}, "run", {}};
+  contents.engine = PageEngine{R"({"version":"1</script>"})", {"seed=3"}, {{"samples.csv", "1ms"}}};
+  const std::string html = page_html(contents, "x");
+  CHECK(html.find("<script type=\"application/json\" id=\"engine\">{\"version\":\"1\\u003c/script>\"}</script>") !=
+        std::string::npos);
+  CHECK(PageJson::parse(page_document(contents))["live"] ==
+        PageJson::parse(R"({"sets": ["seed=3"], "data": [{"file": "samples.csv", "text": "1ms"}]})"));
+}
+
+// PATH = VALUE of VALUES: what a reader may change, as --set takes it.
+TEST_CASE("the settings that can be changed in the page", "[page]") {
+  const PageJson data = page_of(R"(name: switches
+duration: 5s
+topics: { t: { assignment: [[1, 2]], config: { min.insync.replicas: 2 } } }
+producers: { p: { topic: t, rate: 10/s, config: { acks: 1 } } }
+consumers:
+  g: { topics: [t], members: 2 }
+  differ: { topics: [t], members: { 1: {}, 2: { process: 1ms } } }
+timeline:
+  - { id: kill, at: 1500ms, crash: broker 1, for: 1s }
+  - { id: drawn, at: 2s..3s, note: somewhen }
+  - { at: 4s, note: without a name }
+)");
+  std::string told;
+  for (const PageJson& one : data["settings"]["switches"])
+    told += one["path"].get<std::string>() + " = " + one["value"].get<std::string>() + one.value("unit", "") +
+            (one.contains("among") ? " of " + one["among"].dump() : "") + "\n";
+  CHECK(told == R"(producers.p.config.acks = 1 of ["0","1","all"]
+topics.t.config.min.insync.replicas = 2 of ["1","2"]
+consumers.g.members = 2
+timeline.kill.at = 1.5s
+)");
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,75 @@
+// The lag figures of the result document.
+#include "sim/commands/runner/recorded_run.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::lag_test {
+
+TEST_CASE("records that lie in the log from the start count, though nothing is ever written", "[report]") {
+  const auto scenario = testing::load_text(R"(
+name: a lag that stands still
+duration: 60s
+topics:
+  t: { preload: { records: 5000, spacing: 1ms, batch: 100 } }
+consumers:
+  g: { topics: [t], process: manual, commit: none, config: { auto.offset.reset: earliest, max.poll.records: 1000 } }
+timeline:
+  - { poll: g/1, timeout: 10s }
+  - { commit: g/1 }
+  - { wait: 30s }
+  - { poll: g/1, timeout: 1s }
+  - { poll: g/1, timeout: 1s }
+  - { commit: g/1 }
+)")
+                            .front();
+  const auto result = run_recorded(scenario, {});
+  REQUIRE(result->lag.size() == 1);
+  CHECK(result->lag.front().second.max == 4000);
+  CHECK(result->lag.front().second.at_end == 2000);
+}
+
+TEST_CASE("the table's lag and the measured one are the same", "[report]") {
+  const auto scenario = testing::load_text(R"(
+name: a consumer that falls behind
+duration: 40s
+topics: { t: { partitions: 3 } }
+producers: { p: { topic: t, rate: poisson(200/s) } }
+consumers: { g: { topics: [t], members: 2, process: 12ms, config: { auto.offset.reset: earliest } } }
+timeline: [{ at: 15s, crash: coordinator of g, for: 10s }]
+show: [max(lag(g))]
+)")
+                            .front();
+  const auto result = run_recorded(scenario, {});
+  CHECK(result->lag.front().second.max > 500);
+  CHECK(result->lag.front().second.max == result->shown.front().measured.number);
+}
+
+TEST_CASE("a group that never commits has no lag, which is not 0", "[report]") {
+  const auto scenario = testing::load_text(R"(
+name: nobody commits
+duration: 20s
+topics: { t: { preload: { records: 500, spacing: 10ms } } }
+consumers: { g: { topics: [t], commit: none, config: { auto.offset.reset: earliest } } }
+)")
+                            .front();
+  const std::string document = result_document({*run_recorded(scenario, {})});
+  CHECK(document.find(R"("g": {"max": null, "at_end": null)") != std::string::npos);
+}
+
+TEST_CASE("a call of send() that has not returned counts as far as it has come", "[report]") {
+  const auto scenario = testing::load_text(R"(
+name: the application stands in send() to the end
+duration: 40s
+settle: 0s
+cluster: { brokers: 1 }
+topics: { t: {} }
+producers:
+  p: { topic: t, rate: 100/s, value.size: 1KB, config: { buffer.memory: 100000, linger.ms: 0, max.block.ms: 60000 } }
+timeline: [{ at: 10s, crash: broker 1 }]
+)")
+                            .front();
+  const auto result = run_recorded(scenario, {});
+  CHECK(result->records.front().second.blocked > 28s);
+}
+
+}  // namespace kafkasim::sim::lag_test

@@ -1,0 +1,39 @@
+// What figures must say of small runs whose truth was worked out by hand: tests/sim/run/metrics/truths/*.yaml.
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::truths_test {
+namespace {
+
+std::vector<std::filesystem::path> files() {
+  std::vector<std::filesystem::path> found;
+  for (const auto& entry : std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/truths"})
+    found.push_back(entry.path());
+  std::sort(found.begin(), found.end());
+  return found;
+}
+
+std::string text_of(const std::filesystem::path& path) {
+  std::ostringstream text;
+  text << std::ifstream{path}.rdbuf();
+  return text.str();
+}
+
+}  // namespace
+
+TEST_CASE("figures say what happened, whatever the seed", "[measure][truths]") {
+  REQUIRE(files().size() > 20);
+  for (const auto& path : files())
+    for (const std::uint64_t seed : {1, 2}) {
+      INFO(path.filename().string() << ", seed " << seed);
+      for (const auto& scenario : testing::load_text(text_of(path), seed))
+        CHECK(testing::run_and_judge(scenario) == "");
+    }
+}
+
+}  // namespace kafkasim::sim::truths_test

@@ -1,0 +1,160 @@
+// Memory stays flat: what all replicas hold and all readers have passed is judged and forgotten, and nobody can tell.
+#include <algorithm>
+#include <string>
+
+#include "core/log/log.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/simulation/gc_roots.hpp"
+#include "sim/run/world/view.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using testing::load_text;
+
+const char* const kLong = R"(
+name: long
+duration: 8min
+topics: { orders: { partitions: 2, replication.factor: 3 } }
+producers:
+  checkout: { topic: orders, rate: 100/s, config: { acks: 1, enable.idempotence: false } }
+consumers:
+  billing: { topics: [orders], members: 1, config: { auto.offset.reset: earliest } }
+timeline:
+  - { at: 2min, crash: leader of orders-0, for: 20s }
+expect:
+  - lost(checkout) >= 0
+)";
+
+std::size_t payloads(const Simulation& run) {
+  std::size_t count = 0;
+  for (const auto& [host, producer] : run.view().history().producers()) count += producer.payloads.places();
+  return count;
+}
+
+// What a run remembers of single batches: descriptors in logs, payloads, and what the judge noted down.
+std::size_t remembered(const Simulation& run) {
+  std::size_t count = payloads(run);
+  for (const auto& [tp, registration] : run.view().metadata().partitions) {
+    if (tp.topic == run.view().names().offsets_topic) continue;
+    for (const BrokerId replica : registration.replicas)
+      if (const core::Log* log = run.view().log(tp, replica)) count += log->batches().size();
+    for (const ReadSegment& segment : run.view().history().retired(tp).segments()) count += 1 + segment.records.size();
+  }
+  for (const auto& [host, producer] : run.view().history().producers()) count += producer.removed.size();
+  return count;
+}
+
+}  // namespace
+
+TEST_CASE("a long run forgets what was verified on all replicas", "[retire]") {
+  Simulation forgets{load_text(kLong).front()};
+  forgets.run();
+  CHECK(payloads(forgets) < 10'000);  // of 24,000
+  const TopicPartition tp{forgets.view().topic("orders"), 0};
+  for (const int broker : {1, 2, 3}) {
+    const core::Log* log = forgets.view().log(tp, BrokerId{broker});
+    REQUIRE(log != nullptr);
+    CHECK(log->first_held().value() > log->log_end().value() / 2);
+  }
+}
+
+TEST_CASE("memory stays flat over simulated time", "[retire]") {
+  struct Row {
+    const char* what;
+    const char* more;
+  };
+  const Row rows[] = {
+      {"retention by size",
+       "topics: { t: { partitions: 2, config: { internal.segment.bytes: 20000, retention.bytes: 60000 } } }"},
+      {"retention by age", "topics: { t: { config: { internal.segment.bytes: 20000, retention.ms: 120000 } } }"},
+      {"a reader that never gets far, and retention",
+       "topics: { t: { config: { internal.segment.bytes: 20000, retention.bytes: 60000 } } }\n"
+       "consumers: { stuck: { topics: [t], process: 30s, config: { auto.offset.reset: earliest } } }"},
+      {"a fault every minute",
+       "topics: { t: { config: { min.insync.replicas: 2 } } }\n"
+       "consumers: { reader: { topics: [t], config: { auto.offset.reset: earliest } } }\n"
+       "timeline: [{ every: 1min, freeze: follower 1 of t-0, for: 5s }]"},
+      {"one crash, after which some batches were sent twice",
+       "topics: { t: { partitions: 3 } }\n"
+       "timeline: [{ at: 9s, freeze: leader of t-0, for: 2s }, { at: 10s, crash: leader of t-0, for: 12s }]"},
+      {"two producers that take turns",
+       "topics: { t: {} }\n"
+       "consumers: { reader: { topics: [t] } }"},
+  };
+  for (const Row& row : rows) {
+    INFO(row.what);
+    Simulation run{load_text("name: long\nduration: 41min\nproducers: { p: { topic: t, rate: 5/s }, "
+                             "q: { topic: t, rate: 4/s, config: { enable.idempotence: false } } }\n" +
+                             std::string{row.more} + "\n")
+                       .front()};
+    const auto most_until = [&](Duration end) {
+      std::size_t most = 0;
+      for (Instant next = run.now(); run.now() < kStart + end; run.step())
+        if (run.now() >= next) {
+          most = std::max(most, remembered(run));
+          next = run.now() + 1s;
+        }
+      return most;
+    };
+    const std::size_t first = most_until(20min), second = most_until(40min);
+    CHECK(second < first * 5 / 4);
+    CHECK(second < 12'000);  // both producers send 21,600 batches in that time
+  }
+}
+
+TEST_CASE("what is not flushed yet is kept while a broker can lose it", "[retire]") {
+  struct Row {
+    const char* entry;  // in place of the crash
+    const char* cluster;
+    bool stay;
+  };
+  const Row rows[] = {
+      {"crash: leader of orders-0, for: 20s", "", false},
+      {"restart: broker 1", "", false},
+      {"isolate: broker 1, for: 20s", "", true},
+      {"pause: billing", "", true},
+      {"isolate: broker 1, for: 20s", "{ disk: { capacity: 9GB } }", false},
+  };
+  for (const Row& row : rows) {
+    std::string text = kLong;
+    const std::string crash = "crash: leader of orders-0, for: 20s";
+    text.replace(text.find(crash), crash.size(), row.entry);
+    if (row.cluster[0] != '\0') text += std::string{"cluster: "} + row.cluster + "\n";
+    INFO(text);
+    const auto scenario = load_text(text).front();
+    CHECK(brokers_stay(*scenario) == row.stay);
+    Simulation run{scenario};
+    while (run.now() < kStart + 30s) run.step();  // the system has flushed nothing before
+    const core::Log* const log = run.view().log({run.view().topic("orders"), 0}, BrokerId{1});
+    REQUIRE(log != nullptr);
+    CHECK((log->first_held() > Offset{0}) == row.stay);
+  }
+}
+
+TEST_CASE("what a reader or a replica may need again is kept, and it is said why", "[retire]") {
+  struct Row {
+    const char* timeline;
+    const char* why;
+  };
+  const Row rows[] = {
+      {"  - { at: 1s, crash: broker 1, for: 1s }", ""},
+      {"  - { at: 1s, cut: broker 1, from: broker 2, for: 1s }", ""},
+      {"  - { at: 1s, power_loss: broker 1, for: 1s }", "a power loss can take a group's commits with it"},
+      {"  - { at: 1s, expect: \"offsets(orders-0) == []\" }", "offsets(orders-0) reads old records"},
+      {"  - { at: 1s, expect: \"log_end(orders-0) >= 0\" }", ""},
+  };
+  for (const Row& row : rows) {
+    std::string text = kLong;
+    text.replace(text.find("  - { at: 2min"),
+                 std::string{"  - { at: 2min, crash: leader of orders-0, for: 20s }"}.size(), row.timeline);
+    INFO(row.timeline);
+    const std::vector<Keeper> found = keepers(*load_text(text).front());
+    REQUIRE(found.size() == (row.why[0] == '\0' ? 0 : 1));
+    if (!found.empty()) CHECK(found.front().why == row.why);
+  }
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,182 @@
+// Imports the files of other tools. The wording in files.txt is a snapshot that KAFKASIM_REWRITE=1 updates.
+// The exit status and the scenario without its comments are always asserted.
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "sim/scenario/import/profiles.hpp"
+#include "sim/scenario/import/spring_names.hpp"
+#include "sim/scenario/import/variables.hpp"
+#include "tests/sim/scenario/reader/load.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/typed.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+// `--- file NAME` begins a file that is imported, `--- beside NAME` one that only lies there.
+struct Given {
+  fs::path folder = fs::temp_directory_path() / ("kafkasim-import-" + std::to_string(getpid()));
+  std::vector<std::string> arguments{"import"};
+
+  explicit Given(const std::string& input) {
+    fs::remove_all(folder);
+    fs::create_directories(folder);
+    std::ofstream file;
+    std::istringstream lines{input};
+    for (std::string line; std::getline(lines, line);) {
+      const bool imported = line.starts_with("--- file ");
+      if (!imported && !line.starts_with("--- beside ")) {
+        file << line << "\n";
+        continue;
+      }
+      const fs::path path = folder / line.substr(imported ? 9 : 11);
+      fs::create_directories(path.parent_path());
+      file = std::ofstream{path};
+      if (imported) arguments.push_back(path.string());
+    }
+  }
+  Given(const Given&) = delete;
+  Given& operator=(const Given&) = delete;
+  ~Given() { fs::remove_all(folder); }
+
+  // The folder's name differs each time.
+  std::string without_folder(std::string text) const {
+    const std::string name = folder.string() + "/";
+    for (std::size_t at = text.find(name); at != std::string::npos; at = text.find(name)) text.erase(at, name.size());
+    return text;
+  }
+};
+
+// The scenario at the start of an output, without its comments. It ends where the messages begin.
+std::string scenario_in(const std::string& output) {
+  std::string scenario;
+  std::istringstream lines{output};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with('#')) continue;
+    const bool is_message =
+        line.starts_with("kafkasim:") || (!line.starts_with(' ') && line.find(' ') < line.find(':'));
+    if (is_message) break;
+    scenario += line + "\n";
+  }
+  return scenario;
+}
+
+}  // namespace
+
+TEST_CASE("files of other tools become scenarios that can be run; secrets stay behind", "[import]") {
+  const std::string path = test::source_path("tests/sim/scenario/import/files.txt");
+  auto cases = test::read_cases(path);
+  REQUIRE(cases.size() > 20);
+  for (auto& [title, input, expected] : cases) {
+    INFO(title);
+    const Given given{input};
+    const testing::Typed made = testing::type(given.arguments);
+    const std::string actual = made.out + given.without_folder(made.err);
+    if (test::rewrites_cases() && scenario_in(actual) == scenario_in(expected)) expected = actual;
+    CHECK(actual == expected);
+    CHECK((made.out + made.err).find("hidden") == std::string::npos);
+    CHECK(made.code == (made.out.empty() ? exit_code::usage : exit_code::holds));
+    if (made.out.empty()) continue;
+    const std::string scenario = (given.folder / "made.yaml").string();
+    std::ofstream{scenario} << made.out;
+    const testing::Typed checked = testing::type({"check", scenario});
+    INFO(checked.err);
+    CHECK(checked.code == exit_code::holds);
+  }
+  if (test::rewrites_cases()) test::write_cases(path, cases);
+}
+
+TEST_CASE("variables of shells and of Spring", "[import]") {
+  const Variables known{{"A", "1"}, {"EMPTY", ""}, {"B", "${A}"}, {"LOOP", "${LOOP}"}};
+  struct Row {
+    const char* text;
+    const char* shell;  // "?" = not known
+    const char* spring;
+  };
+  const Row rows[] = {
+      {"plain", "plain", "plain"},
+      {"$A and ${A}", "1 and 1", "$A and 1"},
+      {"${X:-${Y:-2}}", "2", "--2"},
+      {"${EMPTY:-3}", "3", ""},
+      {"${EMPTY-3}", "", "?"},
+      {"${A:+4}", "4", "1"},
+      {"${X:?must be set}", "?", "?must be set"},
+      {"${X}", "?", "?"},
+      {"$X", "?", "$X"},
+      {"$$A", "$A", "$$A"},
+      {"${X:${A}}", "?", "1"},
+      {"${B}", "${A}", "1"},
+      {"${LOOP}", "${LOOP}", "?"},
+      {"${X", "?", "?"},
+      {"5$", "5$", "5$"},
+  };
+  for (const Row& row : rows) {
+    INFO(row.text);
+    CHECK(fill_shell_variables(row.text, known).value_or("?") == row.shell);
+    CHECK(fill_placeholders(row.text, known).value_or("?") == row.spring);
+  }
+}
+
+TEST_CASE("env files are read as docker reads them", "[import]") {
+  const Variables expected{{"A", "1"}, {"B", "two words"}, {"C", "it's"}, {"D", "a # b"}, {"E", "$$x"}, {"F", ""}};
+  CHECK(parse_env_file("\xef\xbb\xbf"
+                       "A=1 # one\r\n# no\nexport B=two words\nC=\"it's\" # quoted\nD='a # b'\nE='$x'\n"
+                       "nothing\nF=\n") == expected);
+}
+
+TEST_CASE("Spring's names, units and profiles", "[import]") {
+  struct Path {
+    const char* written;
+    const char* path;
+  };
+  const Path paths[] = {
+      {"spring.kafka.producer.batch-size", "spring.kafka.producer.batchsize"},
+      {"spring.kafka.producer.batchSize", "spring.kafka.producer.batchsize"},
+      {"spring.kafka.producer.batch_size", "spring.kafka.producer.batchsize"},
+      {"spring.kafka.properties[linger.ms]", "spring.kafka.properties.linger.ms"},
+      {"spring.kafka.producer.properties.[linger.ms]", "spring.kafka.producer.properties.linger.ms"},
+      {"spring.kafka.consumer.properties.partition.assignment.strategy[1]",
+       "spring.kafka.consumer.properties.partition.assignment.strategy"},
+  };
+  for (const Path& row : paths) CHECK(spring_path(row.written) == row.path);
+
+  struct Said {
+    const char* setting;
+    const char* value;
+    const char* kafka;
+  };
+  const Said values[] = {
+      {"fetch.max.wait.ms", "500", "500"},     {"fetch.max.wait.ms", "2s", "2000"},
+      {"max.poll.interval.ms", "1m", "60000"}, {"max.poll.interval.ms", "PT1M30S", "90000"},
+      {"max.poll.interval.ms", "1us", "1us"},  {"max.poll.interval.ms", "soon", "soon"},
+      {"batch.size", "32KB", "32768"},         {"buffer.memory", "64mb", "67108864"},
+      {"fetch.min.bytes", "1B", "1"},          {"acks", "all", "all"},
+  };
+  for (const Said& row : values) CHECK(kafka_value(row.setting, row.value) == row.kafka);
+
+  struct Profile {
+    const char* expression;
+    bool default_holds, prod_holds;
+  };
+  const Profile profiles[] = {
+      {"", true, true},
+      {"prod", false, true},
+      {"!prod", true, false},
+      {"prod, test", false, true},
+      {"prod & eu", false, false},
+      {"test | (prod & !eu)", false, true},
+      {"!(prod | test)", true, false},
+  };
+  for (const Profile& row : profiles) {
+    INFO(row.expression);
+    CHECK(profile_holds(row.expression, "default") == row.default_holds);
+    CHECK(profile_holds(row.expression, "prod") == row.prod_holds);
+  }
+  CHECK(profiles_in("prod & !eu,test") == std::vector<std::string>{"prod", "eu", "test"});
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,91 @@
+#include "sim/scenario/yaml/private_values.hpp"
+
+#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/reader.hpp"
+#include "tests/support/catch.hpp"
+
+namespace kafkasim::sim {
+
+TEST_CASE("lines are shown without values of settings that are not modelled", "[scenario]") {
+  struct Row {
+    const char* line;
+    int column;
+    const char* shown;
+    int caret;
+  };
+  const Row rows[] = {
+      {"    acks: all", 5, "    acks: all", 5},
+      {"    ssl.key.password: hunter2, \"x\"", 5, "    ssl.key.password: ...", 5},
+      {"  p: { topic: t, config: { ssl.key.password: 'hun, ter', acks: 7 } }", 64,
+       "  p: { topic: t, config: { ssl.key.password: ..., acks: 7 } }", 57},
+      {"  config: { compression.type: lz4, acks: 1 }", 31, "  config: { compression.type: ..., acks: 1 }", 31},
+      {"  config: { sasl.jass.config: hunter2 }", 13, "  config: { sasl.jass.config: ... }", 13},  // a slip
+      {"  a: { producers.p.config: { acks: 2 } }", 6, "  a: { producers.p.config: { acks: 2 } }", 6},
+      {"  a: { producers.p.config.acks: 2 }", 8, "  a: { producers.p.config.acks: 2 }", 8},
+      {"  a: { cluster.network.latency: 5 }", 8, "  a: { cluster.network.latency: 5 }", 8},
+      {"  orders.eu: { partitions: 0 }", 28, "  orders.eu: { partitions: 0 }", 28},
+      {"  - lost(p) == 0", 5, "  - lost(p) == 0", 5},
+  };
+  for (const Row& row : rows) {
+    INFO(row.line);
+    Diagnostic finding{Diagnostic::Severity::error, {"x.yaml", 1, row.column}, "m"};
+    show_source(finding, row.line);
+    CHECK(finding.source == row.shown);
+    CHECK(finding.caret == row.caret);
+  }
+}
+
+TEST_CASE("no message shows the value of a setting that is not modelled", "[scenario]") {
+  const std::string top = "name: x\ntopics: { t: {} }\nproducers:\n  p:\n    topic: t\n    config:\n";
+  for (const char* config : {
+           "      ssl.key.password: hunter2\n",
+           "      sasl.jaas.config: |\n        login required\n        password=\"hunter2\";\n      ack: 1\n",
+           "      sasl.jaas.config: login required\n        password: hunter2\n",  // no valid YAML
+           "      sasl.jass.config: hunter2\n",
+           "      enable.metrics.push: hunter2\n",
+           "      { ssl.key.password: hunter2, ack: 1 }\n",
+       }) {
+    const Loaded loaded = load_scenario("x.yaml", top + config);
+    CHECK_FALSE(loaded.diagnostics.empty());
+    const std::string said = render(loaded.diagnostics, false);
+    INFO(said);
+    CHECK(said.find("hunter2") == std::string::npos);
+  }
+  const Loaded set =
+      load_scenario("x.yaml", top + "      acks: all\n", {{"producers.p.config.ssl.key.password=hunter2"}, {}});
+  CHECK(render(set.diagnostics, false).find("--set producers.p.config.ssl.key.password: warning") == 0);
+}
+
+TEST_CASE("a kept scenario is the file, or the same without what is nobody's business", "[scenario]") {
+  std::vector<std::string> sets;
+  const std::string plain = "# a comment\nname: x\ntopics: { t: {} }\n";
+  CHECK(kept_files("some/x.yaml", plain, sets).front().text == plain);
+
+  const std::string full =
+      "name: \"a: b, 'c' # no comment\"\n# ssl.key.password: old\ntopics: { t: { partitions: 3 } }\n"
+      "producers:\n  p: { topic: t, rate: 100/s, config: { acks: all, ssl.key.password: hunter2 } }\n"
+      "consumers:\n  g: { topics: [t], process: empirical(/data/a.csv), process.poll: empirical(b/c.csv) }\n"
+      "expect:\n  - lost(p) == 0\nabout: |\n  two\n  lines\n";
+  sets = {"producers.p.config.ssl.key.password=hunter2", "producers.p.config={ssl.key.password: hunter2, acks: 1}",
+          "duration=3s"};
+  const std::vector<KeptFile> files = kept_files("some/x.yaml", full, sets);
+  REQUIRE(files.size() == 3);
+  CHECK(files[0].name == "x.yaml");
+  CHECK(files[0].text.find("hunter2") == std::string::npos);
+  CHECK(files[0].text.find("old") == std::string::npos);
+  CHECK(files[1].name == "a.csv");
+  CHECK(files[1].copy_of == "/data/a.csv");
+  CHECK(files[2].name == "b/c.csv");
+  CHECK(files[2].copy_of == "some/b/c.csv");
+  CHECK(sets == std::vector<std::string>{"producers.p.config={ssl.key.password: ~, acks: 1}", "duration=3s"});
+
+  // It says the same: read back and written again nothing changes, and texts are as they were.
+  Diagnostics none;
+  const Node before = parse_yaml("", full, none), after = parse_yaml("", files[0].text, none);
+  CHECK_FALSE(none.has_errors());
+  CHECK(after.find("name")->text == before.find("name")->text);
+  CHECK(after.find("about")->text == before.find("about")->text);
+  CHECK(yaml_text(after) == yaml_text(parse_yaml("", yaml_text(after), none)));
+}
+
+}  // namespace kafkasim::sim
