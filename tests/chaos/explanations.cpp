@@ -15,8 +15,8 @@ namespace kafkasim::chaos {
 namespace {
 
 using sim::Finding;
-using sim::Harm;
 using sim::Result;
+using sim::SymptomKind;
 using ScenarioPtr = std::shared_ptr<const sim::Scenario>;
 
 // Sees the same events as the trace.
@@ -46,12 +46,12 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
 }
 
 std::string identity(const Finding& finding) {
-  return std::string{name(finding.harm)} + " of " + finding.of + ", " + std::to_string(finding.amount) + ", cause '" +
-         id_of(finding.why.cause) + "'";
+  return std::string{name(finding.kind)} + " of " + finding.client + ", " + std::to_string(finding.amount) +
+         ", cause '" + id_of(finding.explanation.cause) + "'";
 }
 
 std::string described(const Finding& finding) {
-  return identity(finding) + ": " + finding.symptom.text() + " (" + finding.why.reason().text() + ")";
+  return identity(finding) + ": " + finding.symptom.text() + " (" + finding.explanation.reason().text() + ")";
 }
 
 std::string metrics_of(Result result) {
@@ -78,20 +78,20 @@ class Properties {
 
   void evidence_is_in_the_trace(const Result& result, const TracedEvents& trace) {
     for (const Finding& finding : result.findings)
-      for (const std::uint64_t event : finding.why.evidence)
+      for (const std::uint64_t event : finding.explanation.evidence)
         require("evidence", trace.has(event), "event " + std::to_string(event) + " of " + identity(finding));
   }
 
   void counts_add_up(const Result& result) {
     for (const auto& [producer, metrics] : result.records) {
-      adds_up(result, Harm::lost, producer, metrics.lost);
-      adds_up(result, Harm::duplicated, producer, metrics.duplicated);
-      adds_up(result, Harm::reordered, producer, metrics.reordered);
-      adds_up(result, Harm::removed, producer, metrics.removed);
+      adds_up(result, SymptomKind::lost, producer, metrics.lost);
+      adds_up(result, SymptomKind::duplicated, producer, metrics.duplicated);
+      adds_up(result, SymptomKind::reordered, producer, metrics.reordered);
+      adds_up(result, SymptomKind::removed, producer, metrics.removed);
     }
     for (const auto& [group, metrics] : result.delivery) {
-      adds_up(result, Harm::duplicated, group, metrics.redelivered);
-      adds_up(result, Harm::skipped, group, metrics.skipped + metrics.unworked + metrics.abandoned);
+      adds_up(result, SymptomKind::duplicated, group, metrics.redelivered);
+      adds_up(result, SymptomKind::skipped, group, metrics.skipped + metrics.unworked + metrics.abandoned);
     }
   }
 
@@ -100,9 +100,9 @@ class Properties {
     for (const sim::StoryLine& line : result.story)
       for (const std::size_t index : line.findings) {
         const Finding& finding = result.findings.at(index);
-        require("story", finding.why.cause == result.findings.at(line.findings.front()).why.cause,
+        require("story", finding.explanation.cause == result.findings.at(line.findings.front()).explanation.cause,
                 "one line has several causes: " + described(finding));
-        require("story", sim::named_harm(result, finding.harm, 0, finding.of).has_value(),
+        require("story", sim::named_harm(result, finding.kind, 0, finding.client).has_value(),
                 "why denies " + described(finding));
       }
   }
@@ -110,8 +110,8 @@ class Properties {
   // The story shows each problem that `why` explains, with the same cause. It may shorten a reason to its faults.
   void the_story_knows_why(const Result& result) {
     for (const std::string& client : sim::clients_of(result))
-      for (std::size_t harm = 0; harm < sim::kHarms; ++harm) {
-        const auto complaint = sim::named_harm(result, static_cast<Harm>(harm), 0, client);
+      for (std::size_t kind = 0; kind < sim::kSymptomKinds; ++kind) {
+        const auto complaint = sim::named_harm(result, static_cast<SymptomKind>(kind), 0, client);
         const Finding* finding = complaint ? sim::select(result, *complaint).finding : nullptr;
         if (finding == nullptr || finding->weight == 0) continue;
         const auto shows_it = [&](const sim::StoryLine& line) {
@@ -119,8 +119,8 @@ class Properties {
           const Finding& shown = result.findings[line.findings.front()];
           const auto index = static_cast<std::size_t>(finding - result.findings.data());
           return std::count(line.findings.begin(), line.findings.end(), index) > 0 &&
-                 shown.why.cause == finding->why.cause &&
-                 (line.reason == shown.why.reason() || !shown.why.impairments.empty());
+                 shown.explanation.cause == finding->explanation.cause &&
+                 (line.reason == shown.explanation.reason() || !shown.explanation.impairments.empty());
         };
         require("why", std::any_of(result.story.begin(), result.story.end(), shows_it),
                 "the story lacks " + described(*finding));
@@ -161,19 +161,19 @@ class Properties {
     if (!holds) check_.problems.push_back(property + (": " + problem));
   }
 
-  void adds_up(const Result& result, Harm harm, const std::string& client, std::int64_t metric) {
+  void adds_up(const Result& result, SymptomKind kind, const std::string& client, std::int64_t metric) {
     std::int64_t total = 0;
     for (const Finding& finding : result.findings)
-      if (finding.harm == harm && finding.of == client) total += finding.amount;
+      if (finding.kind == kind && finding.client == client) total += finding.amount;
     if (total != 0 || metric != 0)
       require("counts", total == metric,
-              std::string{name(harm)} + " of " + client + " is " + std::to_string(metric) + ", and its findings have " +
+              std::string{name(kind)} + " of " + client + " is " + std::to_string(metric) + ", and its findings have " +
                   std::to_string(total));
   }
 
   static bool has_the_same(const Result& result, const Finding& finding) {
     return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
-      return other.harm == finding.harm && other.of == finding.of && other.amount == finding.amount &&
+      return other.kind == finding.kind && other.client == finding.client && other.amount == finding.amount &&
              other.from == finding.from && other.to == finding.to && other.partitions == finding.partitions;
     });
   }
@@ -182,9 +182,10 @@ class Properties {
     for (const Finding& finding : source.findings) {
       // A backlog and the length of a blocked call come from samples, and every timeline entry adds samples.
       const std::int64_t tolerance =
-          finding.harm == Harm::lag || finding.harm == Harm::blocked ? finding.amount / 50 + 1 : 0;
+          finding.kind == SymptomKind::lag || finding.kind == SymptomKind::blocked ? finding.amount / 50 + 1 : 0;
       const auto is_same = [&](const Finding& other) {
-        return other.harm == finding.harm && other.of == finding.of && other.why.cause == finding.why.cause &&
+        return other.kind == finding.kind && other.client == finding.client &&
+               other.explanation.cause == finding.explanation.cause &&
                std::abs(other.amount - finding.amount) <= tolerance;
       };
       require("harmless", std::any_of(result.findings.begin(), result.findings.end(), is_same),

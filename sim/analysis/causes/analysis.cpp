@@ -10,16 +10,17 @@
 namespace kafkasim::sim {
 namespace {
 
-// Fills in the names, and the arguments that all symptoms share.
-void complete(const FactIndex& index, Finding& finding) {
-  const Explanation& why = finding.why;
+// Fills in the finding's names, and the message arguments that all symptoms share.
+void fill_in_names(const FactIndex& index, Finding& finding) {
+  const Explanation& explanation = finding.explanation;
   finding.partition_names = index.names(finding.partitions);
-  if (why.host) finding.deciding_host = index.node(*why.host).name;
-  if (why.host) finding.deciding_broker = index.node(*why.host).broker;
-  const TopicId topic = why.partition.topic.known() || finding.partitions.empty() ? why.partition.topic
-                                                                                  : finding.partitions.front().topic;
+  if (explanation.host) finding.deciding_host = index.node(*explanation.host).name;
+  if (explanation.host) finding.deciding_broker = index.node(*explanation.host).broker;
+  const TopicId topic = explanation.partition.topic.known() || finding.partitions.empty()
+                            ? explanation.partition.topic
+                            : finding.partitions.front().topic;
   if (topic.known()) finding.deciding_topic = index.view.names().topic(topic);
-  for (const std::size_t impairment : why.impairments)
+  for (const std::size_t impairment : explanation.impairments)
     if (const auto entry = index.facts.impairments[impairment].entry) finding.entries.insert(*entry);
   finding.symptom.set({"count", finding.amount}).set({"time", Duration{finding.amount}});
   if (finding.part > 0) finding.symptom.set({"part", finding.part});
@@ -29,12 +30,14 @@ void complete(const FactIndex& index, Finding& finding) {
 
 Duration overlap(const Finding& a, const Finding& b) { return std::min(a.to, b.to) - std::max(a.from, b.from); }
 
-// Waits of one client for the same reason at the same time: in several partitions, or measured in several ways.
-bool same_wait(const Finding& shown, const Finding& other) {
-  if (shown.of != other.of || gravity(shown.harm) != Gravity::waiting || gravity(other.harm) != Gravity::waiting)
+// Whether two findings show one wait of a client: in several partitions, or measured in several ways.
+bool is_same_wait(const Finding& shown, const Finding& other) {
+  if (shown.client != other.client || severity_of(shown.kind) != SymptomSeverity::delay ||
+      severity_of(other.kind) != SymptomSeverity::delay)
     return false;
-  if (shown.harm == Harm::errors || other.harm == Harm::errors ||
-      (shown.harm == Harm::blocked) != (other.harm == Harm::blocked) || shown.why.cause != other.why.cause)
+  if (shown.kind == SymptomKind::errors || other.kind == SymptomKind::errors ||
+      (shown.kind == SymptomKind::blocked) != (other.kind == SymptomKind::blocked) ||
+      shown.explanation.cause != other.explanation.cause)
     return false;
   return overlap(shown, other) * 2 > std::min(shown.to - shown.from, other.to - other.from);
 }
@@ -42,18 +45,18 @@ bool same_wait(const Finding& shown, const Finding& other) {
 }  // namespace
 
 void analyze(const FactIndex& index, Result& result) {
-  Analyzer run{index, result};
+  Analyzer analyzer{index, result};
   // A rule may use the findings of the rules before it.
-  for (const auto rule : {find_stalls, find_losses, find_failures, find_copies, find_cleanup, find_positions,
+  for (const auto rule : {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions,
                           find_processing, find_latency, find_lag, find_queue_problems})
-    rule(run);
-  find_effects(run, result);
-  for (Finding& finding : run.findings) {
-    finding.why.evidence.erase(0);
-    complete(index, finding);
+    rule(analyzer);
+  find_effects(analyzer, result);
+  for (Finding& finding : analyzer.findings) {
+    finding.explanation.evidence.erase(0);
+    fill_in_names(index, finding);
   }
-  stable_order(run.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
-  result.findings = std::move(run.findings);
+  stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
+  result.findings = std::move(analyzer.findings);
   for (std::size_t group = 0; group < result.delivery.size(); ++group)
     for (const auto& [tp, partition] : index.facts.partitions)
       if (partition.compaction)
@@ -70,47 +73,50 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
     return std::pair{findings[a].weight, findings[a].amount} > std::pair{findings[b].weight, findings[b].amount};
   });
   std::vector<StoryLine> lines;
-  std::map<std::pair<Cause, std::set<std::size_t>>, std::size_t> chains;         // the finding that tells each
-  std::map<std::pair<std::string_view, Cause>, std::vector<std::size_t>> waits;  // lines by client and cause
+  std::map<std::pair<Cause, std::set<std::size_t>>, std::size_t> first_of_chain;  // the first finding with each
+  std::map<std::pair<std::string_view, Cause>, std::vector<std::size_t>> waits;   // lines by client and cause
   for (const std::size_t i : order) {
     const Finding& finding = findings[i];
-    std::vector<std::size_t>& related = waits[{finding.of, finding.why.cause}];
-    const auto same = std::find_if(related.begin(), related.end(), [&](std::size_t line) {
-      return same_wait(findings[lines[line].findings.front()], finding);
+    std::vector<std::size_t>& related = waits[{finding.client, finding.explanation.cause}];
+    const auto matching = std::find_if(related.begin(), related.end(), [&](std::size_t line) {
+      return is_same_wait(findings[lines[line].findings.front()], finding);
     });
-    if (same != related.end()) {
-      StoryLine& line = lines[*same];
+    if (matching != related.end()) {
+      StoryLine& line = lines[*matching];
       line.findings.push_back(i);
       // Partitions that waited about as long are named together.
       const Finding& shown = findings[line.findings.front()];
       Message symptom = finding.symptom;
-      if (is_time(shown.harm) && finding.why.host == shown.why.host && finding.amount * 10 >= shown.amount * 9)
+      if (is_time(shown.kind) && finding.explanation.host == shown.explanation.host &&
+          finding.amount * 10 >= shown.amount * 9)
         line.message.absorb(symptom.set({"time", Duration{shown.amount}}));
       continue;
     }
-    if (gravity(finding.harm) == Gravity::waiting) related.push_back(lines.size());
-    const bool routine = finding.weight <= 60 && (finding.harm == Harm::removed || finding.harm == Harm::retained ||
-                                                  finding.harm == Harm::passed);
+    if (severity_of(finding.kind) == SymptomSeverity::delay) related.push_back(lines.size());
+    const bool routine =
+        finding.weight <= 60 && (finding.kind == SymptomKind::removed || finding.kind == SymptomKind::retained ||
+                                 finding.kind == SymptomKind::passed);
     StoryLine line{.at = finding.stamp.at,
                    .kind = routine ? StoryKind::action : StoryKind::bad,
                    .message = finding.symptom,
-                   .reason = finding.why.reason(),
+                   .reason = finding.explanation.reason(),
                    .weight = finding.weight,
                    .event = finding.stamp.event,
                    .last_event = finding.stamp.event,
                    .findings = {i}};
-    for (const std::size_t impairment : finding.why.impairments)
+    for (const std::size_t impairment : finding.explanation.impairments)
       if (line.cause == 0) line.cause = index.facts.impairments[impairment].begin.event;
-    // A heavier line tells the whole chain already, so this one names only the fault.
-    if (gravity(finding.harm) == Gravity::waiting && !finding.why.impairments.empty()) {
-      const auto [told, fresh] = chains.try_emplace({finding.why.cause, finding.why.impairments}, i);
-      if (!fresh && overlap(findings[told->second], finding) > Duration{}) {
+    // A line with more weight already shows the whole chain, so this line names only the fault.
+    if (severity_of(finding.kind) == SymptomSeverity::delay && !finding.explanation.impairments.empty()) {
+      const auto [earlier, inserted] =
+          first_of_chain.try_emplace({finding.explanation.cause, finding.explanation.impairments}, i);
+      if (!inserted && overlap(findings[earlier->second], finding) > Duration{}) {
         std::vector<Message> faults;
-        for (const std::size_t impairment : finding.why.impairments)
+        for (const std::size_t impairment : finding.explanation.impairments)
           if (const Message fault = index.describe(impairment); faults.empty() || !faults.back().absorb(fault))
             faults.push_back(fault);
         line.reason = clauses(std::move(faults));
-        if (finding.harm == Harm::lag || finding.harm == Harm::latency) line.weight -= 15;
+        if (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency) line.weight -= 15;
       }
     }
     lines.push_back(std::move(line));

@@ -1,4 +1,4 @@
-// The one analysis. The story, `why`, `state`, `explore` and the HTML report all show its findings.
+// The entry point of the analysis. The story, `why`, `state`, `explore` and the HTML report all show its findings.
 #pragma once
 
 #include <vector>
@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 /// Fills `result.findings`, in the order of time, and the parts of `result` that need the facts.
 void analyze(const FactIndex& index, Result& result);
 
-/// The findings that belong in the story, as lines. Findings that tell the same share a line.
+/// Returns the story lines of the findings that have a weight. Findings about the same wait share a line.
 std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<Finding>& findings);
 
 }  // namespace kafkasim::sim

@@ -4,12 +4,16 @@
 
 namespace kafkasim::sim {
 
-Analyzer::Analyzer(const FactIndex& run, const Result& metrics)
-    : index{run}, facts{run.facts}, result{metrics}, graph{run.facts.waits}, decisions_(run.facts.nodes.size()) {
+Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
+    : index{fact_index},
+      facts{fact_index.facts},
+      result{metrics},
+      graph{fact_index.facts.waits},
+      decisions_(fact_index.facts.nodes.size()) {
   for (const WaitRoot& root : facts.waits.roots) {
     const Wait& state = wait(root.wait);
-    const bool of_group = state.kind == WaitKind::consume || state.kind == WaitKind::rebalance;
-    roots_[{state.kind, of_group ? state.group : state.host}].push_back(&root);
+    const bool belongs_to_group = state.kind == WaitKind::consume || state.kind == WaitKind::rebalance;
+    roots_[{state.kind, belongs_to_group ? state.group : state.host}].push_back(&root);
   }
   for (std::size_t i = 0; i < facts.decisions.size(); ++i)
     decisions_[facts.decisions[i].subject.value_or(facts.decisions[i].host)].push_back(i);
@@ -18,7 +22,8 @@ Analyzer::Analyzer(const FactIndex& run, const Result& metrics)
   for (const DecisionFact& decision : facts.decisions)
     if (decision.activity) phases_.insert(phases_.end(), {decision.activity_since, decision.stamp.at});
   for (const GroupFacts& group : facts.groups)
-    for (const LeaderTerm& term : index.of(group.offsets_partition).terms) phases_.push_back(term.stamp.at);
+    for (const LeaderTerm& term : index.partition_facts(group.offsets_partition).terms)
+      phases_.push_back(term.stamp.at);
   std::sort(phases_.begin(), phases_.end());
 }
 
@@ -27,57 +32,58 @@ std::size_t Analyzer::phase_at(Instant at) const {
 }
 
 void Analyzer::add(Finding finding) {
-  constexpr std::size_t kRecent = 32;
-  constexpr Duration kTogether = 5s;
+  constexpr std::size_t kMergeCandidates = 32;
+  constexpr Duration kMergeWindow = 5s;
   if (finding.amount <= 0) return;
   if (finding.from == kNever) finding.from = finding.stamp.at;
   if (finding.to == kNever) finding.to = finding.from;
-  if (finding.stamp.event != 0) finding.why.evidence.insert(finding.stamp.event);
-  const bool counts = !is_time(finding.harm) && finding.scope == Finding::Scope::incident;
-  for (std::size_t i = findings.size(); counts && i > 0 && findings.size() - i < kRecent; --i) {
-    Finding& known = findings[i - 1];
-    const bool near = finding.from <= later(known.to, kTogether) && known.from <= later(finding.to, kTogether);
-    if (known.harm != finding.harm || known.of != finding.of || !(known.symptom == finding.symptom) || !near ||
-        !known.why.absorb(finding.why))
+  if (finding.stamp.event != 0) finding.explanation.evidence.insert(finding.stamp.event);
+  const bool mergeable = !is_time(finding.kind) && finding.scope == Finding::Scope::incident;
+  for (std::size_t i = findings.size(); mergeable && i > 0 && findings.size() - i < kMergeCandidates; --i) {
+    Finding& earlier = findings[i - 1];
+    const bool near =
+        finding.from <= later(earlier.to, kMergeWindow) && earlier.from <= later(finding.to, kMergeWindow);
+    if (earlier.kind != finding.kind || earlier.client != finding.client || !(earlier.symptom == finding.symptom) ||
+        !near || !earlier.explanation.absorb(finding.explanation))
       continue;
-    known.amount += finding.amount;
-    known.part += finding.part;
-    known.stamp = std::min(known.stamp, finding.stamp);
-    known.from = std::min(known.from, finding.from);
-    known.to = std::max(known.to, finding.to);
+    earlier.amount += finding.amount;
+    earlier.part += finding.part;
+    earlier.stamp = std::min(earlier.stamp, finding.stamp);
+    earlier.from = std::min(earlier.from, finding.from);
+    earlier.to = std::max(earlier.to, finding.to);
     for (const TopicPartition tp : finding.partitions)
-      if (std::find(known.partitions.begin(), known.partitions.end(), tp) == known.partitions.end())
-        known.partitions.push_back(tp);
+      if (std::find(earlier.partitions.begin(), earlier.partitions.end(), tp) == earlier.partitions.end())
+        earlier.partitions.push_back(tp);
     return;
   }
   findings.push_back(std::move(finding));
 }
 
-void Analyzer::cite(Explanation& why, Message clause, Stamp stamp) {
-  if (stamp.event != 0) why.evidence.insert(stamp.event);
-  if (clause && std::find(why.reasons.begin(), why.reasons.end(), clause) == why.reasons.end())
-    why.reasons.push_back(std::move(clause));
+void Analyzer::cite(Explanation& explanation, Message clause, Stamp stamp) {
+  if (stamp.event != 0) explanation.evidence.insert(stamp.event);
+  if (clause && std::find(explanation.reasons.begin(), explanation.reasons.end(), clause) == explanation.reasons.end())
+    explanation.reasons.push_back(std::move(clause));
 }
 
-void Analyzer::cite(Explanation& why, ImpairmentId impairment) const {
-  // A broker halts again at every start while its disk is bad. The first time is the one that matters.
+void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
+  // A broker halts again at every start while its disk is bad. The explanation cites the first halt.
   for (std::size_t id = 0;
        impairment && facts.impairments[*impairment].kind == ImpairmentKind::halted && id < *impairment; ++id)
     if (facts.impairments[id].kind == ImpairmentKind::halted &&
         facts.impairments[id].cause == facts.impairments[*impairment].cause)
       impairment = id;
-  if (!impairment || !why.impairments.insert(*impairment).second) return;
-  cite(why, index.describe(impairment), facts.impairments[*impairment].begin);
+  if (!impairment || !explanation.impairments.insert(*impairment).second) return;
+  cite(explanation, index.describe(impairment), facts.impairments[*impairment].begin);
 }
 
-void Analyzer::cite_decision(Explanation& why, DecisionId decision) const {
+void Analyzer::cite_decision(Explanation& explanation, DecisionId decision) const {
   if (!decision) return;
   const DecisionFact& fact = facts.decisions[*decision];
   const Message described = index.describe_decision(decision);
   const MessageArgument* parts = described.find("parts");
   for (const Message& clause : parts == nullptr ? std::vector{described} : parts->messages)
-    cite(why, clause, fact.stamp);
-  cite(why, fact.impairment);
+    cite(explanation, clause, fact.stamp);
+  cite(explanation, fact.impairment);
 }
 
 const std::vector<const WaitRoot*>& Analyzer::roots(WaitKind kind, std::int32_t owner) const {
@@ -91,9 +97,11 @@ std::vector<WaitWindow> Analyzer::windows(WaitKind kind, std::int32_t owner,
                                           Instant to) const {
   std::vector<WaitWindow> found;
   for (const WaitRoot* root : roots(kind, owner)) {
-    const TopicPartition own = wait(root->wait).partition;
+    const TopicPartition root_partition = wait(root->wait).partition;
     // Records that wait for metadata have no partition yet.
-    const auto matches = [&](TopicPartition tp) { return tp == own || (own.partition < 0 && own.topic == tp.topic); };
+    const auto matches = [&](TopicPartition tp) {
+      return tp == root_partition || (root_partition.partition < 0 && root_partition.topic == tp.topic);
+    };
     if (partitions.empty() || std::any_of(partitions.begin(), partitions.end(), matches))
       found.push_back({root, from, to});
   }

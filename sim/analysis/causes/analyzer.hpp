@@ -1,4 +1,4 @@
-// What the rules of the analysis share. Each rule is one file, and adds findings.
+// Declares the rules of the analysis and the state that they share. Each rule is one file and adds findings.
 #pragma once
 
 #include <map>
@@ -17,9 +17,10 @@ struct WaitWindow {
   Instant from{}, to{};
 };
 
+/// Holds the inputs of the rules and collects their findings.
 class Analyzer {
  public:
-  Analyzer(const FactIndex& run, const Result& metrics);
+  Analyzer(const FactIndex& fact_index, const Result& metrics);
 
   const FactIndex& index;
   const Facts& facts;
@@ -27,26 +28,27 @@ class Analyzer {
   const WaitGraph graph;
   std::vector<Finding> findings;
 
-  /// Adds a finding. One that counts records joins an earlier one that has the same explanation at the same time.
+  /// Adds a finding, unless its amount is 0. A finding that counts records is merged into an earlier one that has the
+  /// same explanation and is at most 5 s away.
   void add(Finding finding);
 
-  /// These add a clause and its evidence.
-  void cite(Explanation& why, ImpairmentId impairment) const;
-  void cite_decision(Explanation& why, DecisionId decision) const;
-  static void cite(Explanation& why, Message clause, Stamp stamp = {});
+  /// The cite functions add a clause and its evidence to an explanation.
+  void cite(Explanation& explanation, ImpairmentId impairment) const;
+  void cite_decision(Explanation& explanation, DecisionId decision) const;
+  static void cite(Explanation& explanation, Message clause, Stamp stamp = {});
 
   /// The roots of a kind for one host, or for one group if the kind is `consume` or `rebalance`.
   const std::vector<const WaitRoot*>& roots(WaitKind kind, std::int32_t owner) const;
   const Wait& wait(WaitId id) const { return facts.waits.waits[id]; }
-  /// The windows of those roots between two times, in the given partitions or, if none is given, in all.
+  /// The windows of roots(kind, owner) between two times, in the given partitions or, if none is given, in all.
   std::vector<WaitWindow> windows(WaitKind kind, std::int32_t owner, const std::vector<TopicPartition>& partitions,
                                   Instant from, Instant to) const;
 
   /// The decisions about one member, producer or broker.
   const std::vector<std::size_t>& decisions_about(HostIndex subject) const { return decisions_[subject]; }
 
-  /// Counts the starts and ends of impairments, and the removals of members, up to a time. A chain of waits has the
-  /// same explanation throughout one phase.
+  /// Returns the number of the phase at a time. A new phase begins when an impairment starts or ends, a member is
+  /// removed, or a group's coordinator changes. A chain of waits has the same explanation throughout one phase.
   std::size_t phase_at(Instant at) const;
 
  private:
@@ -58,41 +60,41 @@ class Analyzer {
 /// The cause that a decision stands for, or Cause::unknown.
 Cause cause_of(const Facts& facts, DecisionId decision);
 
-// --- Follow who waited for whom --------------------------------------------------------------------------------------
+// --- Rules that follow the wait graph --------------------------------------------------------------------------------
 
 /// wait_causes.cpp: the cause that one chain shows at a time, and its clauses.
-Explanation explain_chain(const Analyzer& run, const WaitChain& chain, Instant at);
-/// The record that ended members of this member's group because they could not process it. Empty if none did.
-Message failing_record(const Analyzer& run, HostIndex member);
-/// wait_shares.cpp: shares out the time of the windows among the causes. The shares of `one_wait` are durations.
-/// `latency` is the length of the waits to explain, if the windows hold many.
-Explanation explain_waits(const Analyzer& run, const std::vector<WaitWindow>& windows, bool one_wait = true,
+Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at);
+/// Describes the record that made members of this member's group crash or close. Empty if there was none.
+Message failing_record(const Analyzer& analyzer, HostIndex member);
+/// wait_shares.cpp: divides the time of the windows among the causes. With `one_wait`, the shares are shown as
+/// durations, else as percentages. `latency` is the length of the waits to explain, if the windows hold many.
+Explanation explain_waits(const Analyzer& analyzer, const std::vector<WaitWindow>& windows, bool one_wait = true,
                           Duration latency = {});
-/// throughput.cpp: names the limit if `why` blames the speed of a member between two times.
-void explain_throughput(const Analyzer& run, Explanation& why, Instant from, Instant to);
+/// throughput.cpp: names the bottleneck if `explanation` blames the speed of a member between two times.
+void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to);
 
 /// latency.cpp: a finding that spans the windows and has their explanation.
-Finding over_windows(const Analyzer& run, Harm harm, const std::string& of, const std::vector<WaitWindow>& windows,
-                     Duration latency = {});
+Finding finding_over_windows(const Analyzer& analyzer, SymptomKind kind, const std::string& client,
+                             const std::vector<WaitWindow>& windows, Duration latency = {});
 /// stalls.cpp: when the first member of the group started.
-Instant group_start(const Analyzer& run, std::int32_t group);
+Instant group_start(const Analyzer& analyzer, std::int32_t group);
 
-void find_stalls(Analyzer& run);
-void find_latency(Analyzer& run);
-void find_lag(Analyzer& run);
+void find_stalls(Analyzer& analyzer);
+void find_latency(Analyzer& analyzer);
+void find_lag(Analyzer& analyzer);
 
-// --- Follow the record -----------------------------------------------------------------------------------------------
+// --- Rules that follow the record ------------------------------------------------------------------------------------
 
-void find_losses(Analyzer& run);
-void find_copies(Analyzer& run);
-void find_failures(Analyzer& run);
-void find_cleanup(Analyzer& run);
-/// cleanup.cpp: why a leader deleted records.
-Explanation explain_deletion(const Analyzer& run, const DeletionFact& deletion);
-void find_positions(Analyzer& run);
-void find_processing(Analyzer& run);
-/// It uses the findings of producers and groups, and fills `result.effects[].harmed`.
-void find_effects(Analyzer& run, Result& result);
-void find_queue_problems(Analyzer& run);
+void find_losses(Analyzer& analyzer);
+void find_duplicates(Analyzer& analyzer);
+void find_failures(Analyzer& analyzer);
+void find_cleanup(Analyzer& analyzer);
+/// cleanup.cpp: explains why a leader deleted records.
+Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion);
+void find_positions(Analyzer& analyzer);
+void find_processing(Analyzer& analyzer);
+/// This rule uses the findings of producers and groups, and fills `result.effects[].affected`.
+void find_effects(Analyzer& analyzer, Result& result);
+void find_queue_problems(Analyzer& analyzer);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// What retention and compaction removed, and what they have not removed yet.
+// Finds the records that retention and compaction removed, and the records that they have not removed yet.
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -7,27 +7,27 @@ namespace kafkasim::sim {
 namespace {
 
 // A log is cleaned again and again, so all deletions for one producer, topic and cause are one finding.
-void find_deletions(Analyzer& run) {
+void find_deletions(Analyzer& analyzer) {
   std::map<std::tuple<HostIndex, TopicId, Cause, Decision>, Finding> deleted;
-  for (const auto& [tp, partition] : run.facts.partitions)
+  for (const auto& [tp, partition] : analyzer.facts.partitions)
     for (const DeletionFact& deletion : partition.deletions) {
-      const Explanation why = explain_deletion(run, deletion);
+      const Explanation explanation = explain_deletion(analyzer, deletion);
       const Decision decision =
-          deletion.decision ? run.facts.decisions[*deletion.decision].decided.decision : Decision::none;
+          deletion.decision ? analyzer.facts.decisions[*deletion.decision].decided.decision : Decision::none;
       for (const auto& [producer, records] : deletion.records) {
-        Finding& finding = deleted[{producer, tp.topic, why.cause, decision}];
+        Finding& finding = deleted[{producer, tp.topic, explanation.cause, decision}];
         if (deletion.stamp < finding.stamp)
-          finding = {.harm = Harm::removed,
-                     .of = run.index.node(producer).name,
+          finding = {.kind = SymptomKind::removed,
+                     .client = analyzer.index.node(producer).name,
                      .symptom = {decision == Decision::deleted_by_request ? "finding.deleted" : "finding.removed",
-                                 {{"client", run.index.name(producer)}}},
+                                 {{"client", analyzer.index.name(producer)}}},
                      .amount = finding.amount,
                      .stamp = deletion.stamp,
                      .to = finding.to,
                      .partitions = finding.partitions,
-                     .why = why,
-                     .weight = std::max(finding.weight, why.cause == Cause::wrong_clock ? 92 : 60)};
-        finding.why.partition = tp;
+                     .explanation = explanation,
+                     .weight = std::max(finding.weight, explanation.cause == Cause::wrong_clock ? 92 : 60)};
+        finding.explanation.partition = tp;
         finding.amount += records;
         finding.to = finding.to == kNever ? deletion.stamp.at : std::max(finding.to, deletion.stamp.at);
         if (finding.partitions.empty() || finding.partitions.back() != tp) finding.partitions.push_back(tp);
@@ -35,77 +35,77 @@ void find_deletions(Analyzer& run) {
           if (unread > 0) finding.weight = 90;
       }
     }
-  for (auto& [key, finding] : deleted) run.add(std::move(finding));
+  for (auto& [key, finding] : deleted) analyzer.add(std::move(finding));
 }
 
-void find_compaction(Analyzer& run, TopicPartition tp, const CompactionFact& compaction) {
+void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact& compaction) {
   for (const auto& [producer, records] : compaction.records) {
-    Finding finding{.harm = Harm::removed,
-                    .of = run.index.node(producer).name,
-                    .symptom = {"finding.compacted", {{"client", run.index.name(producer)}}},
+    Finding finding{.kind = SymptomKind::removed,
+                    .client = analyzer.index.node(producer).name,
+                    .symptom = {"finding.compacted", {{"client", analyzer.index.name(producer)}}},
                     .amount = records,
                     .stamp = compaction.stamp,
                     .to = compaction.last,
                     .partitions = {tp},
-                    .why = {.cause = Cause::compacted, .partition = tp}};
-    if (compaction.superseded > 0) Analyzer::cite(finding.why, {"reason.superseded"});
-    if (compaction.keyless > 0) Analyzer::cite(finding.why, {"decision.compacted_keyless"});
-    if (compaction.aborted > 0) Analyzer::cite(finding.why, {"reason.aborted-records"});
-    if (compaction.tombstones > 0) Analyzer::cite(finding.why, {"reason.old-tombstones"});
-    run.add(std::move(finding));
+                    .explanation = {.cause = Cause::compacted, .partition = tp}};
+    if (compaction.superseded > 0) Analyzer::cite(finding.explanation, {"reason.superseded"});
+    if (compaction.keyless > 0) Analyzer::cite(finding.explanation, {"decision.compacted_keyless"});
+    if (compaction.aborted > 0) Analyzer::cite(finding.explanation, {"reason.aborted-records"});
+    if (compaction.tombstones > 0) Analyzer::cite(finding.explanation, {"reason.old-tombstones"});
+    analyzer.add(std::move(finding));
   }
 }
 
-void find_uncleaned(Analyzer& run, TopicPartition tp, const UncleanedFact& uncleaned) {
+void find_uncleaned(Analyzer& analyzer, TopicPartition tp, const UncleanedFact& uncleaned) {
   static constexpr std::string_view kReasons[] = {"uncleaned.active-segment",     "uncleaned.newer-in-segment",
                                                   "uncleaned.check-interval",     "uncleaned.dirty-ratio",
                                                   "uncleaned.min-compaction-lag", "uncleaned.open-transaction",
                                                   "uncleaned.high-watermark",     "uncleaned.cleaner-disabled"};
   static_assert(std::size(kReasons) == static_cast<std::size_t>(UncleanedFact::Reason::cleaner_disabled) + 1);
-  Finding finding{.harm = Harm::retained,
-                  .of = run.index.view.names().topic(tp.topic),
+  Finding finding{.kind = SymptomKind::retained,
+                  .client = analyzer.index.view.names().topic(tp.topic),
                   .symptom = {uncleaned.compaction ? "finding.not-compacted" : "finding.not-deleted"},
                   .amount = uncleaned.records,
-                  .stamp = {run.facts.end.at, 0},
+                  .stamp = {analyzer.facts.end.at, 0},
                   .partitions = {tp},
-                  .why = {.cause = Cause::not_yet_cleaned, .partition = tp},
+                  .explanation = {.cause = Cause::not_yet_cleaned, .partition = tp},
                   .weight = uncleaned.reason == UncleanedFact::Reason::check_interval ? 0 : 40};
   if (uncleaned.estimated || uncleaned.total != uncleaned.records)
     finding.symptom.set({"about", Message{uncleaned.estimated ? "finding.about" : "finding.at-least"}});
   const std::string_view interval = uncleaned.compaction ? "log.cleaner.backoff.ms" : "log.retention.check.interval.ms";
-  Analyzer::cite(finding.why,
+  Analyzer::cite(finding.explanation,
                  {kReasons[static_cast<std::size_t>(uncleaned.reason)],
                   {{"time", Duration{uncleaned.limit}}, {"percent", uncleaned.limit / 10}, {"setting", interval}}});
-  run.add(std::move(finding));
+  analyzer.add(std::move(finding));
 }
 
 }  // namespace
 
-Explanation explain_deletion(const Analyzer& run, const DeletionFact& deletion) {
-  Explanation why;
-  if (!deletion.decision) return why;
-  const Decided& decided = run.facts.decisions[*deletion.decision].decided;
-  why.cause = decided.decision == Decision::deleted_by_request ? Cause::deleted_by_an_operator
-                                                               : Cause::retention_by_size_or_age;
-  run.cite_decision(why, deletion.decision);
-  if (decided.decision != Decision::deleted_by_age) return why;
+Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion) {
+  Explanation explanation;
+  if (!deletion.decision) return explanation;
+  const Decided& decided = analyzer.facts.decisions[*deletion.decision].decided;
+  explanation.cause = decided.decision == Decision::deleted_by_request ? Cause::deleted_by_an_operator
+                                                                       : Cause::retention_by_size_or_age;
+  analyzer.cite_decision(explanation, deletion.decision);
+  if (decided.decision != Decision::deleted_by_age) return explanation;
   const Duration retention{decided.limit};
   if (deletion.stored_for >= Duration{} && deletion.stored_for < retention - retention / 10) {
-    why.cause = Cause::wrong_clock;
-    Analyzer::cite(why,
+    explanation.cause = Cause::wrong_clock;
+    Analyzer::cite(explanation,
                    {"reason.old-timestamps", {{"stored", deletion.stored_for}, {"age", Duration{decided.observed}}}});
-    run.cite(why, deletion.clock);
+    analyzer.cite(explanation, deletion.clock);
   } else if (deletion.oldest_stored_for / 2 > retention) {
-    run.cite_decision(why, deletion.roll);
+    analyzer.cite_decision(explanation, deletion.roll);
   }
-  return why;
+  return explanation;
 }
 
-void find_cleanup(Analyzer& run) {
-  find_deletions(run);
-  for (const auto& [tp, partition] : run.facts.partitions) {
-    if (partition.compaction) find_compaction(run, tp, *partition.compaction);
-    if (partition.uncleaned) find_uncleaned(run, tp, *partition.uncleaned);
+void find_cleanup(Analyzer& analyzer) {
+  find_deletions(analyzer);
+  for (const auto& [tp, partition] : analyzer.facts.partitions) {
+    if (partition.compaction) find_compaction(analyzer, tp, *partition.compaction);
+    if (partition.uncleaned) find_uncleaned(analyzer, tp, *partition.uncleaned);
   }
 }
 

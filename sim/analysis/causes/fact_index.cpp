@@ -8,8 +8,8 @@
 
 namespace kafkasim::sim {
 
-FactIndex::FactIndex(const View& run, const Facts& recorded, const Verdict& judged)
-    : view{run}, facts{recorded}, verdict{judged}, outages_(recorded.nodes.size()) {
+FactIndex::FactIndex(const View& run_view, const Facts& recorded, const Verdict& run_verdict)
+    : view{run_view}, facts{recorded}, verdict{run_verdict}, outages_(recorded.nodes.size()) {
   for (std::size_t i = 0; i < facts.nodes.size(); ++i)
     if (facts.nodes[i].kind == HostFact::Kind::broker) brokers_[facts.nodes[i].broker] = static_cast<HostIndex>(i);
   for (std::size_t i = 0; i < facts.impairments.size(); ++i)
@@ -30,20 +30,20 @@ const GroupSpec& FactIndex::group_spec(std::int32_t group) const {
   return view.scenario().consumers.at(static_cast<std::size_t>(group));
 }
 
-const PartitionFacts& FactIndex::of(TopicPartition tp) const {
+const PartitionFacts& FactIndex::partition_facts(TopicPartition tp) const {
   static const PartitionFacts kNone;
   const auto found = facts.partitions.find(tp);
   return found == facts.partitions.end() ? kNone : found->second;
 }
 
-const ProducerFacts& FactIndex::of(HostIndex producer) const {
+const ProducerFacts& FactIndex::producer_facts(HostIndex producer) const {
   static const ProducerFacts kNone;
   const auto found = facts.producers.find(producer);
   return found == facts.producers.end() ? kNone : found->second;
 }
 
 const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant at) const {
-  const std::vector<PartitionFact>& changes = of(tp).changes;
+  const std::vector<PartitionFact>& changes = partition_facts(tp).changes;
   if (changes.empty()) return view.metadata().partition(tp);
   const auto next = std::partition_point(changes.begin(), changes.end(),
                                          [&](const PartitionFact& fact) { return fact.stamp.at <= at; });

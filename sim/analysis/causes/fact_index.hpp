@@ -1,4 +1,5 @@
-// The record of a finished run, with lookups, and its facts as messages. The analysis and the story read only this.
+// Looks up the facts of a finished run and turns them into messages. The analysis and the story read the run only
+// through this class.
 #pragma once
 
 #include <string>
@@ -16,8 +17,8 @@ struct Verdict;
 
 class FactIndex {
  public:
-  /// All arguments must outlive it.
-  FactIndex(const View& run, const Facts& recorded, const Verdict& judged);
+  /// All arguments must outlive the index.
+  FactIndex(const View& run_view, const Facts& recorded, const Verdict& run_verdict);
 
   const View view;  // for the scenario, the names, the history, the timeline's state and the queues
   const Facts& facts;
@@ -27,18 +28,20 @@ class FactIndex {
   HostIndex host_of(BrokerId broker) const;
   const ProducerSpec& producer_spec(HostIndex host) const;
   const GroupSpec& group_spec(std::int32_t group) const;
-  const PartitionFacts& of(TopicPartition tp) const;
-  const ProducerFacts& of(HostIndex producer) const;
-  /// The partition as the controller knew it then. Null if it did not exist.
+  /// These two return empty facts if none were recorded.
+  const PartitionFacts& partition_facts(TopicPartition tp) const;
+  const ProducerFacts& producer_facts(HostIndex producer) const;
+  /// The partition as the controller knew it at that time. Null if the partition did not exist.
   const PartitionRegistration* registration(TopicPartition tp, Instant at) const;
   /// The latest crash, shutdown, freeze or network partition of the host that was in force between two times.
   ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;
 
-  /// With its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue jobs".
+  /// The host's name with its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue
+  /// jobs".
   std::string name(HostIndex host) const;
   std::string name(TopicPartition tp) const;
   std::vector<std::string> names(const std::vector<HostIndex>& hosts) const;
-  /// Sorted, each once.
+  /// The names are sorted by partition and have no duplicates.
   std::vector<std::string> names(std::vector<TopicPartition> partitions) const;
 
   /// A clause in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.

@@ -1,4 +1,4 @@
-// Facts as messages. Each kind of fact passes all its fields, and the template takes what it needs.
+// Turns facts into messages. Each kind of fact passes all its fields, and the template uses the fields that it needs.
 #include <algorithm>
 #include <set>
 
@@ -29,13 +29,13 @@ void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
   message.set({"bandwidth", Bytes{limit / 8}});
 }
 
-// The other ends of a link fault, if they are few. A host that is cut from all others has none to name.
+// The other ends of a link fault, if they are few. Empty if the host is isolated from all others.
 std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts) {
-  constexpr std::size_t kMostPeers = 2;
+  constexpr std::size_t kMaxPeers = 2;
   std::set<HostIndex> peers;
   for (const auto& [from, to] : impairment.links)
     if (from == impairment.host || to == impairment.host) peers.insert(from == impairment.host ? to : from);
-  if (peers.size() > kMostPeers || peers.size() + 1 == hosts) return {};
+  if (peers.size() > kMaxPeers || peers.size() + 1 == hosts) return {};
   return {peers.begin(), peers.end()};
 }
 

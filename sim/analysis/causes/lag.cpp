@@ -1,4 +1,4 @@
-// Consumer lag: records that wait to be consumed, and offsets that wait to be committed.
+// Explains consumer lag: records that wait to be consumed, and offsets that wait to be committed.
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
@@ -8,11 +8,11 @@ namespace kafkasim::sim {
 namespace {
 
 // The times in which the backlog that a group has at `at` built up. Small backlogs beside a large one are left out.
-std::vector<WaitWindow> windows_of_backlog(const Analyzer& run, std::int32_t group, Instant at) {
-  const std::vector<Stamp>& samples = run.facts.waits.samples;
+std::vector<WaitWindow> windows_of_backlog(const Analyzer& analyzer, std::int32_t group, Instant at) {
+  const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
   std::vector<std::pair<WaitWindow, std::int64_t>> backlogs;
   std::int64_t largest = 0;
-  for (const WaitRoot* root : run.roots(WaitKind::consume, group)) {
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
     const auto next = std::partition_point(root->backlog.begin(), root->backlog.end(),
                                            [&](const Backlog& backlog) { return samples[backlog.sample].at <= at; });
     if (next == root->backlog.begin()) continue;
@@ -33,10 +33,10 @@ std::vector<WaitWindow> windows_of_backlog(const Analyzer& run, std::int32_t gro
   return windows;
 }
 
-void find_peak_lag(Analyzer& run, std::int32_t group, const LagFigures& lag) {
+void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag) {
   constexpr Duration kNotable = 5s;
   std::map<std::uint32_t, std::pair<std::int64_t, Duration>> totals;  // by sample: records, oldest age
-  for (const WaitRoot* root : run.roots(WaitKind::consume, group))
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group))
     for (const Backlog& backlog : root->backlog) {
       auto& [records, age] = totals[backlog.sample];
       records += backlog.records;
@@ -46,16 +46,18 @@ void find_peak_lag(Analyzer& run, std::int32_t group, const LagFigures& lag) {
                                      [](const auto& a, const auto& b) { return a.second.first < b.second.first; });
   if (peak == totals.end()) return;
   const auto [records, age] = peak->second;
-  const Instant at = run.facts.waits.samples[peak->first].at;
-  const std::string& name = run.index.group_spec(group).name;
-  Finding finding = over_windows(run, Harm::lag, name, windows_of_backlog(run, group, at));
+  const Instant at = analyzer.facts.waits.samples[peak->first].at;
+  const std::string& name = analyzer.index.group_spec(group).name;
+  Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
   // A backlog from before the group started is explained by the time that the group needs for it.
-  if (finding.why.cause == Cause::reader_came_late || finding.why.cause == Cause::initial_rebalance_delay ||
-      at - kStart < 1s) {
+  if (finding.explanation.cause == Cause::reader_came_late ||
+      finding.explanation.cause == Cause::initial_rebalance_delay || at - kStart < 1s) {
     const auto drained = std::find_if(peak, totals.end(),
                                       [&](const auto& total) { return total.second.first * 10 < peak->second.first; });
-    const Instant until = run.facts.waits.samples[drained == totals.end() ? totals.rbegin()->first : drained->first].at;
-    const Finding draining = over_windows(run, Harm::lag, name, run.windows(WaitKind::consume, group, {}, at, until));
+    const Instant until =
+        analyzer.facts.waits.samples[drained == totals.end() ? totals.rbegin()->first : drained->first].at;
+    const Finding draining = finding_over_windows(analyzer, SymptomKind::lag, name,
+                                                  analyzer.windows(WaitKind::consume, group, {}, at, until));
     if (until - at >= 2 * kNotable) finding = draining;
   }
   finding.scope = Finding::Scope::maximum;
@@ -65,54 +67,55 @@ void find_peak_lag(Analyzer& run, std::int32_t group, const LagFigures& lag) {
   finding.amount = measured ? lag.max : records;
   finding.part = std::max<std::int64_t>(1, records);
   finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
-  if (lag.max > 4 * records) finding.why = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
-  const Cause cause = finding.why.cause;
+  if (lag.max > 4 * records)
+    finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
+  const Cause cause = finding.explanation.cause;
   const bool expected = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
                         cause == Cause::worked_through_first || cause == Cause::not_yet_committed;
   finding.weight = expected || finding.amount < 10 || std::max(age, finding.to - finding.from) < kNotable ? 0 : 86;
-  run.add(std::move(finding));
+  analyzer.add(std::move(finding));
 }
 
-// Why the committed offsets are behind the positions.
-Explanation explain_uncommitted(const Analyzer& run, std::int32_t group, const OffsetsFact& sum, Instant at) {
-  Explanation why;
+// Explains why the committed offsets are behind the positions.
+Explanation explain_uncommitted(const Analyzer& analyzer, std::int32_t group, const OffsetsFact& sum, Instant at) {
+  Explanation explanation;
   const std::int64_t passed = sum.position - sum.committed - sum.uncommitted - sum.markers;
   if (sum.markers > 0 && sum.markers >= std::max(sum.uncommitted, passed)) {
-    why.cause = Cause::transaction_markers;
-    Analyzer::cite(why, {"reason.markers", {{"offsets", sum.markers}}});
-    return why;
+    explanation.cause = Cause::transaction_markers;
+    Analyzer::cite(explanation, {"reason.markers", {{"offsets", sum.markers}}});
+    return explanation;
   }
-  if (sum.position == sum.committed) return why;
-  why.cause = Cause::not_yet_committed;
+  if (sum.position == sum.committed) return explanation;
+  explanation.cause = Cause::not_yet_committed;
   const PositionFact* reset = nullptr;
-  for (const PositionFact& position : run.facts.groups[static_cast<std::size_t>(group)].positions)
+  for (const PositionFact& position : analyzer.facts.groups[static_cast<std::size_t>(group)].positions)
     if (position.stamp.at <= at && position.skipped + position.deleted > 0) reset = &position;
   if (passed > sum.uncommitted && reset != nullptr) {
     Analyzer::cite(
-        why,
+        explanation,
         {reset->reset == PositionFact::Reset::none ? "reason.moved-without-commit" : "reason.reset-without-commit",
          {{"at", reset->stamp.at}}},
         reset->stamp);
-    return why;
+    return explanation;
   }
-  Analyzer::cite(why, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", sum.last_commit}}});
-  // A failed commit, or a member that has not come to its commit, explains more than the interval does.
-  const std::string& name = run.index.group_spec(group).name;
+  Analyzer::cite(explanation, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", sum.last_commit}}});
+  // A failed commit or a blocked member is a better explanation than the commit interval.
+  const std::string& name = analyzer.index.group_spec(group).name;
   const Instant since = sum.last_commit == kNever ? kStart : sum.last_commit;
-  for (auto finding = run.findings.rbegin(); finding != run.findings.rend(); ++finding)
-    if (finding->of == name && (finding->harm == Harm::errors || finding->harm == Harm::blocked) &&
-        finding->to > since && finding->from <= at && finding->why.cause != Cause::unknown) {
-      why.cause = Cause::unknown;
-      why.append(finding->why);
+  for (auto finding = analyzer.findings.rbegin(); finding != analyzer.findings.rend(); ++finding)
+    if (finding->client == name && (finding->kind == SymptomKind::errors || finding->kind == SymptomKind::blocked) &&
+        finding->to > since && finding->from <= at && finding->explanation.cause != Cause::unknown) {
+      explanation.cause = Cause::unknown;
+      explanation.append(finding->explanation);
       break;
     }
-  return why;
+  return explanation;
 }
 
-void find_final_lag(Analyzer& run, std::int32_t group, Finding::Scope scope, std::int64_t lag) {
-  const GroupFacts& facts = run.facts.groups[static_cast<std::size_t>(group)];
+void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope, std::int64_t lag) {
+  const GroupFacts& facts = analyzer.facts.groups[static_cast<std::size_t>(group)];
   const bool at_end = scope == Finding::Scope::end_of_run;
-  const Instant at = at_end ? run.facts.end.at : std::min(run.facts.traffic_end.at, run.facts.end.at);
+  const Instant at = at_end ? analyzer.facts.end.at : std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at);
   OffsetsFact sum{.position = 0, .committed = 0};
   for (const OffsetsFact& offsets :
        at_end || facts.at_end_of_traffic.empty() ? facts.at_end : facts.at_end_of_traffic) {
@@ -124,26 +127,26 @@ void find_final_lag(Analyzer& run, std::int32_t group, Finding::Scope scope, std
     sum.markers += offsets.markers;
     if (offsets.committed < offsets.position) sum.last_commit = std::min(sum.last_commit, offsets.last_commit);
   }
-  const std::string& name = run.index.group_spec(group).name;
-  Finding finding = over_windows(run, Harm::lag, name, windows_of_backlog(run, group, at));
-  if (sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.why.cause == Cause::unknown))
-    finding.why = explain_uncommitted(run, group, sum, at);
+  const std::string& name = analyzer.index.group_spec(group).name;
+  Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
+  if (sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
+    finding.explanation = explain_uncommitted(analyzer, group, sum, at);
   finding.scope = scope;
   finding.to = at;
   finding.amount = std::max(lag, sum.unread);
   finding.symptom = {lag < sum.unread ? "finding.unread" : "finding.lag", {{"group", name}, {"at", at}}};
-  run.add(std::move(finding));
+  analyzer.add(std::move(finding));
 }
 
 }  // namespace
 
-void find_lag(Analyzer& run) {
-  for (std::int32_t group = 0; group < std::ssize(run.facts.groups); ++group)
-    for (const auto& [name, lag] : run.result.lag) {
-      if (name != run.index.group_spec(group).name) continue;
-      find_peak_lag(run, group, lag);
-      find_final_lag(run, group, Finding::Scope::end_of_traffic, lag.with_traffic);
-      find_final_lag(run, group, Finding::Scope::end_of_run, lag.at_end.value_or(0));
+void find_lag(Analyzer& analyzer) {
+  for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group)
+    for (const auto& [name, lag] : analyzer.result.lag) {
+      if (name != analyzer.index.group_spec(group).name) continue;
+      find_peak_lag(analyzer, group, lag);
+      find_final_lag(analyzer, group, Finding::Scope::end_of_traffic, lag.with_traffic);
+      find_final_lag(analyzer, group, Finding::Scope::end_of_run, lag.at_end.value_or(0));
     }
 }
 

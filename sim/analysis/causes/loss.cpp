@@ -1,5 +1,5 @@
-// Acknowledged records that are in no log. The rule follows the record: who acknowledged it, which replicas had a
-// copy, and why the replica that led next had none.
+// Finds acknowledged records that are in no log. The rule follows the record: which broker acknowledged it, which
+// replicas had a copy, and why the next leader had none.
 #include <algorithm>
 #include <tuple>
 
@@ -23,9 +23,9 @@ struct LostBatch {
   }
 };
 
-LostBatch follow_batch(const Analyzer& run, HostIndex producer, PayloadId id, const Payload& payload) {
-  const ProducerFacts& facts = run.index.of(producer);
-  const PartitionFacts& partition = run.index.of(payload.partition);
+LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId id, const Payload& payload) {
+  const ProducerFacts& facts = analyzer.index.producer_facts(producer);
+  const PartitionFacts& partition = analyzer.index.partition_facts(payload.partition);
   const auto trail = facts.trails.find(id);
   const bool has_trail = trail != facts.trails.end() && !trail->second.attempts.empty();
   LostBatch batch;
@@ -53,7 +53,7 @@ LostBatch follow_batch(const Analyzer& run, HostIndex producer, PayloadId id, co
     if (batch.successor == nullptr && later_term && lacks && (!epoch.known() || term.epoch >= epoch))
       batch.successor = &term;
   }
-  // A restarted broker takes itself for the leader of the old epoch until the controller has elected it again.
+  // A restarted broker acts as the leader of the old epoch until the controller has elected it again.
   if (const LeaderTerm* term = batch.successor;
       term != nullptr && term->epoch == epoch && term != &partition.terms.back())
     if (const LeaderTerm* next = std::next(term); next->broker == term->broker && next->log_end == term->log_end)
@@ -72,28 +72,29 @@ LostBatch follow_batch(const Analyzer& run, HostIndex producer, PayloadId id, co
 
 class LossAnalysis {
  public:
-  LossAnalysis(const Analyzer& run, TopicPartition tp, const LostBatch& batch, Instant acked)
-      : run_{run}, tp_{tp}, batch_{batch}, ack_{*batch.ack}, acked_{acked} {
-    why_.partition = tp;
-    why_.host = ack_.broker;
+  LossAnalysis(const Analyzer& analyzer, TopicPartition tp, const LostBatch& batch, Instant acked)
+      : analyzer_{analyzer}, tp_{tp}, batch_{batch}, ack_{*batch.ack}, acked_{acked} {
+    explanation_.partition = tp;
+    explanation_.host = ack_.broker;
   }
 
   Explanation explain() {
     cite_acknowledgement();
     const HostIndex next = batch_.successor != nullptr ? batch_.successor->broker : ack_.broker;
-    const auto own = std::find_if(batch_.copies.begin(), batch_.copies.end(),
-                                  [&](const LogLoss* copy) { return copy->broker == next && copy->impairment; });
+    const auto leader_loss = std::find_if(batch_.copies.begin(), batch_.copies.end(), [&](const LogLoss* copy) {
+      return copy->broker == next && copy->impairment;
+    });
     if (batch_.undelivered != nullptr)
-      never_appended();
-    else if (own != batch_.copies.end())
-      lost_by_next_leader(**own);
+      explain_never_appended();
+    else if (leader_loss != batch_.copies.end())
+      explain_loss_by_next_leader(**leader_loss);
     else if (batch_.successor != nullptr)
-      never_replicated();
-    return why_;
+      explain_never_replicated();
+    return explanation_;
   }
 
  private:
-  std::string broker() const { return run_.index.name(ack_.broker); }
+  std::string broker() const { return analyzer_.index.name(ack_.broker); }
 
   void cite_acknowledgement() {
     const bool alone = ack_.acks == -1 && ack_.isr == 1;
@@ -102,118 +103,124 @@ class LossAnalysis {
                                 : alone          ? "loss.only-in-sync"
                                                  : "loss.acks-all";
     Analyzer::cite(
-        why_, {id, {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", run_.index.minimum_isr(tp_, ack_.min_isr)}}},
+        explanation_,
+        {id, {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.minimum_isr(tp_, ack_.min_isr)}}},
         ack_.first);
   }
 
-  void never_appended() {
-    why_.cause = Cause::acked_by_the_socket;
-    Analyzer::cite(why_, {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
-    run_.cite(why_, batch_.undelivered->impairment);
-    run_.cite_decision(why_, batch_.undelivered->rejection);
+  void explain_never_appended() {
+    explanation_.cause = Cause::acked_by_the_socket;
+    Analyzer::cite(explanation_,
+                   {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
+    analyzer_.cite(explanation_, batch_.undelivered->impairment);
+    analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
   }
 
   // The replica that led next had a copy and lost it with its memory or its disk.
-  void lost_by_next_leader(const LogLoss& own) {
-    const PartitionRegistration* partition = run_.index.registration(tp_, own.stamp.at - 1ns);
+  void explain_loss_by_next_leader(const LogLoss& leader_loss) {
+    const PartitionRegistration* partition = analyzer_.index.registration(tp_, leader_loss.stamp.at - 1ns);
     std::vector<HostIndex> unflushed;
     for (const LogLoss* copy : batch_.copies)
       if (copy->kind == LogLoss::Kind::power_lost) unflushed.push_back(copy->broker);
-    if (!unflushed.empty()) Analyzer::cite(why_, {"loss.not-flushed", {{"brokers", run_.index.names(unflushed)}}});
+    if (!unflushed.empty())
+      Analyzer::cite(explanation_, {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}});
     cite_faults();
     if (partition != nullptr && partition->replicas.size() == 1) {
-      why_.cause = Cause::only_one_copy;
-      Analyzer::cite(why_, {"reason.one-replica", {{"partition", run_.index.name(tp_)}}});
+      explanation_.cause = Cause::only_one_copy;
+      Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}});
       return;
     }
     const bool last_in_sync =
         ack_.isr == 1 || (partition != nullptr && partition->isr.size() == 1 && unflushed.size() == 1);
-    if (own.kind == LogLoss::Kind::data_lost)
-      why_.cause = Cause::data_deleted;
+    if (leader_loss.kind == LogLoss::Kind::data_lost)
+      explanation_.cause = Cause::data_deleted;
     else if (last_in_sync && ack_.acks == -1)
-      why_.cause = Cause::isr_shrunk_to_one;
+      explanation_.cause = Cause::isr_shrunk_to_one;
     else if (batch_.copies.size() == 1 && ack_.acks != -1)
-      why_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
+      explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     else
-      why_.cause = Cause::never_flushed_anywhere;
-    if (why_.cause == Cause::isr_shrunk_to_one && ack_.isr != 1)
-      Analyzer::cite(why_, {"loss.last-in-sync", {{"broker", run_.index.names(unflushed)}}});
+      explanation_.cause = Cause::never_flushed_anywhere;
+    if (explanation_.cause == Cause::isr_shrunk_to_one && ack_.isr != 1)
+      Analyzer::cite(explanation_, {"loss.last-in-sync", {{"broker", analyzer_.index.names(unflushed)}}});
     cite_successor("loss.led-without");
   }
 
-  void never_replicated() {
+  void explain_never_replicated() {
     const LeaderTerm& successor = *batch_.successor;
     const PartitionFact* election = nullptr;
-    for (const PartitionFact& change : run_.index.of(tp_).changes)
+    for (const PartitionFact& change : analyzer_.index.partition_facts(tp_).changes)
       if (election == nullptr && change.change.after.leader_epoch == successor.epoch) election = &change;
     const Instant elected = election != nullptr ? election->stamp.at : successor.stamp.at;
-    if (election != nullptr) why_.evidence.insert(election->stamp.event);
+    if (election != nullptr) explanation_.evidence.insert(election->stamp.event);
     if (ack_.stale && ack_.acks != 0) {
-      why_.cause = Cause::zombie_leader;
-      Analyzer::cite(why_, {"loss.former-leader",
-                            {{"broker", broker()},
-                             {"leader", run_.index.name(successor.broker)},
-                             {"at", elected <= acked_ ? elected : kNever}}});
-      return run_.cite(why_, run_.index.outage_of(ack_.broker, elected - 1ns, acked_));
+      explanation_.cause = Cause::zombie_leader;
+      Analyzer::cite(explanation_, {"loss.former-leader",
+                                    {{"broker", broker()},
+                                     {"leader", analyzer_.index.name(successor.broker)},
+                                     {"at", elected <= acked_ ? elected : kNever}}});
+      return analyzer_.cite(explanation_, analyzer_.index.outage_of(ack_.broker, elected - 1ns, acked_));
     }
-    run_.cite(why_, run_.index.outage_of(ack_.broker, std::min(acked_, elected), elected));
+    analyzer_.cite(explanation_, analyzer_.index.outage_of(ack_.broker, std::min(acked_, elected), elected));
     if (election != nullptr && election->change.unclean) {
       const bool requested = std::any_of(election->decisions.begin(), election->decisions.end(), [&](std::size_t id) {
-        return run_.facts.decisions[id].decided.decision == Decision::requested_election;
+        return analyzer_.facts.decisions[id].decided.decision == Decision::requested_election;
       });
-      why_.cause = requested ? Cause::unclean_election_by_hand : Cause::unclean_election;
+      explanation_.cause = requested ? Cause::unclean_election_by_hand : Cause::unclean_election;
       return cite_successor(requested ? "loss.requested-unclean-election" : "loss.unclean-election");
     }
-    if (ack_.acks != -1) why_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
-    if (ack_.acks == -1 && ack_.isr == 1) why_.cause = Cause::isr_shrunk_to_one;
+    if (ack_.acks != -1)
+      explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
+    if (ack_.acks == -1 && ack_.isr == 1) explanation_.cause = Cause::isr_shrunk_to_one;
     cite_successor("loss.not-replicated");
     // The successor may have been kept from fetching when the records were written.
-    if (const ImpairmentId fault = run_.index.outage_of(successor.broker, acked_, acked_)) run_.cite(why_, fault);
+    if (const ImpairmentId fault = analyzer_.index.outage_of(successor.broker, acked_, acked_))
+      analyzer_.cite(explanation_, fault);
   }
 
   void cite_faults() {
     for (const LogLoss* copy : batch_.copies) {
       if (!copy->impairment) continue;
       Explanation fault;
-      run_.cite(fault, copy->impairment);
-      if (why_.reasons.back().absorb(fault.reasons.front())) fault.reasons.clear();
-      why_.append(fault);
+      analyzer_.cite(fault, copy->impairment);
+      if (explanation_.reasons.back().absorb(fault.reasons.front())) fault.reasons.clear();
+      explanation_.append(fault);
     }
   }
 
   // The time of the controller's decision. A restarted broker can act as the leader of its old epoch without one.
   Instant elected_at() const {
-    for (const PartitionFact& fact : run_.index.of(tp_).changes)
+    for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
       if (fact.change.after.leader_epoch == batch_.successor->epoch && fact.stamp.at >= acked_) return fact.stamp.at;
     return kNever;
   }
 
   void cite_successor(std::string_view id) {
     if (batch_.successor == nullptr) return;
-    Analyzer::cite(why_, {id, {{"leader", run_.index.name(batch_.successor->broker)}, {"at", elected_at()}}},
+    Analyzer::cite(explanation_,
+                   {id, {{"leader", analyzer_.index.name(batch_.successor->broker)}, {"at", elected_at()}}},
                    batch_.successor->stamp);
-    for (const LogLoss* copy : batch_.copies) why_.evidence.insert(copy->stamp.event);
+    for (const LogLoss* copy : batch_.copies) explanation_.evidence.insert(copy->stamp.event);
   }
 
-  const Analyzer& run_;
+  const Analyzer& analyzer_;
   TopicPartition tp_;
   const LostBatch& batch_;
   const AckSpan& ack_;
   Instant acked_;
-  Explanation why_;
+  Explanation explanation_;
 };
 
-Finding loss_finding(const Analyzer& run, HostIndex producer, const Payload& payload, const LostBatch& batch) {
-  Finding finding{.harm = Harm::lost,
-                  .of = run.index.node(producer).name,
-                  .symptom = {"finding.lost", {{"client", run.index.name(producer)}}},
+Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload& payload, const LostBatch& batch) {
+  Finding finding{.kind = SymptomKind::lost,
+                  .client = analyzer.index.node(producer).name,
+                  .symptom = {"finding.lost", {{"client", analyzer.index.name(producer)}}},
                   .stamp = {payload.done, 0},
                   .from = payload.done,
                   .partitions = {payload.partition},
                   .weight = 97,
                   .example = payload.runs.front().first};
   if (batch.ack == nullptr) return finding;
-  finding.why = LossAnalysis{run, payload.partition, batch, payload.done}.explain();
+  finding.explanation = LossAnalysis{analyzer, payload.partition, batch, payload.done}.explain();
   // The records are lost when a fault destroys the last copy, or else when a leader without them takes over.
   const bool destroyed =
       !batch.copies.empty() &&
@@ -233,31 +240,31 @@ Finding loss_finding(const Analyzer& run, HostIndex producer, const Payload& pay
 
 }  // namespace
 
-void find_losses(Analyzer& run) {
-  for (const auto& [producer, verdict] : run.index.verdict.producers) {
+void find_losses(Analyzer& analyzer) {
+  for (const auto& [producer, verdict] : analyzer.index.verdict.producers) {
     if (verdict.all.lost.total() == 0) continue;
     std::map<decltype(LostBatch{}.key()), std::size_t> known;
     std::vector<Finding> losses;
-    // The verdict counts by partition and time of acknowledgement, so each of these is used once.
+    // The verdict counts by partition and time of acknowledgement, so each such pair is used once.
     std::set<std::pair<TopicPartition, Instant>> counted;
-    run.index.view.history().producer(producer)->payloads.each(
-        [&, host = producer, &judged = verdict](PayloadId id, const Payload& payload) {
+    analyzer.index.view.history().producer(producer)->payloads.each(
+        [&, host = producer, &producer_verdict = verdict](PayloadId id, const Payload& payload) {
           const bool lost = std::any_of(payload.runs.begin(), payload.runs.end(), [&](const RecordRun& records) {
-            return judged.lost_records.count(records.first, records.first + records.count) > 0;
+            return producer_verdict.lost_records.count(records.first, records.first + records.count) > 0;
           });
           if (!lost || payload.state != Payload::State::acked) return;
-          const auto partition = judged.by_partition.find(payload.partition);
-          if (partition == judged.by_partition.end()) return;
+          const auto partition = producer_verdict.by_partition.find(payload.partition);
+          if (partition == producer_verdict.by_partition.end()) return;
           const auto date = partition->second.lost.dates().find(payload.done);
           if (date == partition->second.lost.dates().end() || !counted.emplace(payload.partition, payload.done).second)
             return;
-          const LostBatch batch = follow_batch(run, host, id, payload);
-          const auto [place, fresh] = known.try_emplace(batch.key(), losses.size());
-          if (fresh) losses.push_back(loss_finding(run, host, payload, batch));
-          losses[place->second].amount += date->second;
-          losses[place->second].to = payload.done;
+          const LostBatch batch = follow_batch(analyzer, host, id, payload);
+          const auto [entry, inserted] = known.try_emplace(batch.key(), losses.size());
+          if (inserted) losses.push_back(loss_finding(analyzer, host, payload, batch));
+          losses[entry->second].amount += date->second;
+          losses[entry->second].to = payload.done;
         });
-    for (Finding& finding : losses) run.add(std::move(finding));
+    for (Finding& finding : losses) analyzer.add(std::move(finding));
   }
 }
 

@@ -12,14 +12,14 @@ namespace kafkasim::sim {
 class View;
 
 struct OutageWindow {
-  HostIndex who = 0;  // the producer; 0 for a group
+  HostIndex producer = 0;  // 0 for a group
   TopicPartition partition{};
   Instant begin{}, end{};
   Duration length() const { return end - begin; }
 };
 
-/// Those of a second or more, by their start: a producer got no acknowledgement for a partition, or a group got no
-/// record although the partition had some.
-std::vector<OutageWindow> outage_windows(const View& view, std::string_view of);
+/// Returns the client's outages of a second or more, ordered by their start. In an outage, a producer got no
+/// acknowledgement for a partition, or a group got no record although the partition had some.
+std::vector<OutageWindow> outage_windows(const View& view, std::string_view client);
 
 }  // namespace kafkasim::sim

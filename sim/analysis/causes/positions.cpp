@@ -1,4 +1,4 @@
-// Records that a group received again or never. Each follows from a position, and the position from where it came.
+// Finds records that a group received twice or never. A position that a member got explains each case.
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
@@ -12,61 +12,63 @@ using PositionSource = PositionFact::Source;
 
 class PositionAnalysis {
  public:
-  PositionAnalysis(Analyzer& run, const GroupSpec& group, const PositionFact& position)
-      : run_{run}, group_{group}, position_{position} {}
+  PositionAnalysis(Analyzer& analyzer, const GroupSpec& group, const PositionFact& position)
+      : analyzer_{analyzer}, group_{group}, position_{position} {}
 
   void find() {
     if (position_.redelivered > 0) {
-      Finding finding = start(Harm::duplicated, "finding.redelivered", position_.redelivered, 85);
+      Finding finding = make_finding(SymptomKind::duplicated, "finding.redelivered", position_.redelivered, 85);
       finding.part = position_.processed;
-      explain_redelivery(finding.why);
-      run_.add(std::move(finding));
+      explain_redelivery(finding.explanation);
+      analyzer_.add(std::move(finding));
     }
     if (position_.deleted > 0) {
-      Finding finding = position_.first && position_.source != PositionSource::out_of_range
-                            ? start(Harm::passed, "finding.deleted-before-start", position_.deleted, 75)
-                            : start(Harm::skipped, "finding.skipped", position_.deleted + position_.skipped, 91);
+      Finding finding =
+          position_.first && position_.source != PositionSource::out_of_range
+              ? make_finding(SymptomKind::passed, "finding.deleted-before-start", position_.deleted, 75)
+              : make_finding(SymptomKind::skipped, "finding.skipped", position_.deleted + position_.skipped, 91);
       explain_deleted(finding);
-      run_.add(std::move(finding));
+      analyzer_.add(std::move(finding));
       if (!position_.first || position_.source == PositionSource::out_of_range) return;
     }
     if (position_.skipped > 0) {
       const PartitionFact* added = added_after_start();
       const bool starts = position_.first && position_.source == PositionSource::never_committed && added == nullptr;
-      Finding finding = starts ? start(Harm::passed, "finding.started-at-end", position_.skipped,
-                                       position_.stamp.at > kStart + 10s ? 88 : 60)
-                               : start(Harm::skipped, "finding.skipped", position_.skipped, 88);
+      Finding finding = starts ? make_finding(SymptomKind::passed, "finding.started-at-end", position_.skipped,
+                                              position_.stamp.at > kStart + 10s ? 88 : 60)
+                               : make_finding(SymptomKind::skipped, "finding.skipped", position_.skipped, 88);
       if (added != nullptr && position_.first)
-        Analyzer::cite(finding.why, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
-      explain_source(finding.why, Cause::told_to_go_forward);
-      if (position_.source == PositionSource::never_committed) finding.why.cause = Cause::no_offset_and_latest;
-      if (position_.source == PositionSource::committed) Analyzer::cite(finding.why, {"position.committed-ahead"});
-      run_.add(std::move(finding));
+        Analyzer::cite(finding.explanation, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
+      explain_source(finding.explanation, Cause::told_to_go_forward);
+      if (position_.source == PositionSource::never_committed) finding.explanation.cause = Cause::no_offset_and_latest;
+      if (position_.source == PositionSource::committed)
+        Analyzer::cite(finding.explanation, {"position.committed-ahead"});
+      analyzer_.add(std::move(finding));
     }
   }
 
  private:
-  Finding start(Harm harm, std::string_view id, std::int64_t records, int weight) const {
-    return {.harm = harm,
-            .of = group_.name,
+  Finding make_finding(SymptomKind kind, std::string_view id, std::int64_t records, int weight) const {
+    return {.kind = kind,
+            .client = group_.name,
             .symptom = {id, {{"group", group_.name}}},
             .amount = records,
             .stamp = position_.stamp,
             .partitions = {position_.partition},
-            .why = {.host = position_.member, .partition = position_.partition},
+            .explanation = {.host = position_.member, .partition = position_.partition},
             .weight = weight};
   }
 
   // The creation of the partition, if the group was consuming by then.
   const PartitionFact* added_after_start() const {
-    const std::vector<PartitionFact>& changes = run_.index.of(position_.partition).changes;
+    const std::vector<PartitionFact>& changes = analyzer_.index.partition_facts(position_.partition).changes;
     const bool added = !changes.empty() && changes.front().change.before.replicas.empty() &&
-                       changes.front().stamp.at > run_.index.view.history().group(group_.name)->reads_since;
+                       changes.front().stamp.at > analyzer_.index.view.history().group(group_.name)->reads_since;
     return added ? &changes.front() : nullptr;
   }
 
   // `moved` is the cause if the application or an admin client chose the position.
-  void explain_source(Explanation& why, Cause moved) const {
+  void explain_source(Explanation& explanation, Cause moved) const {
     struct Row {
       PositionSource source;
       Cause cause;
@@ -87,100 +89,101 @@ class PositionAnalysis {
     static constexpr std::string_view kResets[] = {"", "earliest", "latest", "by_duration"};
     for (const Row& row : rows) {
       if (row.source != position_.source) continue;
-      if (why.cause == Cause::unknown) why.cause = row.cause;
+      if (explanation.cause == Cause::unknown) explanation.cause = row.cause;
       if (row.id.empty())
-        run_.cite_decision(why, position_.decision);
+        analyzer_.cite_decision(explanation, position_.decision);
       else
-        Analyzer::cite(why, {row.id});
+        Analyzer::cite(explanation, {row.id});
     }
-    if (position_.source == PositionSource::offsets_lost) cite_lost_offsets(why);
+    if (position_.source == PositionSource::offsets_lost) cite_lost_offsets(explanation);
     if (position_.source == PositionSource::never_committed && group_.prototype.commit == CommitMode::none &&
         !group_.used_by_timeline && !group_.prototype.pipeline.on() && !position_.first)
-      Analyzer::cite(why, {"position.never-commits"});
+      Analyzer::cite(explanation, {"position.never-commits"});
     if (position_.reset != PositionFact::Reset::none)
-      Analyzer::cite(why, {"position.reset", {{"policy", kResets[static_cast<std::size_t>(position_.reset)]}}});
+      Analyzer::cite(explanation, {"position.reset", {{"policy", kResets[static_cast<std::size_t>(position_.reset)]}}});
   }
 
-  void cite_lost_offsets(Explanation& why) const {
-    const auto group = static_cast<std::size_t>(run_.index.node(position_.member).spec);
-    for (const LogLoss& loss : run_.index.of(run_.facts.groups[group].offsets_partition).losses)
-      if (loss.stamp <= position_.stamp) run_.cite(why, loss.impairment);
+  void cite_lost_offsets(Explanation& explanation) const {
+    const auto group = static_cast<std::size_t>(analyzer_.index.node(position_.member).spec);
+    for (const LogLoss& loss : analyzer_.index.partition_facts(analyzer_.facts.groups[group].offsets_partition).losses)
+      if (loss.stamp <= position_.stamp) analyzer_.cite(explanation, loss.impairment);
   }
 
-  void explain_redelivery(Explanation& why) const {
-    if (position_.previous) why.evidence.insert(position_.previous->stamp.event);
-    const bool not_yet = position_.source == PositionSource::never_committed &&
-                         (group_.prototype.commit != CommitMode::none || group_.prototype.pipeline.on());
-    if (position_.source != PositionSource::committed && !not_yet)
-      return explain_source(why, Cause::told_to_read_again);
-    if (position_.previous) explain_handover(why, *position_.previous);
-    if (not_yet) return explain_source(why, Cause::told_to_read_again);
-    Analyzer::cite(why, {"position.committed", {{"last", position_.last_commit}}});
+  void explain_redelivery(Explanation& explanation) const {
+    if (position_.previous) explanation.evidence.insert(position_.previous->stamp.event);
+    const bool before_first_commit = position_.source == PositionSource::never_committed &&
+                                     (group_.prototype.commit != CommitMode::none || group_.prototype.pipeline.on());
+    if (position_.source != PositionSource::committed && !before_first_commit)
+      return explain_source(explanation, Cause::told_to_read_again);
+    if (position_.previous) explain_handover(explanation, *position_.previous);
+    if (before_first_commit) return explain_source(explanation, Cause::told_to_read_again);
+    Analyzer::cite(explanation, {"position.committed", {{"last", position_.last_commit}}});
   }
 
-  void explain_handover(Explanation& why, const Handover& previous) const {
-    why.evidence.insert(previous.stamp.event);
-    why.host = previous.member;
+  void explain_handover(Explanation& explanation, const Handover& previous) const {
+    explanation.evidence.insert(previous.stamp.event);
+    explanation.host = previous.member;
     if (previous.decision) {
-      why.cause = cause_of(run_.facts, previous.decision);
-      if (why.cause == Cause::unknown) why.cause = Cause::rebalance_before_the_next_commit;
-      run_.cite_decision(why, previous.decision);
+      explanation.cause = cause_of(analyzer_.facts, previous.decision);
+      if (explanation.cause == Cause::unknown) explanation.cause = Cause::rebalance_before_the_next_commit;
+      analyzer_.cite_decision(explanation, previous.decision);
     } else if (previous.impairment) {
-      const Impairment& end = run_.facts.impairments[*previous.impairment];
-      const bool by_record = !end.entry && failing_record(run_, previous.member);
-      why.cause = by_record ? Cause::ended_by_a_record : Cause::killed_before_the_next_commit;
-      run_.cite(why, previous.impairment);
-      if (by_record) Analyzer::cite(why, failing_record(run_, previous.member));
+      const Impairment& end = analyzer_.facts.impairments[*previous.impairment];
+      const bool by_record = !end.entry && failing_record(analyzer_, previous.member);
+      explanation.cause = by_record ? Cause::ended_by_a_record : Cause::killed_before_the_next_commit;
+      analyzer_.cite(explanation, previous.impairment);
+      if (by_record) Analyzer::cite(explanation, failing_record(analyzer_, previous.member));
     } else {
-      why.cause = Cause::rebalance_before_the_next_commit;
-      Analyzer::cite(why, {"position.revoked", {{"member", run_.index.name(previous.member)}}});
+      explanation.cause = Cause::rebalance_before_the_next_commit;
+      Analyzer::cite(explanation, {"position.revoked", {{"member", analyzer_.index.name(previous.member)}}});
     }
   }
 
   void explain_deleted(Finding& finding) const {
     const DeletionFact* latest = nullptr;
-    for (const DeletionFact& deletion : run_.index.of(position_.partition).deletions)
+    for (const DeletionFact& deletion : analyzer_.index.partition_facts(position_.partition).deletions)
       if (deletion.stamp <= position_.stamp) latest = &deletion;
     if (latest != nullptr) {
-      Analyzer::cite(finding.why,
+      Analyzer::cite(finding.explanation,
                      finding.amount > position_.deleted
                          ? Message{"position.partly-deleted", {{"count", position_.deleted}}}
                          : Message{"position.deleted-unread"},
                      latest->stamp);
-      finding.why.append(explain_deletion(run_, *latest));
+      finding.explanation.append(explain_deletion(analyzer_, *latest));
     }
-    if (finding.why.cause == Cause::retention_by_size_or_age)
-      finding.why.cause =
-          finding.harm == Harm::passed ? Cause::retention_before_the_reader : Cause::retention_faster_than_reader;
-    if (finding.harm == Harm::skipped) explain_source(finding.why, Cause::told_to_go_forward);
+    if (finding.explanation.cause == Cause::retention_by_size_or_age)
+      finding.explanation.cause = finding.kind == SymptomKind::passed ? Cause::retention_before_the_reader
+                                                                      : Cause::retention_faster_than_reader;
+    if (finding.kind == SymptomKind::skipped) explain_source(finding.explanation, Cause::told_to_go_forward);
     if (finding.amount > position_.deleted)
-      Analyzer::cite(finding.why, {"position.rest-in-log", {{"count", position_.skipped}}});
+      Analyzer::cite(finding.explanation, {"position.rest-in-log", {{"count", position_.skipped}}});
   }
 
-  Analyzer& run_;
+  Analyzer& analyzer_;
   const GroupSpec& group_;
   const PositionFact& position_;
 };
 
 }  // namespace
 
-void find_positions(Analyzer& run) {
-  for (std::size_t i = 0; i < run.facts.groups.size(); ++i) {
-    const GroupSpec& group = run.index.view.scenario().consumers[i];
-    for (const PositionFact& position : run.facts.groups[i].positions) PositionAnalysis{run, group, position}.find();
-    for (const StaleReadFact& read : run.facts.groups[i].stale_reads) {
-      Finding finding{.harm = Harm::duplicated,
-                      .of = group.name,
-                      .symptom = {"finding.stale-read", {{"member", run.index.name(read.member)}}},
+void find_positions(Analyzer& analyzer) {
+  for (std::size_t i = 0; i < analyzer.facts.groups.size(); ++i) {
+    const GroupSpec& group = analyzer.index.view.scenario().consumers[i];
+    for (const PositionFact& position : analyzer.facts.groups[i].positions)
+      PositionAnalysis{analyzer, group, position}.find();
+    for (const StaleReadFact& read : analyzer.facts.groups[i].stale_reads) {
+      Finding finding{.kind = SymptomKind::duplicated,
+                      .client = group.name,
+                      .symptom = {"finding.stale-read", {{"member", analyzer.index.name(read.member)}}},
                       .amount = read.redelivered,
                       .stamp = read.stamp,
-                      .why = {.cause = cause_of(run.facts, read.removal), .host = read.member},
+                      .explanation = {.cause = cause_of(analyzer.facts, read.removal), .host = read.member},
                       .weight = 87};
-      if (!read.removal) finding.symptom = {"finding.shared-partition", {{"member", run.index.name(read.member)}}};
+      if (!read.removal) finding.symptom = {"finding.shared-partition", {{"member", analyzer.index.name(read.member)}}};
       if (!read.removal && !group.assign.empty())
-        finding.why = {.cause = Cause::assigned_twice, .reasons = {{"reason.assigned-twice"}}};
-      run.cite_decision(finding.why, read.removal);
-      run.add(std::move(finding));
+        finding.explanation = {.cause = Cause::assigned_twice, .reasons = {{"reason.assigned-twice"}}};
+      analyzer.cite_decision(finding.explanation, read.removal);
+      analyzer.add(std::move(finding));
     }
   }
 }

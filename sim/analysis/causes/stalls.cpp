@@ -1,4 +1,4 @@
-// Times without progress: write outages, stalled consumers, partitions without a consumer, and blocked calls.
+// Finds times without progress: write outages, stalled consumers, partitions without a consumer, and blocked calls.
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
@@ -13,116 +13,126 @@ namespace {
 constexpr Duration kLongStall = 5s;
 
 // A stall is shown after the fault that it blames, even if its oldest record is a little older.
-Stamp stall_stamp(const Analyzer& run, const Explanation& why, Instant from, Instant to) {
+Stamp stall_stamp(const Analyzer& analyzer, const Explanation& explanation, Instant from, Instant to) {
   Instant at = kNever;
-  for (const std::size_t impairment : why.impairments) at = std::min(at, run.facts.impairments[impairment].begin.at);
+  for (const std::size_t impairment : explanation.impairments)
+    at = std::min(at, analyzer.facts.impairments[impairment].begin.at);
   return {at > from && at < std::min(to, from + 1s) ? at : from, 0};
 }
 
 // The elections, ISR changes, aborts or rebalances of that time show how the stall began and ended.
-void cite_changes(const Analyzer& run, Explanation& why, std::int32_t group, Instant from, Instant to) {
+void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32_t group, Instant from, Instant to) {
   const auto during = [&](Stamp stamp) { return stamp.at >= from && stamp.at <= later(to, 100ms); };
-  if (why.cause >= Cause::only_one_copy && why.cause <= Cause::disk_failed)
-    for (const PartitionFact& change : run.index.of(why.partition).changes)
-      if (during(change.stamp)) why.evidence.insert(change.stamp.event);
-  if (why.host && why.cause >= Cause::open_transaction && why.cause <= Cause::pending_offsets)
-    for (const AbortFact& abort : run.index.of(*why.host).aborts)
-      if (during(abort.stamp)) why.evidence.insert(abort.stamp.event);
-  if (group < 0 || why.cause < Cause::group_is_full) return;
-  bool triggered = why.cause != Cause::busy_member_holds_the_rebalance &&
-                   why.cause != Cause::heard_with_the_next_heartbeat && why.cause != Cause::listener_takes_long;
-  for (const RebalanceFact& rebalance : run.facts.groups[static_cast<std::size_t>(group)].rebalances) {
+  if (explanation.cause >= Cause::only_one_copy && explanation.cause <= Cause::disk_failed)
+    for (const PartitionFact& change : analyzer.index.partition_facts(explanation.partition).changes)
+      if (during(change.stamp)) explanation.evidence.insert(change.stamp.event);
+  if (explanation.host && explanation.cause >= Cause::open_transaction && explanation.cause <= Cause::pending_offsets)
+    for (const AbortFact& abort : analyzer.index.producer_facts(*explanation.host).aborts)
+      if (during(abort.stamp)) explanation.evidence.insert(abort.stamp.event);
+  if (group < 0 || explanation.cause < Cause::group_is_full) return;
+  bool triggered = explanation.cause != Cause::busy_member_holds_the_rebalance &&
+                   explanation.cause != Cause::heard_with_the_next_heartbeat &&
+                   explanation.cause != Cause::listener_takes_long;
+  for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances) {
     if (rebalance.begin.at > to || rebalance.end.at < from) continue;
-    why.evidence.insert({rebalance.begin.event, rebalance.end.event});
+    explanation.evidence.insert({rebalance.begin.event, rebalance.end.event});
     if (std::exchange(triggered, true) || !rebalance.trigger) continue;
-    const Message trigger = run.index.describe_decision(rebalance.motive ? rebalance.motive : rebalance.trigger);
-    Analyzer::cite(why, {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", trigger}}});
+    const Message trigger =
+        analyzer.index.describe_decision(rebalance.member_reason ? rebalance.member_reason : rebalance.trigger);
+    Analyzer::cite(explanation, {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", trigger}}});
   }
 }
 
-Finding stall(const Analyzer& run, Harm harm, const std::string& of, WaitKind kind, std::int32_t owner,
-              const OutageWindow& window) {
-  Finding finding{
-      .harm = harm, .of = of, .symptom = {}, .amount = window.length().count(), .from = window.begin, .to = window.end};
+Finding stall_finding(const Analyzer& analyzer, SymptomKind kind, const std::string& client, WaitKind wait_kind,
+                      std::int32_t owner, const OutageWindow& window) {
+  Finding finding{.kind = kind,
+                  .client = client,
+                  .symptom = {},
+                  .amount = window.length().count(),
+                  .from = window.begin,
+                  .to = window.end};
   if (window.partition.topic.known()) finding.partitions = {window.partition};
-  finding.why = explain_waits(run, run.windows(kind, owner, finding.partitions, window.begin, window.end));
-  cite_changes(run, finding.why, kind == WaitKind::produce ? -1 : owner, window.begin, window.end);
-  finding.stamp = stall_stamp(run, finding.why, window.begin, window.end);
+  finding.explanation =
+      explain_waits(analyzer, analyzer.windows(wait_kind, owner, finding.partitions, window.begin, window.end));
+  cite_changes(analyzer, finding.explanation, wait_kind == WaitKind::produce ? -1 : owner, window.begin, window.end);
+  finding.stamp = stall_stamp(analyzer, finding.explanation, window.begin, window.end);
   finding.weight = window.length() >= kLongStall ? 88 : 50;
   return finding;
 }
 
-// Waiting that the scenario asks for.
+// Whether the cause is a wait that the scenario asks for.
 bool is_routine(Cause cause) {
   return cause == Cause::linger_for_a_full_batch || cause == Cause::reader_came_late ||
          cause == Cause::worked_through_first || cause == Cause::initial_rebalance_delay;
 }
 
 // A producer also gets no acknowledgement while its records fail without waiting.
-void cite_failures(const Analyzer& run, const OutageWindow& window, Explanation& why) {
-  for (const FailureFact& failure : run.facts.failures) {
-    const bool during = failure.host == window.who && failure.stamp.at <= window.end && failure.last >= window.begin;
+void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explanation& explanation) {
+  for (const FailureFact& failure : analyzer.facts.failures) {
+    const bool during =
+        failure.host == window.producer && failure.stamp.at <= window.end && failure.last >= window.begin;
     if (!during || failure.source != FailureFact::Source::batch || !failure.rejection ||
         std::count(failure.partitions.begin(), failure.partitions.end(), window.partition) == 0)
       continue;
-    why.cause = cause_of(run.facts, failure.rejection);
-    why.partition = window.partition;
-    Analyzer::cite(why, {"reason.records-failed", {{"exception", failure.exception}}}, failure.stamp);
-    return run.cite_decision(why, failure.rejection);
+    explanation.cause = cause_of(analyzer.facts, failure.rejection);
+    explanation.partition = window.partition;
+    Analyzer::cite(explanation, {"reason.records-failed", {{"exception", failure.exception}}}, failure.stamp);
+    return analyzer.cite_decision(explanation, failure.rejection);
   }
 }
 
-void find_write_outages(Analyzer& run) {
-  for (const std::string& client : clients_of(run.result)) {
-    if (run.index.view.history().group(client) != nullptr) continue;
+void find_write_outages(Analyzer& analyzer) {
+  for (const std::string& client : clients_of(analyzer.result)) {
+    if (analyzer.index.view.history().group(client) != nullptr) continue;
     std::size_t number = 0;
-    for (const OutageWindow& window : outage_windows(run.index.view, client)) {
-      Finding finding =
-          stall(run, Harm::outage, run.index.node(window.who).name, WaitKind::produce, window.who, window);
-      if (finding.why.reasons.empty()) cite_failures(run, window, finding.why);
-      const bool open = window.end >= run.facts.end.at;
+    for (const OutageWindow& window : outage_windows(analyzer.index.view, client)) {
+      Finding finding = stall_finding(analyzer, SymptomKind::outage, analyzer.index.node(window.producer).name,
+                                      WaitKind::produce, window.producer, window);
+      if (finding.explanation.reasons.empty()) cite_failures(analyzer, window, finding.explanation);
+      const bool open = window.end >= analyzer.facts.end.at;
       finding.symptom = {open ? "finding.write-outage-to-end" : "finding.write-outage",
-                         {{"client", run.index.name(window.who)}}};
+                         {{"client", analyzer.index.name(window.producer)}}};
       finding.number = ++number;
-      if (is_routine(finding.why.cause)) finding.weight = 0;
-      run.add(std::move(finding));
+      if (is_routine(finding.explanation.cause)) finding.weight = 0;
+      analyzer.add(std::move(finding));
     }
   }
 }
 
-void find_consumer_stalls(Analyzer& run, std::int32_t group) {
-  const std::string& name = run.index.group_spec(group).name;
+void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
+  const std::string& name = analyzer.index.group_spec(group).name;
   std::size_t number = 0;
-  for (const OutageWindow& window : outage_windows(run.index.view, name)) {
-    Finding finding = stall(run, Harm::outage, name, WaitKind::consume, group, window);
+  for (const OutageWindow& window : outage_windows(analyzer.index.view, name)) {
+    Finding finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, window);
     // The time before a group starts is no outage of the group.
-    if (const Instant start = group_start(run, group); start > window.begin && start < window.end - kLongStall) {
+    if (const Instant start = group_start(analyzer, group); start > window.begin && start < window.end - kLongStall) {
       OutageWindow since_start = window;
       since_start.begin = start;
-      finding = stall(run, Harm::outage, name, WaitKind::consume, group, since_start);
+      finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, since_start);
     }
     finding.symptom = {"finding.consumer-stall", {{"group", name}}};
     finding.number = ++number;
-    const bool busy = finding.why.cause >= Cause::reader_too_slow && finding.why.cause <= Cause::worked_through_first;
-    if (is_routine(finding.why.cause) || busy || finding.amount < Duration{3s}.count()) finding.weight = 0;
-    run.add(std::move(finding));
+    const bool busy =
+        finding.explanation.cause >= Cause::reader_too_slow && finding.explanation.cause <= Cause::worked_through_first;
+    if (is_routine(finding.explanation.cause) || busy || finding.amount < Duration{3s}.count()) finding.weight = 0;
+    analyzer.add(std::move(finding));
   }
 }
 
-// One finding for each rebalance: its longest pause.
-void find_pauses(Analyzer& run, std::int32_t group) {
-  const std::string& name = run.index.group_spec(group).name;
-  const GroupHistory& history = *run.index.view.history().group(name);
+// Adds one finding for each rebalance: its longest pause.
+void find_pauses(Analyzer& analyzer, std::int32_t group) {
+  const std::string& name = analyzer.index.group_spec(group).name;
+  const GroupHistory& history = *analyzer.index.view.history().group(name);
   for (std::size_t i = 0; i < history.rebalances.size(); ++i) {
     const Rebalance& rebalance = history.rebalances[i];
     OutageWindow longest;
-    const std::vector<Rebalance::Pause> pauses = pauses_of(history, rebalance, run.facts.end.at);
+    const std::vector<Rebalance::Pause> pauses = pauses_of(history, rebalance, analyzer.facts.end.at);
     for (const Rebalance::Pause& pause : pauses)
       if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
-    const Instant end = std::min(rebalance.end, run.facts.end.at);
+    const Instant end = std::min(rebalance.end, analyzer.facts.end.at);
     const bool long_rebalance = end - rebalance.begin >= kLongStall && end - rebalance.begin > longest.length() + 1s;
     if (longest.length() > Duration{}) {
-      Finding finding = stall(run, Harm::pause, name, WaitKind::consume, group, longest);
+      Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
       finding.symptom = {"finding.pause", {{"group", name}}};
       finding.number = i + 1;
       std::set<TopicPartition> paused;
@@ -130,17 +140,18 @@ void find_pauses(Analyzer& run, std::int32_t group) {
         if ((pause.end - pause.begin) * 2 >= longest.length()) paused.insert(pause.partition);
       finding.part = std::ssize(paused);
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
-      run.add(std::move(finding));
+      analyzer.add(std::move(finding));
     }
     if (!long_rebalance || i == 0) continue;
-    Finding finding = stall(run, Harm::pause, name, WaitKind::rebalance, group, {0, {}, rebalance.begin, end});
+    Finding finding =
+        stall_finding(analyzer, SymptomKind::pause, name, WaitKind::rebalance, group, {0, {}, rebalance.begin, end});
     finding.symptom = {"finding.long-rebalance", {{"group", name}}};
     finding.scope = Finding::Scope::maximum;
-    run.add(std::move(finding));
+    analyzer.add(std::move(finding));
   }
 }
 
-void find_blocked_calls(Analyzer& run, const WaitRoot& root) {
+void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
   static constexpr std::string_view kCalls[] = {"send()",
                                                 "flush()",
                                                 "commitSync()",
@@ -149,45 +160,51 @@ void find_blocked_calls(Analyzer& run, const WaitRoot& root) {
                                                 "abortTransaction()",
                                                 "sendOffsetsToTransaction()",
                                                 ""};
-  const Wait& call = run.wait(root.wait);
-  const HostFact& node = run.index.node(call.host);
-  const std::string of = node.kind == HostFact::Kind::consumer ? run.index.group_spec(node.spec).name : node.name;
+  const Wait& call = analyzer.wait(root.wait);
+  const HostFact& node = analyzer.index.node(call.host);
+  const std::string client =
+      node.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(node.spec).name : node.name;
   for (std::size_t i = 0; i < root.backlog.size(); ++i) {
     const Backlog& last = root.backlog[i];
-    const Instant end = run.facts.waits.samples[last.sample].at;
-    const bool goes_on = i + 1 < root.backlog.size() && root.backlog[i + 1].sample == last.sample + 1 &&
-                         root.backlog[i + 1].age > last.age;
-    if (goes_on || last.age < 1s) continue;
-    Finding finding{
-        .harm = Harm::blocked, .of = of, .symptom = {}, .amount = last.age.count(), .from = end - last.age, .to = end};
-    finding.why = explain_waits(run, {{&root, finding.from, end}});
+    const Instant end = analyzer.facts.waits.samples[last.sample].at;
+    const bool continues = i + 1 < root.backlog.size() && root.backlog[i + 1].sample == last.sample + 1 &&
+                           root.backlog[i + 1].age > last.age;
+    if (continues || last.age < 1s) continue;
+    Finding finding{.kind = SymptomKind::blocked,
+                    .client = client,
+                    .symptom = {},
+                    .amount = last.age.count(),
+                    .from = end - last.age,
+                    .to = end};
+    finding.explanation = explain_waits(analyzer, {{&root, finding.from, end}});
     const std::string_view method = kCalls[static_cast<std::size_t>(call.limit)];
     finding.symptom = {method.empty() ? "finding.idle-in-transaction" : "finding.blocked",
-                       {{"client", run.index.name(call.host)}, {"call", method}}};
-    if (method.empty()) finding.why.cause = Cause::application_stood_still;
-    finding.stamp = stall_stamp(run, finding.why, finding.from, end);
-    finding.weight = finding.why.cause == Cause::client_not_running ? 0 : last.age >= kLongStall ? 87 : 55;
-    run.add(std::move(finding));
+                       {{"client", analyzer.index.name(call.host)}, {"call", method}}};
+    if (method.empty()) finding.explanation.cause = Cause::application_stood_still;
+    finding.stamp = stall_stamp(analyzer, finding.explanation, finding.from, end);
+    finding.weight = finding.explanation.cause == Cause::client_not_running ? 0 : last.age >= kLongStall ? 87 : 55;
+    analyzer.add(std::move(finding));
   }
 }
 
 }  // namespace
 
-Instant group_start(const Analyzer& run, std::int32_t group) {
-  for (const StartFact& start : run.facts.starts)
-    if (run.index.node(start.host).kind == HostFact::Kind::consumer && run.index.node(start.host).spec == group)
+Instant group_start(const Analyzer& analyzer, std::int32_t group) {
+  for (const StartFact& start : analyzer.facts.starts)
+    if (analyzer.index.node(start.host).kind == HostFact::Kind::consumer &&
+        analyzer.index.node(start.host).spec == group)
       return start.stamp.at;
   return kStart;
 }
 
-void find_stalls(Analyzer& run) {
-  find_write_outages(run);
-  for (std::int32_t group = 0; group < std::ssize(run.facts.groups); ++group) {
-    find_consumer_stalls(run, group);
-    find_pauses(run, group);
+void find_stalls(Analyzer& analyzer) {
+  find_write_outages(analyzer);
+  for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group) {
+    find_consumer_stalls(analyzer, group);
+    find_pauses(analyzer, group);
   }
-  for (const WaitRoot& root : run.facts.waits.roots)
-    if (run.wait(root.wait).kind == WaitKind::call) find_blocked_calls(run, root);
+  for (const WaitRoot& root : analyzer.facts.waits.roots)
+    if (analyzer.wait(root.wait).kind == WaitKind::call) find_blocked_calls(analyzer, root);
 }
 
 }  // namespace kafkasim::sim

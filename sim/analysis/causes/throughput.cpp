@@ -1,4 +1,4 @@
-// Which limit binds a member that is busy all the time. All rates are measured.
+// Finds the bottleneck of a member that is busy all the time. All rates are measured.
 #include <algorithm>
 #include <set>
 
@@ -22,7 +22,7 @@ struct GroupLoad {
   Rate rate(std::int64_t records) const { return {records * 1'000'000 / std::max<std::int64_t>(1, span / 1ms)}; }
 };
 
-// Over the last stretch before `to` in which the member kept the partition and did not go back.
+// Adds a partition's progress between two times. The member must have kept the partition and not moved back in it.
 void add_partition(GroupLoad& load, const PartitionProgress& progress, HostIndex member, Instant from, Instant to) {
   const auto by_time = [&](Instant at) {
     return std::partition_point(progress.points.begin(), progress.points.end(),
@@ -48,7 +48,7 @@ void add_partition(GroupLoad& load, const PartitionProgress& progress, HostIndex
   load.busiest_partition = progress.partition;
 }
 
-// The start of the last stretch in which the member's partitions were its own and had a position.
+// The start of the last period in which the member kept its partitions and had a position in them.
 Instant steady_since(const WaitFacts& waits, std::int32_t group, HostIndex member, Instant from, Instant to) {
   for (const PartitionProgress& progress : waits.progress) {
     if (progress.group != group) continue;
@@ -75,67 +75,68 @@ bool has_keys(const FactIndex& index, TopicId topic) {
   });
 }
 
-void name_the_limit(const FactIndex& index, const GroupLoad& load, std::int64_t members, Explanation& why) {
-  // The busiest partition is too much for one member, and the others are not.
-  const bool one_partition_too_much =
+void name_bottleneck(const FactIndex& index, const GroupLoad& load, std::int64_t members, Explanation& explanation) {
+  // One member cannot keep up with the busiest partition, but it can with each of the others on average.
+  const bool one_partition_overloaded =
       load.busiest > load.consumed && load.written_to_all - load.busiest < load.consumed * (load.partitions - 1);
-  if (one_partition_too_much && load.partitions > 1 &&
+  if (one_partition_overloaded && load.partitions > 1 &&
       2 * load.busiest * (load.partitions - 1) > 3 * (load.written_to_all - load.busiest) &&
       has_keys(index, load.busiest_partition.topic)) {
-    why.cause = Cause::hot_key;
-    why.partition = load.busiest_partition;
-    why.reasons.push_back({"reason.hot-partition",
-                           {{"partition", index.name(load.busiest_partition)},
-                            {"rate", load.rate(load.busiest)},
-                            {"total", load.rate(load.written_to_all)}}});
+    explanation.cause = Cause::hot_key;
+    explanation.partition = load.busiest_partition;
+    explanation.reasons.push_back({"reason.hot-partition",
+                                   {{"partition", index.name(load.busiest_partition)},
+                                    {"rate", load.rate(load.busiest)},
+                                    {"total", load.rate(load.written_to_all)}}});
   } else if (std::ssize(load.owners) >= load.partitions) {
-    why.cause = Cause::too_few_partitions;
-    why.reasons.push_back({"reason.one-consumer-each", {{"partitions", load.partitions}}});
-    if (members > load.partitions) why.reasons.back().set({"idle", members - load.partitions});
+    explanation.cause = Cause::too_few_partitions;
+    explanation.reasons.push_back({"reason.one-consumer-each", {{"partitions", load.partitions}}});
+    if (members > load.partitions) explanation.reasons.back().set({"idle", members - load.partitions});
   } else if (members > 1 && load.written_to_all * 50 <= load.consumed * members * 51 &&
              load.written * members * 10 > load.written_to_all * 11) {
-    why.cause = Cause::uneven_assignment;
-    why.reasons.push_back({"reason.uneven",
-                           {{"owned", load.owned.size()},
-                            {"partitions", load.partitions},
-                            {"members", members},
-                            {"total", load.rate(load.written_to_all)}}});
+    explanation.cause = Cause::uneven_assignment;
+    explanation.reasons.push_back({"reason.uneven",
+                                   {{"owned", load.owned.size()},
+                                    {"partitions", load.partitions},
+                                    {"members", members},
+                                    {"total", load.rate(load.written_to_all)}}});
   }
 }
 
 }  // namespace
 
-void explain_throughput(const Analyzer& run, Explanation& why, Instant from, Instant to) {
-  constexpr Duration kLongEnough = 5s;
-  if (why.cause != Cause::reader_too_slow && why.cause != Cause::few_records_per_poll) return;
-  const HostIndex member = *why.host;
-  const std::int32_t group = run.index.node(member).spec;
-  const std::int64_t per_poll = run.index.group_spec(group).prototype.config.max_poll_records;
-  to = std::min(to, run.facts.traffic_end.at);
-  from = steady_since(run.facts.waits, group, member, std::min(from, to - 30s), to);
+void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to) {
+  constexpr Duration kMinSpan = 5s;
+  if (explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll) return;
+  const HostIndex member = *explanation.host;
+  const std::int32_t group = analyzer.index.node(member).spec;
+  const std::int64_t per_poll = analyzer.index.group_spec(group).prototype.config.max_poll_records;
+  to = std::min(to, analyzer.facts.traffic_end.at);
+  from = steady_since(analyzer.facts.waits, group, member, std::min(from, to - 30s), to);
   GroupLoad load;
-  for (const PartitionProgress& progress : run.facts.waits.progress)
+  for (const PartitionProgress& progress : analyzer.facts.waits.progress)
     if (progress.group == group) add_partition(load, progress, member, from, to);
   // A position advances by a whole poll at a time, so a smaller difference is no growth.
-  const bool grows = load.span >= kLongEnough && load.consumed > 0 && load.written - load.consumed > per_poll;
+  const bool grows = load.span >= kMinSpan && load.consumed > 0 && load.written - load.consumed > per_poll;
   if (!grows) {
     if (load.backlog > per_poll) return;
-    why.cause = why.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
+    explanation.cause = explanation.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
     return;
   }
-  why.reasons.push_back({load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
-                         {{"member", run.index.name(member)},
-                          {"consumed", load.rate(load.consumed)},
-                          {"written", load.rate(load.written)}}});
+  explanation.reasons.push_back({load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
+                                 {{"member", analyzer.index.name(member)},
+                                  {"consumed", load.rate(load.consumed)},
+                                  {"written", load.rate(load.written)}}});
   std::int64_t members = std::ssize(load.owners);
-  for (const RebalanceFact& rebalance : run.facts.groups[static_cast<std::size_t>(group)].rebalances)
+  for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances)
     if (rebalance.end.at <= to) members = rebalance.members;
-  if (why.cause == Cause::reader_too_slow) name_the_limit(run.index, load, members, why);
-  if (why.cause != Cause::reader_too_slow) return;
-  for (const FailureFact& failure : run.facts.failures)
-    if (cause_of(run.facts, failure.rejection) == Cause::group_is_full && run.index.node(failure.host).spec == group) {
-      why.cause = Cause::group_is_full;
-      return run.cite_decision(why, failure.rejection);
+  if (explanation.cause == Cause::reader_too_slow) name_bottleneck(analyzer.index, load, members, explanation);
+  if (explanation.cause != Cause::reader_too_slow) return;
+  for (const FailureFact& failure : analyzer.facts.failures)
+    if (cause_of(analyzer.facts, failure.rejection) == Cause::group_is_full &&
+        analyzer.index.node(failure.host).spec == group) {
+      explanation.cause = Cause::group_is_full;
+      return analyzer.cite_decision(explanation, failure.rejection);
     }
 }
 

@@ -25,10 +25,10 @@ struct EdgeAtSample {
 using SampleGraph = boost::filtered_graph<TimedGraph, EdgeAtSample>;
 
 void extend_chain(const SampleGraph& graph, WaitChain& chain, std::vector<WaitChain>& complete) {
-  constexpr std::size_t kMostChains = 16;
+  constexpr std::size_t kMaxChains = 16;
   auto [next, end] = boost::adjacent_vertices(chain.back(), graph);
   if (next == end) complete.push_back(chain);
-  for (; next != end && complete.size() < kMostChains; ++next) {
+  for (; next != end && complete.size() < kMaxChains; ++next) {
     chain.push_back(static_cast<WaitId>(*next));
     extend_chain(graph, chain, complete);
     chain.pop_back();

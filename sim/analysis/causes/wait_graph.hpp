@@ -1,4 +1,4 @@
-// Walks the recorded graph of who waited for whom.
+// Walks the recorded wait-for graph.
 #pragma once
 
 #include <memory>
@@ -8,7 +8,7 @@
 
 namespace kafkasim::sim {
 
-/// From a root to a vertex that waits for nothing else.
+/// A path from a root to a vertex that waits for nothing else.
 using WaitChain = std::vector<WaitId>;
 
 class WaitGraph {

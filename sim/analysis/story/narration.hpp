@@ -1,4 +1,4 @@
-// What the files of this module share.
+// Declares the functions that add lines to a story, and the helpers that they share.
 #pragma once
 
 #include <algorithm>
@@ -18,14 +18,15 @@ struct Narration {
   const FactIndex& index;
   std::vector<StoryLine> lines;
 
-  /// The reference is valid until the next call.
+  /// Appends a line. The reference is valid until the next call.
   StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {});
   /// The event in which the impairment began, or 0.
   std::uint64_t event_of(ImpairmentId impairment) const;
-  /// Whether it is __consumer_offsets or __transaction_state.
+  /// Whether the topic is __consumer_offsets or __transaction_state.
   bool is_internal(TopicId topic) const;
 };
 
+/// Each of these functions adds the lines about one part of the run.
 void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
 void narrate_partitions(Narration& story);
@@ -33,15 +34,15 @@ void narrate_groups(Narration& story);
 void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
 
-/// What a timeline entry does, and how it ends. The latter is empty if other lines show the end.
+/// Describe the action of a timeline entry and its end. end_message() is empty if other lines show the end.
 Message action_message(const FactIndex& index, std::size_t entry);
 Message end_message(const FactIndex& index, std::size_t entry);
 
-/// The argument, or an absent one.
+/// Returns the argument if the condition holds, else an absent argument.
 MessageArgument present_if(bool condition, MessageArgument argument);
 /// The argument "until". It is absent if `last` is less than a second after `first`.
 MessageArgument until_argument(Instant first, Instant last);
-/// Of a decision, this leaves out its impairment or activity.
+/// The first clause of a message. For a decision, this omits its impairment or activity.
 Message first_clause(const Message& message);
 /// The clauses of all messages, each once. Clauses that differ only in one name become one.
 std::vector<Message> merged_clauses(const std::vector<Message>& messages);
@@ -52,31 +53,31 @@ bool has_element(const Range& range, const Value& value) {
 }
 
 /// Groups items that are in the order of time. An item joins a group if it is less than `window` after the group's
-/// first item and `alike` holds for the two.
-template <class Item, class Alike>
-std::vector<std::vector<Item>> bursts_of(const std::vector<Item>& items, Duration window, Alike alike) {
+/// first item and `similar` holds for the two.
+template <class Item, class Similar>
+std::vector<std::vector<Item>> bursts_of(const std::vector<Item>& items, Duration window, Similar similar) {
   std::vector<std::vector<Item>> bursts;
   std::size_t oldest = 0;
   for (const Item& item : items) {
     while (oldest < bursts.size() && item.stamp.at - bursts[oldest].front().stamp.at >= window) ++oldest;
-    std::size_t own = oldest;
-    while (own < bursts.size() && !alike(bursts[own].front(), item)) ++own;
-    if (own == bursts.size()) bursts.emplace_back();
-    bursts[own].push_back(item);
+    std::size_t burst = oldest;
+    while (burst < bursts.size() && !similar(bursts[burst].front(), item)) ++burst;
+    if (burst == bursts.size()) bursts.emplace_back();
+    bursts[burst].push_back(item);
   }
   return bursts;
 }
 
-/// A line, of one story or of several, that competes for room.
+/// A line, of one story or of several, that competes for the limited number of rows.
 struct Candidate {
   int weight = 0;
   std::size_t rows = 1;
-  std::vector<std::size_t> causes{};  // they stay if it stays
-  std::vector<std::size_t> alike{};   // so do these: the same line of other variants, with other numbers
+  std::vector<std::size_t> causes{};   // candidates that are shown if this one is
+  std::vector<std::size_t> similar{};  // also shown with it: its line in other variants, with other numbers
   bool excluded = false;
 };
-/// Which candidates stay.
-std::vector<bool> choose(const std::vector<Candidate>& candidates, std::size_t rows);
+/// Returns for each candidate whether it is shown.
+std::vector<bool> select_lines(const std::vector<Candidate>& candidates, std::size_t rows);
 /// The rows that the line takes on a terminal of the usual width.
 std::size_t rows_of(const StoryLine& line);
 

@@ -18,7 +18,8 @@ constexpr int kImportant = 80;  // a weight
 
 // A line without an event comes after the events of its time.
 auto position_of(const StoryLine& line) {
-  return std::tuple{line.at, line.event == 0 ? std::numeric_limits<std::uint64_t>::max() : line.event, line.reacts};
+  return std::tuple{line.at, line.event == 0 ? std::numeric_limits<std::uint64_t>::max() : line.event,
+                    line.is_reaction};
 }
 
 // "broker 2" comes before "broker 10".
@@ -59,7 +60,7 @@ void name_waits(Narration& story) {
     const Entry& entry = story.index.view.scenario().timeline[action.entry];
     if (entry.verb != Verb::wait || entry.wait_for || entry.id.empty() || action.ended) continue;
     const auto met = std::find_if(story.lines.begin(), story.lines.end(), [&](const StoryLine& line) {
-      return line.entry.empty() && !line.reacts && tells_of(line, action.stamp.event);
+      return line.entry.empty() && !line.is_reaction && covers_event(line, action.stamp.event);
     });
     if (met == story.lines.end()) {
       story.add(action.stamp, StoryKind::action, 30, {"story.condition-met", {{"condition", entry.condition}}}).entry =
@@ -76,7 +77,7 @@ void keep_consequences(const std::vector<Candidate>& candidates, std::vector<boo
   constexpr int kMostAdded = 2;
   int added = 0;
   for (std::size_t i = 0; i < candidates.size() && added < kMostAdded; ++i) {
-    if (!kept[i] || candidates[i].weight < kDecisive) continue;
+    if (!kept[i] || candidates[i].weight < kAlwaysShownWeight) continue;
     std::size_t heaviest = i;
     bool shown = false;
     for (std::size_t j = 0; j < candidates.size(); ++j) {
@@ -129,7 +130,7 @@ std::vector<Message> merged_clauses(const std::vector<Message>& messages) {
   return merged;
 }
 
-std::vector<StoryLine> tell(const FactIndex& index, std::vector<StoryLine> finding_lines) {
+std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> finding_lines) {
   Narration story{index, {}};
   narrate_timeline(story);
   narrate_brokers(story);
@@ -145,11 +146,11 @@ std::vector<StoryLine> tell(const FactIndex& index, std::vector<StoryLine> findi
   fold_repeats(lines);
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};
-  mark_lesser(lines, kUsualLength);
+  mark_minor(lines, kDefaultStoryRows);
   return lines;
 }
 
-bool tells_of(const StoryLine& line, std::uint64_t event) {
+bool covers_event(const StoryLine& line, std::uint64_t event) {
   return event != 0 && (line.event == event || (line.event < event && event <= line.last_event));
 }
 
@@ -161,7 +162,7 @@ std::size_t rows_of(const StoryLine& line) {
   return 1 + columns / (kColumns + 1);
 }
 
-std::vector<bool> choose(const std::vector<Candidate>& candidates, std::size_t rows) {
+std::vector<bool> select_lines(const std::vector<Candidate>& candidates, std::size_t rows) {
   std::vector<std::size_t> order;
   std::size_t wanted = 0, used = 0;
   for (std::size_t i = 0; i < candidates.size(); ++i) {
@@ -173,7 +174,7 @@ std::vector<bool> choose(const std::vector<Candidate>& candidates, std::size_t r
   stable_order(order, [&](std::size_t a, std::size_t b) { return candidates[a].weight > candidates[b].weight; });
   std::vector<bool> kept(candidates.size(), false);
   for (const std::size_t i : order) {
-    if (wanted > rows && used >= rows && candidates[i].weight < kDecisive) break;
+    if (wanted > rows && used >= rows && candidates[i].weight < kAlwaysShownWeight) break;
     std::vector<std::size_t> open{i};
     while (!open.empty()) {
       const std::size_t next = open.back();
@@ -182,26 +183,26 @@ std::vector<bool> choose(const std::vector<Candidate>& candidates, std::size_t r
       kept[next] = true;
       used += candidates[next].rows;
       open.insert(open.end(), candidates[next].causes.begin(), candidates[next].causes.end());
-      open.insert(open.end(), candidates[next].alike.begin(), candidates[next].alike.end());
+      open.insert(open.end(), candidates[next].similar.begin(), candidates[next].similar.end());
     }
   }
   keep_consequences(candidates, kept);
   return kept;
 }
 
-void mark_lesser(std::vector<StoryLine>& lines, std::size_t rows) {
+void mark_minor(std::vector<StoryLine>& lines, std::size_t rows) {
   std::vector<Candidate> candidates;
   for (const StoryLine& line : lines) {
     Candidate candidate{line.weight, rows_of(line), {}, {}, line.repeated};
     for (std::size_t i = 0; i < candidates.size() && line.cause != 0; ++i) {
-      if (!tells_of(lines[i], line.cause)) continue;
+      if (!covers_event(lines[i], line.cause)) continue;
       candidate.causes.push_back(i);
       if (lines[i].kind == StoryKind::fault) break;  // the other lines of its event are its effects
     }
     candidates.push_back(std::move(candidate));
   }
-  const std::vector<bool> kept = choose(candidates, rows);
-  for (std::size_t i = 0; i < lines.size(); ++i) lines[i].lesser = !kept[i];
+  const std::vector<bool> kept = select_lines(candidates, rows);
+  for (std::size_t i = 0; i < lines.size(); ++i) lines[i].minor = !kept[i];
 }
 
 }  // namespace kafkasim::sim

@@ -14,22 +14,22 @@ namespace kafkasim::sim {
 class FactIndex;
 
 /// A line of this weight is never left out.
-inline constexpr int kDecisive = 96;
+inline constexpr int kAlwaysShownWeight = 96;
 /// The terminal rows that a story takes by default.
-inline constexpr std::size_t kUsualLength = 15;
+inline constexpr std::size_t kDefaultStoryRows = 15;
 
 /// The lines of the recorded facts together with `finding_lines`, in the order of time.
-std::vector<StoryLine> tell(const FactIndex& index, std::vector<StoryLine> finding_lines);
+std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> finding_lines);
 
 /// Whether the line covers that event.
-bool tells_of(const StoryLine& line, std::uint64_t event);
+bool covers_event(const StoryLine& line, std::uint64_t event);
 
 /// Marks the lines that are left out by default. The decisive lines stay, then the heaviest ones until `rows` are full.
 /// A line that stays keeps the line of its cause.
-void mark_lesser(std::vector<StoryLine>& lines, std::size_t rows);
+void mark_minor(std::vector<StoryLine>& lines, std::size_t rows);
 
 /// Sets in each line the variants that have the same messages at nearly the same time. It then selects lines so that
 /// all stories together are as long as one.
-void share(std::vector<std::vector<StoryLine>*> stories);
+void merge_variant_stories(std::vector<std::vector<StoryLine>*> stories);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// Lines about what applications did with failing records, and about the messages of queues.
+// Lines about the handling of failing records by applications, and about the messages of queues.
 #include <map>
 #include <set>
 
@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// The first incident of an act, with the counts and the last time of all partitions.
+// The first incident of an action, with the counts and the last time of all partitions.
 struct WorkTotal : WorkIncident {
   TopicPartition partition;
 };
@@ -30,13 +30,13 @@ std::map<WorkAct, WorkTotal> work_totals(const GroupHistory& group) {
 
 // Every retried record passes through the first retry topic, so that topic has the most.
 std::int64_t records_in_retry_topics(const GroupHistory& group) {
-  std::int64_t most = 0;
+  std::int64_t largest = 0;
   for (const auto& [key, sources] : group.acted_on) {
     std::int64_t records = 0;
     for (const auto& [source, numbers] : sources) records += numbers.size();
-    if (key.first == WorkAct::sent_on) most = std::max(most, records);
+    if (key.first == WorkAct::sent_on) largest = std::max(largest, records);
   }
-  return most;
+  return largest;
 }
 
 void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, const WorkTotal& total) {
@@ -72,10 +72,10 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
         {member.deduplicate == Deduplicate::id ? "story.stores-ids" : "story.stores-offsets"});
 }
 
-void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueTurn& turn) {
+void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueTurn& event) {
   const auto add = [&](std::string_view id, const Message& reason) {
-    story.add({turn.at, turn.event}, StoryKind::bad, 92,
-              {id, {{"messages", turn.count}, {"consumer", story.index.name(turn.who)}, {"queue", queue.name}}},
+    story.add({event.at, event.event}, StoryKind::bad, 92,
+              {id, {{"messages", event.count}, {"consumer", story.index.name(event.who)}, {"queue", queue.name}}},
               reason);
   };
   if (queue.kind == QueueKind::sqs)
@@ -100,18 +100,18 @@ Message dead_letter_reason(const Scenario& scenario, const QueueSpec& queue) {
   return {"story.queue.delivery-limit", {{"limit", queue.rabbit.delivery_limit}}};
 }
 
-// One line for all turns of a kind.
+// Adds one line for all of a queue's events of one kind.
 void narrate_queue_total(Narration& story, std::size_t server, QueueTurn::Kind kind) {
   const Scenario& scenario = story.index.view.scenario();
   const QueueSpec& queue = scenario.queues[server];
   Stamp first;
   Instant last{};
   std::int64_t messages = 0;
-  for (const QueueTurn& turn : story.index.view.queues().turns) {
-    if (turn.kind != kind || turn.server != server) continue;
-    first = std::min(first, Stamp{turn.at, turn.event});
-    last = turn.at;
-    messages += turn.count;
+  for (const QueueTurn& event : story.index.view.queues().turns) {
+    if (event.kind != kind || event.server != server) continue;
+    first = std::min(first, Stamp{event.at, event.event});
+    last = event.at;
+    messages += event.count;
   }
   if (messages == 0) return;
   const bool late = kind == QueueTurn::Kind::late;
@@ -125,8 +125,8 @@ void narrate_queue_total(Narration& story, std::size_t server, QueueTurn::Kind k
 void narrate_queue(Narration& story, std::size_t server) {
   const QueueRoom& queues = story.index.view.queues();
   const QueueSpec& queue = story.index.view.scenario().queues[server];
-  for (const QueueTurn& turn : queues.turns)
-    if (turn.server == server && turn.kind == QueueTurn::Kind::left) narrate_unacknowledged(story, queue, turn);
+  for (const QueueTurn& event : queues.turns)
+    if (event.server == server && event.kind == QueueTurn::Kind::left) narrate_unacknowledged(story, queue, event);
   narrate_queue_total(story, server, QueueTurn::Kind::buried);
   narrate_queue_total(story, server, QueueTurn::Kind::late);
   for (const Impairment& impairment : story.index.facts.impairments)

@@ -36,7 +36,7 @@ void narrate_log_directories(Narration& story) {
   }
 }
 
-// The line of the timeline entry tells of this start.
+// Whether a `restart` entry caused this start. The line of that entry already shows it.
 bool ends_a_restart(const FactIndex& index, const StartFact& start) {
   return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
     return action.ended && action.stamp.at == start.stamp.at &&
@@ -114,11 +114,11 @@ void narrate_brokers(Narration& story) {
     for (const LogLoss& loss : facts.losses)
       if (loss.kind == LogLoss::Kind::truncated || loss.kind == LogLoss::Kind::power_lost) losses.push_back({loss, tp});
   stable_order(losses, [](const LogLoss& a, const LogLoss& b) { return a.stamp < b.stamp; });
-  const auto alike = [&](const PartitionLoss& a, const PartitionLoss& b) {
+  const auto similar = [&](const PartitionLoss& a, const PartitionLoss& b) {
     return a.broker == b.broker && a.kind == b.kind &&
            story.is_internal(a.partition.topic) == story.is_internal(b.partition.topic);
   };
-  for (const std::vector<PartitionLoss>& burst : bursts_of(losses, 1s, alike)) narrate_log_loss(story, burst);
+  for (const std::vector<PartitionLoss>& burst : bursts_of(losses, 1s, similar)) narrate_log_loss(story, burst);
   narrate_log_directories(story);
   narrate_starts(story);
 }

@@ -10,10 +10,10 @@ namespace {
 
 void narrate_disconnects(Narration& story) {
   const FactIndex& index = story.index;
-  const auto alike = [](const DisconnectFact& a, const DisconnectFact& b) {
+  const auto similar = [](const DisconnectFact& a, const DisconnectFact& b) {
     return a.broker == b.broker && a.request_timeout == b.request_timeout && a.impairment == b.impairment;
   };
-  for (const std::vector<DisconnectFact>& burst : bursts_of(index.facts.disconnects, 10s, alike)) {
+  for (const std::vector<DisconnectFact>& burst : bursts_of(index.facts.disconnects, 10s, similar)) {
     const DisconnectFact& first = burst.front();
     std::set<HostIndex> clients;
     for (const DisconnectFact& disconnect : burst) clients.insert(disconnect.client);
@@ -51,7 +51,7 @@ void narrate_rate_steps(Narration& story, HostIndex producer) {
   }
 }
 
-void narrate_growth(Narration& story, HostIndex producer, const GrowthLearned& growth) {
+void narrate_growth(Narration& story, HostIndex producer, const PartitionGrowthFact& growth) {
   const FactIndex& index = story.index;
   const auto newest = index.facts.partitions.find({growth.topic, growth.partitions - 1});
   if (newest == index.facts.partitions.end() || newest->second.changes.empty()) return;
@@ -96,7 +96,7 @@ void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort)
 }
 
 void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts& facts) {
-  for (const GrowthLearned& growth : facts.growths) narrate_growth(story, producer, growth);
+  for (const PartitionGrowthFact& growth : facts.growths) narrate_growth(story, producer, growth);
   for (const AbortFact& abort : facts.aborts) narrate_abort(story, producer, abort);
   if (const auto& retried = facts.deduplicated)
     story.add(retried->stamp, StoryKind::good, 68,

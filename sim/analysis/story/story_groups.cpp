@@ -26,7 +26,7 @@ std::int64_t two_significant_digits(std::int64_t count) {
   return (count + unit / 2) / unit * unit;
 }
 
-// The parts that take at least a twentieth of the time.
+// Describes the parts of a recovery that take at least a twentieth of its time.
 Message recovery_parts(const PauseSplit& split) {
   static constexpr const char* kIds[kPauseParts] = {
       "story.recovery.notice", "story.recovery.commit",      "story.recovery.listeners", "story.recovery.join",
@@ -49,18 +49,18 @@ class GroupNarrator {
 
   void narrate() {
     for (std::size_t i = 0; i < facts_.rebalances.size(); ++i) {
-      rebalance_begins(facts_.rebalances[i]);
-      if (facts_.rebalances[i].end.known()) rebalance_ends(i);
+      narrate_rebalance_begin(facts_.rebalances[i]);
+      if (facts_.rebalances[i].end.known()) narrate_rebalance_end(i);
     }
-    coordinator_decisions();
-    positions();
+    narrate_coordinator_decisions();
+    narrate_positions();
     for (const UnpausedFact& unpaused : facts_.unpaused)
       add(unpaused.stamp, StoryKind::bad, 86,
           {"story.unpaused",
            {{"member", index_.name(unpaused.member)}, {"partitions", index_.names(unpaused.partitions)}}},
           {"story.pause-not-kept"});
-    if (history_ != nullptr) catches_up_after_pauses();
-    catches_up_after_backlog();
+    if (history_ != nullptr) narrate_catch_up_after_pauses();
+    narrate_catch_up_after_backlog();
   }
 
  private:
@@ -101,7 +101,7 @@ class GroupNarrator {
       } else if (kind == Decision::member_joined || kind == Decision::member_rejoined) {
         reasons = {Message{"story.late-poller-rejoins", {{"member", index_.name(*late_poller)}}}};
       } else {
-        reasons.push_back(first_clause(reason_of(decision)));  // the motive has said what the member was doing
+        reasons.push_back(first_clause(reason_of(decision)));  // an earlier clause has the member's activity
       }
       if (kind == Decision::poll_interval_exceeded) late_poller = fact.host;
     }
@@ -111,9 +111,10 @@ class GroupNarrator {
 
   std::vector<std::size_t> triggers_of(const RebalanceFact& rebalance) const {
     std::vector<std::size_t> decisions;
-    if (rebalance.motive) decisions.push_back(*rebalance.motive);
+    if (rebalance.member_reason) decisions.push_back(*rebalance.member_reason);
     // A decision to rejoin already says that the member rejoined.
-    const bool rejoins = rebalance.motive && decision_of(*rebalance.motive) != Decision::poll_interval_exceeded;
+    const bool rejoins =
+        rebalance.member_reason && decision_of(*rebalance.member_reason) != Decision::poll_interval_exceeded;
     if (rebalance.trigger && !(rejoins && decision_of(*rebalance.trigger) == Decision::member_rejoined))
       decisions.push_back(*rebalance.trigger);
     return decisions;
@@ -130,7 +131,7 @@ class GroupNarrator {
     });
   }
 
-  void rebalance_begins(const RebalanceFact& rebalance) {
+  void narrate_rebalance_begin(const RebalanceFact& rebalance) {
     if (!rebalance.end.known())
       explain(add(rebalance.begin, StoryKind::bad, 88, {"story.rebalance-unfinished"}), triggers_of(rebalance));
     else if (is_long(rebalance) || is_awaited(rebalance))
@@ -138,9 +139,9 @@ class GroupNarrator {
               triggers_of(rebalance));
   }
 
-  void rebalance_ends(std::size_t number) {
+  void narrate_rebalance_end(std::size_t number) {
     const RebalanceFact& rebalance = facts_.rebalances[number];
-    if (rebalance.members > 0 && rebalance.was_empty) return group_forms(number);
+    if (rebalance.members > 0 && rebalance.was_empty) return narrate_formation(number);
     std::vector<std::size_t> decisions = is_long(rebalance) ? std::vector<std::size_t>{} : triggers_of(rebalance);
     decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
     if (rebalance.members == 0)
@@ -157,7 +158,7 @@ class GroupNarrator {
     if (is_long(rebalance)) line.cause = rebalance.begin.event;
   }
 
-  void group_forms(std::size_t number) {
+  void narrate_formation(std::size_t number) {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     const Duration delay = index_.view.scenario().cluster.config.group_initial_rebalance_delay;
     const bool delayed = delay > Duration{} && rebalance.end.at - rebalance.begin.at >= delay;
@@ -172,7 +173,7 @@ class GroupNarrator {
     add(rebalance.end, StoryKind::group, weight, std::move(message), reason);
   }
 
-  void coordinator_decisions() {
+  void narrate_coordinator_decisions() {
     const GroupId group = index_.view.group(name_);
     std::vector<DecisionFact> offset_changes;
     for (std::size_t i = 0; i < index_.facts.decisions.size() && group.known(); ++i) {
@@ -184,20 +185,20 @@ class GroupNarrator {
       else if (decision == Decision::offsets_deleted)
         add(fact.stamp, StoryKind::group, 60, {"story.offsets-deleted"});
       else if (decision == Decision::member_replaced && fact.subject && fact.other)
-        member_replaced(fact);
+        narrate_replacement(fact);
       else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject &&
                !explained_.contains(i))
         explain(
             add(fact.stamp, StoryKind::group, 80, {"story.member-removed", {{"member", index_.name(*fact.subject)}}}),
             {i});
     }
-    const auto alike = [](const DecisionFact& a, const DecisionFact& b) {
+    const auto similar = [](const DecisionFact& a, const DecisionFact& b) {
       return a.decided.decision == b.decided.decision && a.subject == b.subject && a.stamp == b.stamp;
     };
-    for (const std::vector<DecisionFact>& burst : bursts_of(offset_changes, 1ms, alike)) offsets_change(burst);
+    for (const std::vector<DecisionFact>& burst : bursts_of(offset_changes, 1ms, similar)) narrate_offset_change(burst);
   }
 
-  void member_replaced(const DecisionFact& fact) {
+  void narrate_replacement(const DecisionFact& fact) {
     const bool restarted = fact.subject == fact.other;
     add(fact.stamp, StoryKind::group, restarted ? 72 : 88,
         {restarted ? "story.static-member-returns" : "story.static-member-replaced",
@@ -205,7 +206,7 @@ class GroupNarrator {
         restarted ? Message{} : Message{"story.same-instance-id"});
   }
 
-  void offsets_change(const std::vector<DecisionFact>& burst) {
+  void narrate_offset_change(const std::vector<DecisionFact>& burst) {
     const DecisionFact& first = burst.front();
     std::vector<TopicPartition> affected;
     for (const DecisionFact& fact : burst) affected.push_back(fact.decided.partition);
@@ -222,9 +223,9 @@ class GroupNarrator {
             {"to", first.decided.observed}}});
   }
 
-  // A position that skips or repeats records is a finding.
-  void positions() {
-    std::vector<PositionFact> harmless;
+  // Positions that skip or repeat records are findings, so this function omits them.
+  void narrate_positions() {
+    std::vector<PositionFact> resets;
     for (const PositionFact& position : facts_.positions) {
       if (position.redelivered + position.deleted + position.skipped > 0) continue;
       if (position.source == PositionFact::Source::truncation)
@@ -235,13 +236,13 @@ class GroupNarrator {
               {"offset", position.to.value()}}},
             {"story.log-truncated-below"});
       else if (position.reset == PositionFact::Reset::earliest && position.backlog > 0)
-        harmless.push_back(position);
+        resets.push_back(position);
     }
-    const auto alike = [](const PositionFact& a, const PositionFact& b) { return a.source == b.source; };
-    for (const std::vector<PositionFact>& burst : bursts_of(harmless, 1s, alike)) starts_at_earliest(burst);
+    const auto similar = [](const PositionFact& a, const PositionFact& b) { return a.source == b.source; };
+    for (const std::vector<PositionFact>& burst : bursts_of(resets, 1s, similar)) narrate_reset_to_earliest(burst);
   }
 
-  void starts_at_earliest(const std::vector<PositionFact>& burst) {
+  void narrate_reset_to_earliest(const std::vector<PositionFact>& burst) {
     std::vector<TopicPartition> partitions;
     std::int64_t backlog = 0;
     for (const PositionFact& position : burst) {
@@ -256,7 +257,7 @@ class GroupNarrator {
         {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset"});
   }
 
-  void catches_up_after_pauses() {
+  void narrate_catch_up_after_pauses() {
     std::map<Generation, PauseSplit> longest;
     for (const PauseSplit& split : pause_splits(*history_, index_.view.now())) {
       const auto skips = [&](const PositionFact& position) {
@@ -293,9 +294,9 @@ class GroupNarrator {
     return totals;
   }
 
-  // The backlog reached five seconds of traffic, and the group consumed it down to one second, or to 0 after the
-  // traffic.
-  void catches_up_after_backlog() {
+  // Adds a line if the backlog reached five seconds of traffic, and the group then consumed it down to one second, or
+  // to 0 after the traffic.
+  void narrate_catch_up_after_backlog() {
     const std::map<Instant, Totals> totals = totals_over_time();
     if (totals.empty()) return;
     const auto peak = std::max_element(

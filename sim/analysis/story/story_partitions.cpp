@@ -32,7 +32,7 @@ struct LineDraft {
   }
 };
 
-// "1,2,3".
+// Formats broker ids as "1,2,3".
 std::string id_list(const std::vector<BrokerId>& brokers) {
   std::string text;
   for (const BrokerId broker : brokers) text += (text.empty() ? "" : ",") + std::to_string(broker.value());
@@ -72,8 +72,8 @@ class ControllerBatch {
         add_fencing(*change.fencing);
         continue;
       }
-      const auto [known, fresh] = partitions_.try_emplace(change.partition->change.partition, *change.partition);
-      if (fresh) continue;
+      const auto [known, inserted] = partitions_.try_emplace(change.partition->change.partition, *change.partition);
+      if (inserted) continue;
       PartitionFact& sum = known->second;
       sum.change.after = change.partition->change.after;
       sum.change.unclean = sum.change.unclean || change.partition->change.unclean;
@@ -88,14 +88,14 @@ class ControllerBatch {
     for (const auto& [tp, fact] : partitions_) {
       const LineDraft draft = story_.is_internal(tp.topic) ? internal_partition(fact) : client_partition(fact);
       if (draft.events.empty()) continue;
-      const auto same = std::find_if(by_reason.begin(), by_reason.end(),
-                                     [&](const LineDraft& known) { return known.reasons == draft.reasons; });
+      const auto matching = std::find_if(by_reason.begin(), by_reason.end(),
+                                         [&](const LineDraft& known) { return known.reasons == draft.reasons; });
       if (story_.is_internal(tp.topic))
         coordinators.append(draft);
-      else if (same == by_reason.end())
+      else if (matching == by_reason.end())
         by_reason.push_back(draft);
       else
-        same->append({draft.events, {}, draft.weight, draft.cause});
+        matching->append({draft.events, {}, draft.weight, draft.cause});
     }
     const auto is_shared = [&](const LineDraft& draft) { return draft.reasons.empty() || by_reason.size() == 1; };
     for (const LineDraft& draft : by_reason)
@@ -122,7 +122,7 @@ class ControllerBatch {
     line.cause = draft.cause != 0 ? draft.cause : main_.cause;
   }
 
-  // Leaves out decisions that only repeat the event, and those that the fencing has shown.
+  // Omits decisions that only repeat the event, and decisions that the fencing has shown.
   void add_reason(LineDraft& draft, std::size_t decision) const {
     const Decision kind = index_.facts.decisions[decision].decided.decision;
     if (kind == Decision::broker_unfenced || kind == Decision::isr_altered ||
@@ -208,22 +208,22 @@ class ControllerBatch {
   // The leader of such a partition is the coordinator of groups or transactional ids.
   LineDraft internal_partition(const PartitionFact& fact) const {
     const PartitionChanged& change = fact.change;
-    const bool moves = change.after.leader != change.before.leader, led = change.after.leader.known();
-    const MessageArgument broker{"broker", led ? index_.name(index_.host_of(change.after.leader)) : ""};
+    const bool moves = change.after.leader != change.before.leader, has_leader = change.after.leader.known();
+    const MessageArgument broker{"broker", has_leader ? index_.name(index_.host_of(change.after.leader)) : ""};
     LineDraft draft;
     for (std::size_t i = 0; i < index_.facts.groups.size(); ++i) {
       if (index_.facts.groups[i].offsets_partition != change.partition) continue;
       const MessageArgument groups{"groups", index_.group_spec(static_cast<std::int32_t>(i)).name};
       if (moves)
-        draft.add({led ? "story.coordinator" : "story.no-coordinator", {broker, groups}}, led ? 58 : 84);
+        draft.add({has_leader ? "story.coordinator" : "story.no-coordinator", {broker, groups}}, has_leader ? 58 : 84);
       else if (isr_shrinks(change) && is_rebalancing(index_.facts.groups[i]))
         draft.add(isr_change(change, "story.offsets-isr-shrinks").set(groups), 84);
     }
     for (const auto& [producer, partition] : index_.facts.transaction_partitions)
       if (moves && partition == change.partition)
-        draft.add({led ? "story.transaction-coordinator" : "story.no-transaction-coordinator",
+        draft.add({has_leader ? "story.transaction-coordinator" : "story.no-transaction-coordinator",
                    {broker, {"producers", index_.name(producer)}}},
-                  led ? 58 : 84);
+                  has_leader ? 58 : 84);
     for (const std::size_t decision : fact.decisions) add_reason(draft, decision);
     return draft;
   }

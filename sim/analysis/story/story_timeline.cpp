@@ -27,14 +27,15 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
   if (!row_of(entry.verb).fault || entry.verb == Verb::restart) return {};
   const FactIndex& index = story.index;
   const Instant before = std::max(kStart, state.struck - Duration{1});  // a failover can follow at the same time
-  std::map<HostIndex, std::vector<TopicPartition>> led;
+  std::map<HostIndex, std::vector<TopicPartition>> partitions_by_leader;
   for (const auto& [tp, facts] : index.facts.partitions) {
-    const PartitionRegistration* then = story.is_internal(tp.topic) ? nullptr : index.registration(tp, before);
-    if (then != nullptr && then->leader.known() && has_element(state.hosts, index.host_of(then->leader)))
-      led[index.host_of(then->leader)].push_back(tp);
+    const PartitionRegistration* registration = story.is_internal(tp.topic) ? nullptr : index.registration(tp, before);
+    if (registration != nullptr && registration->leader.known() &&
+        has_element(state.hosts, index.host_of(registration->leader)))
+      partitions_by_leader[index.host_of(registration->leader)].push_back(tp);
   }
   std::vector<Message> roles;
-  for (const auto& [broker, partitions] : led)
+  for (const auto& [broker, partitions] : partitions_by_leader)
     roles.push_back({state.hosts.size() == 1 && entry.from.empty() ? "story.role.leader" : "story.role.leads",
                      {{"broker", index.name(broker)}, {"partitions", index.names(partitions)}}});
   return clauses(std::move(roles));
@@ -110,7 +111,7 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
                 clauses({{"story.after", {{"span", action.stamp.at - state.struck}}},
                          offline && row.part == Part::disks ? Message{"story.stays-offline"} : Message{}}));
   line.cause = begin_event;
-  line.reacts = action.reacts;
+  line.is_reaction = action.is_reaction;
 }
 
 void narrate_action(Narration& story, const ActionFact& action) {
@@ -123,7 +124,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
                 clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;
-  line.reacts = action.reacts || entry.verb == Verb::note;
+  line.is_reaction = action.is_reaction || entry.verb == Verb::note;
 }
 
 Message entry_label(const Entry& entry) {
@@ -173,13 +174,13 @@ void narrate_omissions(Narration& story) {
       if (!entry.condition.empty()) reasons.push_back({"story.never-met", {{"condition", entry.condition}}});
     }
     if (state.struck != kNever || entry.verb == Verb::expect) continue;
-    // A wait that timed out is reported as a failure, and one that never began says nothing.
+    // A wait that timed out is reported as a failure, and a wait that never began is not reported.
     if (entry.verb == Verb::wait && (!started || entry.wait_for)) continue;
     omitted.push_back(entry_label(entry));
     reasons.push_back(why_not_due(view, i));
   }
   if (!omitted.empty())
-    story.add({view.now(), 0}, StoryKind::bad, kDecisive, {"story.never-happened", {{"entries", omitted}}},
+    story.add({view.now(), 0}, StoryKind::bad, kAlwaysShownWeight, {"story.never-happened", {{"entries", omitted}}},
               clauses(merged_clauses(reasons)));
 }
 

@@ -194,7 +194,7 @@ class Drill {
     for (std::optional<Result>& one : runs) question.results.push_back(std::move(*one));
     std::vector<std::vector<StoryLine>*> stories;
     for (Result& one : question.results) stories.push_back(&one.story);
-    if (stories.size() > 1) share(std::move(stories));
+    if (stories.size() > 1) merge_variant_stories(std::move(stories));
     return true;
   }
 

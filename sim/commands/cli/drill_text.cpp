@@ -29,7 +29,7 @@ std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& qu
       continue;
     const bool act = line.kind == StoryKind::fault || (line.kind == StoryKind::action && line.cause == 0 &&
                                                        !is_wait(*question.variants.front(), line.entry));
-    const bool answer = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.lesser;
+    const bool answer = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.minor;
     if ((act && line.at <= until) || (answer && line.at < until && !lines.empty())) lines.push_back(&line);
   }
   return lines;

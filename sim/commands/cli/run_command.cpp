@@ -153,7 +153,7 @@ class Runner {
                  (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
     const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
       const std::optional<Complaint> found = worst(result, "");
-      return found && found->harm != Harm::passed;
+      return found && found->kind != SymptomKind::passed;
     });
     return harmed ? std::optional{std::string{}} : std::nullopt;
   }
@@ -301,7 +301,7 @@ class Runner {
   static void share_stories(std::vector<Result>& results) {
     std::vector<std::vector<StoryLine>*> stories;
     for (Result& result : results) stories.push_back(&result.story);
-    share(std::move(stories));
+    merge_variant_stories(std::move(stories));
   }
 
   void tell_variants(const std::vector<ScenarioPtr>& scenarios, std::vector<Result>& results) {

@@ -41,7 +41,7 @@ std::vector<Finding> findings_in_force(const ScenarioPtr& scenario, Instant at, 
     std::erase_if(findings,
                   [at](const Finding& finding) { return finding.weight <= 0 || at < finding.from || at > finding.to; });
     // A percentile describes the whole run. It says little about a time at which something else happens.
-    const auto is_percentile = [](const Finding& finding) { return finding.harm == Harm::latency; };
+    const auto is_percentile = [](const Finding& finding) { return finding.kind == SymptomKind::latency; };
     if (!std::all_of(findings.begin(), findings.end(), is_percentile)) std::erase_if(findings, is_percentile);
     return findings;
   } catch (const RunStopped& stopped) {

@@ -61,11 +61,11 @@ class Inquiry {
     const Message others =
         failed.empty() ? Message{} : Message{"why.failed-checks", {{"checks", failed}, {"first", failed.front()}}};
     return say(asked.expectation > 0 ? "why.check-passes"
-               : asked.harm          ? "why.no-such-harm"
+               : asked.kind          ? "why.no-such-harm"
                                      : "why.no-problem",
                {{"subject", options_.subject},
                 {"of", of_},
-                {"unmeasured", asked.harm == Harm::reordered ? Message{"why.order-unmeasured"} : Message{}},
+                {"unmeasured", asked.kind == SymptomKind::reordered ? Message{"why.order-unmeasured"} : Message{}},
                 {"others", others}});
   }
 
@@ -109,7 +109,7 @@ class Inquiry {
       if (!of_.empty()) found.of = of_;
       return found;
     }
-    return asked.harm ? named_harm(result, *asked.harm, asked.number, of_) : worst(result, of_);
+    return asked.kind ? named_harm(result, *asked.kind, asked.number, of_) : worst(result, of_);
   }
 
   // The variant that suffered most; results_.size(): none did.
@@ -119,7 +119,7 @@ class Inquiry {
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Complaint> found = complaint(asked, results_[i]);
       if (!found) continue;
-      const std::tuple one{found->expectation.has_value(), -static_cast<int>(found->harm), amount(results_[i], *found)};
+      const std::tuple one{found->expectation.has_value(), -static_cast<int>(found->kind), amount(results_[i], *found)};
       if (chosen == results_.size() || one > most) {
         chosen = i;
         most = one;
@@ -134,13 +134,13 @@ class Inquiry {
     Finding& finding = answer.finding;
     if (complaint.number > 0 && !finding.symptom)
       throw OutputError{say("why.no-such-wait",
-                            {{"harm", sim::name(complaint.harm)}, {"number", complaint.number}, {"of", complaint.of}})};
+                            {{"harm", sim::name(complaint.kind)}, {"number", complaint.number}, {"of", complaint.of}})};
     if (options_.subject.empty() && (!complaint.expectation || !finding.symptom))
       answer.besides = besides(before, complaint);
     if (record_)
       follow(*record_, answer);
     else if (finding.example >= 0)
-      follow({finding.of, finding.example}, answer);
+      follow({finding.client, finding.example}, answer);
     // Reruns need something to measure, and nobody wants to prevent what an expectation asks for.
     if (complaint.too_little || (!complaint.expectation && amount(before, complaint) == 0)) return answer;
     answer.others = spared_variants(before, complaint);
@@ -149,7 +149,7 @@ class Inquiry {
     Cures cures = find_cures(plan, before, complaint, *scenario_, finding);
     answer.trials = std::move(cures.trials);
     answer.needed = std::move(cures.needed);
-    if (!plan.shortened && gravity(complaint.harm) != Gravity::waiting && finding.to != kNever &&
+    if (!plan.shortened && severity_of(complaint.kind) != SymptomSeverity::delay && finding.to != kNever &&
         !answer.needed.empty())
       answer.danger = danger_window(plan, before, complaint, answer.needed, std::max(finding.to, finding.stamp.at));
     return answer;
@@ -216,7 +216,7 @@ class Inquiry {
       }
       if (!was_lost(*record)) continue;
       record_ = record;
-      Answer answer = of_harm(results_[i], {Harm::lost, record->producer});
+      Answer answer = of_harm(results_[i], {SymptomKind::lost, record->producer});
       answer.headline = {"why.record-lost", {{"record", record->text()}}};
       return answer;
     }

@@ -87,25 +87,25 @@ bool try_all(const ExplorePlan& plan, const StruckScenario& file, Exploration& f
 
 // Prefers a finding that blames the crash, because the run may have the same harm without it.
 std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& scenario, const std::string& worker,
-                                        Harm harm) {
+                                        SymptomKind kind) {
   const std::optional<Result> result = run_recorded(scenario, RunWatch{});
   const auto rank = [&](const Finding& finding) {
     return std::pair{finding.entries.contains(scenario->timeline.size() - 1), finding.amount};
   };
   std::optional<Finding> best;
   for (const Finding& finding : result->findings)
-    if (finding.harm == harm && finding.of == worker && (!best || rank(finding) > rank(*best))) best = finding;
+    if (finding.kind == kind && finding.client == worker && (!best || rank(finding) > rank(*best))) best = finding;
   return best;
 }
 
-void add_example(const StruckScenario& file, Harm harm, std::int64_t Effects::*count, Exploration& found) {
+void add_example(const StruckScenario& file, SymptomKind kind, std::int64_t Effects::*count, Exploration& found) {
   const auto worst = std::max_element(
       found.crashes.begin(), found.crashes.end(),
       [count](const TriedCrash& a, const TriedCrash& b) { return a.effects.*count < b.effects.*count; });
   if (worst == found.crashes.end() || worst->effects.*count <= found.calm.*count) return;
   const OneCrash crash{found.path.parties[worst->point.party].target, worst->point.at - kStart, found.lasts};
-  found.examples.push_back({harm, static_cast<std::size_t>(worst - found.crashes.begin()),
-                            finding_of_crash(file.with(crash), found.worker, harm)});
+  found.examples.push_back({kind, static_cast<std::size_t>(worst - found.crashes.begin()),
+                            finding_of_crash(file.with(crash), found.worker, kind)});
 }
 
 }  // namespace
@@ -155,8 +155,8 @@ std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem
          {{"partition", names.view().names().name(tp)}, {"first", range.first}, {"last", range.second - 1}}});
   found.calm = effects_of(names, plan.worker);
   if (!try_all(plan, file, found)) return std::nullopt;
-  add_example(file, Harm::duplicated, &Effects::twice, found);
-  add_example(file, Harm::skipped, &Effects::missing, found);
+  add_example(file, SymptomKind::duplicated, &Effects::twice, found);
+  add_example(file, SymptomKind::skipped, &Effects::missing, found);
   return found;
 }
 

@@ -38,9 +38,9 @@ struct TriedCrash {
 
 /// The crash with the most records of one harmful outcome, and what the analysis finds in its run.
 struct ExampleCrash {
-  Harm harm = Harm::duplicated;    // or skipped
-  std::size_t crash = 0;           // in Exploration::crashes
-  std::optional<Finding> finding;  // none: the analysis has no finding of this kind for the worker
+  SymptomKind kind = SymptomKind::duplicated;  // or skipped
+  std::size_t crash = 0;                       // in Exploration::crashes
+  std::optional<Finding> finding;              // none: the analysis has no finding of this kind for the worker
 };
 
 struct Exploration {

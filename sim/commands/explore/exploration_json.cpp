@@ -56,7 +56,7 @@ void write_examples(JsonWriter& json, const Exploration& found) {
   for (const ExampleCrash& example : found.examples) {
     const CrashPoint& point = found.crashes[example.crash].point;
     json.begin_object();
-    json.key("outcome").string(example.harm == Harm::duplicated ? "twice" : "missing");
+    json.key("outcome").string(example.kind == SymptomKind::duplicated ? "twice" : "missing");
     json.key("at_s").raw(seconds_text(point.at - kStart));
     json.key("crashes").string(found.path.parties[point.party].target);
     json.key("finding");

@@ -137,8 +137,8 @@ class Writer {
     for (const auto& [phase, row] : rows) {
       text_ += "  " + pad_right(found_.phase(phase).text(), left);
       for (std::size_t i = 0; i < row.size(); ++i) {
-        const bool harm = row[i].twice.crashes + row[i].missing.crashes > 0;
-        text_ += "   " + style_(harm ? Colour::red : Colour::plain, pad_right(row[i].text(pipeline()), widths[i]));
+        const bool affected = row[i].twice.crashes + row[i].missing.crashes > 0;
+        text_ += "   " + style_(affected ? Colour::red : Colour::plain, pad_right(row[i].text(pipeline()), widths[i]));
       }
       end_line();
     }

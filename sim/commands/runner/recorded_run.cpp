@@ -139,7 +139,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     const Facts facts = recorder->finish(simulation.world());
     const FactIndex index{view, facts, verdict};
     analyze(index, result);
-    result.story = tell(index, finding_lines(index, result.findings));
+    result.story = narrate(index, finding_lines(index, result.findings));
   }
   if (page) {
     series->finish(simulation.world());

@@ -95,7 +95,7 @@ int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, P
   }
   std::vector<std::vector<StoryLine>*> stories;
   for (Result& result : results) stories.push_back(&result.story);
-  share(std::move(stories));
+  merge_variant_stories(std::move(stories));
   answer.document = result_document(results);
   answer.page = page_document(page);
   const bool hold = std::all_of(results.begin(), results.end(), [](const Result& result) { return result.holds(); });

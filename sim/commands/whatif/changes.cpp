@@ -22,7 +22,7 @@ class Words {
     for (const GroupSpec& one : scenario.consumers)
       if (one.name == complaint.of) group_ = &one;
     for (const ProducerSpec& one : scenario.producers)
-      if (producer_ == nullptr && (group_ == nullptr ? belongs(one.name, complaint.of) : shares_topic(one)))
+      if (producer_ == nullptr && (group_ == nullptr ? matches_client(one.name, complaint.of) : shares_topic(one)))
         producer_ = &one;
     for (const ProducerSpec& one : scenario.producers)
       if (finding.deciding_host == one.name) producer_ = &one;
@@ -214,7 +214,7 @@ std::vector<Change> changes_for(const Finding& finding, const Complaint& complai
   const Words words{finding, complaint, scenario};
   std::vector<Change> all;
   for (const FixRow& row : fix_rows()) {
-    const Cause cause = finding.why.cause;
+    const Cause cause = finding.explanation.cause;
     if (cause == Cause::unknown || std::find(row.causes.begin(), row.causes.end(), cause) == row.causes.end()) continue;
     std::string set = worded(row.set, words);
     if (!follow_timeline(set, scenario)) continue;

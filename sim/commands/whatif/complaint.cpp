@@ -37,23 +37,24 @@ Selection by_cause(const std::vector<const Finding*>& findings) {
   std::map<Cause, std::int64_t> totals;
   Selection selection;
   for (const Finding* finding : findings) {
-    totals[finding->why.cause] += finding->amount;
+    totals[finding->explanation.cause] += finding->amount;
     selection.of_all += finding->amount;
   }
   // An error that follows from an earlier one often has no cause of its own.
   const auto rank = [&](const Finding* finding) {
-    return std::tuple{finding->why.cause != Cause::unknown, finding->harm == Harm::errors && finding->weight > 0,
-                      totals[finding->why.cause], finding->amount};
+    return std::tuple{finding->explanation.cause != Cause::unknown,
+                      finding->kind == SymptomKind::errors && finding->weight > 0, totals[finding->explanation.cause],
+                      finding->amount};
   };
   for (const Finding* finding : findings)
     if (selection.finding == nullptr || rank(finding) > rank(selection.finding)) selection.finding = finding;
-  if (selection.finding != nullptr) selection.share = totals[selection.finding->why.cause];
+  if (selection.finding != nullptr) selection.share = totals[selection.finding->explanation.cause];
   return selection;
 }
 
 const Finding* of_lag(const Result& result, const std::vector<const Finding*>& findings) {
   const Finding* with_traffic = by_scope(findings, {Scope::end_of_traffic, Scope::incident});
-  if (with_traffic != nullptr && !keeps_up(result, with_traffic->of, with_traffic->amount)) return with_traffic;
+  if (with_traffic != nullptr && !keeps_up(result, with_traffic->client, with_traffic->amount)) return with_traffic;
   const Finding* peak = by_scope(findings, {Scope::maximum});
   const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
   if (at_end != nullptr) return at_end;
@@ -76,8 +77,8 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
 const Finding* of_latency(const std::vector<const Finding*>& findings) {
   const Finding* tail = by_scope(findings, {Scope::p99});
   const Finding* median = by_scope(findings, {Scope::median});
-  const bool start = tail != nullptr &&
-                     (tail->why.cause == Cause::initial_rebalance_delay || tail->why.cause == Cause::reader_came_late);
+  const bool start = tail != nullptr && (tail->explanation.cause == Cause::initial_rebalance_delay ||
+                                         tail->explanation.cause == Cause::reader_came_late);
   return start && median != nullptr && median->weight > 0 ? median : tail;
 }
 
@@ -94,35 +95,37 @@ std::optional<Complaint> failed_expectation(const Result& result, const std::str
     if (result.expectations[i].holds) continue;
     Complaint complaint = about(result, i);
     if (explained && (complaint.too_little || select(result, complaint).finding == nullptr)) continue;
-    if ((of.empty() || belongs(complaint.of, of)) && (!gravest || complaint.harm < gravest->harm))
+    if ((of.empty() || matches_client(complaint.of, of)) && (!gravest || complaint.kind < gravest->kind))
       gravest = std::move(complaint);
   }
   return gravest;
 }
 
 // The largest finding of these harms that has at least this weight in the story.
-std::optional<Complaint> notable(const Result& result, const std::string& of, std::initializer_list<Harm> harms,
+std::optional<Complaint> notable(const Result& result, const std::string& of, std::initializer_list<SymptomKind> harms,
                                  int weight) {
-  for (const Harm harm : harms) {
+  for (const SymptomKind kind : harms) {
     const Finding* largest = nullptr;
     for (const Finding& finding : result.findings)
-      if (finding.harm == harm && finding.weight >= weight && belongs(finding.of, of) &&
+      if (finding.kind == kind && finding.weight >= weight && matches_client(finding.client, of) &&
           (largest == nullptr || finding.amount > largest->amount))
         largest = &finding;
     if (largest == nullptr) continue;
-    const std::string client = largest->of.substr(0, largest->of.find('/'));
-    if (harm == Harm::lag) return named_harm(result, harm, 0, client);
-    return Complaint{
-        .harm = harm, .of = client, .scope = harm == Harm::latency ? std::optional{largest->scope} : std::nullopt};
+    const std::string client = largest->client.substr(0, largest->client.find('/'));
+    if (kind == SymptomKind::lag) return named_harm(result, kind, 0, client);
+    return Complaint{.kind = kind,
+                     .of = client,
+                     .scope = kind == SymptomKind::latency ? std::optional{largest->scope} : std::nullopt};
   }
   return std::nullopt;
 }
 
-std::optional<Complaint> measured(const Result& result, const std::string& of, std::initializer_list<Harm> harms) {
-  for (const Harm harm : harms) {
-    const std::string client = of.empty() ? sufferer(result, harm) : of;
-    if (!client.empty() && amount(result, harm, client) > (is_time(harm) ? Duration{1s}.count() : 0))
-      return Complaint{harm, client};
+std::optional<Complaint> measured(const Result& result, const std::string& of,
+                                  std::initializer_list<SymptomKind> harms) {
+  for (const SymptomKind kind : harms) {
+    const std::string client = of.empty() ? sufferer(result, kind) : of;
+    if (!client.empty() && amount(result, kind, client) > (is_time(kind) ? Duration{1s}.count() : 0))
+      return Complaint{kind, client};
   }
   return std::nullopt;
 }
@@ -131,8 +134,8 @@ std::optional<Complaint> measured(const Result& result, const std::string& of, s
 std::optional<Complaint> left_behind(const Result& result, const std::string& of) {
   constexpr std::int64_t kNegligible = 20;  // one record in so many
   for (const auto& [group, delivery] : result.delivery)
-    if (belongs(group, of) && delivery.unread > result.total.sent / kNegligible)
-      return named_harm(result, Harm::lag, 0, group);
+    if (matches_client(group, of) && delivery.unread > result.total.sent / kNegligible)
+      return named_harm(result, SymptomKind::lag, 0, group);
   return std::nullopt;
 }
 
@@ -141,33 +144,34 @@ std::optional<Complaint> left_behind(const Result& result, const std::string& of
 Selection select(const Result& result, const Complaint& complaint) {
   if (complaint.unrelated) return {};
   // The maximum of a latency is an outage, and the other way round.
-  const Harm harm =
-      complaint.harm == Harm::latency && complaint.scope == Scope::maximum ? Harm::outage : complaint.harm;
+  const SymptomKind kind = complaint.kind == SymptomKind::latency && complaint.scope == Scope::maximum
+                               ? SymptomKind::outage
+                               : complaint.kind;
   std::vector<const Finding*> findings;
   for (const Finding& finding : result.findings)
-    if (finding.harm == harm && belongs(finding.of, complaint.of) &&
+    if (finding.kind == kind && matches_client(finding.client, complaint.of) &&
         (complaint.number == 0 || finding.number == complaint.number))
       findings.push_back(&finding);
-  if (harm == Harm::reordered) keep_one_order(findings, expectation_of(result, complaint));
-  if (harm == Harm::outage) return {of_wait(findings)};
+  if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, complaint));
+  if (kind == SymptomKind::outage) return {of_wait(findings)};
   if (complaint.scope) return {by_scope(findings, {*complaint.scope, Scope::incident})};
-  if (harm == Harm::lag) return {of_lag(result, findings)};
-  if (harm == Harm::latency) return {of_latency(findings)};
-  if (is_time(harm)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
+  if (kind == SymptomKind::lag) return {of_lag(result, findings)};
+  if (kind == SymptomKind::latency) return {of_latency(findings)};
+  if (is_time(kind)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
   return by_cause(findings);
 }
 
 std::int64_t amount(const Result& result, const Complaint& complaint) {
   for (const auto& [group, lag] : result.lag) {
-    if (complaint.harm != Harm::lag || group != complaint.of) continue;
+    if (complaint.kind != SymptomKind::lag || group != complaint.of) continue;
     if (complaint.scope == Scope::maximum && lag.max > 0) return lag.max;
     if (complaint.scope == Scope::end_of_run && lag.at_end) return *lag.at_end;
   }
-  if (complaint.harm == Harm::latency && complaint.scope == Scope::median)
+  if (complaint.kind == SymptomKind::latency && complaint.scope == Scope::median)
     for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
       for (const auto& [client, latency] : *latencies)
-        if (belongs(client, complaint.of)) return latency.p50.count();
-  return complaint.unrelated ? 0 : amount(result, complaint.harm, complaint.of);
+        if (matches_client(client, complaint.of)) return latency.p50.count();
+  return complaint.unrelated ? 0 : amount(result, complaint.kind, complaint.of);
 }
 
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
@@ -204,13 +208,13 @@ ReadSubject read_subject(std::string_view text) {
     return {asked, ""};
   }
   std::vector<std::string> words{"expectation:1"};
-  for (std::size_t i = 0; i < kHarms; ++i) {
-    const auto harm = static_cast<Harm>(i);
-    if (harm == Harm::passed) continue;  // `skipped` finds it
-    words.emplace_back(name(harm));
-    if (word != name(harm)) continue;
-    if (which && harm != Harm::outage && harm != Harm::pause) return {asked, say("why.not-numbered")};
-    asked.harm = harm;
+  for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+    const auto kind = static_cast<SymptomKind>(i);
+    if (kind == SymptomKind::passed) continue;  // `skipped` finds it
+    words.emplace_back(name(kind));
+    if (word != name(kind)) continue;
+    if (which && kind != SymptomKind::outage && kind != SymptomKind::pause) return {asked, say("why.not-numbered")};
+    asked.kind = kind;
     asked.number = which.value_or(0);
     return {asked, ""};
   }
@@ -227,12 +231,12 @@ bool only_waits_for_its_start(const Result& result, const std::string& group, Du
   return false;
 }
 
-std::string sufferer(const Result& result, Harm harm) {
+std::string sufferer(const Result& result, SymptomKind kind) {
   std::string most;
   std::int64_t of_it = 0;
-  const bool waits = harm == Harm::outage || harm == Harm::latency;
+  const bool waits = kind == SymptomKind::outage || kind == SymptomKind::latency;
   for (const std::string& client : clients_of(result))
-    if (const std::int64_t one = amount(result, harm, client);
+    if (const std::int64_t one = amount(result, kind, client);
         one > of_it && !(waits && only_waits_for_its_start(result, client, Duration{one}))) {
       most = client;
       of_it = one;
@@ -240,32 +244,35 @@ std::string sufferer(const Result& result, Harm harm) {
   return most;
 }
 
-std::optional<Complaint> named_harm(const Result& result, Harm harm, std::size_t number, const std::string& of) {
+std::optional<Complaint> named_harm(const Result& result, SymptomKind asked_kind, std::size_t number,
+                                    const std::string& of) {
   // Users call several harms by one name. The first one that occurred is meant.
-  std::vector<Harm> meant{harm};
-  if (harm == Harm::lost) meant = {Harm::lost, Harm::failed, Harm::uncertain};
-  if (harm == Harm::failed) meant = {Harm::failed, Harm::uncertain, Harm::errors};
-  if (harm == Harm::duplicated) meant = {Harm::duplicated, Harm::aborted};
-  if (harm == Harm::skipped) meant = {Harm::skipped, Harm::passed};
-  if (harm == Harm::pause && number == 0) meant = {Harm::pause, Harm::outage};
-  if (harm == Harm::outage) meant = {Harm::outage, Harm::blocked};
-  for (const Harm kind : meant) {
+  std::vector<SymptomKind> meant{asked_kind};
+  if (asked_kind == SymptomKind::lost) meant = {SymptomKind::lost, SymptomKind::failed, SymptomKind::uncertain};
+  if (asked_kind == SymptomKind::failed) meant = {SymptomKind::failed, SymptomKind::uncertain, SymptomKind::errors};
+  if (asked_kind == SymptomKind::duplicated) meant = {SymptomKind::duplicated, SymptomKind::aborted};
+  if (asked_kind == SymptomKind::skipped) meant = {SymptomKind::skipped, SymptomKind::passed};
+  if (asked_kind == SymptomKind::pause && number == 0) meant = {SymptomKind::pause, SymptomKind::outage};
+  if (asked_kind == SymptomKind::outage) meant = {SymptomKind::outage, SymptomKind::blocked};
+  for (const SymptomKind kind : meant) {
     Complaint complaint{kind, of.empty() ? sufferer(result, kind) : of, number};
     const Finding* finding = select(result, complaint).finding;
-    const bool has_metric = kind <= Harm::aborted && kind != Harm::reordered && kind != Harm::lag &&
-                            kind != Harm::passed && kind != Harm::duplicated;
+    const bool has_metric = kind <= SymptomKind::aborted && kind != SymptomKind::reordered &&
+                            kind != SymptomKind::lag && kind != SymptomKind::passed && kind != SymptomKind::duplicated;
     if (amount(result, complaint) == 0 && (finding == nullptr || has_metric)) continue;
-    if (kind == Harm::outage && number == 0 && finding != nullptr && finding->weight == 0)
-      if (const Finding* call = select(result, {Harm::blocked, of}).finding;
+    if (kind == SymptomKind::outage && number == 0 && finding != nullptr && finding->weight == 0)
+      if (const Finding* call = select(result, {SymptomKind::blocked, of}).finding;
           call != nullptr && call->amount > finding->amount)
         continue;
-    if (finding != nullptr && complaint.of.empty()) complaint.of = finding->of.substr(0, finding->of.find('/'));
-    if (finding != nullptr && (kind == Harm::lag || kind == Harm::latency)) complaint.scope = finding->scope;
+    if (finding != nullptr && complaint.of.empty()) complaint.of = finding->client.substr(0, finding->client.find('/'));
+    if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
+      complaint.scope = finding->scope;
     if (!complaint.of.empty()) return complaint;
   }
   // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
-  if (const Finding* finding = select(result, {harm, of, number}).finding; finding != nullptr && finding->weight > 0)
-    return Complaint{harm, of.empty() ? finding->of.substr(0, finding->of.find('/')) : of, number};
+  if (const Finding* finding = select(result, {asked_kind, of, number}).finding;
+      finding != nullptr && finding->weight > 0)
+    return Complaint{asked_kind, of.empty() ? finding->client.substr(0, finding->client.find('/')) : of, number};
   return std::nullopt;
 }
 
@@ -273,15 +280,21 @@ std::optional<Complaint> worst(const Result& result, const std::string& of) {
   constexpr int kFatal = 95, kLong = 86;
   std::optional<Complaint> found = failed_expectation(result, of, true);
   if (!found)
-    found = measured(result, of, {Harm::lost, Harm::failed, Harm::skipped, Harm::reordered, Harm::duplicated});
-  if (!found) found = notable(result, of, {Harm::errors, Harm::aborted}, kFatal);
+    found = measured(result, of,
+                     {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
+                      SymptomKind::duplicated});
+  if (!found) found = notable(result, of, {SymptomKind::errors, SymptomKind::aborted}, kFatal);
   if (!found && !result.cut_off) found = left_behind(result, of);
-  if (!found) found = notable(result, of, {Harm::outage, Harm::pause, Harm::errors, Harm::lag, Harm::blocked}, kLong);
+  if (!found)
+    found = notable(
+        result, of,
+        {SymptomKind::outage, SymptomKind::pause, SymptomKind::errors, SymptomKind::lag, SymptomKind::blocked}, kLong);
   if (!found) found = failed_expectation(result, of, false);
-  if (!found) found = notable(result, of, {Harm::reordered, Harm::uncertain, Harm::passed}, 75);
-  if (!found) found = measured(result, of, {Harm::outage, Harm::pause, Harm::latency, Harm::passed});
+  if (!found) found = notable(result, of, {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed}, 75);
+  if (!found)
+    found = measured(result, of, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
   if (!found) found = left_behind(result, of);
-  if (!found) found = notable(result, of, {Harm::errors, Harm::latency, Harm::retained}, 1);
+  if (!found) found = notable(result, of, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
   return found;
 }
 

@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 
 /// "lost", "outage:2", "expectation:1", "3", "orders-0@42", "checkout#4711".
 struct AskedFor {
-  std::optional<Harm> harm;
+  std::optional<SymptomKind> kind;
   std::size_t number = 0;       // outage:2 is the second of the run; 0: the longest
   std::size_t expectation = 0;  // from 1; 0: none
   std::string record;           // as written
@@ -24,7 +24,7 @@ struct ReadSubject {
 ReadSubject read_subject(std::string_view text);
 
 struct Complaint {
-  Harm harm = Harm::lost;
+  SymptomKind kind = SymptomKind::lost;
   std::string of{};                          // a producer or a group
   std::size_t number = 0;                    // as above
   std::optional<std::size_t> expectation{};  // in Result::expectations; a fix must make it pass
@@ -60,12 +60,13 @@ bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 Complaint about(const Result& result, std::size_t expectation);
 
 /// A harm that the user names. Nothing if the client, or any client if `of` is empty, did not have it.
-std::optional<Complaint> named_harm(const Result& result, Harm harm, std::size_t number, const std::string& of);
+std::optional<Complaint> named_harm(const Result& result, SymptomKind asked_kind, std::size_t number,
+                                    const std::string& of);
 
 /// A failed expectation, or else the most serious harm. Nothing if all expectations pass and there is no harm.
 std::optional<Complaint> worst(const Result& result, const std::string& of);
 
 /// The client that had most of a harm. Empty if none had any.
-std::string sufferer(const Result& result, Harm harm);
+std::string sufferer(const Result& result, SymptomKind kind);
 
 }  // namespace kafkasim::sim

@@ -10,11 +10,11 @@ namespace {
 // The harms that make a metric too high, and too low. The first one that the run has is meant.
 struct MetricHarms {
   std::string_view metrics;  // between blanks
-  std::vector<Harm> too_high, too_low{};
+  std::vector<SymptomKind> too_high, too_low{};
 };
 
 const std::vector<MetricHarms>& metric_harms() {
-  using enum Harm;
+  using enum SymptomKind;
   static const std::vector<MetricHarms> kRows = {
       {" lost ", {lost}},
       {" failed lost_unacked not_taken indeterminate ", {failed, uncertain, outage}},
@@ -86,19 +86,19 @@ bool has_word(const Expression& metric, std::string_view word) {
   });
 }
 
-std::vector<Harm> harms_of(const MeasuredHarm& measured, bool too_low) {
+std::vector<SymptomKind> harms_of(const MeasuredHarm& measured, bool too_low) {
   if (measured.harms != nullptr) return too_low ? measured.harms->too_low : measured.harms->too_high;
-  if (has_word(*measured.metric, "once")) return {Harm::skipped, Harm::duplicated};
+  if (has_word(*measured.metric, "once")) return {SymptomKind::skipped, SymptomKind::duplicated};
   if (too_low) return {};
-  return {has_word(*measured.metric, "missing") ? Harm::skipped : Harm::duplicated};
+  return {has_word(*measured.metric, "missing") ? SymptomKind::skipped : SymptomKind::duplicated};
 }
 
-bool has_any(const Result& result, const std::vector<Harm>& harms, const std::string& client) {
+bool has_any(const Result& result, const std::vector<SymptomKind>& harms, const std::string& client) {
   return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
-    const bool counts = gravity(finding.harm) != Gravity::waiting ||
-                        (finding.harm == Harm::lag && finding.scope == Finding::Scope::end_of_run);
-    return counts && (belongs(finding.of, client) || finding.harm <= Harm::failed) &&
-           std::find(harms.begin(), harms.end(), finding.harm) != harms.end();
+    const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
+                        (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
+    return counts && (matches_client(finding.client, client) || finding.kind <= SymptomKind::failed) &&
+           std::find(harms.begin(), harms.end(), finding.kind) != harms.end();
   });
 }
 
@@ -107,9 +107,9 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Complain
   const Finding* nearest = nullptr;
   const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - measured); };
   for (const Finding& finding : result.findings) {
-    const bool kind =
-        finding.harm == complaint.harm || (complaint.harm == Harm::latency && finding.harm == Harm::outage);
-    if (kind && finding.scope != Finding::Scope::incident && belongs(finding.of, complaint.of) &&
+    const bool kind = finding.kind == complaint.kind ||
+                      (complaint.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
+    if (kind && finding.scope != Finding::Scope::incident && matches_client(finding.client, complaint.of) &&
         (nearest == nullptr || distance(finding) < distance(*nearest)))
       nearest = &finding;
   }
@@ -129,7 +129,7 @@ Complaint about(const Result& result, std::size_t expectation) {
   std::string client;
   for (const std::string& known : clients_of(result))
     if (!measured.metric->arguments.empty() && !measured.metric->arguments.front().words.empty() &&
-        belongs(measured.metric->arguments.front().words.front(), known))
+        matches_client(measured.metric->arguments.front().words.front(), known))
       client = known;
   bool too_low = is_too_low(line->comparison, expected.measured);
   // The value of another metric on the right is not kept. The run decides if it has harms of only one direction.
@@ -138,30 +138,31 @@ Complaint about(const Result& result, std::size_t expectation) {
     if (too_low && has_any(result, harms_of(measured, false), client))
       return {.expectation = expectation, .expected = expected.text, .unrelated = true};
   }
-  std::vector<Harm> harms = harms_of(measured, too_low);
+  std::vector<SymptomKind> harms = harms_of(measured, too_low);
   complaint.too_little = harms.empty();
   if (harms.empty()) harms = harms_of(measured, false);
   if (harms.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
 
-  complaint.harm = harms.front();
+  complaint.kind = harms.front();
   complaint.of = client;
-  for (const Harm harm : harms) {
+  for (const SymptomKind kind : harms) {
     // A consumer that lacks records may lack them because of their producer or their topic.
-    const bool of_others = harm == Harm::retained || (harms.size() > 3 && (harm == Harm::lost || harm == Harm::failed));
-    Complaint candidate{harm, harm == Harm::retained ? "" : client.empty() ? sufferer(result, harm) : client};
-    if (of_others && select(result, candidate).finding == nullptr) candidate.of = sufferer(result, harm);
+    const bool of_others = kind == SymptomKind::retained ||
+                           (harms.size() > 3 && (kind == SymptomKind::lost || kind == SymptomKind::failed));
+    Complaint candidate{kind, kind == SymptomKind::retained ? "" : client.empty() ? sufferer(result, kind) : client};
+    if (of_others && select(result, candidate).finding == nullptr) candidate.of = sufferer(result, kind);
     const Finding* finding = select(result, candidate).finding;
-    const bool fallback =
-        harm != harms.front() && gravity(harm) == Gravity::waiting && harm != Harm::retained && harm != Harm::errors;
+    const bool fallback = kind != harms.front() && severity_of(kind) == SymptomSeverity::delay &&
+                          kind != SymptomKind::retained && kind != SymptomKind::errors;
     if (finding == nullptr || (fallback && finding->weight == 0 && finding->scope != Finding::Scope::end_of_run))
       continue;
-    complaint.harm = harm;
-    complaint.of = candidate.of.empty() ? finding->of : candidate.of;
+    complaint.kind = kind;
+    complaint.of = candidate.of.empty() ? finding->client : candidate.of;
     break;
   }
-  if (complaint.harm == Harm::lag && measured.maximum)
+  if (complaint.kind == SymptomKind::lag && measured.maximum)
     complaint.scope = Finding::Scope::maximum;
-  else if (complaint.harm == Harm::latency || (complaint.harm == Harm::lag && harms.size() == 1))
+  else if (complaint.kind == SymptomKind::latency || (complaint.kind == SymptomKind::lag && harms.size() == 1))
     complaint.scope = nearest_scope(result, complaint, expected.measured.number);
   return complaint;
 }

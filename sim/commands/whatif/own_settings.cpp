@@ -27,7 +27,7 @@ class OwnSettings {
 
   std::vector<Change> of(const Complaint& complaint) {
     for (const ProducerSpec& one : scenario_.producers)
-      if (belongs(one.name, complaint.of)) topics_.insert(one.topics.begin(), one.topics.end());
+      if (matches_client(one.name, complaint.of)) topics_.insert(one.topics.begin(), one.topics.end());
     for (const GroupSpec& one : scenario_.consumers)
       if (one.name == complaint.of) {
         topics_.insert(one.topics.begin(), one.topics.end());

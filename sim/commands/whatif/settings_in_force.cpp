@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/record/result/harm.hpp"
+#include "sim/record/result/symptom_kind.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
@@ -93,7 +93,7 @@ std::string in_force(std::string_view path, const Scenario& scenario) {
       if (one.name == client) return value_of(setting_values(one.config), name);
   if (section == "producers")
     for (const ProducerSpec& one : scenario.producers)
-      if (belongs(one.name, client)) return value_of(setting_values(one.config), name);
+      if (matches_client(one.name, client)) return value_of(setting_values(one.config), name);
   if (section == "consumers")
     for (const GroupSpec& one : scenario.consumers)
       if (one.name == client) return value_of(setting_values(one.prototype.config), name);

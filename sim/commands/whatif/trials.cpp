@@ -18,12 +18,12 @@ namespace {
 // Of the producer that suffered; where it is a group, of all.
 Price price_of(const Result& result, const std::string& of) {
   const bool his = std::any_of(result.records.begin(), result.records.end(),
-                               [&](const auto& one) { return !of.empty() && belongs(one.first, of); });
+                               [&](const auto& one) { return !of.empty() && matches_client(one.first, of); });
   Price price;
   for (const auto& [name, latency] : result.produce_latency)
-    if (!his || belongs(name, of)) price.latency = std::max(price.latency, latency.p99);
+    if (!his || matches_client(name, of)) price.latency = std::max(price.latency, latency.p99);
   for (const auto& [name, records] : result.records)
-    if (!his || belongs(name, of)) price.silence = std::max(price.silence, records.gap);
+    if (!his || matches_client(name, of)) price.silence = std::max(price.silence, records.gap);
   return price;
 }
 
@@ -34,26 +34,26 @@ std::int64_t sent(const Result& result, const std::string& of) {
   std::int64_t all = 0;
   const auto of_member = [](const std::string& name) { return name.ends_with("/sender"); };
   const bool his = std::any_of(result.records.begin(), result.records.end(), [&](const auto& one) {
-    return !of.empty() && belongs(one.first, of) && !of_member(one.first);
+    return !of.empty() && matches_client(one.first, of) && !of_member(one.first);
   });
   for (const auto& [name, records] : result.records)
-    if ((!his || belongs(name, of)) && !of_member(name) &&
+    if ((!his || matches_client(name, of)) && !of_member(name) &&
         std::none_of(result.effects.begin(), result.effects.end(),
-                     [&, &who = name](const auto& pipeline) { return belongs(who, pipeline.first); }))
+                     [&, &who = name](const auto& pipeline) { return matches_client(who, pipeline.first); }))
       all += records.sent - records.resent;
   return all;
 }
 
 std::int64_t struck(const Result& result) {
   return std::count_if(result.timeline.begin(), result.timeline.end(),
-                       [](const EntryResult& one) { return one.at && !one.struck.empty(); });
+                       [](const EntryResult& one) { return one.at && !one.hosts.empty(); });
 }
 
 // A second copy behind later records is no disorder by itself, nor is it the end of one.
 std::int64_t stored_behind(const Result& result, const Complaint& complaint) {
   std::int64_t all = 0;
   for (const auto& [name, figures] : result.records)
-    if (complaint.harm == Harm::reordered && belongs(name, complaint.of)) all += figures.reordered;
+    if (complaint.kind == SymptomKind::reordered && matches_client(name, complaint.of)) all += figures.reordered;
   return all;
 }
 
@@ -171,7 +171,7 @@ class Trials {
   void run_longer(Trial& trial) const {
     constexpr std::int64_t kMostTimes = 12, kEvents = 600'000;
     const std::optional<Scenario> original = planned(plan_, "", plan_.seed);
-    if (gravity(complaint_.harm) == Gravity::waiting || !original || !original->duration || had_ == 0) return;
+    if (severity_of(complaint_.kind) == SymptomSeverity::delay || !original || !original->duration || had_ == 0) return;
     const std::int64_t growth = growth_of(trial.change.set, *original);
     if (growth < 2) return;
     const std::int64_t affordable = std::max<std::int64_t>(2, kEvents / static_cast<std::int64_t>(before_.events + 1));
@@ -213,10 +213,10 @@ class Trials {
     const std::int64_t had_sent = sent(before_, complaint_.of);
     if (sent(after->result, complaint_.of) < had_sent - had_sent / 10 || struck(after->result) < struck(before_))
       trial.outcome = Trial::Outcome::no_test;
-    else if (complaint_.harm == Harm::failed && !after->result.cut_off &&
+    else if (complaint_.kind == SymptomKind::failed && !after->result.cut_off &&
              after->result.total.under_way > before_.total.under_way)
       trial.outcome = Trial::Outcome::postponed;
-    else if (gravity(complaint_.harm) == Gravity::gone &&
+    else if (severity_of(complaint_.kind) == SymptomSeverity::loss &&
              received(after->result, complaint_.of) < received(before_, complaint_.of))
       trial.outcome = Trial::Outcome::postponed;
     else if (const auto other = other_harm(before_, after->result)) {
@@ -233,7 +233,7 @@ class Trials {
 
   // A group's first seconds are no part of what was to be cured.
   bool only_its_start_is_left(const Result& after, std::int64_t left) const {
-    return complaint_.harm == Harm::outage && complaint_.from == kNever && !complaint_.expectation &&
+    return complaint_.kind == SymptomKind::outage && complaint_.from == kNever && !complaint_.expectation &&
            !only_waits_for_its_start(before_, complaint_.of, Duration{had_}) &&
            only_waits_for_its_start(after, complaint_.of, Duration{left});
   }
@@ -241,45 +241,46 @@ class Trials {
   // A group that is handed nothing waits for nothing.
   bool reads_nothing(const Result& after) const {
     return std::any_of(after.delivery.begin(), after.delivery.end(), [&](const auto& one) {
-      return gravity(complaint_.harm) == Gravity::waiting && one.first == complaint_.of && one.second.delivered == 0;
+      return severity_of(complaint_.kind) == SymptomSeverity::delay && one.first == complaint_.of &&
+             one.second.delivered == 0;
     });
   }
 
   // A harm as grave that was not there before.
-  std::optional<std::pair<Harm, std::int64_t>> other_harm(const Result& before, const Result& after) const {
-    for (std::size_t i = 0; i < kHarms; ++i) {
-      const auto harm = static_cast<Harm>(i);
+  std::optional<std::pair<SymptomKind, std::int64_t>> other_harm(const Result& before, const Result& after) const {
+    for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+      const auto kind = static_cast<SymptomKind>(i);
       // Who keeps order, or works once, and falls ever farther behind is no cure.
-      const Gravity grave = gravity(complaint_.harm);
-      if (harm == Harm::lag && (grave == Gravity::twice || grave == Gravity::disorder))
-        if (const std::int64_t had = amount(before, harm, ""), has = amount(after, harm, "");
+      const SymptomSeverity grave = severity_of(complaint_.kind);
+      if (kind == SymptomKind::lag && (grave == SymptomSeverity::duplication || grave == SymptomSeverity::reordering))
+        if (const std::int64_t had = amount(before, kind, ""), has = amount(after, kind, "");
             has > 2 * had && has > after.total.sent / 5)
-          return std::pair{harm, has};
-      const bool same = harm == complaint_.harm && complaint_.from == kNever;  // of one in a row: it may have moved
-      if (gravity(harm) > gravity(complaint_.harm) || same || harm == Harm::passed) continue;
-      const std::int64_t had = amount(before, harm, ""), has = amount(after, harm, "");
+          return std::pair{kind, has};
+      const bool same = kind == complaint_.kind && complaint_.from == kNever;  // of one in a row: it may have moved
+      if (severity_of(kind) > severity_of(complaint_.kind) || same || kind == SymptomKind::passed) continue;
+      const std::int64_t had = amount(before, kind, ""), has = amount(after, kind, "");
       // Retention may take what everybody has read.
-      if (harm == Harm::removed && !after.delivery.empty() &&
-          amount(after, Harm::skipped, "") <= amount(before, Harm::skipped, ""))
+      if (kind == SymptomKind::removed && !after.delivery.empty() &&
+          amount(after, SymptomKind::skipped, "") <= amount(before, SymptomKind::skipped, ""))
         continue;
-      if (gravity(harm) == Gravity::waiting) {
+      if (severity_of(kind) == SymptomSeverity::delay) {
         // Waits change into each other all the time: one as long as that which was to be cured is meant.
-        if (is_time(harm) && is_time(complaint_.harm) && has > 2 * had && has >= had_) return std::pair{harm, has};
+        if (is_time(kind) && is_time(complaint_.kind) && has > 2 * had && has >= had_) return std::pair{kind, has};
       } else if (noticeably_more(had, has)) {
-        return std::pair{harm, has};
+        return std::pair{kind, has};
       }
     }
     // A partition that has a reader again, which reads nothing, waits all the same.
-    if (const std::int64_t waits = amount(after, Harm::outage, complaint_.of);
-        complaint_.harm == Harm::pause && waits * 2 >= had_ &&
-        amount(before, Harm::outage, complaint_.of) <= 2 * had_ &&
+    if (const std::int64_t waits = amount(after, SymptomKind::outage, complaint_.of);
+        complaint_.kind == SymptomKind::pause && waits * 2 >= had_ &&
+        amount(before, SymptomKind::outage, complaint_.of) <= 2 * had_ &&
         !only_waits_for_its_start(after, complaint_.of, Duration{waits}))
-      return std::pair{Harm::outage, waits};
+      return std::pair{SymptomKind::outage, waits};
     // Who is far behind may be so a little more.
     const std::int64_t behind = undone(before);
-    if (gravity(complaint_.harm) != Gravity::gone &&
+    if (severity_of(complaint_.kind) != SymptomSeverity::loss &&
         undone(after) > behind + std::max(behind / 4, before.total.sent / 100))
-      return std::pair{Harm::lag, undone(after)};
+      return std::pair{SymptomKind::lag, undone(after)};
     return std::nullopt;
   }
 
@@ -351,14 +352,14 @@ void shorten(TrialPlan& plan, std::uint64_t events) {
 }
 
 bool spared(const Complaint& complaint, std::int64_t had, std::int64_t left) {
-  switch (gravity(complaint.harm)) {
-    case Gravity::gone:
-    case Gravity::disorder:
+  switch (severity_of(complaint.kind)) {
+    case SymptomSeverity::loss:
+    case SymptomSeverity::reordering:
       return left == 0;
-    case Gravity::twice:
+    case SymptomSeverity::duplication:
       return left <= had / 20;
-    case Gravity::waiting:
-      return left < had / (complaint.harm == Harm::latency || complaint.harm == Harm::lag ? 4 : 2);
+    case SymptomSeverity::delay:
+      return left < had / (complaint.kind == SymptomKind::latency || complaint.kind == SymptomKind::lag ? 4 : 2);
   }
   return false;
 }
@@ -367,7 +368,7 @@ bool is_over(const Complaint& complaint, std::int64_t had, const TriedRun& after
   if (after.unfinished) return false;
   if (!complaint.expectation)
     return (spared(complaint, had, after.left) ||
-            (complaint.harm == Harm::lag && keeps_up(after.result, complaint.of, after.left))) &&
+            (complaint.kind == SymptomKind::lag && keeps_up(after.result, complaint.of, after.left))) &&
            stored_behind(after.result, complaint) == 0;
   const ExpectationResult* const expected = expectation_of(after.result, complaint);
   return expected != nullptr && expected->holds;

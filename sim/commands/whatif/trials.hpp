@@ -35,7 +35,7 @@ struct Trial {
   std::int64_t left = 0;             // of the harm, with the first seed
   bool eases = false;                // no_help, and most of it is gone
   std::string found{};               // what the expectation that is asked about came to; "" = none is
-  Harm instead{};                    // other_harm
+  SymptomKind instead{};             // other_harm
   std::int64_t more = 0;             // ... how much of it
   std::size_t saved = 0, seeds = 0;  // further seeds with which the harm occurs: in how many it helped
   std::size_t wanted = 0;            // so many were looked for

@@ -24,13 +24,13 @@ std::int64_t amount_in(const View& view, const Result& result, const Complaint& 
     if (partition == complaint.partition && begin < complaint.to && end > complaint.from)
       longest = std::max(longest, end - begin);
   };
-  if (complaint.harm == Harm::outage)
+  if (complaint.kind == SymptomKind::outage)
     for (const OutageWindow& window : outage_windows(view, complaint.of))
       consider(view.names().name(window.partition), window.begin, window.end);
   for (const auto& [group, figures] : result.groups)
     for (const RebalanceFigures& rebalance : figures.rebalances)
       for (const auto& [partition, pause] : rebalance.pauses)
-        if (complaint.harm == Harm::pause && group == complaint.of) consider(partition, pause.begin, pause.end);
+        if (complaint.kind == SymptomKind::pause && group == complaint.of) consider(partition, pause.begin, pause.end);
   return longest.count();
 }
 

@@ -26,9 +26,9 @@ struct Answer {
   std::vector<Trial> trials;
   std::vector<std::string> needed;  // timeline entries without which it does not happen
   std::optional<Danger> danger;
-  std::size_t shortened_to = 0;                   // further seeds of a shortened search; 0: the search was complete
-  std::vector<std::pair<Harm, Message>> besides;  // other harms, if the user named none
-  std::vector<std::string> others;                // variants that do not have the harm
+  std::size_t shortened_to = 0;  // further seeds of a shortened search; 0: the search was complete
+  std::vector<std::pair<SymptomKind, Message>> besides;  // other harms, if the user named none
+  std::vector<std::string> others;                       // variants that do not have the harm
 
   /// The reasons, and the rule behind them, as two paragraphs.
   std::array<std::string, 2> says() const;
@@ -38,13 +38,13 @@ struct Answer {
 Answer explain(const Result& result, Complaint complaint);
 
 /// Other harms of a run, the most serious first.
-std::vector<std::pair<Harm, Message>> besides(const Result& result, const Complaint& complaint);
+std::vector<std::pair<SymptomKind, Message>> besides(const Result& result, const Complaint& complaint);
 
 /// The places of the story's lines that show a finding and its evidence.
 std::vector<std::size_t> way_to(const Result& result, const Finding& finding);
 
 /// Empty for a change that the scenario does not accept.
-Message outcome_message(const Trial& trial, Harm harm);
+Message outcome_message(const Trial& trial, SymptomKind kind);
 Message danger_message(const Danger& danger);
 
 std::string answer_text(const Answer& answer, std::size_t columns);

@@ -9,8 +9,8 @@ namespace {
 constexpr const char* kOutcomes[] = {"saves",     "sometimes",  "no_help", "other_harm", "no_test",
                                      "postponed", "unfinished", "refused", "in_force"};
 
-void write_amount(JsonWriter& json, const char* key, Harm harm, std::int64_t amount) {
-  if (is_time(harm))
+void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int64_t amount) {
+  if (is_time(kind))
     json.key(key).raw(seconds_text(Duration{amount}));
   else
     json.key(key).integer(amount);
@@ -23,12 +23,12 @@ void write_price(JsonWriter& json, const char* key, const Price& price) {
   json.end_object();
 }
 
-void write(JsonWriter& json, const Trial& trial, Harm harm) {
+void write(JsonWriter& json, const Trial& trial, SymptomKind kind) {
   json.begin_object();
   json.key("set").string(trial.change.set);
   json.key("outcome").string(kOutcomes[static_cast<std::size_t>(trial.outcome)]);
-  if (trial.outcome < Trial::Outcome::refused) write_amount(json, "left", harm, trial.left);
-  write_message(json, "message", outcome_message(trial, harm));
+  if (trial.outcome < Trial::Outcome::refused) write_amount(json, "left", kind, trial.left);
+  write_message(json, "message", outcome_message(trial, kind));
   if (!trial.found.empty()) json.key("found").string(trial.found);
   if (trial.outcome == Trial::Outcome::other_harm) {
     json.key("instead").string(name(trial.instead));
@@ -53,21 +53,21 @@ std::string answer_json(const Answer& answer) {
   json.key("scenario").string(answer.scenario);
   json.key("variant").string(answer.variant);
   json.key("seed").raw(std::to_string(answer.seed));
-  json.key("harm").string(name(answer.complaint.harm));
+  json.key("harm").string(name(answer.complaint.kind));
   json.key("of").string(answer.complaint.of);
-  write_amount(json, "amount", answer.complaint.harm, answer.amount);
-  json.key("cause").string(id_of(answer.finding.why.cause));
+  write_amount(json, "amount", answer.complaint.kind, answer.amount);
+  json.key("cause").string(id_of(answer.finding.explanation.cause));
   json.key("says").begin_array();
   for (const std::string& one : answer.says()) json.string(one);
   json.end_array();
   write_message(json, "headline", answer.headline);
-  write_message(json, "rule", rule_of(answer.finding.why.cause));
+  write_message(json, "rule", rule_of(answer.finding.explanation.cause));
   json.key("finding");
   if (answer.finding.symptom)
     write_finding(json, answer.finding);
   else
     json.null();
-  json.key("confirmed").boolean(answer.finding.why.cause != Cause::unknown);
+  json.key("confirmed").boolean(answer.finding.explanation.cause != Cause::unknown);
   json.key("needs").begin_array(true);
   for (const std::string& one : answer.needed) json.string(one);
   json.end_array();
@@ -96,7 +96,7 @@ std::string answer_json(const Answer& answer) {
   }
   json.end_array();
   json.key("changes").begin_array();
-  for (const Trial& trial : answer.trials) write(json, trial, answer.complaint.harm);
+  for (const Trial& trial : answer.trials) write(json, trial, answer.complaint.kind);
   json.end_array();
   if (answer.danger) {
     json.key("danger").begin_object();
@@ -110,9 +110,9 @@ std::string answer_json(const Answer& answer) {
   for (const std::string& one : answer.others) json.string(one);
   json.end_array();
   json.key("besides").begin_array();
-  for (const auto& [harm, text] : answer.besides) {
+  for (const auto& [kind, text] : answer.besides) {
     json.begin_object(true);
-    json.key("harm").string(name(harm));
+    json.key("harm").string(name(kind));
     json.key("says").string(text.text());
     json.end_object();
   }

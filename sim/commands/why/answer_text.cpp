@@ -25,8 +25,8 @@ std::string moment(Instant at, const std::string& text, std::size_t columns) {
   return out;
 }
 
-Message outcome_of(const Trial& trial, Harm harm) {
-  const Message left = amount_message(harm, trial.left);
+Message outcome_of(const Trial& trial, SymptomKind kind) {
+  const Message left = amount_message(kind, trial.left);
   const bool gone = trial.left == 0 || !trial.found.empty();
   const Message effect{gone ? (trial.found.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces", {{"left", left}}};
   const MessageArgument value =
@@ -85,7 +85,7 @@ std::string trials_text(const Answer& answer, std::size_t columns) {
       "\n  " + say(shown.front()->outcome <= Trial::Outcome::sometimes ? "why.fixes" : "why.no-fix") + "\n";
   for (const Trial* trial : shown)
     text += "    " + trial->change.set + "\n" +
-            paragraph(outcome_message(*trial, answer.complaint.harm).text(), 6, columns);
+            paragraph(outcome_message(*trial, answer.complaint.kind).text(), 6, columns);
   return text;
 }
 
@@ -98,7 +98,7 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
   const auto [reasons, rule] = answer.says();
   add((finding.symptom && !(finding.symptom == answer.headline) ? finding.symptom.sentence() + " " : "") + reasons);
   add(rule);
-  if (finding.harm == Harm::failed && answer.of_all > answer.amount)
+  if (finding.kind == SymptomKind::failed && answer.of_all > answer.amount)
     add(say("why.stored-anyway", {{"count", answer.of_all - answer.amount}}));
   if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));
   if (answer.share > 0 && answer.share < answer.of_all)
@@ -112,8 +112,8 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
 
 }  // namespace
 
-Message outcome_message(const Trial& trial, Harm harm) {
-  const Message outcome = outcome_of(trial, harm);
+Message outcome_message(const Trial& trial, SymptomKind kind) {
+  const Message outcome = outcome_of(trial, kind);
   const std::vector<Message> costs = costs_of(trial);
   return !outcome || costs.empty() ? outcome : Message{"fix.with-costs", {{"outcome", outcome}, {"costs", costs}}};
 }
@@ -135,7 +135,7 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
       0, columns);
   text += cause_text(answer, columns);
   if (!answer.story.empty())
-    text += "\n  " + say(answer.finding.why.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
+    text += "\n  " + say(answer.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
   for (const StoryLine& line : answer.story)
     text += moment(line.at, line.text() + (line.reason ? "  (" + line.reason.text() + ")" : ""), columns);
   if (!answer.journey.empty())
@@ -145,8 +145,8 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
   std::vector<Message> notes;
   if (answer.danger) notes.push_back(danger_message(*answer.danger));
   if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
-  for (const auto& [harm, headline] : answer.besides)
-    notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(harm)}}});
+  for (const auto& [kind, headline] : answer.besides)
+    notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});
   if (!answer.others.empty()) notes.push_back({"why.other-variants", {{"variants", answer.others}}});
   if (!notes.empty()) text += "\n";
   for (const Message& note : notes) text += paragraph(note.text(), 2, columns);

@@ -27,8 +27,8 @@ Cures find_cures(const TrialPlan& plan, const Result& before, const Complaint& c
   });
   std::vector<Trial> tried = try_changes(plan, before, complaint, own);
   std::erase_if(tried, [](const Trial& one) { return !helps(one); });  // nobody had thought of the others
-  if (!tried.empty() && finding.why.cause == Cause::unknown)
-    finding.why.append(cause_of_setting(tried.front(), scenario));
+  if (!tried.empty() && finding.explanation.cause == Cause::unknown)
+    finding.explanation.append(cause_of_setting(tried.front(), scenario));
   std::move(tried.begin(), tried.end(), std::back_inserter(found.trials));
   return found;
 }

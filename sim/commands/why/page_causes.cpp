@@ -16,7 +16,8 @@ namespace {
 std::vector<std::size_t> lines_like(const Result& result, const Finding& finding) {
   const auto alike = [&](std::size_t index) {
     const Finding& other = result.findings[index];
-    return other.harm == finding.harm && other.of == finding.of && other.why.cause == finding.why.cause;
+    return other.kind == finding.kind && other.client == finding.client &&
+           other.explanation.cause == finding.explanation.cause;
   };
   std::vector<std::size_t> lines;
   for (std::size_t i = 0; i < result.story.size(); ++i)
@@ -37,14 +38,14 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   const Answer answer = explain(result, complaint);
   const Finding& finding = *select(result, complaint).finding;
   json.begin_object();
-  page::write_text(json, "harm", name(complaint.harm));
+  page::write_text(json, "harm", name(complaint.kind));
   page::write_text(json, "of", complaint.of);
-  page::write_text(json, "cause", id_of(finding.why.cause));
-  const std::string subject{name(complaint.harm == Harm::passed ? Harm::skipped : complaint.harm)};
+  page::write_text(json, "cause", id_of(finding.explanation.cause));
+  const std::string subject{name(complaint.kind == SymptomKind::passed ? SymptomKind::skipped : complaint.kind)};
   page::write_text(json, "subject", complaint.number > 0 ? subject + ":" + std::to_string(complaint.number) : subject);
   page::write_text(json, "headline", answer.headline.text());
-  json.key("amount").raw(is_time(complaint.harm) ? page::seconds(answer.amount) : std::to_string(answer.amount));
-  json.key("timed").boolean(is_time(complaint.harm));
+  json.key("amount").raw(is_time(complaint.kind) ? page::seconds(answer.amount) : std::to_string(answer.amount));
+  json.key("timed").boolean(is_time(complaint.kind));
   json.key("says").begin_array();
   for (const std::string& paragraph : answer.says())
     if (!paragraph.empty()) json.string(paragraph);
@@ -70,29 +71,31 @@ std::vector<Complaint> reported_harms(const Result& result) {
   const auto add = [&](const Complaint& complaint) {
     const Finding* finding = select(result, complaint).finding;
     const auto same = [&](const Complaint& known) {
-      return known.harm == complaint.harm && known.of == complaint.of &&
-             select(result, known).finding->why.cause == finding->why.cause;
+      return known.kind == complaint.kind && known.of == complaint.of &&
+             select(result, known).finding->explanation.cause == finding->explanation.cause;
     };
     if (finding != nullptr && complaints.size() < kMost && std::none_of(complaints.begin(), complaints.end(), same))
       complaints.push_back(complaint);
   };
-  for (std::size_t i = 0; i < kHarms; ++i) {
-    const auto harm = static_cast<Harm>(i);
+  for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+    const auto kind = static_cast<SymptomKind>(i);
     for (const std::string& client : clients_of(result)) {
       // Clients wait in healthy runs too, and retention deletes records by design.
-      const bool routine = gravity(harm) == Gravity::waiting || harm == Harm::removed;
+      const bool routine = severity_of(kind) == SymptomSeverity::delay || kind == SymptomKind::removed;
       const auto notable = [&](const Finding& finding) {
-        return finding.harm == harm && belongs(finding.of, client) && finding.weight > (harm == Harm::removed ? 60 : 0);
+        return finding.kind == kind && matches_client(finding.client, client) &&
+               finding.weight > (kind == SymptomKind::removed ? 60 : 0);
       };
       const bool told = std::any_of(result.findings.begin(), result.findings.end(), notable);
-      if (routine ? told : amount(result, harm, client) > 0 || (told && harm == Harm::reordered)) add({harm, client});
+      if (routine ? told : amount(result, kind, client) > 0 || (told && kind == SymptomKind::reordered))
+        add({kind, client});
     }
   }
   // Outages and pauses with another cause than the longest one.
   for (const StoryLine& line : result.story)
-    if (!line.findings.empty() && !line.lesser)
+    if (!line.findings.empty() && !line.minor)
       if (const Finding& finding = result.findings[line.findings.front()]; finding.number > 0)
-        add({finding.harm, finding.of.substr(0, finding.of.find('/')), finding.number});
+        add({finding.kind, finding.client.substr(0, finding.client.find('/')), finding.number});
   return complaints;
 }
 

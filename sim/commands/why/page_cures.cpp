@@ -18,10 +18,11 @@ std::string page_cures(const std::shared_ptr<const Scenario>& scenario, const Tr
     if (reported.number > 0) continue;  // the longest one stands for it
     Answer answer = explain(result, reported);
     const Complaint& complaint = answer.complaint;
-    const Harm harm = complaint.harm;
+    const SymptomKind kind = complaint.kind;
     const auto& [trials, needed] = find_cures(plan, result, complaint, *scenario, answer.finding);
     json.begin_object();
-    json.key("harm").string(name(harm == Harm::passed ? Harm::skipped : harm));  // as the page's causes have it
+    json.key("harm").string(
+        name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // as the page's causes have it
     json.key("of").string(complaint.of);
     json.key("changes").begin_array();
     for (const Trial& trial : trials) {
@@ -29,7 +30,7 @@ std::string page_cures(const std::shared_ptr<const Scenario>& scenario, const Tr
       json.begin_object();
       json.key("set").string(trial.change.set);
       json.key("helps").boolean(trial.outcome == Trial::Outcome::saved);
-      json.key("says").string(outcome_message(trial, harm).text());
+      json.key("says").string(outcome_message(trial, kind).text());
       json.end_object();
     }
     json.end_array();
@@ -37,7 +38,7 @@ std::string page_cures(const std::shared_ptr<const Scenario>& scenario, const Tr
     json.key("needs").begin_array();
     for (const std::string& entry : needed) json.string(entry);
     json.end_array();
-    const bool instant = gravity(harm) != Gravity::waiting && answer.finding.to != kNever;
+    const bool instant = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
     const std::optional<Danger> danger =
         instant && !needed.empty() ? danger_window(plan, result, complaint, needed, answer.finding.to) : std::nullopt;
     json.key("danger").string(danger ? danger_message(*danger).text() : "");

@@ -43,22 +43,22 @@ void write_message(JsonWriter& json, std::string_view key, const Message& messag
 
 void write_finding(JsonWriter& json, const Finding& finding) {
   json.begin_object(true);
-  json.key("harm").string(name(finding.harm));
-  json.key("cause").string(id_of(finding.why.cause));
-  json.key("of").string(finding.of);
+  json.key("harm").string(name(finding.kind));
+  json.key("cause").string(id_of(finding.explanation.cause));
+  json.key("of").string(finding.client);
   json.key("partitions").begin_array(true);
   for (const std::string& partition : finding.partition_names) json.string(partition);
   json.end_array();
   json.key("from").raw(seconds_text(finding.from - kStart));
   json.key("to").raw(seconds_text(finding.to - kStart));
-  json.key("amount").raw(is_time(finding.harm) ? seconds_text(Duration{finding.amount})
+  json.key("amount").raw(is_time(finding.kind) ? seconds_text(Duration{finding.amount})
                                                : std::to_string(finding.amount));
   json.key("text").string(finding.symptom.text());
-  json.key("why").string(finding.why.reason().text());
+  json.key("why").string(finding.explanation.reason().text());
   write_message(json, "message", finding.symptom);
-  write_message(json, "reason", finding.why.reason());
+  write_message(json, "reason", finding.explanation.reason());
   json.key("evidence").begin_array(true);
-  for (const std::uint64_t event : finding.why.evidence) json.raw(std::to_string(event));
+  for (const std::uint64_t event : finding.explanation.evidence) json.raw(std::to_string(event));
   json.end_array();
   json.end_object();
 }

@@ -76,7 +76,7 @@ void expectations(JsonWriter& json, const Result& result) {
     text_or_null(json, "id", one.id);
     seconds(json, "at_s", one.at);
     text(json, "verb", one.verb);
-    names(json, "struck", one.struck);
+    names(json, "struck", one.hosts);
     text_or_null(json, "got", one.got);
     json.end_object();
   });
@@ -126,7 +126,7 @@ void story(JsonWriter& json, const Result& result) {
     text_or_null(json, "id", one.entry);
     event_or_null(json, "event", one.event);
     event_or_null(json, "cause", one.cause);
-    json.key("lesser").boolean(one.lesser);
+    json.key("lesser").boolean(one.minor);
     names(json, "variants", one.variants);
     write_message(json, "message", one.message);
     write_message(json, "reason", one.reason);
@@ -180,13 +180,13 @@ void effects(JsonWriter& json, const EffectFigures& of) {
   count(json, "missing", of.missing);
   count(json, "waiting", of.waiting);
   count(json, "unfounded", of.unfounded);
-  if (!of.harmed.empty())
-    list(json, "harmed", of.harmed, true, [&](const HarmedFigures& one) {
+  if (!of.affected.empty())
+    list(json, "harmed", of.affected, true, [&](const AffectedInputFigures& one) {
       json.begin_object(true);
       count(json, "records", one.records);
       count(json, "outputs", one.outputs);
       names(json, "places", one.places);
-      text_or_null(json, "blow", one.blow);
+      text_or_null(json, "blow", one.fault);
       seconds(json, "at_s", one.at);
       json.end_object();
     });

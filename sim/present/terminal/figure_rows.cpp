@@ -440,7 +440,7 @@ class RowMaker {
     FigureRow whole{subject_, {"summary.row.recovery"}, {}, 20};
     for (const Result& result : variants_) {
       const GroupFigures* figures = find_figures(result.groups, who.name);
-      longest.push_back(figures == nullptr ? nullptr : figures->longest_way_back());
+      longest.push_back(figures == nullptr ? nullptr : figures->longest_recovery());
       const PauseFigures* const pause = longest.back();
       whole.cells.push_back(pause == nullptr ? "-" : short_duration(pause->span.end - pause->span.begin));
     }

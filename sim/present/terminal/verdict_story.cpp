@@ -24,14 +24,14 @@ std::vector<Chapter> chapters(const std::vector<Result>& variants, bool everythi
   for (const Result& result : variants)
     for (const StoryLine& line : result.story) {
       if (variants.size() > 1 && !line.variants.empty() && line.variants.front() != result.variant) continue;
-      if (line.lesser && !everything) {
+      if (line.minor && !everything) {
         ++left_out;
         continue;
       }
       auto chapter = std::find_if(all.begin(), all.end(), [&](const Chapter& one) {
-        return one.variants == line.variants && one.after == line.after;
+        return one.variants == line.variants && one.after == line.after_variant_lines;
       });
-      if (chapter == all.end()) chapter = all.insert(all.end(), {line.variants, line.after, {}});
+      if (chapter == all.end()) chapter = all.insert(all.end(), {line.variants, line.after_variant_lines, {}});
       chapter->lines.push_back(&line);
     }
   stable_order(all, [](const Chapter& a, const Chapter& b) {

@@ -1,5 +1,5 @@
-// What happened in a run, with the reasons that its components reported. The analysis reads nothing else, besides the
-// history and the verdict. Every list is in the order of time. Facts hold no sentences.
+// The facts of a run: its events, with the reasons that its components reported. The analysis reads nothing else,
+// besides the history and the verdict. Every list is in the order of time. Facts hold no sentences.
 #pragma once
 
 #include <cstdint>
@@ -32,17 +32,18 @@ struct DecisionFact {
   Stamp stamp{};
   HostIndex host = 0;  // the component that decided
   Decided decided{};   // the first of a series
-  /// The member, producer, follower or broker that it is about.
+  /// The member, producer, follower or broker that the decision is about.
   std::optional<HostIndex> subject{};
   std::optional<HostIndex> other{};  // Decided::other, or the client behind producer_replaced
-  /// For an expired session, a lagging follower and the like: what kept `subject` from `host` during the time that
-  /// the limit covers. Empty if nothing did.
+  /// For an expired session, a lagging follower and similar decisions: the fault that kept `subject` from reaching
+  /// `host` during the time that the limit covers. Empty if there was none.
   ImpairmentId impairment{};
-  /// For a member that is removed or misses its poll interval: what its application was doing (processing,
-  /// retrying_record, between_polls, listener, committing) and since when. Empty if it was in poll() or did not run.
+  /// For a member that is removed or misses its poll interval: the activity of its application (processing,
+  /// retrying_record, between_polls, listener, committing) and its start. Empty if the member was in poll() or did not
+  /// run.
   std::optional<Wait> activity{};
   Instant activity_since{};
-  std::int64_t count = 1;
+  std::int64_t count = 1;  // decisions in the series
   Instant last{};
 };
 
@@ -56,10 +57,10 @@ struct ActionFact {
   Stamp stamp{};
   std::size_t entry = 0;
   bool ended = false;
-  bool reacts = false;  // a condition that this event made true triggered it
+  bool is_reaction = false;  // the event made a condition true, which triggered the entry
 };
 
-/// What a poll() of the timeline returned.
+/// The records that a poll() of the timeline returned.
 struct PollFact {
   struct Range {
     TopicPartition partition{};
@@ -70,7 +71,7 @@ struct PollFact {
   std::vector<Range> ranges{};
 };
 
-/// A process began to run, also the first one of a host if it does not run from time 0.
+/// A process began to run. The first process of a host counts only if it does not run from time 0.
 struct StartFact {
   Stamp stamp{};
   HostIndex host = 0;
@@ -95,6 +96,7 @@ struct FencingFact {
   DecisionId decision{};
 };
 
+/// The controller changed a partition's leader, ISR or replicas.
 struct PartitionFact {
   Stamp stamp{};
   PartitionChanged change{};  // `before` has no replicas if it creates the partition
@@ -129,13 +131,13 @@ struct DeletionFact {
   DecisionId decision{};         // deleted_by_age, deleted_by_size or deleted_by_request
   Duration stored_for{};         // the simulated time since the newest deleted record was appended; negative if unknown
   DecisionId roll{};             // the roll that closed the newest deleted segment, if time decided it
-  Duration oldest_stored_for{};  // the same as stored_for, of the oldest deleted record
+  Duration oldest_stored_for{};  // like stored_for, for the oldest deleted record
   ImpairmentId clock{};          // a wrong clock of this broker, or of the producer of the newest deleted record
   std::map<HostIndex, std::int64_t> records{};    // by producer, as the metric `removed` counts them
   std::map<std::int32_t, std::int64_t> unread{};  // by group that has a position: deleted records at or above it
 };
 
-/// What compaction removed from the leader's log, over the whole run.
+/// The records that compaction removed from the leader's log, over the whole run.
 struct CompactionFact {
   Stamp stamp{};
   Instant last{};
@@ -152,7 +154,7 @@ struct UncleanedFact {
     newer_in_segment,    // limit: retention.ms. A newer record keeps the segment.
     check_interval,      // limit: log.retention.check.interval.ms or log.cleaner.backoff.ms
     dirty_ratio,         // limit: min.cleanable.dirty.ratio in thousandths
-    min_compaction_lag,  // limit
+    min_compaction_lag,  // limit: min.compaction.lag.ms
     open_transaction,
     high_watermark,    // their segment is not completely replicated
     cleaner_disabled,  // log.cleaner.enable is false
@@ -178,23 +180,23 @@ struct PartitionFacts {
 struct AckSpan {
   Stamp first{};
   Instant last{};
-  HostIndex broker = 0;  // that the acknowledged attempt was sent to
+  HostIndex broker = 0;  // the broker that the acknowledged attempt was sent to
   std::int32_t acks = -1;
-  LeaderEpoch epoch{};       // in which `broker` appended; unknown with acks=0
+  LeaderEpoch epoch{};       // the epoch in which `broker` appended; unknown with acks=0
   std::int32_t isr = 0;      // the size of the ISR that `broker` knew at the acknowledgement
-  std::int32_t min_isr = 0;  // its effective minimum
+  std::int32_t min_isr = 0;  // the effective min.insync.replicas
   bool stale = false;        // the controller had already chosen another leader, or none
 };
 
-/// The life of a batch, kept only if it was unusual: sent twice, failed, never appended, or never answered. With acks=0
-/// every batch that was not appended is kept, and so is every batch that a LogLoss removed from the broker that
-/// appended it.
+/// The attempts and appends of a batch, kept only if the batch was unusual: sent twice, failed, never appended, or
+/// without a response. With acks=0 every batch that was not appended is kept, and so is every batch that a LogLoss
+/// removed from the broker that appended it.
 struct BatchTrail {
   struct Attempt {
     Stamp sent{};
     HostIndex broker = 0;
     ErrorCode error = ErrorCode::NONE;  // the outcome that the producer saw or made
-    DecisionId rejection{};             // the broker's reason for it
+    DecisionId rejection{};             // the broker's reason for `error`
     /// For a timeout or a lost connection, and with acks=0 for a batch that was not appended: the fault between the
     /// producer and the broker, or of the broker.
     ImpairmentId impairment{};
@@ -215,24 +217,24 @@ struct FailureFact {
   enum class Source : std::uint8_t {
     batch,    // the futures of records failed; `count` records
     send,     // send() threw; `count` records
-    buffer,   // the process ended with records that had no answer; `count` records, `impairment`
-    retried,  // a broker rejected batches with `answer`, and the producer retries or splits them; `count` batches
+    buffer,   // the process ended with records that had no response; `count` records, `impairment`
+    retried,  // a broker rejected batches with `broker_error`; the producer retries or splits them; `count` batches
     call,     // another call of a producer or consumer threw; `count` calls
-    commit,   // the coordinator answered OffsetCommit with `answer`; `count` requests
+    commit,   // the coordinator rejected OffsetCommit with `broker_error`; `count` requests
   } source = Source::batch;
   Stamp stamp{};
   Instant last{};
   HostIndex host = 0;
-  ErrorCode error = ErrorCode::NONE;  // that became the exception, if it has a code
+  ErrorCode error = ErrorCode::NONE;  // the code behind the exception, if it has one
   std::string exception{};
-  ErrorCode answer = ErrorCode::NONE;  // the last error that a broker returned for these records or this call
-  std::optional<BlockingCall> call{};  // of a producer
+  ErrorCode broker_error = ErrorCode::NONE;  // the last error that a broker returned for these records or this call
+  std::optional<BlockingCall> call{};        // of a producer
   std::vector<TopicPartition> partitions{};
   std::int64_t count = 0;
   Instant since{};  // the first record was passed to send(), or the first call began
   /// The client's own decision: batch_expired, retries_exhausted, request_too_large and so on.
   DecisionId decision{};
-  /// The server's reason for `answer`: not_enough_replicas, batch_too_large, transaction_timeout_too_large,
+  /// The server's reason for `broker_error`: not_enough_replicas, batch_too_large, transaction_timeout_too_large,
   /// transactional_id_expired, transaction_timed_out, or the decision that removed, replaced or rejected the member.
   DecisionId rejection{};
   ImpairmentId impairment{};
@@ -265,7 +267,7 @@ struct AbortFact {
 };
 
 /// The producer learned that a topic has more partitions.
-struct GrowthLearned {
+struct PartitionGrowthFact {
   Stamp stamp{};
   TopicId topic{};
   std::int32_t partitions = 0;
@@ -277,10 +279,10 @@ struct ProducerFacts {
   std::vector<ProducerFencing> fencings;
   std::vector<AbortFact> aborts;
   std::optional<DeduplicationFact> deduplicated;
-  std::vector<GrowthLearned> growths;
+  std::vector<PartitionGrowthFact> growths;
 };
 
-/// A client lost a connection to a broker. Further losses to the same broker within 10 s are left out.
+/// A client lost a connection to a broker. Further losses to the same broker within 10 s are omitted.
 struct DisconnectFact {
   Stamp stamp{};
   HostIndex client = 0, broker = 0;
@@ -290,20 +292,20 @@ struct DisconnectFact {
 
 // --- Consumer groups -------------------------------------------------------------------------------------------------
 
-/// From PreparingRebalance until the group is stable or empty.
+/// A rebalance, from PreparingRebalance until the group is stable or empty.
 struct RebalanceFact {
   Stamp begin{}, end{};  // end is unknown if the run ended first
   Generation generation{};
   std::int32_t members = 0;
   bool was_empty = false;
-  bool cooperative = false;  // the protocol that it chose
+  bool cooperative = false;  // the group chose a cooperative assignor
   DecisionId trigger{};      // the coordinator's decision
   /// The member's own decision behind `trigger`: poll_interval_exceeded, or one of rejoin_*.
-  DecisionId motive{};
+  DecisionId member_reason{};
   std::vector<std::size_t> removed{};  // decisions that removed members during it
 };
 
-/// Why the member that last consumed a partition stopped doing so.
+/// The reason why the member that last consumed a partition stopped doing so.
 struct Handover {
   HostIndex member = 0;
   Stamp stamp{};
@@ -317,8 +319,8 @@ struct Handover {
 struct PositionFact {
   enum class Source : std::uint8_t {
     committed,           // the group's committed offset
-    lowered_commit,      // the same, and `decision` had moved it back; no later commit passed the old offset
-    admin_reset,         // the same, and an admin client had set it
+    lowered_commit,      // the committed offset, which `decision` had moved back; no later commit passed the old offset
+    admin_reset,         // the committed offset, which an admin client had set
     seek,                // by the timeline
     seek_after_failure,  // the application went back to a failed record, or after an aborted transaction
     own_offsets,         // the application keeps its offsets outside Kafka
@@ -336,10 +338,10 @@ struct PositionFact {
   Offset to{};
   bool first = false;            // the group had no position here before
   std::int64_t redelivered = 0;  // records that poll() had returned and then returned again
-  std::int64_t processed = 0;    // those of them that had been processed
+  std::int64_t processed = 0;    // redelivered records that had been processed
   std::int64_t deleted = 0;      // records between its old position and the log start offset; if `first`, all below it
-  std::int64_t skipped = 0;      // records in the log that it passes over
-  std::int64_t backlog = 0;      // records that it has to read
+  std::int64_t skipped = 0;      // records in the log that the member skips
+  std::int64_t backlog = 0;      // records that the member has to read
   Instant last_commit = kNever;  // the group's last successful commit for the partition
   DecisionId decision{};
   std::optional<Handover> previous{};
@@ -350,7 +352,7 @@ struct PositionFact {
 struct StaleReadFact {
   Stamp stamp{};
   HostIndex member = 0;
-  std::int64_t redelivered = 0;  // that no PositionFact announced
+  std::int64_t redelivered = 0;  // records that no PositionFact counts
   DecisionId removal{};
 };
 
@@ -388,6 +390,7 @@ struct GroupFacts {
   std::vector<OffsetsFact> at_end_of_traffic, at_end;
 };
 
+/// All facts of one run.
 struct Facts {
   std::vector<HostFact> nodes;  // by HostIndex
   std::vector<Impairment> impairments;

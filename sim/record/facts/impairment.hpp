@@ -1,4 +1,4 @@
-// What was wrong with a host or a link, and when.
+// Impairments: the faults of hosts and links, with the times in which they were in force.
 #pragma once
 
 #include <compare>
@@ -25,8 +25,9 @@ struct Stamp {
   }
 };
 
+/// The order matters: code selects ranges of kinds with comparisons such as `kind <= frozen`.
 enum class ImpairmentKind : std::uint8_t {
-  // The process does not run. It lasts until the next process of the host runs.
+  // The process does not run. The impairment lasts until the next process of the host runs.
   crashed,
   power_lost,
   shut_down,  // from the request on; also a member that leaves, and a restart
@@ -35,8 +36,8 @@ enum class ImpairmentKind : std::uint8_t {
   frozen,
   // Links: see Impairment::links.
   partitioned,
-  messages_held,     // `links` has only the directions in which it caught a message
-  messages_dropped,  // the same
+  messages_held,     // `links` has only the directions in which a message was held
+  messages_dropped,  // `links` has only the directions in which a message was dropped
   slow_link,         // `value` is the median of the added latency and jitter
   lossy_link,        // packet loss
   narrow_link,       // reduced bandwidth
@@ -59,7 +60,7 @@ struct Impairment {
   std::vector<std::pair<HostIndex, HostIndex>> links{};  // the affected directions, sorted
   Stamp begin{}, end{};                                  // end is unknown if it lasted to the end of the run
   std::optional<std::size_t> entry{};                    // the timeline entry that injected it
-  std::optional<std::size_t> cause{};                    // another impairment
+  std::optional<std::size_t> cause{};                    // the impairment that led to this one
   Duration value{};
   std::int32_t log_dir = 0;
 };

@@ -1,4 +1,5 @@
-// Who waited for whom: a graph that is sampled throughout the run.
+// The wait-for graph, which is sampled throughout the run. An edge leads from a waiting state to the state that it
+// waits for.
 #pragma once
 
 #include <compare>
@@ -13,8 +14,8 @@
 
 namespace kafkasim::sim {
 
-/// A state in which something waits. Each comment names the fields of Wait that are set, and after "->" what it can
-/// wait for in turn. A state without an outgoing edge at a sample is the end of a chain. "An outage" stands for
+/// A state in which something waits. Each comment names the fields of Wait that are set, and after "->" the states that
+/// it can wait for in turn. A state without an outgoing edge at a sample is the end of a chain. "An outage" stands for
 /// topic_missing, no_leader, failover, or controller while a new leader has not heard of its election.
 // clang-format off
 enum class WaitKind : std::uint8_t {
@@ -48,7 +49,7 @@ enum class WaitKind : std::uint8_t {
   partition_unknown,  // group, partition, limit: metadata.max.age.ms. The assignment does not contain it yet.
   session,            // group, host, limit: session.timeout.ms. The coordinator still counts a member whose process is
                       // gone, frozen or unreachable -> impaired
-  static_session,     // the same for a static member
+  static_session,  // like `session`, for a static member
   rebalance,          // group -> each member that has not rejoined (session, rejoin, impaired if it closes),
                       // initial_delay, replication (of the assignment), coordinator
   rejoin,             // group, host: it has to join, or to take its assignment -> heartbeat, processing,
@@ -70,7 +71,7 @@ enum class WaitKind : std::uint8_t {
   fetch_size,         // host, peer, limit: the smaller of max.partition.fetch.bytes and fetch.max.bytes. More is
                       // readable than one fetch may return -> request
   follower_high_watermark,  // host, peer, partition, limit: replica.fetch.wait.max.ms. It fetches from a follower whose
-                            // high watermark is behind the leader's -> follower, if that lacks records or is cut off
+                            // high watermark is behind the leader's -> follower, if that lacks records or is isolated
   transaction,          // host: the producer, partition, limit: transaction.timeout.ms. It holds the last stable offset
                         // -> impaired, call, coordinator (while it is being ended)
   hanging_transaction,  // host, partition: its coordinator does not know that transaction -> impaired (messages_held)
@@ -114,9 +115,10 @@ enum class WaitKind : std::uint8_t {
 };
 // clang-format on
 
-/// Its name in JSON, which is the name of the enumerator.
+/// The kind's name in JSON, which is the name of the enumerator.
 std::string_view name(WaitKind kind);
 
+/// A client call that blocks the application.
 enum class BlockingCall : std::uint8_t {
   send,
   flush,
@@ -128,7 +130,7 @@ enum class BlockingCall : std::uint8_t {
   open_transaction,  // no call: the application pauses inside a transaction
 };
 
-/// A vertex of the graph. What it waits for depends only on these fields and on the time.
+/// A vertex of the graph. Its edges depend only on these fields and on the time.
 struct Wait {
   WaitKind kind = WaitKind::produce;
   HostIndex host = 0, peer = 0;
@@ -148,12 +150,13 @@ struct SampleRange {
   std::uint32_t first = 0, end = 0;
 };
 
+/// The state `from` waited for the state `to` in these samples.
 struct WaitEdge {
   WaitId from = 0, to = 0;
   std::vector<SampleRange> samples;  // ascending
 };
 
-/// A root while it waits.
+/// The age and size of a root's wait at one sample.
 struct Backlog {
   std::uint32_t sample = 0;
   Duration age{};  // of the oldest waiting record since send(), at most the time of the run; else of the call,
@@ -162,6 +165,7 @@ struct Backlog {
   // in the log waits
 };
 
+/// A vertex at which chains begin: a wait that an application notices.
 struct WaitRoot {
   WaitId wait = 0;
   std::vector<Backlog> backlog;  // ascending; no element for a sample at which nothing waited

@@ -64,9 +64,9 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, HostInde
   if (driver == nullptr || world.hosts[member].frozen) return std::nullopt;
   auto activity = activity_of(world, *driver);
   if (activity && activity->first.kind == WaitKind::processing) {
-    // The times of a whole poll are drawn when its processing begins, so a later `slow` does not change them.
-    const bool drawn = !driver->member.one_by_one() && driver->per_record > Duration{};
-    activity->first.limit = (drawn ? driver->per_record : mean_time(processing_of(world, *driver))).count();
+    // The times of a whole poll are sampled when its processing begins, so a later `slow` does not change them.
+    const bool sampled = !driver->member.one_by_one() && driver->per_record > Duration{};
+    activity->first.limit = (sampled ? driver->per_record : mean_time(processing_of(world, *driver))).count();
     activity->first.observed = mean_time(driver->member.process_poll).count();
   }
   return activity;

@@ -1,4 +1,4 @@
-// What the application of a group's member is doing outside of poll().
+// Determines the activity of a consumer's application outside of poll().
 #pragma once
 
 #include <optional>
@@ -12,12 +12,12 @@ struct ConsumerDriver;
 struct DistributionSpec;
 struct World;
 
-/// Its state (processing, retrying_record, between_polls, listener or committing) and since when it has lasted. For
-/// between_polls and listener that is the time of the last call of poll(). Empty if the member is inside poll() or
-/// close(), or does not run.
+/// Returns the member's state (processing, retrying_record, between_polls, listener or committing) and its start. For
+/// between_polls and listener the start is the last call of poll(). Empty if the member is inside poll() or close(), or
+/// does not run.
 std::optional<std::pair<Wait, Instant>> activity_of(const World& world, HostIndex member);
 
-/// The same without Wait::limit and Wait::observed of `processing`, which can be costly to compute.
+/// This overload omits Wait::limit and Wait::observed of `processing`, which can be costly to compute.
 std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const ConsumerDriver& driver);
 
 /// The mean of a distribution of durations. It is an estimate for log-normal and Pareto distributions.

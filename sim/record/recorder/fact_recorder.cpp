@@ -77,9 +77,9 @@ void Recording::add_nodes() {
   }
 }
 
-template <class What>
+template <class NoteType>
 constexpr bool Recording::handles() {
-  return requires(Recording & recording, const What& what) { recording.on(HostIndex{}, what); };
+  return requires(Recording & recording, const NoteType& typed_note) { recording.on(HostIndex{}, typed_note); };
 }
 
 bool Recording::watches(std::size_t note_kind) const {
@@ -88,14 +88,14 @@ bool Recording::watches(std::size_t note_kind) const {
          boost::mp11::mp_with_index<std::variant_size_v<Note::variant>>(note_kind, handled);
 }
 
-void Recording::noted(HostIndex who, const Note& note) {
-  now_.at = world().now();  // observers are not told of events that only evaluate the timeline
+void Recording::noted(HostIndex origin, const Note& note) {
+  now_.at = world().now();  // observers do not see events that only evaluate the timeline
   std::visit(
-      [&]<class What>(const What& what) {
-        if constexpr (handles<What>()) on(who, what);
+      [&]<class NoteType>(const NoteType& typed_note) {
+        if constexpr (handles<NoteType>()) on(origin, typed_note);
       },
       note);
-  if ((sampled_notes_ >> note.index() & 1) != 0) waits_.noted(world(), who, note);
+  if ((sampled_notes_ >> note.index() & 1) != 0) waits_.noted(world(), origin, note);
 }
 
 void Recording::before(std::uint64_t number, const Event& event) {
@@ -114,13 +114,13 @@ void Recording::before(std::uint64_t number, const Event& event) {
   } else if (event.kind == event_kind::entry) {
     entry_ = entry_of(world(), event);
     const Verb verb = world().scenario().timeline[*entry_].verb;
-    if (verb == Verb::power_loss || verb == Verb::lose_data) remember_logs();
+    if (verb == Verb::power_loss || verb == Verb::lose_data) snapshot_logs();
   } else if (event.kind == event_kind::end && world().phase == Phase::traffic) {
-    remember_logs();  // an entry that repeats can be due
+    snapshot_logs();  // an entry that repeats can be due
   }
 }
 
-// Records what no note reports. `now_` is still the event that did it.
+// Records the changes that no note reports. `now_` is still the event that made them.
 void Recording::after_event() {
   if (!facts_.traffic_end.known() && world().phase != Phase::traffic) record_end_of_traffic();
   if (entry_ || (world().touched & domain::timeline) != 0) record_entries();
@@ -136,17 +136,17 @@ std::optional<HostIndex> Recording::requester() const {
   return host(client).role == Role::broker ? std::nullopt : std::optional{client};
 }
 
-void Recording::call_returned(HostIndex who, const CallReturned& returned) {
-  const Instant began = std::min(hosts_[who].process.call_began, now_.at);
+void Recording::call_returned(HostIndex origin, const CallReturned& returned) {
+  const Instant began = std::min(hosts_[origin].process.call_began, now_.at);
   const bool failed = returned.error != ErrorCode::NONE || !returned.exception.empty();
-  if (who == admin_) {
+  if (origin == admin_) {
     const std::optional<Request> request = std::exchange(admin_request_, std::nullopt);
     const auto* commit = request ? std::get_if<OffsetCommitRequest>(&*request) : nullptr;
     if (commit != nullptr && !failed) record_offset_reset(*commit);
   } else if (failed) {
-    record_failed_call(who, {.error = returned.error, .exception = std::string{returned.exception}, .since = began});
-  } else if (host(who).role == Role::producer) {
-    const ProducerDriver& driver = producer_driver(who);
+    record_failed_call(origin, {.error = returned.error, .exception = std::string{returned.exception}, .since = began});
+  } else if (host(origin).role == Role::producer) {
+    const ProducerDriver& driver = producer_driver(origin);
     if (driver.member && driver.calling && driver.calling->call == Verb::commit)
       record_transaction_commit(*driver.member);
   }
@@ -181,23 +181,23 @@ FactRecorder::~FactRecorder() = default;
 bool FactRecorder::watches(std::size_t note_kind) const { return recording_->watches(note_kind); }
 
 void FactRecorder::executing(const World& world, std::uint64_t number, const Event& event) {
-  recording_->of(world).before(number, event);
+  recording_->bind(world).before(number, event);
 }
 
-void FactRecorder::noted(const World& world, HostIndex who, const Note& note) {
-  recording_->of(world).noted(who, note);
+void FactRecorder::noted(const World& world, HostIndex origin, const Note& note) {
+  recording_->bind(world).noted(origin, note);
 }
 
-void FactRecorder::call_began(const World& world, HostIndex who) { recording_->of(world).call_began(who); }
+void FactRecorder::call_began(const World& world, HostIndex origin) { recording_->bind(world).call_began(origin); }
 
-void FactRecorder::call_returned(const World& world, HostIndex who, const CallReturned& returned) {
-  recording_->of(world).call_returned(who, returned);
+void FactRecorder::call_returned(const World& world, HostIndex origin, const CallReturned& returned) {
+  recording_->bind(world).call_returned(origin, returned);
 }
 
-void FactRecorder::poll_returned(const World& world, HostIndex who, const PollReturned& returned) {
-  recording_->of(world).poll_returned(who, returned);
+void FactRecorder::poll_returned(const World& world, HostIndex origin, const PollReturned& returned) {
+  recording_->bind(world).poll_returned(origin, returned);
 }
 
-Facts FactRecorder::finish(const World& world) { return recording_->of(world).finish(); }
+Facts FactRecorder::finish(const World& world) { return recording_->bind(world).finish(); }
 
 }  // namespace kafkasim::sim

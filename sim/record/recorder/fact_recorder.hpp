@@ -10,6 +10,7 @@ namespace kafkasim::sim {
 
 class Recording;
 
+/// An observer that turns notes and events into Facts. It never influences the run. Recording has the implementation.
 class FactRecorder : public EventObserver {
  public:
   /// The run must not have executed an event yet.
@@ -18,12 +19,12 @@ class FactRecorder : public EventObserver {
 
   bool watches(std::size_t note_kind) const override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;
-  void noted(const World& world, HostIndex who, const Note& note) override;
-  void call_began(const World& world, HostIndex who) override;
-  void call_returned(const World& world, HostIndex who, const CallReturned& returned) override;
-  void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override;
+  void noted(const World& world, HostIndex origin, const Note& note) override;
+  void call_began(const World& world, HostIndex origin) override;
+  void call_returned(const World& world, HostIndex origin, const CallReturned& returned) override;
+  void poll_returned(const World& world, HostIndex origin, const PollReturned& returned) override;
 
-  /// Call it once, after the last event.
+  /// Returns the facts. Call it once, after the last event.
   Facts finish(const World& world);
 
  private:

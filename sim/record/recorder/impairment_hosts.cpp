@@ -51,51 +51,52 @@ std::optional<Duration> usual_processing(const World& world, HostIndex host) {
 
 }  // namespace
 
-void ImpairmentTracker::look_at_process(const World& world, const Host& host) {
-  Known& known = hosts_[host.index];
-  if (known.process != host.index) return;
-  const bool ended = host.generation != known.generation;
-  if (!known.up && (host.up() || (ended && kind_ == event_kind::started))) {  // a process can end while it starts
-    for (const std::size_t id : std::exchange(known.stops, {})) close(id);
+void ImpairmentTracker::update_process(const World& world, const Host& host) {
+  TrackedHost& tracked = hosts_[host.index];
+  if (tracked.process != host.index) return;
+  const bool ended = host.generation != tracked.generation;
+  if (!tracked.up && (host.up() || (ended && kind_ == event_kind::started))) {  // a process can end while it starts
+    for (const std::size_t id : std::exchange(tracked.stops, {})) close(id);
   }
-  if (!host.frozen) close(known.frozen);
-  if (host.frozen && !known.frozen)
-    known.frozen = open({.kind = ImpairmentKind::frozen, .host = host.index, .entry = entry_});
+  if (!host.frozen) close(tracked.frozen);
+  if (host.frozen && !tracked.frozen)
+    tracked.frozen = open({.kind = ImpairmentKind::frozen, .host = host.index, .entry = entry_});
   open_stop(world, host);
   if (ended) {
-    known.stopping = false;
-    known.leaving.reset();
+    tracked.stopping = false;
+    tracked.leaving.reset();
   }
-  known.generation = host.generation;
-  known.up = host.up();
-  known.powered = host.powered;
+  tracked.generation = host.generation;
+  tracked.up = host.up();
+  tracked.powered = host.powered;
 }
 
 // Records why the process ended or began to end in the latest event, if it did.
 void ImpairmentTracker::open_stop(const World& world, const Host& host) {
-  Known& known = hosts_[host.index];
-  const bool ended = host.generation != known.generation;
+  TrackedHost& tracked = hosts_[host.index];
+  const bool ended = host.generation != tracked.generation;
   const Verb verb = entry_ ? world.scenario().timeline[*entry_].verb : Verb::note;
-  const bool closes = host.up() && known.driver && world.consumers[*known.driver].step == ConsumerDriver::Step::closing;
+  const bool closes =
+      host.up() && tracked.driver && world.consumers[*tracked.driver].step == ConsumerDriver::Step::closing;
   Impairment stop{.kind = ImpairmentKind::shut_down, .host = host.index, .entry = entry_};
-  if (verb == Verb::power_loss && (ended || (known.powered && !host.powered))) {
+  if (verb == Verb::power_loss && (ended || (tracked.powered && !host.powered))) {
     stop.kind = ImpairmentKind::power_lost;
   } else if (verb == Verb::crash && ended) {
     stop.kind = ImpairmentKind::crashed;
-  } else if (known.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
+  } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
   } else if (verb != Verb::shutdown && verb != Verb::restart && verb != Verb::leave) {
     if (host.role == Role::admin) return;
-    stop.entry = known.leaving;
+    stop.entry = tracked.leaving;
     if (host.role == Role::broker) {
       stop.kind = ImpairmentKind::halted;
-      stop.cause = known.log_dirs.front();
-    } else if (!known.leaving && kind_ != event_kind::stop_client) {
+      stop.cause = tracked.log_dirs.front();
+    } else if (!tracked.leaving && kind_ != event_kind::stop_client) {
       stop.kind = ImpairmentKind::exited;
     }
   }
-  known.stopping = host.up();
-  known.stops.push_back(open(std::move(stop)));
+  tracked.stopping = host.up();
+  tracked.stops.push_back(open(std::move(stop)));
 }
 
 void ImpairmentTracker::log_dir_failed(const World& world, HostIndex broker, std::int32_t dir) {
@@ -103,7 +104,7 @@ void ImpairmentTracker::log_dir_failed(const World& world, HostIndex broker, std
   if (!id) id = open(log_dir_failure(world, world.hosts[broker], dir));
 }
 
-void ImpairmentTracker::look_at_log_dirs(const World& world, const Host& host) {
+void ImpairmentTracker::update_log_dirs(const World& world, const Host& host) {
   const core::LogDir* disk = disk_of(host);
   for (std::size_t dir = 0; disk != nullptr && dir < disk->dirs.size(); ++dir) {
     if (disk->dirs[dir].broken || disk->dirs[dir].offline)
@@ -113,12 +114,12 @@ void ImpairmentTracker::look_at_log_dirs(const World& world, const Host& host) {
   }
 }
 
-// Slow disks and wrong clocks.
-void ImpairmentTracker::look_at_machine_faults(const World& world, std::size_t entry) {
+// Updates slow disks and wrong clocks.
+void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry) {
   const Entry& spec = world.scenario().timeline[entry];
   if (spec.verb != Verb::slow_disk && spec.verb != Verb::clock) return;
   const EntryState& state = world.timeline.entries[entry];
-  Ids& ids = of_entry_[entry];
+  Ids& ids = by_entry_[entry];
   for (const std::size_t id : ids)
     if (!is_in_force(state, at(id).host)) close(id);
   std::erase_if(ids, [&](std::size_t id) { return at(id).end.known(); });
@@ -137,19 +138,19 @@ void ImpairmentTracker::look_at_machine_faults(const World& world, std::size_t e
 }
 
 // Of several `slow` entries on one host, the latest counts.
-void ImpairmentTracker::look_at_processing(const World& world) {
-  std::map<HostIndex, std::pair<Instant, std::size_t>> counting;
-  for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) {
+void ImpairmentTracker::update_processing(const World& world) {
+  std::map<HostIndex, std::pair<Instant, std::size_t>> latest_slow;
+  for (std::size_t entry = 0; entry < by_entry_.size(); ++entry) {
     if (world.scenario().timeline[entry].verb != Verb::slow) continue;
     for (const FaultOn& fault : world.timeline.entries[entry].in_force)
-      counting[fault.host] = std::max(counting[fault.host], std::pair{fault.since, entry});
+      latest_slow[fault.host] = std::max(latest_slow[fault.host], std::pair{fault.since, entry});
   }
-  for (Known& known : hosts_) {
-    if (!known.slowed) continue;
-    const auto found = counting.find(at(*known.slowed).host);
-    if (found == counting.end() || at(*known.slowed).entry != found->second.second) close(known.slowed);
+  for (TrackedHost& tracked : hosts_) {
+    if (!tracked.slowed) continue;
+    const auto found = latest_slow.find(at(*tracked.slowed).host);
+    if (found == latest_slow.end() || at(*tracked.slowed).entry != found->second.second) close(tracked.slowed);
   }
-  for (const auto& [host, fault] : counting) {
+  for (const auto& [host, fault] : latest_slow) {
     if (hosts_[host].slowed) continue;
     const Duration mean = mean_time(world.scenario().timeline[fault.second].process);
     if (mean <= usual_processing(world, host).value_or(mean)) continue;
@@ -158,8 +159,8 @@ void ImpairmentTracker::look_at_processing(const World& world) {
   }
 }
 
-// Entries that leave nothing in force behind.
-void ImpairmentTracker::look_at_strike(const World& world, std::size_t entry) {
+// Handles the entries that act once and leave no fault in force: `lose_data`, `leave` and `sleep`.
+void ImpairmentTracker::update_one_time_faults(const World& world, std::size_t entry) {
   const Verb verb = world.scenario().timeline[entry].verb;
   const EntryState& state = world.timeline.entries[entry];
   if ((world.touched & domain::timeline) == 0 || state.status == EntryStatus::failed) return;

@@ -1,4 +1,4 @@
-// When the tracker looks at the world, and the index that answers its queries.
+// Decides when the tracker inspects the world, and keeps the index that answers its queries.
 #include "sim/record/recorder/impairment_tracker.hpp"
 
 #include <algorithm>
@@ -27,7 +27,7 @@ std::pair<HostIndex, HostIndex> link_of_packet(const World& world, std::uint32_t
 }  // namespace
 
 ImpairmentTracker::ImpairmentTracker(const World& world, std::vector<Impairment>& impairments)
-    : impairments_{&impairments}, of_entry_(world.timeline.entries.size()), caught_(world.timeline.entries.size()) {
+    : impairments_{&impairments}, by_entry_(world.timeline.entries.size()), caught_(world.timeline.entries.size()) {
   for (const Host& host : world.hosts) {
     hosts_.push_back({.process = host.index, .generation = host.generation, .up = host.up(), .powered = host.powered});
     hosts_.back().log_dirs.resize(host.disks.size());
@@ -38,7 +38,7 @@ ImpairmentTracker::ImpairmentTracker(const World& world, std::vector<Impairment>
 }
 
 void ImpairmentTracker::before(const World& world, Stamp stamp, const Event& event) {
-  look(world);
+  update(world);
   stamp_ = stamp;
   kind_ = event.kind;
   target_ = event.target;
@@ -49,31 +49,31 @@ void ImpairmentTracker::before(const World& world, Stamp stamp, const Event& eve
   if (kind_ == event_kind::packet && world.timeline.catching > 0) link_ = link_of_packet(world, event.payload);
 }
 
-void ImpairmentTracker::finish(const World& world) { look(world); }
+void ImpairmentTracker::finish(const World& world) { update(world); }
 
-// Records what the latest event changed. Most events pass only the first few comparisons.
-void ImpairmentTracker::look(const World& world) {
+// Records the changes of the latest event. Most events pass only the first few comparisons.
+void ImpairmentTracker::update(const World& world) {
   const bool timeline = entry_ || (traffic_ && world.phase != Phase::traffic);
   if (timeline || (link_ && (world.touched & domain::timeline) != 0)) {
     traffic_ = world.phase == Phase::traffic;
-    for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) look_at_catches(world, entry);
+    for (std::size_t entry = 0; entry < by_entry_.size(); ++entry) update_message_faults(world, entry);
   }
   if (timeline) {
-    for (std::size_t entry = 0; entry < of_entry_.size(); ++entry) {
-      look_at_links(world, entry);
-      look_at_machine_faults(world, entry);
+    for (std::size_t entry = 0; entry < by_entry_.size(); ++entry) {
+      update_links(world, entry);
+      update_host_faults(world, entry);
     }
-    look_at_processing(world);
-    if (entry_ && target_ == entry_step::strike) look_at_strike(world, *entry_);
+    update_processing(world);
+    if (entry_ && target_ == entry_step::strike) update_one_time_faults(world, *entry_);
   }
   if (timeline || (world.touched & domain::hosts) != 0) {
     for (const Host& host : world.hosts) {
-      look_at_log_dirs(world, host);
-      look_at_process(world, host);
+      update_log_dirs(world, host);
+      update_process(world, host);
     }
   } else if (kind_ == event_kind::application && hosts_[target_].driver) {
     if (world.consumers[*hosts_[target_].driver].step == ConsumerDriver::Step::closing)
-      look_at_process(world, world.hosts[target_]);
+      update_process(world, world.hosts[target_]);
   }
   for (auto sleeper = sleepers_.begin(); sleeper != sleepers_.end();)
     sleeper = still_sleeps(world, *sleeper) ? sleeper + 1 : sleepers_.erase(sleeper);
@@ -93,8 +93,8 @@ void ImpairmentTracker::close(std::size_t id) {
   const auto move_behind_ended = [&](HostIndex from, HostIndex to) {
     Ids& ids = index_[{impairment.kind, from, to}];
     const auto first = ids.end() - std::ssize(in_force(from, to, impairment.kind));
-    const auto place = std::find(first, ids.end(), id);
-    if (place != ids.end()) std::rotate(first, place, place + 1);
+    const auto position = std::find(first, ids.end(), id);
+    if (position != ids.end()) std::rotate(first, position, position + 1);
   };
   move_behind_ended(impairment.host, impairment.host);
   for (const auto& [from, to] : impairment.links) move_behind_ended(from, to);
@@ -131,7 +131,7 @@ ImpairmentId ImpairmentTracker::find(HostIndex host, ImpairmentKind kind, Instan
   return on_link(host, host, kind, since);
 }
 
-ImpairmentId ImpairmentTracker::of_process(HostIndex host, Instant since) const {
+ImpairmentId ImpairmentTracker::process_outage(HostIndex host, Instant since) const {
   using enum ImpairmentKind;
   ImpairmentId found;
   for (const ImpairmentKind kind : {crashed, power_lost, shut_down, halted, exited, frozen})
@@ -147,8 +147,9 @@ ImpairmentId ImpairmentTracker::between(HostIndex host, HostIndex peer, Instant 
   ImpairmentId slow = either(slow_link);
   if (slow && since < stamp_.at && at(*slow).value < (stamp_.at - since) / 500) slow.reset();
   for (const ImpairmentId id :
-       {of_process(host, since), latest(either(partitioned), latest(either(messages_held), either(messages_dropped))),
-        of_process(peer, since), either(lossy_link), either(narrow_link), slow,
+       {process_outage(host, since),
+        latest(either(partitioned), latest(either(messages_held), either(messages_dropped))),
+        process_outage(peer, since), either(lossy_link), either(narrow_link), slow,
         latest(find(host, disk_failed, since), find(host, disk_full, since)), find(host, slow_disk, since)})
     if (id) return id;
   return std::nullopt;

@@ -14,11 +14,11 @@ struct RateSpec;
 
 /// The verb as scenario files write it.
 std::string verb_name(const Entry& entry);
-/// What an entry does to one or several hosts: "crashes", "crash". Empty if it does not act on hosts.
+/// The word for an entry's effect on one or several hosts: "crashes", "crash". Empty if it does not act on hosts.
 std::string verb_word(const Entry& entry, bool several);
-/// "broker 1", "brokers 2 and 3", "checkout and billing/1".
+/// Lists hosts: "broker 1", "brokers 2 and 3", "checkout and billing/1".
 std::string hosts_text(const View& view, const std::vector<HostIndex>& hosts);
-/// "2,000/s". Empty if the rate is not a single number.
+/// Formats a rate: "2,000/s". Empty if the rate is not a single number.
 std::string rate_text(const RateSpec& rate);
 
 }  // namespace kafkasim::sim

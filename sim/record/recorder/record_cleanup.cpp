@@ -1,4 +1,4 @@
-// What retention, DeleteRecords and compaction remove from the leader's log.
+// Records the data that retention, DeleteRecords and compaction remove from the leader's log.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -32,20 +32,20 @@ void Recording::extend_spans(PartitionState& state, const SegmentSpan& batch) {
   spans.back().last_producer = batch.last_producer;
 }
 
-void Recording::on(HostIndex who, const SegmentsDeleted& note) {
+void Recording::on(HostIndex origin, const SegmentsDeleted& note) {
   PartitionState* state = partition(note.partition);
   if (state == nullptr || !note.leader) return;
-  if (note.log_start > state->log_start) add_deletion(who, note, *state);
+  if (note.log_start > state->log_start) add_deletion(origin, note, *state);
   // After DeleteRecords, the metric counts a batch that contains the log start offset only when its segment is deleted.
   if (!state->facts->deletions.empty()) count_removed(note.partition, state->facts->deletions.back().records);
 }
 
-void Recording::add_deletion(HostIndex who, const SegmentsDeleted& note, PartitionState& state) {
-  DeletionFact fact{.stamp = now_, .broker = who, .from = state.log_start, .to = note.log_start};
+void Recording::add_deletion(HostIndex origin, const SegmentsDeleted& note, PartitionState& state) {
+  DeletionFact fact{.stamp = now_, .broker = origin, .from = state.log_start, .to = note.log_start};
   state.log_start = note.log_start;
-  if (const auto decision = state.deletions.find(who); decision != state.deletions.end())
+  if (const auto decision = state.deletions.find(origin); decision != state.deletions.end())
     fact.decision = decision->second;
-  if (const auto roll = state.rolls.find({who, fact.to}); roll != state.rolls.end()) fact.roll = roll->second;
+  if (const auto roll = state.rolls.find({origin, fact.to}); roll != state.rolls.end()) fact.roll = roll->second;
   date_deletion(fact, note, state);
   std::erase_if(state.rolls, [&](const auto& roll) { return roll.first.second <= fact.to; });
   std::erase_if(state.spans, [&](const SegmentSpan& span) { return span.end <= fact.to; });
@@ -60,8 +60,8 @@ void Recording::add_deletion(HostIndex who, const SegmentsDeleted& note, Partiti
   state.facts->deletions.push_back(std::move(fact));
 }
 
-// The spans know the append times at the segment boundaries of the appending leader. At another offset, the time at
-// which the producer sent the batch stands in, if the history still has it.
+// The spans know the append times at the segment boundaries of the appending leader. For another offset, this function
+// uses the time at which the producer sent the batch, if the history still has it.
 void Recording::date_deletion(DeletionFact& fact, const SegmentsDeleted& note, const PartitionState& state) const {
   const History& history = world().history;
   Instant oldest = kNever, newest = kNever;
@@ -100,7 +100,7 @@ void Recording::count_removed(TopicPartition tp, std::map<HostIndex, std::int64_
   }
 }
 
-void Recording::on(HostIndex /*who*/, const LogCompacted& note) {
+void Recording::on(HostIndex /*origin*/, const LogCompacted& note) {
   PartitionState* state = partition(note.partition);
   const std::map<Decision, std::int64_t> counts = std::exchange(compacted_now_, {});
   if (state == nullptr || !note.leader || note.records.empty()) return;

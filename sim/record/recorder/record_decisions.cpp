@@ -1,4 +1,4 @@
-// Decisions: whom they concern, and what impaired that host.
+// Records decisions, with the host that each concerns and the impairment of that host.
 #include <algorithm>
 
 #include "sim/record/recorder/activity.hpp"
@@ -9,7 +9,7 @@ namespace {
 
 constexpr Duration kDecisionSeriesGap = 10s;
 
-// An application that ignores the exception causes the last two again at once.
+// An application that ignores the exception repeats member_rejected and transaction_timeout_too_large at once.
 bool forms_series(Decision decision) {
   return is_frequent(decision) || decision == Decision::member_rejected ||
          decision == Decision::transaction_timeout_too_large;
@@ -22,14 +22,14 @@ bool has_activity(Decision decision) {
 
 }  // namespace
 
-void Recording::on(HostIndex who, const Decided& decided) {
-  if (!is_relevant(who, decided)) return;
-  const std::size_t id = add_decision(who, decided);
-  const Role role = host(who).role;
+void Recording::on(HostIndex origin, const Decided& decided) {
+  if (!is_relevant(origin, decided)) return;
+  const std::size_t id = add_decision(origin, decided);
+  const Role role = host(origin).role;
   if (role == Role::controller)
     (decided.decision == Decision::reassignment_completed ? completed_reassignment_ : controller_decision_) = id;
   else if (role == Role::producer)
-    hosts_[who].process.own_decision = {decided.payload, id};
+    hosts_[origin].process.own_decision = {decided.payload, id};
   else if (role == Role::consumer)
     follow_member_decision(id, decided);
   else if (decided.group.known())
@@ -41,10 +41,10 @@ void Recording::on(HostIndex who, const Decided& decided) {
 }
 
 // A deposed coordinator expires sessions and transactions too. That has no effect, except on members that still use it.
-bool Recording::is_relevant(HostIndex who, const Decided& decided) {
+bool Recording::is_relevant(HostIndex origin, const Decided& decided) {
   const auto coordinates = [&](TopicPartition tp) {
     const PartitionState* state = partition(tp);
-    return state != nullptr && state->leader == host(who).node;
+    return state != nullptr && state->leader == host(origin).node;
   };
   if (decided.group.known()) {
     const auto group = group_of(decided.group);
@@ -52,21 +52,21 @@ bool Recording::is_relevant(HostIndex who, const Decided& decided) {
     const auto member = members_.find(decided.member);
     const core::Consumer* consumer = member == members_.end() ? nullptr : host(member->second).consumer();
     return coordinates(facts_.groups[*group].offsets_partition) ||
-           (consumer != nullptr && consumer->coordinator() == host(who).node);
+           (consumer != nullptr && consumer->coordinator() == host(origin).node);
   }
-  if (const auto holder = holders_.find(decided.transactional_id); holder != holders_.end())
-    return requester() || coordinates(facts_.transaction_partitions.at(holder->second.host));
-  if (host(who).role == Role::consumer) {  // with auto.offset.reset=none, each poll() makes the same decision
-    const auto& resets = hosts_[who].process.resets;
+  if (const auto owner = id_owners_.find(decided.transactional_id); owner != id_owners_.end())
+    return requester() || coordinates(facts_.transaction_partitions.at(owner->second.host));
+  if (host(origin).role == Role::consumer) {  // with auto.offset.reset=none, each poll() makes the same decision
+    const auto& resets = hosts_[origin].process.resets;
     const auto pending = resets.find(decided.partition);
     return pending == resets.end() || facts_.decisions[pending->second].decided != decided;
   }
-  return host(who).role == Role::producer || !decided.partition.topic.known() ||
+  return host(origin).role == Role::producer || !decided.partition.topic.known() ||
          partition(decided.partition) != nullptr;
 }
 
-std::optional<HostIndex> Recording::subject_of(HostIndex who, const Decided& decided) const {
-  if (host(who).role == Role::producer || host(who).role == Role::consumer) return who;
+std::optional<HostIndex> Recording::subject_of(HostIndex origin, const Decided& decided) const {
+  if (host(origin).role == Role::producer || host(origin).role == Role::consumer) return origin;
   if (const auto member = members_.find(decided.member); member != members_.end()) return member->second;
   if (decided.payload.client >= 0) return world().history.producer_of(decided.payload);
   if (decided.broker.known()) return host_of(decided.broker);
@@ -78,23 +78,24 @@ std::optional<HostIndex> Recording::subject_of(HostIndex who, const Decided& dec
     case Decision::transaction_timeout_too_large:
       return requester();
     default:
-      const auto holder = holders_.find(decided.transactional_id);
-      return holder == holders_.end() ? std::nullopt : std::optional{holder->second.host};
+      const auto owner = id_owners_.find(decided.transactional_id);
+      return owner == id_owners_.end() ? std::nullopt : std::optional{owner->second.host};
   }
 }
 
-std::size_t Recording::add_decision(HostIndex who, const Decided& decided) {
-  const std::optional<HostIndex> subject = subject_of(who, decided);
+std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
+  const std::optional<HostIndex> subject = subject_of(origin, decided);
   if (forms_series(decided.decision)) {
-    const auto [series, fresh] = decision_series_.try_emplace({who, decided.decision, decided.partition, subject});
-    if (!fresh && now_.at - facts_.decisions[series->second].last < kDecisionSeriesGap) {
+    const auto [series, inserted] =
+        decision_series_.try_emplace({origin, decided.decision, decided.partition, subject});
+    if (!inserted && now_.at - facts_.decisions[series->second].last < kDecisionSeriesGap) {
       ++facts_.decisions[series->second].count;
       facts_.decisions[series->second].last = now_.at;
       return series->second;
     }
     series->second = facts_.decisions.size();
   }
-  DecisionFact fact{.stamp = now_, .host = who, .decided = decided, .subject = subject, .last = now_.at};
+  DecisionFact fact{.stamp = now_, .host = origin, .decided = decided, .subject = subject, .last = now_.at};
   if (const auto other = members_.find(decided.other); other != members_.end()) fact.other = other->second;
   if (decided.decision == Decision::producer_replaced) fact.other = requester();
   if (subject && has_activity(decided.decision) && concerns_running_process(fact))
@@ -111,7 +112,7 @@ bool Recording::concerns_running_process(const DecisionFact& fact) const {
   if (fact.subject == fact.host || fact.subject == requester()) return fact.other != fact.subject;
   // A consumer forgets its member id when it misses its poll interval.
   return consumer->member_id() == fact.decided.member_id ||
-         (consumer->member_id().empty() && hosts_[*fact.subject].process.expulsion);
+         (consumer->member_id().empty() && hosts_[*fact.subject].process.eviction);
 }
 
 ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
@@ -121,19 +122,19 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
     case Decision::member_session_expired:
     case Decision::member_rejoin_timed_out:
     case Decision::member_sync_timed_out:
-      if (!concerns_running_process(fact)) return impairments_.of_process(subject, kStart);
+      if (!concerns_running_process(fact)) return impairments_.process_outage(subject, kStart);
       [[fallthrough]];
     case Decision::follower_lagged:
     case Decision::broker_session_expired:
     case Decision::transaction_timed_out:
       return impairments_.between(subject, fact.host, since());
     case Decision::member_replaced:
-      return impairments_.of_process(subject, concerns_running_process(fact) ? now_.at : kStart);
+      return impairments_.process_outage(subject, concerns_running_process(fact) ? now_.at : kStart);
     case Decision::member_left:
     case Decision::broker_shutting_down:
-      return impairments_.of_process(subject, now_.at);
+      return impairments_.process_outage(subject, now_.at);
     case Decision::broker_restarted:
-      return impairments_.of_process(subject, kStart);
+      return impairments_.process_outage(subject, kStart);
     case Decision::log_dir_offline:
       return offline_disk(subject, now_.at);
     case Decision::poll_interval_exceeded:

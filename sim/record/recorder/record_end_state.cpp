@@ -1,4 +1,4 @@
-// Facts that the state at the end of the traffic or of the run shows.
+// Records the facts that the state shows at the end of the traffic or of the run.
 #include <algorithm>
 
 #include "core/log/cleaner.hpp"
@@ -14,8 +14,8 @@ using UncleanedByReason = std::map<UncleanedFact::Reason, UncleanedFact>;
 
 void add_uncleaned(UncleanedByReason& counts, const UncleanedFact& part) {
   if (part.records == 0) return;
-  const auto [known, fresh] = counts.try_emplace(part.reason, part);
-  if (fresh) return;
+  const auto [known, inserted] = counts.try_emplace(part.reason, part);
+  if (inserted) return;
   known->second.records += part.records;
   known->second.estimated = known->second.estimated || part.estimated;
 }
@@ -30,7 +30,7 @@ std::int64_t markers_in(const core::Log& log, Offset from, Offset to, bool read_
   return offsets;
 }
 
-// The records of a segment that are older than `horizon`. Those that the run no longer holds count as evenly spaced.
+// The records of a segment that are older than `horizon`. Records no longer in memory count as evenly spaced.
 UncleanedFact expired_records(const core::Log& log, const core::Segment& segment, Offset end, Instant horizon) {
   const Offset begin = std::clamp(log.log_start(), segment.base, end);
   const Offset held = std::clamp(log.first_held(), begin, end);
@@ -80,7 +80,7 @@ UncleanedByReason awaiting_retention(const core::Log& log, const BrokerConfig& b
   return counts;
 }
 
-// Why the cleaner has not reached the record at `newer`, which replaces an older one.
+// The reason why the cleaner has not reached the record at `newer`, which replaces an older one.
 UncleanedFact compaction_obstacle(const core::Partition& leader, const core::Cleanable& cleanable,
                                   const BrokerConfig& broker, Offset newer) {
   using enum UncleanedFact::Reason;
@@ -140,7 +140,8 @@ std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
     } else if (const auto found = history.committed.find(tp); found != history.committed.end()) {
       fact.committed = found->second.value();
     }
-    // A group without a position has a standing only if it will begin at the log start offset.
+    // The history has a next offset for a group without a position only if the group will begin at the log start
+    // offset.
     const std::int64_t next = std::max(fact.position, log->log_start().value());
     if (history.standing.contains(tp) && next < fact.high_watermark)
       fact.unread = records_in(*log, next, fact.high_watermark, read_committed);
@@ -173,7 +174,7 @@ void Recording::record_uncleaned(TopicPartition tp, PartitionFacts& facts) const
   if (facts.uncleaned) facts.uncleaned->total = total;
 }
 
-// Such a replica takes the producer's next commit marker as the end of the aborted transaction.
+// A replica that lacks an abort marker takes the producer's next commit marker as the end of the aborted transaction.
 void Recording::record_missed_markers(TopicPartition tp) {
   const PartitionHistory& history = world().history.partition(tp);
   if (history.aborted.empty()) return;

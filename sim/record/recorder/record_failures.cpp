@@ -1,4 +1,4 @@
-// Lost connections, and the records and calls that failed.
+// Records lost connections, and the records and calls that failed.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -26,12 +26,12 @@ std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calli
 }
 
 // The error that put a transactional producer into an error state, unless the producer made that error itself.
-ErrorCode transaction_answer(const core::Producer& producer) {
+ErrorCode transaction_broker_error(const core::Producer& producer) {
   const ErrorCode error = producer.transactions().last_error();
-  const bool own = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::ILLEGAL_STATE ||
-                   error == ErrorCode::ILLEGAL_ARGUMENT || error == ErrorCode::BUFFER_EXHAUSTED ||
-                   error == ErrorCode::KAFKA_EXCEPTION || error == ErrorCode::MESSAGE_TOO_LARGE;
-  return own || !producer.transactions().has_error() ? ErrorCode::NONE : error;
+  const bool made_by_client = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::ILLEGAL_STATE ||
+                              error == ErrorCode::ILLEGAL_ARGUMENT || error == ErrorCode::BUFFER_EXHAUSTED ||
+                              error == ErrorCode::KAFKA_EXCEPTION || error == ErrorCode::MESSAGE_TOO_LARGE;
+  return made_by_client || !producer.transactions().has_error() ? ErrorCode::NONE : error;
 }
 
 bool concerns_membership(ErrorCode error) {
@@ -46,28 +46,28 @@ bool concerns_transactional_id(ErrorCode error) {
 }
 
 void add_partition_once(std::vector<TopicPartition>& partitions, TopicPartition tp) {
-  const auto place = std::lower_bound(partitions.begin(), partitions.end(), tp);
-  if (place == partitions.end() || *place != tp) partitions.insert(place, tp);
+  const auto position = std::lower_bound(partitions.begin(), partitions.end(), tp);
+  if (position == partitions.end() || *position != tp) partitions.insert(position, tp);
 }
 
 }  // namespace
 
-void Recording::on(HostIndex who, const ConnectionLost& note) {
-  const Host& client = host(who);
+void Recording::on(HostIndex origin, const ConnectionLost& note) {
+  const Host& client = host(origin);
   if (note.refused || (client.producer() == nullptr && client.consumer() == nullptr)) return;
   const HostIndex broker = host_of(note.peer);
-  DisconnectFact fact{.stamp = now_, .client = who, .broker = broker};
+  DisconnectFact fact{.stamp = now_, .client = origin, .broker = broker};
   if (note.timed_out) {
     fact.request_timeout = client.producer() != nullptr ? client.producer()->config().client.request_timeout
                                                         : client.consumer()->config().client.request_timeout;
-    fact.impairment = impairments_.between(who, broker, now_.at - fact.request_timeout);
+    fact.impairment = impairments_.between(origin, broker, now_.at - fact.request_timeout);
   } else {
-    fact.impairment = cause_of_reset(who, broker);
+    fact.impairment = cause_of_reset(origin, broker);
   }
-  ConnectionLoss& last = connection_losses_[{who, broker}];
+  ConnectionLoss& last = connection_losses_[{origin, broker}];
   if (!last.stamp.known() || now_.at - last.stamp.at >= kFailureSeriesGap) facts_.disconnects.push_back(fact);
   last = {now_, fact.impairment};
-  if (client.producer() != nullptr) keep_open_batches(who, broker);
+  if (client.producer() != nullptr) keep_open_batches(origin, broker);
 }
 
 // A slow link or disk does not end a connection.
@@ -75,7 +75,7 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
   if (connection_ != 0) {
     const Connection& connection = world().network.connection(connection_);
     if (connection.server == broker && connection.server_generation != host(broker).generation)
-      return impairments_.of_process(broker, kStart);
+      return impairments_.process_outage(broker, kStart);
   }
   const ImpairmentId found = impairments_.between(client, broker, now_.at - 1s);
   return found && facts_.impairments[*found].kind <= ImpairmentKind::messages_dropped ? found : std::nullopt;
@@ -86,63 +86,63 @@ ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {
                   impairments_.find(broker, ImpairmentKind::disk_full, since));
 }
 
-DecisionId Recording::take_own_decision(HostIndex who, PayloadId payload) {
-  const auto [subject, decision] = std::exchange(hosts_[who].process.own_decision, {});
+DecisionId Recording::take_own_decision(HostIndex origin, PayloadId payload) {
+  const auto [subject, decision] = std::exchange(hosts_[origin].process.own_decision, {});
   return subject == payload ? decision : std::nullopt;
 }
 
-void Recording::on(HostIndex who, const BatchError& note) {
+void Recording::on(HostIndex origin, const BatchError& note) {
   BatchTrail::Attempt& attempt = trail(note.payload).attempts.back();
   attempt.error = note.error;
-  Trouble& trouble = hosts_[who].process.troubles[note.partition];
-  const auto loss = connection_losses_.find({who, attempt.broker});
+  SendError& send_error = hosts_[origin].process.send_errors[note.partition];
+  const auto loss = connection_losses_.find({origin, attempt.broker});
   const bool unanswered = note.error == ErrorCode::NETWORK_EXCEPTION || note.error == ErrorCode::REQUEST_TIMED_OUT;
   if (unanswered && loss != connection_losses_.end() && loss->second.stamp == now_) {
-    trouble.impairment = attempt.impairment = loss->second.impairment;
-    trouble.until = now_.at;
+    send_error.impairment = attempt.impairment = loss->second.impairment;
+    send_error.until = now_.at;
     return;
   }
-  if (unanswered) attempt.impairment = impairments_.between(who, attempt.broker, attempt.sent.at);
+  if (unanswered) attempt.impairment = impairments_.between(origin, attempt.broker, attempt.sent.at);
   if (note.error == ErrorCode::KAFKA_STORAGE_ERROR) attempt.impairment = offline_disk(attempt.broker, attempt.sent.at);
-  trouble = {note.payload, {note.error, attempt.rejection, now_.at}, attempt.impairment, now_.at};
+  send_error = {note.payload, {note.error, attempt.rejection, now_.at}, attempt.impairment, now_.at};
   if (!note.retried) return;
   const Payload* payload = world().history.payload(note.payload);  // the history forgets a batch that is split
   add_failure(
       {.source = FailureFact::Source::retried,
-       .host = who,
-       .answer = note.error,
+       .host = origin,
+       .broker_error = note.error,
        .partitions = {note.partition},
        .count = 1,
        .since = payload == nullptr ? trail(note.payload).attempts.front().sent.at : payload->runs.front().handed_over,
-       .decision = take_own_decision(who, note.payload),
+       .decision = take_own_decision(origin, note.payload),
        .rejection = attempt.rejection,
        .impairment = attempt.impairment});
 }
 
-void Recording::on(HostIndex who, const BatchFailed& note) {
+void Recording::on(HostIndex origin, const BatchFailed& note) {
   BatchTrail& batch = trail(note.payload);
   batch.done = now_;
   const Payload& payload = *world().history.payload(note.payload);
-  FailureFact failure{.host = who,
-                      .answer = transaction_answer(*host(who).producer()),
+  FailureFact failure{.host = origin,
+                      .broker_error = transaction_broker_error(*host(origin).producer()),
                       .partitions = {note.partition},
                       .since = payload.runs.front().handed_over,
-                      .decision = take_own_decision(who, note.payload)};
+                      .decision = take_own_decision(origin, note.payload)};
   // A batch that expires in the queue has waited for the batches before it, so their errors are its reason.
-  Trouble& trouble = hosts_[who].process.troubles[note.partition];
+  SendError& send_error = hosts_[origin].process.send_errors[note.partition];
   const bool expired = decision_of(failure.decision) == Decision::batch_expired;
-  const bool held_up = expired && trouble.until >= failure.since;
-  if (held_up) trouble.until = now_.at;
-  if (held_up || trouble.payload == note.payload) {
-    failure.answer = trouble.answer.error;
-    failure.rejection = trouble.answer.rejection;
+  const bool held_up = expired && send_error.until >= failure.since;
+  if (held_up) send_error.until = now_.at;
+  if (held_up || send_error.payload == note.payload) {
+    failure.broker_error = send_error.broker_error.error;
+    failure.rejection = send_error.broker_error.rejection;
   }
   if (batch.attempts.empty()) {
-    if (held_up) failure.impairment = trouble.impairment;
+    if (held_up) failure.impairment = send_error.impairment;
   } else if (BatchTrail::Attempt& attempt = batch.attempts.back(); attempt.error != ErrorCode::NONE) {
     failure.impairment = attempt.impairment;
   } else if (expired) {
-    failure.impairment = attempt.impairment = impairments_.between(who, attempt.broker, attempt.sent.at);
+    failure.impairment = attempt.impairment = impairments_.between(origin, attempt.broker, attempt.sent.at);
   }
   note.each_outcome(payload.records, [&](std::int32_t, std::int32_t count, ErrorCode error) {
     failure.error = error;
@@ -151,24 +151,24 @@ void Recording::on(HostIndex who, const BatchFailed& note) {
   });
 }
 
-void Recording::on(HostIndex who, const RecordsRejected& note) {
-  const DecisionId decision = take_own_decision(who, {});
+void Recording::on(HostIndex origin, const RecordsRejected& note) {
+  const DecisionId decision = take_own_decision(origin, {});
   add_failure({.source = FailureFact::Source::send,
-               .host = who,
+               .host = origin,
                .error = note.error,
-               .answer = decision ? ErrorCode::NONE : transaction_answer(*host(who).producer()),
+               .broker_error = decision ? ErrorCode::NONE : transaction_broker_error(*host(origin).producer()),
                .partitions = {note.partition},
                .count = note.run.count,
                .since = note.run.handed_over,
                .decision = decision});
 }
 
-void Recording::record_unanswered(HostIndex producer) {
+void Recording::record_unacknowledged(HostIndex producer) {
   keep_open_batches(producer, std::nullopt);
   FailureFact failure{.source = FailureFact::Source::buffer,
                       .host = producer,
                       .since = now_.at,
-                      .impairment = impairments_.of_process(producer, now_.at)};
+                      .impairment = impairments_.process_outage(producer, now_.at)};
   const auto add = [&failure](TopicPartition tp, std::int64_t records, Instant since) {
     add_partition_once(failure.partitions, tp);
     failure.count += records;
@@ -186,65 +186,66 @@ void Recording::record_unanswered(HostIndex producer) {
   if (failure.count > 0) add_failure(std::move(failure));
 }
 
-void Recording::on(HostIndex who, const ClientError& note) {
-  if (host(who).role != Role::consumer) return;
-  Process& process = hosts_[who].process;
+void Recording::on(HostIndex origin, const ClientError& note) {
+  if (host(origin).role != Role::consumer) return;
+  Process& process = hosts_[origin].process;
   const DecisionId rejection = std::exchange(process.write_rejection, std::nullopt);
-  process.answer = {note.error, note.error == ErrorCode::COORDINATOR_NOT_AVAILABLE ? rejection : std::nullopt, now_.at};
+  process.broker_error = {note.error, note.error == ErrorCode::COORDINATOR_NOT_AVAILABLE ? rejection : std::nullopt,
+                          now_.at};
   if (note.api != "OffsetCommit") return;
   add_failure({.source = FailureFact::Source::commit,
-               .host = who,
-               .answer = note.error,
+               .host = origin,
+               .broker_error = note.error,
                .count = 1,
                .since = now_.at,
-               .rejection = process.answer.rejection});
+               .rejection = process.broker_error.rejection});
 }
 
-void Recording::on(HostIndex who, const ConsumerException& note) {
+void Recording::on(HostIndex origin, const ConsumerException& note) {
   FailureFact failure{.error = note.error,
                       .exception = std::string{note.exception},
-                      .since = std::min(consumer_driver(who).poll_began, now_.at)};
+                      .since = std::min(consumer_driver(origin).poll_began, now_.at)};
   const bool no_position = note.error == ErrorCode::OFFSET_OUT_OF_RANGE || note.error == ErrorCode::NONE;
-  for (const auto& [tp, decision] : hosts_[who].process.resets) {
+  for (const auto& [tp, decision] : hosts_[origin].process.resets) {
     if (!no_position) break;
     failure.partitions.push_back(tp);
     failure.decision = std::max<DecisionId>(failure.decision, decision);
   }
-  record_failed_call(who, std::move(failure));
+  record_failed_call(origin, std::move(failure));
 }
 
-void Recording::record_failed_call(HostIndex who, FailureFact failure) {
+void Recording::record_failed_call(HostIndex origin, FailureFact failure) {
   failure.source = FailureFact::Source::call;
-  failure.host = who;
+  failure.host = origin;
   failure.count = 1;
-  const Process& process = hosts_[who].process;
-  if (const core::Producer* producer = host(who).producer()) {
-    failure.call = public_call(producer_driver(who).calling);
-    failure.answer = transaction_answer(*producer);
+  const Process& process = hosts_[origin].process;
+  if (const core::Producer* producer = host(origin).producer()) {
+    failure.call = public_call(producer_driver(origin).calling);
+    failure.broker_error = transaction_broker_error(*producer);
     if (!failure.call) failure.since = now_.at;  // beginTransaction() does not block
     // The producer retries the first of these errors, and it wraps the second in a plain KafkaException.
     const DecisionId write = process.write_rejection;
     if (failure.error == ErrorCode::REQUEST_TIMED_OUT && write && facts_.decisions[*write].last >= failure.since) {
-      failure.answer = ErrorCode::COORDINATOR_NOT_AVAILABLE;
+      failure.broker_error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
       failure.rejection = write;
     } else if (decision_of(process.coordinator_decision) == Decision::transaction_timeout_too_large) {
-      failure.answer = ErrorCode::INVALID_TRANSACTION_TIMEOUT;
+      failure.broker_error = ErrorCode::INVALID_TRANSACTION_TIMEOUT;
     }
   } else {
-    const bool timed_out = failure.error == ErrorCode::REQUEST_TIMED_OUT && process.answer.at >= failure.since;
-    if (timed_out || process.answer.error == failure.error) {
-      failure.answer = process.answer.error;
-      failure.rejection = process.answer.rejection;
+    const bool timed_out = failure.error == ErrorCode::REQUEST_TIMED_OUT && process.broker_error.at >= failure.since;
+    if (timed_out || process.broker_error.error == failure.error) {
+      failure.broker_error = process.broker_error.error;
+      failure.rejection = process.broker_error.rejection;
     }
-    if (concerns_membership(failure.error) && decision_of(process.expulsion) == Decision::poll_interval_exceeded)
-      failure.decision = process.expulsion;
+    if (concerns_membership(failure.error) && decision_of(process.eviction) == Decision::poll_interval_exceeded)
+      failure.decision = process.eviction;
   }
   add_failure(std::move(failure));
 }
 
 // A coordinator's decision about the client explains these errors, whichever request ran into them.
 DecisionId Recording::rejection_of(const FailureFact& failure) const {
-  const ErrorCode error = failure.answer == ErrorCode::NONE ? failure.error : failure.answer;
+  const ErrorCode error = failure.broker_error == ErrorCode::NONE ? failure.error : failure.broker_error;
   DecisionId decision;
   if (concerns_membership(error)) decision = hosts_[facts_.nodes[failure.host].process].process.removal;
   if (concerns_transactional_id(error)) decision = hosts_[failure.host].process.coordinator_decision;
@@ -256,10 +257,12 @@ void Recording::add_failure(FailureFact failure) {
   failure.last = now_.at;
   failure.rejection = rejection_of(failure);
   if (failure.exception.empty() && failure.error != ErrorCode::NONE) failure.exception = exception_name(failure.error);
-  const auto [series, fresh] = failure_series_.try_emplace(
-      {failure.host, failure.source, failure.exception, failure.answer, failure.call, decision_of(failure.decision)});
+  const auto [series, inserted] =
+      failure_series_.try_emplace({failure.host, failure.source, failure.exception, failure.broker_error, failure.call,
+                                   decision_of(failure.decision)});
   const Duration gap = failure.source == FailureFact::Source::send ? kSendSeriesGap : kFailureSeriesGap;
-  if (fresh || failure.source == FailureFact::Source::buffer || now_.at - facts_.failures[series->second].last >= gap) {
+  if (inserted || failure.source == FailureFact::Source::buffer ||
+      now_.at - facts_.failures[series->second].last >= gap) {
     series->second = facts_.failures.size();
     facts_.failures.push_back(std::move(failure));
   } else {
@@ -289,7 +292,7 @@ void Recording::mark_fatal_failures() {
       stopped = consumer_driver(*driver.member).work.pipeline.over ||
                 producer->transactions().state() == core::Transactions::State::fatal_error;
     }
-    if (stopped && !std::exchange(hosts_[failure.host].process.gave_up, true)) failure.fatal = true;
+    if (stopped && !std::exchange(hosts_[failure.host].process.failed_fatally, true)) failure.fatal = true;
   }
 }
 

@@ -1,4 +1,4 @@
-// Rebalances, and why members stop consuming.
+// Records rebalances, and the reasons why members stop consuming.
 #include <algorithm>
 
 #include "core/group/assignor.hpp"
@@ -39,16 +39,16 @@ void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
       process.resets[decided.partition] = id;
       return;
     case Decision::rejoin_after_revoking:
-      process.motive = id;
-      process.motive_generation = host(member).consumer()->group_metadata().generation;
+      process.member_reason = id;
+      process.member_reason_generation = host(member).consumer()->group_metadata().generation;
       return;
     case Decision::poll_interval_exceeded:
     case Decision::rejoin_after_removal:
-      if (!process.expulsion) process.expulsion = id;
-      process.motive = id;
+      if (!process.eviction) process.eviction = id;
+      process.member_reason = id;
       return;
     default:
-      if (!process.motive) process.motive = id;
+      if (!process.member_reason) process.member_reason = id;
   }
 }
 
@@ -57,10 +57,10 @@ void Recording::follow_group_decision(std::size_t id) {
   const std::size_t index = *group_of(decided.group);
   GroupState& group = groups_[index];
   group.last_decision = id;
-  if (decided.decision == Decision::committed_offset_lowered) group.readings[decided.partition].lowered = id;
-  if (decided.decision == Decision::offsets_expired) group.readings[decided.partition].erased = id;
+  if (decided.decision == Decision::committed_offset_lowered) group.partitions[decided.partition].lowered = id;
+  if (decided.decision == Decision::offsets_expired) group.partitions[decided.partition].erased = id;
   if (decided.decision == Decision::offsets_deleted)
-    for (auto& [tp, reading] : group.readings) reading.erased = id;
+    for (auto& [tp, consumption] : group.partitions) consumption.erased = id;
   if (!removes_member(decided.decision)) return;
   RebalanceFact* rebalance = open_rebalance(facts_.groups[index]);
   if (rebalance != nullptr && decided.decision != Decision::member_rejected) rebalance->removed.push_back(id);
@@ -72,26 +72,27 @@ void Recording::follow_removal(std::size_t id) {
   Process& process = hosts_[member].process;
   hosts_[member].last_removal = process.removal = id;
   if (decision_of(id) != Decision::member_left) {
-    if (!process.expulsion) process.expulsion = id;
+    if (!process.eviction) process.eviction = id;
   } else if (!host(member).consumer()->subscribed()) {  // unsubscribe() revokes the partitions before it leaves
-    for (auto& [tp, reading] : groups_[consumer_driver(member).group].readings)
-      if (reading.stop && reading.reader == member && !reading.stop->decision) reading.stop->decision = id;
+    for (auto& [tp, consumption] : groups_[consumer_driver(member).group].partitions)
+      if (consumption.stop && consumption.last_consumer == member && !consumption.stop->decision)
+        consumption.stop->decision = id;
   }
 }
 
-void Recording::on(HostIndex who, const GroupStateChanged& note) {
+void Recording::on(HostIndex origin, const GroupStateChanged& note) {
   using State = GroupStateChanged::State;
   const auto index = group_of(note.group);
-  if (!index || partition(facts_.groups[*index].offsets_partition)->leader != host(who).node) return;
+  if (!index || partition(facts_.groups[*index].offsets_partition)->leader != host(origin).node) return;
   GroupFacts& group = facts_.groups[*index];
   if (note.state == State::preparing_rebalance && open_rebalance(group) == nullptr) {
     RebalanceFact fact{.begin = now_, .trigger = groups_[*index].last_decision};
     const Decision trigger = decision_of(fact.trigger);
     fact.was_empty = trigger == Decision::member_joined && note.members == 1;
     if (const auto member = fact.trigger ? facts_.decisions[*fact.trigger].subject : std::nullopt) {
-      const DecisionId motive = hosts_[*member].process.motive;
+      const DecisionId member_reason = hosts_[*member].process.member_reason;
       const bool joins = !removes_member(trigger) || facts_.decisions[*fact.trigger].other == member;
-      if (joins || decision_of(motive) == Decision::poll_interval_exceeded) fact.motive = motive;
+      if (joins || decision_of(member_reason) == Decision::poll_interval_exceeded) fact.member_reason = member_reason;
     }
     group.rebalances.push_back(std::move(fact));
   }
@@ -105,32 +106,33 @@ void Recording::on(HostIndex who, const GroupStateChanged& note) {
 }
 
 Handover Recording::handover_of(HostIndex member, bool ended) const {
-  if (const DecisionId expulsion = hosts_[member].process.expulsion)
-    return {.member = member, .stamp = facts_.decisions[*expulsion].stamp, .decision = expulsion};
-  return {
-      .member = member, .stamp = now_, .impairment = ended ? impairments_.of_process(member, now_.at) : std::nullopt};
+  if (const DecisionId eviction = hosts_[member].process.eviction)
+    return {.member = member, .stamp = facts_.decisions[*eviction].stamp, .decision = eviction};
+  return {.member = member,
+          .stamp = now_,
+          .impairment = ended ? impairments_.process_outage(member, now_.at) : std::nullopt};
 }
 
-void Recording::stop_reading(HostIndex member, Reading& reading, bool ended) const {
-  if (reading.reader != member || reading.stop) return;
-  reading.closing = consumer_driver(member).step == ConsumerDriver::Step::closing;
-  reading.stop = handover_of(member, ended || reading.closing);
+void Recording::stop_consuming(HostIndex member, Consumption& consumption, bool ended) const {
+  if (consumption.last_consumer != member || consumption.stop) return;
+  consumption.closing = consumer_driver(member).step == ConsumerDriver::Step::closing;
+  consumption.stop = handover_of(member, ended || consumption.closing);
 }
 
-void Recording::on(HostIndex who, const PartitionsRevoked& note) {
+void Recording::on(HostIndex origin, const PartitionsRevoked& note) {
   for (const TopicPartition tp : note.partitions) {
-    stop_reading(who, groups_[consumer_driver(who).group].readings[tp], false);
-    hosts_[who].process.resets.erase(tp);
+    stop_consuming(origin, groups_[consumer_driver(origin).group].partitions[tp], false);
+    hosts_[origin].process.resets.erase(tp);
   }
 }
 
-void Recording::on(HostIndex who, const PartitionsAssigned& note) {
-  const std::size_t index = consumer_driver(who).group;
+void Recording::on(HostIndex origin, const PartitionsAssigned& note) {
+  const std::size_t index = consumer_driver(origin).group;
   GroupFacts& group = facts_.groups[index];
-  Process& process = hosts_[who].process;
-  if (std::exchange(process.motive_generation, Generation{}) != note.generation) process.motive.reset();
-  process.expulsion = process.removal = std::nullopt;
-  UnpausedFact unpaused{now_, who, std::exchange(process.paused, {})};
+  Process& process = hosts_[origin].process;
+  if (std::exchange(process.member_reason_generation, Generation{}) != note.generation) process.member_reason.reset();
+  process.eviction = process.removal = std::nullopt;
+  UnpausedFact unpaused{now_, origin, std::exchange(process.paused, {})};
   std::erase_if(unpaused.partitions, [&note](TopicPartition tp) {
     return std::find(note.partitions.begin(), note.partitions.end(), tp) == note.partitions.end();
   });

@@ -1,4 +1,4 @@
-// Partition changes, leaders, and the offsets that replicas lose.
+// Records partition changes, leaders, and the offsets that replicas lose.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -7,10 +7,10 @@ namespace kafkasim::sim {
 
 Recording::PartitionState* Recording::add_partition(TopicPartition tp, BrokerId leader) {
   if (tp.topic == view().names().offsets_topic || tp.topic == view().names().transactions_topic) {
-    const auto of_group = [tp](const GroupFacts& group) { return group.offsets_partition == tp; };
-    const auto of_producer = [tp](const auto& entry) { return entry.second == tp; };
-    if (std::none_of(facts_.groups.begin(), facts_.groups.end(), of_group) &&
-        std::none_of(facts_.transaction_partitions.begin(), facts_.transaction_partitions.end(), of_producer))
+    const auto used_by_group = [tp](const GroupFacts& group) { return group.offsets_partition == tp; };
+    const auto used_by_producer = [tp](const auto& entry) { return entry.second == tp; };
+    if (std::none_of(facts_.groups.begin(), facts_.groups.end(), used_by_group) &&
+        std::none_of(facts_.transaction_partitions.begin(), facts_.transaction_partitions.end(), used_by_producer))
       return nullptr;
   }
   PartitionState& state = partitions_[tp];
@@ -40,11 +40,11 @@ void Recording::follow_replica_decision(std::size_t id, const Decided& decided) 
   }
 }
 
-void Recording::on(HostIndex /*who*/, const BrokerFencing& note) {
+void Recording::on(HostIndex /*origin*/, const BrokerFencing& note) {
   facts_.fencings.push_back({now_, host_of(note.broker), note.fenced, controller_decision_});
 }
 
-void Recording::on(HostIndex /*who*/, const PartitionChanged& note) {
+void Recording::on(HostIndex /*origin*/, const PartitionChanged& note) {
   PartitionState* state = add_partition(note.partition, note.after.leader);
   if (state == nullptr) return;
   PartitionFact& fact = state->facts->changes.emplace_back(PartitionFact{now_, note});
@@ -60,30 +60,32 @@ void Recording::on(HostIndex /*who*/, const PartitionChanged& note) {
   if (completed_reassignment_) fact.decisions.push_back(*std::exchange(completed_reassignment_, std::nullopt));
 }
 
-void Recording::on(HostIndex who, const BecameLeader& note) {
+void Recording::on(HostIndex origin, const BecameLeader& note) {
   PartitionState* state = partition(note.partition);
   if (state == nullptr) return;
-  state->facts->terms.push_back({now_, who, note.epoch, note.epoch_start});
-  const core::Log* log = view().log(note.partition, host(who).node);
+  state->facts->terms.push_back({now_, origin, note.epoch, note.epoch_start});
+  const core::Log* log = view().log(note.partition, host(origin).node);
   if (log == nullptr) return;
   // Each replica applies retention by itself, so the new leader can lack records that the old one had.
-  if (log->log_start() > state->log_start && state->deletions.contains(who))
-    add_deletion(who, {note.partition, log->log_start(), true, {}}, *state);
+  if (log->log_start() > state->log_start && state->deletions.contains(origin))
+    add_deletion(origin, {note.partition, log->log_start(), true, {}}, *state);
   state->log_start = log->log_start();
 }
 
-void Recording::on(HostIndex who, const LogTruncated& note) {
-  const core::Partition* replica = view().replica(note.partition, host(who).node);
-  add_loss(note.partition, {LogLoss::Kind::truncated, now_, who, note.to, note.from, note.last_epoch,
+void Recording::on(HostIndex origin, const LogTruncated& note) {
+  const core::Partition* replica = view().replica(note.partition, host(origin).node);
+  add_loss(note.partition, {LogLoss::Kind::truncated, now_, origin, note.to, note.from, note.last_epoch,
                             replica == nullptr ? BrokerId{} : replica->leader()});
 }
 
-void Recording::on(HostIndex who, const ReplicaDeleted& note) {
-  add_loss(note.partition, {LogLoss::Kind::replica_deleted, now_, who, note.log_start, note.log_end, note.last_epoch});
+void Recording::on(HostIndex origin, const ReplicaDeleted& note) {
+  add_loss(note.partition,
+           {LogLoss::Kind::replica_deleted, now_, origin, note.log_start, note.log_end, note.last_epoch});
 }
 
-// No process sees what a power loss or `lose_data` takes, so the logs are compared before and after the event.
-void Recording::remember_logs() {
+// No process sees the data that a power loss or `lose_data` destroys, so the logs are compared before and after the
+// event.
+void Recording::snapshot_logs() {
   for (const auto& [tp, state] : partitions_)
     for (const BrokerId replica : view().metadata().partition(tp)->replicas)
       if (const core::Log* log = view().log(tp, replica))
@@ -91,7 +93,7 @@ void Recording::remember_logs() {
 }
 
 void Recording::compare_logs() {
-  for (const LogBefore& before : std::exchange(logs_before_, {})) {
+  for (const LogSnapshot& before : std::exchange(logs_before_, {})) {
     const core::Log* log = view().log(before.partition, host(before.broker).node);
     const Offset kept = log == nullptr ? before.start : std::max(before.start, log->log_end());
     if (kept >= before.end) continue;

@@ -1,4 +1,4 @@
-// Where members begin to consume, and the records that they therefore repeat or skip.
+// Records where members begin to consume, and the records that they therefore repeat or skip.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -15,10 +15,10 @@ const DeliveredPartition& delivered_in(const GroupHistory& group, TopicPartition
   return found == group.partitions.end() ? kNothing : found->second;
 }
 
-PositionFact::Reset reset_of(PositionSet::Why why) {
-  if (why == PositionSet::Why::reset_earliest) return PositionFact::Reset::earliest;
-  if (why == PositionSet::Why::reset_latest) return PositionFact::Reset::latest;
-  return why == PositionSet::Why::reset_by_duration ? PositionFact::Reset::by_duration : PositionFact::Reset::none;
+PositionFact::Reset reset_of(PositionSet::Why reason) {
+  if (reason == PositionSet::Why::reset_earliest) return PositionFact::Reset::earliest;
+  if (reason == PositionSet::Why::reset_latest) return PositionFact::Reset::latest;
+  return reason == PositionSet::Why::reset_by_duration ? PositionFact::Reset::by_duration : PositionFact::Reset::none;
 }
 
 bool follows_policy(PositionFact::Reset reset, OffsetReset policy) {
@@ -29,70 +29,72 @@ bool follows_policy(PositionFact::Reset reset, OffsetReset policy) {
 
 }  // namespace
 
-void Recording::on(HostIndex who, const PositionSet& note) {
-  const ConsumerDriver& driver = consumer_driver(who);
+void Recording::on(HostIndex origin, const PositionSet& note) {
+  const ConsumerDriver& driver = consumer_driver(origin);
   // The application seeks back to records of a retry topic that are not due. It has not received them.
   const bool not_due = driver.work.held.contains(note.partition) && !driver.work.gone_back.contains(note.partition);
   if (note.why == PositionSet::Why::seek && not_due && !driver.calling) return;
-  Reading& reading = groups_[driver.group].readings[note.partition];
+  Consumption& consumption = groups_[driver.group].partitions[note.partition];
   PositionFact fact{.stamp = now_,
-                    .member = who,
+                    .member = origin,
                     .partition = note.partition,
                     .to = note.position,
-                    .first = !reading.owner,
+                    .first = !consumption.owner,
                     .last_commit = last_commit(driver.group, note.partition)};
-  name_source(fact, note.why, reading);
+  set_source(fact, note.why, consumption);
   // A member that has lost the partition can still seek in it.
   const bool seeks =
       fact.source == PositionFact::Source::seek || fact.source == PositionFact::Source::seek_after_failure;
-  if (!seeks) fact.previous = previous_reader(who, reading);
-  if (reading.owner != who && (!seeks || fact.first)) reading.former_owner = std::exchange(reading.owner, who);
-  count_passed(fact);
+  if (!seeks) fact.previous = previous_handover(origin, consumption);
+  if (consumption.owner != origin && (!seeks || fact.first))
+    consumption.former_owner = std::exchange(consumption.owner, origin);
+  count_skipped(fact);
   std::vector<PositionFact>& positions = facts_.groups[driver.group].positions;
-  const auto [window, fresh] = reading.windows.try_emplace(who);
+  const auto [window, inserted] = consumption.windows.try_emplace(origin);
   const auto is_retry = [&](const PositionFact& position) {
     return position.source == PositionFact::Source::seek_after_failure && position.to == fact.to;
   };
-  if (fresh || !is_retry(fact) || !is_retry(positions[window->second.first])) {
+  if (inserted || !is_retry(fact) || !is_retry(positions[window->second.first])) {
     window->second.first = positions.size();
     positions.push_back(fact);
   }
   window->second.second = delivered_in(*groups_[driver.group].history(world()), note.partition).handed_out.end_value();
 }
 
-void Recording::name_source(PositionFact& fact, PositionSet::Why why, Reading& reading) {
+void Recording::set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption) {
   using Source = PositionFact::Source;
   auto pending = hosts_[fact.member].process.resets.extract(fact.partition);
-  if (why == PositionSet::Why::committed) {
-    reading.had_commit = true;
-    reading.erased.reset();
-    if (reading.lowered && fact.to.value() < facts_.decisions[*reading.lowered].decided.limit) {
+  if (reason == PositionSet::Why::committed) {
+    consumption.had_commit = true;
+    consumption.erased.reset();
+    if (consumption.lowered && fact.to.value() < facts_.decisions[*consumption.lowered].decided.limit) {
       fact.source = Source::lowered_commit;
-      fact.decision = reading.lowered;
+      fact.decision = consumption.lowered;
     }
-    if (fact.to == reading.admin_offset) fact.source = Source::admin_reset;
+    if (fact.to == consumption.admin_offset) fact.source = Source::admin_reset;
     return;
   }
   // seekToBeginning() and seekToEnd() look their offsets up like auto.offset.reset, but no decision precedes them.
   const bool resets =
-      pending && follows_policy(reset_of(why), host(fact.member).consumer()->config().auto_offset_reset);
-  if (!resets && why != PositionSet::Why::truncated) {
-    fact.source = why == PositionSet::Why::seek ? source_of_seek(fact.member) : Source::seek;
+      pending && follows_policy(reset_of(reason), host(fact.member).consumer()->config().auto_offset_reset);
+  if (!resets && reason != PositionSet::Why::truncated) {
+    fact.source = reason == PositionSet::Why::seek ? source_of_seek(fact.member) : Source::seek;
     return;
   }
-  fact.reset = reset_of(why);
+  fact.reset = reset_of(reason);
   if (pending) fact.decision = pending.mapped();
   if (decision_of(fact.decision) != Decision::no_committed_offset) {
     fact.source =
         decision_of(fact.decision) == Decision::offset_out_of_range ? Source::out_of_range : Source::truncation;
     return;
   }
-  const bool committed = reading.had_commit || fact.last_commit != kNever;
-  const bool erased = committed && reading.erased &&
-                      (fact.last_commit == kNever || facts_.decisions[*reading.erased].stamp.at >= fact.last_commit);
+  const bool committed = consumption.had_commit || fact.last_commit != kNever;
+  const bool erased =
+      committed && consumption.erased &&
+      (fact.last_commit == kNever || facts_.decisions[*consumption.erased].stamp.at >= fact.last_commit);
   fact.source = committed ? Source::offsets_lost : Source::never_committed;
   if (!erased) return;
-  fact.decision = reading.erased;
+  fact.decision = consumption.erased;
   fact.source =
       decision_of(fact.decision) == Decision::offsets_expired ? Source::offsets_expired : Source::offsets_deleted;
 }
@@ -105,7 +107,7 @@ PositionFact::Source Recording::source_of_seek(HostIndex member) const {
   return scripted ? PositionFact::Source::seek : PositionFact::Source::seek_after_failure;
 }
 
-void Recording::count_passed(PositionFact& fact) const {
+void Recording::count_skipped(PositionFact& fact) const {
   const core::Log* log = log_that_counts(view(), fact.partition);
   if (log == nullptr) return;
   const GroupHistory& history = *groups_[consumer_driver(fact.member).group].history(world());
@@ -126,37 +128,37 @@ void Recording::count_passed(PositionFact& fact) const {
   });
 }
 
-std::optional<Handover> Recording::previous_reader(HostIndex member, const Reading& reading) const {
-  if (reading.stop) {
-    Handover handover = *reading.stop;
-    if (reading.closing && !handover.decision && !handover.impairment)
-      handover.impairment = impairments_.of_process(handover.member, handover.stamp.at);
+std::optional<Handover> Recording::previous_handover(HostIndex member, const Consumption& consumption) const {
+  if (consumption.stop) {
+    Handover handover = *consumption.stop;
+    if (consumption.closing && !handover.decision && !handover.impairment)
+      handover.impairment = impairments_.process_outage(handover.member, handover.stamp.at);
     return handover;
   }
-  if (!reading.reader || reading.reader == member) return std::nullopt;
-  // The reader has not noticed that it lost the partition. With assign(), it has not lost it at all.
-  const Handover handover = handover_of(*reading.reader, host(*reading.reader).stop_begun);
+  if (!consumption.last_consumer || consumption.last_consumer == member) return std::nullopt;
+  // The previous consumer has not noticed that it lost the partition. With assign(), it has not lost it at all.
+  const Handover handover = handover_of(*consumption.last_consumer, host(*consumption.last_consumer).stop_begun);
   return handover.decision || handover.impairment ? std::optional{handover} : std::nullopt;
 }
 
-void Recording::poll_returned(HostIndex who, const PollReturned& returned) {
-  const ConsumerDriver& driver = consumer_driver(who);
-  if (driver.calling) record_scripted_poll(who, returned);
-  if (!returned.exception.empty()) hosts_[who].process.poll_threw = now_.event;
+void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
+  const ConsumerDriver& driver = consumer_driver(origin);
+  if (driver.calling) record_scripted_poll(origin, returned);
+  if (!returned.exception.empty()) hosts_[origin].process.poll_threw = now_.event;
   for (const PolledRecords& range : returned.records) {
-    Reading& reading = groups_[driver.group].readings[range.partition];
-    reading.reader = who;
-    reading.stop.reset();
-    if (reading.admin_offset.known()) {
-      reading.admin_offset = {};
-      reading.lowered.reset();
+    Consumption& consumption = groups_[driver.group].partitions[range.partition];
+    consumption.last_consumer = origin;
+    consumption.stop.reset();
+    if (consumption.admin_offset.known()) {
+      consumption.admin_offset = {};
+      consumption.lowered.reset();
     }
-    count_redelivered(who, range, reading);
+    count_redelivered(origin, range, consumption);
   }
 }
 
-// It counts as History::polled() does: after a truncation, an offset of an older epoch holds another record.
-void Recording::count_redelivered(HostIndex member, const PolledRecords& range, Reading& reading) {
+// This function counts as History::polled() does: after a truncation, an offset of an older epoch holds another record.
+void Recording::count_redelivered(HostIndex member, const PolledRecords& range, Consumption& consumption) {
   const std::size_t index = consumer_driver(member).group;
   const DeliveredPartition& delivered = delivered_in(*groups_[index].history(world()), range.partition);
   std::int64_t begin = range.first.value();
@@ -165,7 +167,7 @@ void Recording::count_redelivered(HostIndex member, const PolledRecords& range, 
   for (const auto& [epoch, reached] : delivered.reached)
     if (epoch < range.batch->leader_epoch) begin = std::clamp(reached, begin, end);
   GroupFacts& group = facts_.groups[index];
-  if (const auto window = reading.windows.find(member); window != reading.windows.end()) {
+  if (const auto window = consumption.windows.find(member); window != consumption.windows.end()) {
     const std::int64_t announced = std::clamp(window->second.second, begin, end);
     PositionFact& position = group.positions[window->second.first];
     position.redelivered += delivered.handed_out.count(begin, announced);
@@ -175,7 +177,7 @@ void Recording::count_redelivered(HostIndex member, const PolledRecords& range, 
   const std::int64_t records = delivered.handed_out.count(begin, end);
   if (records == 0) return;
   // Two members consume the partition. Either of them can be the one that gets a record second.
-  const HostIndex stale = reading.owner == member ? reading.former_owner.value_or(member) : member;
+  const HostIndex stale = consumption.owner == member ? consumption.former_owner.value_or(member) : member;
   const DecisionId removal = hosts_[stale].last_removal;
   const auto known = std::find_if(group.stale_reads.rbegin(), group.stale_reads.rend(), [&](const StaleReadFact& fact) {
     return fact.member == stale && fact.removal == removal;
@@ -209,8 +211,8 @@ std::int64_t Recording::processed_in(HostIndex member, TopicPartition tp, std::i
 
 // The history knows only the commits of consumers.
 Instant Recording::last_commit(std::size_t group, TopicPartition tp) const {
-  const auto reading = groups_[group].readings.find(tp);
-  const Instant other = reading == groups_[group].readings.end() ? kNever : reading->second.other_commit;
+  const auto consumption = groups_[group].partitions.find(tp);
+  const Instant other = consumption == groups_[group].partitions.end() ? kNever : consumption->second.other_commit;
   const auto& commits = groups_[group].history(world())->commits;
   const auto own = commits.find(tp);
   if (own == commits.end()) return other;
@@ -221,9 +223,9 @@ void Recording::record_offset_reset(const OffsetCommitRequest& request) {
   const auto group = group_of(request.group);
   if (!group) return;
   for (const OffsetCommitRequest::Partition& commit : request.partitions) {
-    Reading& reading = groups_[*group].readings[commit.partition];
-    reading.admin_offset = commit.offset;
-    reading.other_commit = now_.at;
+    Consumption& consumption = groups_[*group].partitions[commit.partition];
+    consumption.admin_offset = commit.offset;
+    consumption.other_commit = now_.at;
   }
 }
 

@@ -1,21 +1,21 @@
-// Batches from send to acknowledgement.
+// Follows batches from send to acknowledgement.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
 
 namespace kafkasim::sim {
 
-void Recording::on(HostIndex /*who*/, const BatchSent& note) {
-  constexpr std::size_t kMostAttempts = 5;
+void Recording::on(HostIndex /*origin*/, const BatchSent& note) {
+  constexpr std::size_t kMaxAttempts = 5;
   const HostIndex broker = host_of(note.broker);
   if (note.attempt == 0) {
     open_batches_.emplace_hint(
         open_batches_.end(), note.payload,
-        UsualBatch{.payload = note.payload, .partition = note.partition, .sent = now_, .append = {.broker = broker}});
+        NormalBatch{.payload = note.payload, .partition = note.partition, .sent = now_, .append = {.broker = broker}});
     return;
   }
   std::vector<BatchTrail::Attempt>& attempts = trail(note.payload).attempts;
-  if (attempts.size() == kMostAttempts) attempts.pop_back();
+  if (attempts.size() == kMaxAttempts) attempts.pop_back();
   attempts.push_back({now_, broker});
 }
 
@@ -28,23 +28,24 @@ Recording::LeaderView Recording::view_of(HostIndex broker, TopicPartition tp, co
           stale};
 }
 
-void Recording::on(HostIndex who, const LogAppended& note) {
+void Recording::on(HostIndex origin, const LogAppended& note) {
   if (note.payload.client < 0) {
-    if (admin_request_ && requester() == admin_) record_admin_marker(who, note);
+    if (admin_request_ && requester() == admin_) record_admin_marker(origin, note);
     return;
   }
   PartitionState& state = *partition(note.partition);
-  const core::Partition* replica = host(who).broker()->partition(note.partition);
+  const core::Partition* replica = host(origin).broker()->partition(note.partition);
   const HostIndex producer = *world().history.producer_of(note.payload);
-  const LeaderView seen = view_of(who, note.partition, state);
-  if (replica != nullptr && !seen.stale)
-    extend_spans(state, {who, producer, replica->log().segments().back().base, note.from, note.to, now_.at, now_.at});
-  const BatchTrail::Append append{now_, who, note.from, seen.epoch};
+  const LeaderView leader_view = view_of(origin, note.partition, state);
+  if (replica != nullptr && !leader_view.stale)
+    extend_spans(state,
+                 {origin, producer, replica->log().segments().back().base, note.from, note.to, now_.at, now_.at});
+  const BatchTrail::Append append{now_, origin, note.from, leader_view.epoch};
   if (const auto batch = open_batches_.find(note.payload); batch != open_batches_.end()) {
     hosts_[producer].transaction_records += note.to - note.from;
     batch->second.append = append;
-    batch->second.view = seen;
-    if (batch->second.done.known()) settle(batch, state);
+    batch->second.view = leader_view;
+    if (batch->second.done.known()) complete_batch(batch, state);
     return;
   }
   BatchTrail& batch = trail(note.payload);
@@ -56,63 +57,66 @@ void Recording::on(HostIndex who, const LogAppended& note) {
 }
 
 // With acks=all, the leader acknowledges at this point. It can have another view when the producer reads the response.
-void Recording::on(HostIndex who, const HighWatermarkMoved& note) {
+void Recording::on(HostIndex origin, const HighWatermarkMoved& note) {
   PartitionState* state = partition(note.partition);
   if (state == nullptr) return;
-  const LeaderView seen = view_of(who, note.partition, *state);
+  const LeaderView leader_view = view_of(origin, note.partition, *state);
   const auto last = std::find_if(state->commits.rbegin(), state->commits.rend(),
-                                 [who](const Commit& commit) { return commit.broker == who; });
-  if (last != state->commits.rend() && last->view == seen)
+                                 [origin](const Commit& commit) { return commit.broker == origin; });
+  if (last != state->commits.rend() && last->view == leader_view)
     last->end = note.to;
   else
-    state->commits.push_back({who, note.to, seen});
+    state->commits.push_back({origin, note.to, leader_view});
 }
 
-void Recording::on(HostIndex who, const BatchAcked& note) {
-  hosts_[who].process.troubles.erase(note.partition);
+void Recording::on(HostIndex origin, const BatchAcked& note) {
+  hosts_[origin].process.send_errors.erase(note.partition);
   if (const auto batch = open_batches_.find(note.payload); batch != open_batches_.end()) {
-    UsualBatch& usual = batch->second;
-    usual.done = now_;
-    const bool appended = usual.append.stamp.known();
-    add_ack(who, note.partition, usual.append, appended ? std::optional{usual.view} : std::nullopt);
-    if (appended) settle(batch, *partition(note.partition));
+    NormalBatch& normal = batch->second;
+    normal.done = now_;
+    const bool appended = normal.append.stamp.known();
+    add_ack(origin, note.partition, normal.append, appended ? std::optional{normal.view} : std::nullopt);
+    if (appended) complete_batch(batch, *partition(note.partition));
     return;
   }
   BatchTrail& batch = trail(note.payload);
   batch.done = now_;
   const HostIndex broker = batch.attempts.back().broker;
   const bool appended = !batch.appends.empty() && batch.appends.back().broker == broker;
-  add_ack(who, note.partition, appended ? batch.appends.back() : BatchTrail::Append{.broker = broker}, std::nullopt);
+  add_ack(origin, note.partition, appended ? batch.appends.back() : BatchTrail::Append{.broker = broker}, std::nullopt);
 }
 
-// `seen` is the broker's view at the append, if that is known.
-void Recording::add_ack(HostIndex who, TopicPartition tp, const BatchTrail::Append& append,
-                        std::optional<LeaderView> seen) {
+// `leader_view` is the broker's view at the append, if that is known.
+void Recording::add_ack(HostIndex origin, TopicPartition tp, const BatchTrail::Append& append,
+                        std::optional<LeaderView> leader_view) {
   const PartitionState& state = *partition(tp);
-  const Acks acks = host(who).producer()->config().acks;
+  const Acks acks = host(origin).producer()->config().acks;
   if (acks == Acks::all && append.stamp.known())
     for (auto commit = state.commits.rbegin(); commit != state.commits.rend(); ++commit) {
       if (commit->broker != append.broker) continue;
       if (commit->end <= append.offset || commit->view.epoch < append.epoch) break;
-      seen = commit->view;
+      leader_view = commit->view;
     }
-  if (!seen) seen = view_of(append.broker, tp, state);
-  const LeaderEpoch epoch = acks == Acks::none ? LeaderEpoch{} : append.stamp.known() ? append.epoch : seen->epoch;
-  const AckSpan ack{now_,  now_.at,   append.broker, static_cast<std::int32_t>(acks),
-                    epoch, seen->isr, seen->min_isr, seen->stale};
+  if (!leader_view) leader_view = view_of(append.broker, tp, state);
+  const LeaderEpoch epoch = acks == Acks::none     ? LeaderEpoch{}
+                            : append.stamp.known() ? append.epoch
+                                                   : leader_view->epoch;
+  const AckSpan ack{now_,  now_.at,          append.broker,        static_cast<std::int32_t>(acks),
+                    epoch, leader_view->isr, leader_view->min_isr, leader_view->stale};
   const auto key = [](const AckSpan& span) {
     return std::tie(span.broker, span.acks, span.epoch, span.isr, span.min_isr, span.stale);
   };
-  std::vector<AckSpan>& spans = hosts_[who].producer->acks[tp];
+  std::vector<AckSpan>& spans = hosts_[origin].producer->acks[tp];
   if (!spans.empty() && key(spans.back()) == key(ack))
     spans.back().last = now_.at;
   else
     spans.push_back(ack);
 }
 
-void Recording::settle(std::map<PayloadId, UsualBatch>::iterator batch, PartitionState& state) {
+// Moves a batch that is both appended and acknowledged to the partition's stored batches.
+void Recording::complete_batch(std::map<PayloadId, NormalBatch>::iterator batch, PartitionState& state) {
   constexpr std::uint32_t kPruneEvery = 64;
-  const UsualBatch& settled = state.stored.emplace_back(batch->second);
+  const NormalBatch& settled = state.stored.emplace_back(batch->second);
   open_batches_.erase(batch);
   if (state.stored.size() % kPruneEvery != 0) return;
   const core::Log* log = view().log(settled.partition, state.leader);
@@ -120,7 +124,7 @@ void Recording::settle(std::map<PayloadId, UsualBatch>::iterator batch, Partitio
     state.stored.pop_front();
 }
 
-BatchTrail& Recording::keep_trail(const UsualBatch& batch) {
+BatchTrail& Recording::keep_trail(const NormalBatch& batch) {
   BatchTrail& kept = hosts_[*world().history.producer_of(batch.payload)].producer->trails[batch.payload];
   kept.attempts.push_back({batch.sent, batch.append.broker});
   if (batch.append.stamp.known()) kept.appends.push_back(batch.append);
@@ -136,7 +140,7 @@ BatchTrail& Recording::trail(PayloadId payload) {
 // The connection to `broker` has ended, or all of the producer's connections have.
 void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> broker) {
   std::erase_if(open_batches_, [&](const auto& entry) {
-    const UsualBatch& batch = entry.second;
+    const NormalBatch& batch = entry.second;
     if (world().history.producer_of(batch.payload) != producer || (broker && broker != batch.append.broker))
       return false;
     BatchTrail& kept = keep_trail(batch);
@@ -147,7 +151,7 @@ void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> b
 }
 
 void Recording::keep_lost_batches(TopicPartition tp, const LogLoss& loss) {
-  const auto keep_if_lost = [&](const UsualBatch& batch) {
+  const auto keep_if_lost = [&](const NormalBatch& batch) {
     const BatchTrail::Append& append = batch.append;
     if (batch.partition != tp || append.broker != loss.broker || append.offset < loss.from || append.offset >= loss.to)
       return false;
@@ -158,7 +162,7 @@ void Recording::keep_lost_batches(TopicPartition tp, const LogLoss& loss) {
   std::erase_if(open_batches_, [&](const auto& entry) { return keep_if_lost(entry.second); });
 }
 
-void Recording::on(HostIndex /*who*/, const BatchKnown& note) {
+void Recording::on(HostIndex /*origin*/, const BatchKnown& note) {
   const Payload* payload = world().history.payload(note.payload);
   if (payload == nullptr) return;
   std::optional<DeduplicationFact>& fact = hosts_[*world().history.producer_of(note.payload)].producer->deduplicated;
@@ -167,13 +171,13 @@ void Recording::on(HostIndex /*who*/, const BatchKnown& note) {
   fact->records += payload->records;
 }
 
-void Recording::on(HostIndex who, const LeaderLearned& note) {
-  const core::Producer* producer = host(who).producer();
+void Recording::on(HostIndex origin, const LeaderLearned& note) {
+  const core::Producer* producer = host(origin).producer();
   if (producer == nullptr) return;
   const TopicId topic = note.partition.topic;
   const std::int32_t partitions = producer->partitions_for(topic);
-  std::int32_t& known = hosts_[who].process.partition_counts[topic];
-  if (known > 0 && partitions > known) hosts_[who].producer->growths.push_back({now_, topic, partitions});
+  std::int32_t& known = hosts_[origin].process.partition_counts[topic];
+  if (known > 0 && partitions > known) hosts_[origin].producer->growths.push_back({now_, topic, partitions});
   known = std::max(known, partitions);
 }
 

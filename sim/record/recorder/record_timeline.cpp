@@ -1,4 +1,4 @@
-// Timeline entries, and the processes that start and end.
+// Records timeline entries, and the processes that start and end.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -26,10 +26,10 @@ void Recording::record_entries() {
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     const EntryState& state = world().timeline.entries[i];
     const Verb verb = world().scenario().timeline[i].verb;
-    EntrySeen& seen = entries_[i];
+    EntrySnapshot& seen = entries_[i];
     const bool took_effect = state.status != EntryStatus::failed || only_looks(verb);
     if (std::exchange(seen.struck, state.struck) != state.struck && took_effect)
-      add({.stamp = {state.struck, now_.event}, .entry = i, .reacts = verb == Verb::wait && entry_ != i});
+      add({.stamp = {state.struck, now_.event}, .entry = i, .is_reaction = verb == Verb::wait && entry_ != i});
     if (std::exchange(seen.ended, state.ended) != state.ended) add({.stamp = now_, .entry = i, .ended = true});
     seen.done = seen.done || state.status == EntryStatus::done;
   }
@@ -39,10 +39,10 @@ void Recording::record_processes() {
   for (const Host& machine : world().hosts) {
     HostState& state = hosts_[machine.index];
     if (state.up && state.generation != machine.generation) {
-      if (machine.role == Role::producer) record_unanswered(machine.index);
+      if (machine.role == Role::producer) record_unacknowledged(machine.index);
       if (machine.role == Role::consumer)
-        for (auto& [tp, reading] : groups_[consumer_driver(machine.index).group].readings)
-          stop_reading(machine.index, reading, true);
+        for (auto& [tp, consumption] : groups_[consumer_driver(machine.index).group].partitions)
+          stop_consuming(machine.index, consumption, true);
       state.process = {};
       state.up = false;
     }
@@ -67,10 +67,10 @@ void Recording::record_end_of_traffic() {
     if (hosts_[machine.index].needs_repair) facts_.repaired.push_back(machine.index);
 }
 
-// Of an entry that repeats, only the first poll() counts.
-void Recording::record_scripted_poll(HostIndex who, const PollReturned& returned) {
-  constexpr std::int64_t kMostValues = 6;
-  const std::optional<std::size_t> entry = consumer_driver(who).calling;
+// If an entry repeats, only its first poll() counts.
+void Recording::record_scripted_poll(HostIndex origin, const PollReturned& returned) {
+  constexpr std::int64_t kMaxValues = 6;
+  const std::optional<std::size_t> entry = consumer_driver(origin).calling;
   if (!entry || world().scenario().timeline[*entry].verb != Verb::poll || entries_[*entry].done) return;
   PollFact& fact = facts_.polls[*entry];
   for (const PolledRecords& range : returned.records) {
@@ -80,20 +80,22 @@ void Recording::record_scripted_poll(HostIndex who, const PollReturned& returned
     fact.ranges.back().end += range.count;
     fact.records += range.count;
     const Payload* payload = world().history.payload(range.batch->payload);
-    for (std::int32_t i = 0; payload != nullptr && fact.records <= kMostValues && i < range.count; ++i)
+    for (std::int32_t i = 0; payload != nullptr && fact.records <= kMaxValues && i < range.count; ++i)
       fact.values.push_back(to_text(value_of(view(), *world().history.producer_of(range.batch->payload),
                                              History::record(*payload, range.skip + i).first)));
   }
   if (std::ssize(fact.values) != fact.records) fact.values.clear();
 }
 
-void Recording::on(HostIndex who, const BrokerRegistered& note) {
+void Recording::on(HostIndex origin, const BrokerRegistered& note) {
   if (note.error == ErrorCode::NONE) return;
   const HostIndex broker = host_of(note.broker);
   if (std::exchange(hosts_[broker].rejected_generation, host(broker).generation) != host(broker).generation)
-    facts_.registrations.push_back({now_, broker, broker_settings(world(), host(who)).broker_session_timeout});
+    facts_.registrations.push_back({now_, broker, broker_settings(world(), host(origin)).broker_session_timeout});
 }
 
-void Recording::on(HostIndex who, const LogDirFailed& note) { impairments_.log_dir_failed(world(), who, note.dir); }
+void Recording::on(HostIndex origin, const LogDirFailed& note) {
+  impairments_.log_dir_failed(world(), origin, note.dir);
+}
 
 }  // namespace kafkasim::sim

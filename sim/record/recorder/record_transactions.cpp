@@ -1,16 +1,16 @@
-// Who fenced a producer, and who aborted its transactions.
+// Records the fencing of producers and the aborts of their transactions, with the client or timeout that caused each.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
 
 namespace kafkasim::sim {
 
-void Recording::on(HostIndex who, const ProducerIdentity& /*note*/) {
-  const TransactionalId id = host(who).producer()->config().transactional_id;
+void Recording::on(HostIndex origin, const ProducerIdentity& /*note*/) {
+  const TransactionalId id = host(origin).producer()->config().transactional_id;
   if (!id.known()) return;
-  holders_[id] = {who, host(who).generation};
-  hosts_[who].process.coordinator_decision.reset();
-  hosts_[who].transaction_records = 0;
+  id_owners_[id] = {origin, host(origin).generation};
+  hosts_[origin].process.coordinator_decision.reset();
+  hosts_[origin].transaction_records = 0;
 }
 
 void Recording::follow_transaction_decision(std::size_t id) {
@@ -19,20 +19,20 @@ void Recording::follow_transaction_decision(std::size_t id) {
   if (fact.decided.decision == Decision::transaction_timeout_too_large)
     hosts_[*fact.subject].process.coordinator_decision = id;
   else
-    holders_.at(fact.decided.transactional_id).pending = id;
+    id_owners_.at(fact.decided.transactional_id).pending = id;
 }
 
 // A decision takes effect when the coordinator has logged the next state.
-void Recording::on(HostIndex /*who*/, const TransactionStateChanged& note) {
-  const auto found = holders_.find(note.transactional_id);
-  if (found == holders_.end()) return;
-  Holder& holder = found->second;
-  const DecisionId decision = std::exchange(holder.pending, std::nullopt);
+void Recording::on(HostIndex /*origin*/, const TransactionStateChanged& note) {
+  const auto found = id_owners_.find(note.transactional_id);
+  if (found == id_owners_.end()) return;
+  IdOwner& owner = found->second;
+  const DecisionId decision = std::exchange(owner.pending, std::nullopt);
   const bool aborts = note.state == TransactionState::prepare_abort;
-  const bool alive = host(holder.host).up() && host(holder.host).generation == holder.generation;
+  const bool alive = host(owner.host).up() && host(owner.host).generation == owner.generation;
   AbortFact abort{.stamp = now_, .last = now_.at, .transactions = 1};
   if (decision && note.state == TransactionState::dead) {
-    if (alive) hosts_[holder.host].process.coordinator_decision = decision;
+    if (alive) hosts_[owner.host].process.coordinator_decision = decision;
   } else if (decision && (aborts || note.state == TransactionState::empty)) {
     const DecisionFact& fact = facts_.decisions[*decision];
     if (note.timed_out) {
@@ -42,11 +42,11 @@ void Recording::on(HostIndex /*who*/, const TransactionStateChanged& note) {
       abort.by = fact.other == admin_ ? AbortFact::By::admin_fence : AbortFact::By::successor;
       abort.successor = *fact.other;
     }
-    if (alive && abort.by != AbortFact::By::producer) add_fencing(holder.host, abort, *decision);
+    if (alive && abort.by != AbortFact::By::producer) add_fencing(owner.host, abort, *decision);
   }
   if (!aborts && note.state != TransactionState::prepare_commit) return;
-  abort.records = std::exchange(hosts_[holder.host].transaction_records, 0);
-  if (aborts && (abort.records > 0 || abort.by != AbortFact::By::producer)) add_abort(holder.host, abort);
+  abort.records = std::exchange(hosts_[owner.host].transaction_records, 0);
+  if (aborts && (abort.records > 0 || abort.by != AbortFact::By::producer)) add_abort(owner.host, abort);
 }
 
 void Recording::add_fencing(HostIndex producer, const AbortFact& cause, std::size_t decision) {
@@ -98,7 +98,7 @@ void Recording::record_admin_marker(HostIndex broker, const LogAppended& note) {
 void Recording::record_transaction_commit(HostIndex member) {
   const ConsumerDriver& driver = consumer_driver(member);
   for (const auto& [tp, records] : driver.work.open)
-    if (records.done() > records.committed) groups_[driver.group].readings[tp].other_commit = now_.at;
+    if (records.done() > records.committed) groups_[driver.group].partitions[tp].other_commit = now_.at;
 }
 
 }  // namespace kafkasim::sim

@@ -19,57 +19,59 @@
 
 namespace kafkasim::sim {
 
+/// To record a kind of note, add an overload of on() for it; watches() detects the overloads. `origin` is the host that
+/// wrote the note.
 /// A process writes its notes at the end of a step. The world's state is therefore that after the whole step, and the
 /// history has seen the note already.
 class Recording {
  public:
   explicit Recording(const World& world);
 
-  /// Each call from the run begins with this one.
-  Recording& of(const World& world) {
+  /// FactRecorder calls this before each other function.
+  Recording& bind(const World& world) {
     world_ = &world;
     return *this;
   }
   bool watches(std::size_t note_kind) const;
   void before(std::uint64_t number, const Event& event);
-  void noted(HostIndex who, const Note& note);
-  void call_began(HostIndex who) { hosts_[who].process.call_began = world().now(); }
-  void call_returned(HostIndex who, const CallReturned& returned);
-  void poll_returned(HostIndex who, const PollReturned& returned);
+  void noted(HostIndex origin, const Note& note);
+  void call_began(HostIndex origin) { hosts_[origin].process.call_began = world().now(); }
+  void call_returned(HostIndex origin, const CallReturned& returned);
+  void poll_returned(HostIndex origin, const PollReturned& returned);
   Facts finish();
 
  private:
   /// The last error that a broker returned.
-  struct Answer {
+  struct BrokerError {
     ErrorCode error = ErrorCode::NONE;
     DecisionId rejection{};
     Instant at{};
   };
-  /// What went wrong in a partition since the producer's last acknowledgement.
-  struct Trouble {
-    PayloadId payload{};  // that got `answer`
-    Answer answer{};
+  /// The errors in a partition since the producer's last acknowledgement.
+  struct SendError {
+    PayloadId payload{};  // the batch that got `broker_error`
+    BrokerError broker_error{};
     ImpairmentId impairment{};
-    Instant until{};  // it held up a batch until then
+    Instant until{};  // the errors delayed a batch until this time
   };
   /// The state of a client that ends with its process.
   struct Process {
     Instant call_began = kNever;
-    bool gave_up = false;
-    // Of a consumer. The decisions last until its next assignment.
-    DecisionId motive{};             // its own reason to join
-    Generation motive_generation{};  // an assignment of this generation does not end `motive`
-    DecisionId expulsion{};          // the first decision that cost it its partitions
-    DecisionId removal{};            // the coordinator's
-    DecisionId write_rejection{};    // of the coordinator's write for its last request
-    Answer answer{};
-    std::uint64_t poll_threw = 0;                    // the event
+    bool failed_fatally = false;
+    // State of a consumer. The decisions last until its next assignment.
+    DecisionId member_reason{};             // its own reason to join
+    Generation member_reason_generation{};  // an assignment of this generation does not end `member_reason`
+    DecisionId eviction{};                  // the first decision that cost it its partitions
+    DecisionId removal{};                   // the coordinator's decision to remove it
+    DecisionId write_rejection{};           // the rejection of the coordinator's write for its last request
+    BrokerError broker_error{};
+    std::uint64_t poll_threw = 0;                    // the last event in which poll() threw
     std::map<TopicPartition, std::size_t> resets{};  // decisions that wait for a position
-    std::vector<TopicPartition> paused{};            // when they were revoked
-    // Of a producer.
+    std::vector<TopicPartition> paused{};            // partitions that were paused when they were revoked
+    // State of a producer.
     std::pair<PayloadId, DecisionId> own_decision{};
-    DecisionId coordinator_decision{};  // it lasts until the next epoch
-    std::map<TopicPartition, Trouble> troubles{};
+    DecisionId coordinator_decision{};  // lasts until the next epoch
+    std::map<TopicPartition, SendError> send_errors{};
     std::map<TopicId, std::int32_t> partition_counts{};
   };
   struct HostState {
@@ -87,11 +89,13 @@ class Recording {
     Stamp stamp{};
     ImpairmentId impairment{};
   };
-  struct EntrySeen {
+  /// The state of a timeline entry when the recorder last inspected it.
+  struct EntrySnapshot {
     Instant struck = kNever, ended = kNever;
     bool done = false;
   };
 
+  /// A leader's state of a partition. `stale` means that the controller has chosen another leader, or none.
   struct LeaderView {
     LeaderEpoch epoch{};
     std::int32_t isr = 0, min_isr = 0;
@@ -105,7 +109,7 @@ class Recording {
     LeaderView view{};
   };
   /// A batch with one attempt and no error. It becomes a BatchTrail as soon as it is unusual.
-  struct UsualBatch {
+  struct NormalBatch {
     PayloadId payload{};
     TopicPartition partition{};
     Stamp sent{}, done{};
@@ -120,11 +124,11 @@ class Recording {
   };
   struct PartitionState {
     PartitionFacts* facts = nullptr;
-    BrokerId leader{};  // the controller's
+    BrokerId leader{};  // according to the controller
     Offset log_start{0};
     std::vector<Commit> commits{};
     /// Acknowledged batches that a log can still lose. The logs keep the same batches in memory.
-    std::deque<UsualBatch> stored{};
+    std::deque<NormalBatch> stored{};
     std::vector<SegmentSpan> spans{};
     std::map<std::pair<HostIndex, Offset>, std::size_t> rolls{};  // decisions by broker and new base offset
     std::map<HostIndex, std::size_t> deletions{};                 // each broker's last decision
@@ -132,35 +136,36 @@ class Recording {
     std::map<HostIndex, std::int64_t> removed{};                  // by producer, as far as facts count them
     std::map<std::int32_t, Offset> unread_end{};                  // by group, as far as facts count them
   };
-  struct LogBefore {
+  /// A replica's log before an event that can destroy data.
+  struct LogSnapshot {
     TopicPartition partition{};
     HostIndex broker = 0;
     Offset start{}, end{};
     LeaderEpoch last_epoch{};
   };
 
-  /// A group in one partition.
-  struct Reading {
-    std::optional<HostIndex> reader{};  // poll() last returned records to it
-    std::optional<Handover> stop{};     // of `reader`
-    bool closing = false;               // `reader` stopped because it was closing
+  /// The state of a group in one partition.
+  struct Consumption {
+    std::optional<HostIndex> last_consumer{};  // the member to which poll() last returned records
+    std::optional<Handover> stop{};            // why `last_consumer` stopped
+    bool closing = false;                      // `last_consumer` stopped because it was closing
     std::optional<HostIndex> owner{}, former_owner{};
-    /// By member: its PositionFact, which accounts for redeliveries below the offset.
+    /// By member: the index of its PositionFact, and the offset below which that fact counts redeliveries.
     std::map<HostIndex, std::pair<std::size_t, std::int64_t>> windows{};
     bool had_commit = false;
-    Instant other_commit = kNever;  // by a transaction or an admin client
-    DecisionId lowered{}, erased{};
-    Offset admin_offset{};  // until a member reads from there
+    Instant other_commit = kNever;   // by a transaction or an admin client
+    DecisionId lowered{}, erased{};  // the decisions that lowered and removed the committed offset
+    Offset admin_offset{};           // set by an admin client; kept until a member reads from there
   };
   struct GroupState {
     GroupId id{};
     std::size_t place = 0;  // in History::groups()
     DecisionId last_decision{};
-    PartitionMap<Reading> readings{};
+    PartitionMap<Consumption> partitions{};
     const GroupHistory* history(const World& world) const { return &world.history.groups().nth(place)->second; }
   };
   /// The last process that got a transactional id.
-  struct Holder {
+  struct IdOwner {
     HostIndex host = 0;
     std::uint16_t generation = 0;
     DecisionId pending{};  // the coordinator has not logged it yet
@@ -173,24 +178,24 @@ class Recording {
   const ProducerDriver& producer_driver(HostIndex index) const { return world().producers[hosts_[index].driver]; }
   const ConsumerDriver& consumer_driver(HostIndex index) const { return world().consumers[hosts_[index].driver]; }
   Decision decision_of(DecisionId id) const { return id ? facts_.decisions[*id].decided.decision : Decision::none; }
-  /// Null if the facts leave the partition out.
+  /// Null if the facts omit the partition.
   PartitionState* partition(TopicPartition tp) {
     const auto found = partitions_.find(tp);
     return found == partitions_.end() ? nullptr : &found->second;
   }
 
   // fact_recorder.cpp
-  template <class What>
+  template <class NoteType>
   static constexpr bool handles();
   void add_nodes();
   void after_event();
   std::optional<HostIndex> requester() const;
 
   // record_decisions.cpp
-  void on(HostIndex who, const Decided& decided);
-  bool is_relevant(HostIndex who, const Decided& decided);
-  std::optional<HostIndex> subject_of(HostIndex who, const Decided& decided) const;
-  std::size_t add_decision(HostIndex who, const Decided& decided);
+  void on(HostIndex origin, const Decided& decided);
+  bool is_relevant(HostIndex origin, const Decided& decided);
+  std::optional<HostIndex> subject_of(HostIndex origin, const Decided& decided) const;
+  std::size_t add_decision(HostIndex origin, const Decided& decided);
   ImpairmentId impairment_of(const DecisionFact& fact) const;
   bool concerns_running_process(const DecisionFact& fact) const;
 
@@ -198,57 +203,58 @@ class Recording {
   void record_entries();
   void record_processes();
   void record_end_of_traffic();
-  void record_scripted_poll(HostIndex who, const PollReturned& returned);
-  void on(HostIndex who, const BrokerRegistered& note);
-  void on(HostIndex who, const LogDirFailed& note);
+  void record_scripted_poll(HostIndex origin, const PollReturned& returned);
+  void on(HostIndex origin, const BrokerRegistered& note);
+  void on(HostIndex origin, const LogDirFailed& note);
 
   // record_partitions.cpp
   PartitionState* add_partition(TopicPartition tp, BrokerId leader);
   void follow_replica_decision(std::size_t id, const Decided& decided);
-  void on(HostIndex who, const BrokerFencing& note);
-  void on(HostIndex who, const PartitionChanged& note);
-  void on(HostIndex who, const BecameLeader& note);
-  void on(HostIndex who, const LogTruncated& note);
-  void on(HostIndex who, const ReplicaDeleted& note);
-  void remember_logs();
+  void on(HostIndex origin, const BrokerFencing& note);
+  void on(HostIndex origin, const PartitionChanged& note);
+  void on(HostIndex origin, const BecameLeader& note);
+  void on(HostIndex origin, const LogTruncated& note);
+  void on(HostIndex origin, const ReplicaDeleted& note);
+  void snapshot_logs();
   void compare_logs();
   void add_loss(TopicPartition tp, const LogLoss& loss);
 
   // record_cleanup.cpp
   static void extend_spans(PartitionState& state, const SegmentSpan& batch);
-  void on(HostIndex who, const SegmentsDeleted& note);
-  void on(HostIndex who, const LogCompacted& note);
-  void add_deletion(HostIndex who, const SegmentsDeleted& note, PartitionState& state);
+  void on(HostIndex origin, const SegmentsDeleted& note);
+  void on(HostIndex origin, const LogCompacted& note);
+  void add_deletion(HostIndex origin, const SegmentsDeleted& note, PartitionState& state);
   void date_deletion(DeletionFact& fact, const SegmentsDeleted& note, const PartitionState& state) const;
   void count_removed(TopicPartition tp, std::map<HostIndex, std::int64_t>& records);
 
   // record_producers.cpp
-  void on(HostIndex who, const BatchSent& note);
-  void on(HostIndex who, const LogAppended& note);
-  void on(HostIndex who, const HighWatermarkMoved& note);
-  void on(HostIndex who, const BatchAcked& note);
-  void on(HostIndex who, const BatchKnown& note);
-  void on(HostIndex who, const LeaderLearned& note);
+  void on(HostIndex origin, const BatchSent& note);
+  void on(HostIndex origin, const LogAppended& note);
+  void on(HostIndex origin, const HighWatermarkMoved& note);
+  void on(HostIndex origin, const BatchAcked& note);
+  void on(HostIndex origin, const BatchKnown& note);
+  void on(HostIndex origin, const LeaderLearned& note);
   LeaderView view_of(HostIndex broker, TopicPartition tp, const PartitionState& state) const;
-  void add_ack(HostIndex who, TopicPartition tp, const BatchTrail::Append& append, std::optional<LeaderView> seen);
-  void settle(std::map<PayloadId, UsualBatch>::iterator batch, PartitionState& state);
-  BatchTrail& keep_trail(const UsualBatch& batch);
+  void add_ack(HostIndex origin, TopicPartition tp, const BatchTrail::Append& append,
+               std::optional<LeaderView> leader_view);
+  void complete_batch(std::map<PayloadId, NormalBatch>::iterator batch, PartitionState& state);
+  BatchTrail& keep_trail(const NormalBatch& batch);
   BatchTrail& trail(PayloadId payload);
   void keep_open_batches(HostIndex producer, std::optional<HostIndex> broker);
   void keep_lost_batches(TopicPartition tp, const LogLoss& loss);
 
   // record_failures.cpp
-  void on(HostIndex who, const ConnectionLost& note);
-  void on(HostIndex who, const BatchError& note);
-  void on(HostIndex who, const BatchFailed& note);
-  void on(HostIndex who, const RecordsRejected& note);
-  void on(HostIndex who, const ClientError& note);
-  void on(HostIndex who, const ConsumerException& note);
+  void on(HostIndex origin, const ConnectionLost& note);
+  void on(HostIndex origin, const BatchError& note);
+  void on(HostIndex origin, const BatchFailed& note);
+  void on(HostIndex origin, const RecordsRejected& note);
+  void on(HostIndex origin, const ClientError& note);
+  void on(HostIndex origin, const ConsumerException& note);
   ImpairmentId cause_of_reset(HostIndex client, HostIndex broker) const;
   ImpairmentId offline_disk(HostIndex broker, Instant since) const;
-  DecisionId take_own_decision(HostIndex who, PayloadId payload);
-  void record_failed_call(HostIndex who, FailureFact failure);
-  void record_unanswered(HostIndex producer);
+  DecisionId take_own_decision(HostIndex origin, PayloadId payload);
+  void record_failed_call(HostIndex origin, FailureFact failure);
+  void record_unacknowledged(HostIndex producer);
   DecisionId rejection_of(const FailureFact& failure) const;
   void add_failure(FailureFact failure);
   void mark_fatal_failures();
@@ -258,27 +264,27 @@ class Recording {
   void follow_member_decision(std::size_t id, const Decided& decided);
   void follow_group_decision(std::size_t id);
   void follow_removal(std::size_t id);
-  void on(HostIndex who, const GroupStateChanged& note);
-  void on(HostIndex who, const PartitionsRevoked& note);
-  void on(HostIndex who, const PartitionsAssigned& note);
+  void on(HostIndex origin, const GroupStateChanged& note);
+  void on(HostIndex origin, const PartitionsRevoked& note);
+  void on(HostIndex origin, const PartitionsAssigned& note);
   Handover handover_of(HostIndex member, bool ended) const;
-  void stop_reading(HostIndex member, Reading& reading, bool ended) const;
+  void stop_consuming(HostIndex member, Consumption& consumption, bool ended) const;
 
   // record_positions.cpp
-  void on(HostIndex who, const PositionSet& note);
-  void name_source(PositionFact& fact, PositionSet::Why why, Reading& reading);
+  void on(HostIndex origin, const PositionSet& note);
+  void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);
   PositionFact::Source source_of_seek(HostIndex member) const;
-  void count_passed(PositionFact& fact) const;
-  std::optional<Handover> previous_reader(HostIndex member, const Reading& reading) const;
-  void count_redelivered(HostIndex member, const PolledRecords& range, Reading& reading);
+  void count_skipped(PositionFact& fact) const;
+  std::optional<Handover> previous_handover(HostIndex member, const Consumption& consumption) const;
+  void count_redelivered(HostIndex member, const PolledRecords& range, Consumption& consumption);
   std::int64_t processed_in(HostIndex member, TopicPartition tp, std::int64_t begin, std::int64_t end) const;
   Instant last_commit(std::size_t group, TopicPartition tp) const;
   void record_offset_reset(const OffsetCommitRequest& request);
 
   // record_transactions.cpp
   void follow_transaction_decision(std::size_t id);
-  void on(HostIndex who, const ProducerIdentity& note);
-  void on(HostIndex who, const TransactionStateChanged& note);
+  void on(HostIndex origin, const ProducerIdentity& note);
+  void on(HostIndex origin, const TransactionStateChanged& note);
   void add_fencing(HostIndex producer, const AbortFact& cause, std::size_t decision);
   void add_abort(HostIndex producer, const AbortFact& abort);
   void record_admin_marker(HostIndex broker, const LogAppended& note);
@@ -300,7 +306,7 @@ class Recording {
   std::uint16_t event_kind_ = 0;
   ConnectionId connection_ = 0;  // of its message; 0 if it has none
   std::optional<std::size_t> entry_;
-  std::vector<LogBefore> logs_before_;
+  std::vector<LogSnapshot> logs_before_;
   std::map<Decision, std::int64_t> compacted_now_;  // records, for the LogCompacted that follows
   std::vector<std::size_t> failed_now_;             // in Facts::failures
 
@@ -308,11 +314,11 @@ class Recording {
   std::map<std::string, HostIndex> members_;  // by client id
   std::optional<HostIndex> admin_;
   std::optional<Request> admin_request_;  // the last one that a broker served
-  std::vector<EntrySeen> entries_;
+  std::vector<EntrySnapshot> entries_;
   PartitionMap<PartitionState> partitions_;
   std::vector<GroupState> groups_;
-  std::map<TransactionalId, Holder> holders_;
-  std::map<PayloadId, UsualBatch> open_batches_;  // not yet both appended and acknowledged
+  std::map<TransactionalId, IdOwner> id_owners_;
+  std::map<PayloadId, NormalBatch> open_batches_;  // not yet both appended and acknowledged
   DecisionId controller_decision_, completed_reassignment_;
   std::map<std::pair<HostIndex, HostIndex>, ConnectionLoss> connection_losses_;  // by client and broker
   std::map<std::tuple<HostIndex, Decision, TopicPartition, std::optional<HostIndex>>, std::size_t> decision_series_;

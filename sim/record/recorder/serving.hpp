@@ -1,4 +1,4 @@
-// Whether a partition can be used, whatever the controller believes.
+// Determines whether clients can use a partition, regardless of the controller's metadata.
 #pragma once
 
 #include "core/base/ids.hpp"
@@ -7,8 +7,11 @@ namespace kafkasim::sim {
 
 class View;
 
-/// 3: its leader answers and every replica is alive and in sync; 2: one is missing; 1: fewer than min.insync.replicas
-/// are left; 0: nobody serves it, as its leader is dead, frozen, cut off from every client or not known.
+/// Returns one of these levels:
+/// 3: the leader is available, and every replica is available and in sync.
+/// 2: at least one replica is unavailable or out of sync.
+/// 1: fewer than min.insync.replicas in-sync replicas are available.
+/// 0: there is no leader, or the leader is down, frozen or isolated from every client.
 int serving_state(const View& view, TopicPartition tp);
 
 }  // namespace kafkasim::sim

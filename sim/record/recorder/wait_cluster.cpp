@@ -1,4 +1,4 @@
-// What partitions wait for in the cluster: a leader, the controller, and their followers.
+// The waits of partitions in the cluster: for a leader, for the controller, and for their followers.
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
@@ -33,7 +33,7 @@ const core::Partition* WaitReader::leading(const Host& broker, TopicPartition tp
 }
 
 bool WaitReader::lacks_controller(HostIndex broker) const {
-  return !runs(host_at(controller_)) || cut_between(broker, controller_).has_value();
+  return !runs(host_at(controller_)) || network_partition_between(broker, controller_).has_value();
 }
 
 std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool replicated) const {
@@ -43,9 +43,11 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
                 .partition = tp};
   if (const core::Partition* replica = leading(*leader, tp)) {
     // A leader that cannot reach the controller is about to be fenced, but until then it may well serve.
-    if (!cut_between(leader->index, controller_)) return std::nullopt;
-    const auto is_cut = [&](BrokerId id) { return cut_between(leader->index, broker_of(id).index).has_value(); };
-    if (!cut_between(client, leader->index) &&
+    if (!network_partition_between(leader->index, controller_)) return std::nullopt;
+    const auto is_cut = [&](BrokerId id) {
+      return network_partition_between(leader->index, broker_of(id).index).has_value();
+    };
+    if (!network_partition_between(client, leader->index) &&
         (!replicated || std::none_of(replica->isr().begin(), replica->isr().end(), is_cut)))
       return std::nullopt;
   } else if (runs(*leader) && leader->broker()->accepts_clients() && !leader->broker()->disk().offline(tp)) {
@@ -75,8 +77,8 @@ std::optional<Wait> WaitReader::replication(const Host& broker, TopicPartition t
   return Wait{.kind = WaitKind::replication, .host = broker.index, .partition = tp};
 }
 
-// Adds why the broker cannot serve its replica, if it cannot.
-bool WaitReader::add_absence(const Host& broker, TopicPartition tp) {
+// Adds the reason why the broker cannot serve its replica. Returns false if it can serve it.
+bool WaitReader::add_unavailability(const Host& broker, TopicPartition tp) {
   if (!runs(broker)) {
     blame_process(broker);
   } else if (broker.broker()->disk().offline(tp)) {
@@ -92,17 +94,17 @@ bool WaitReader::add_absence(const Host& broker, TopicPartition tp) {
   return true;
 }
 
-void WaitReader::of_stale_leader(const Wait& wait) {
+void WaitReader::expand_stale_leader(const Wait& wait) {
   // A former leader that has not heard of its successor gives the client no reason to refresh its metadata.
   const Host &client = host_at(wait.host), &broker = host_at(wait.peer);
-  const bool reachable = runs(broker) && !cut_between(wait.host, wait.peer);
+  const bool reachable = runs(broker) && !network_partition_between(wait.host, wait.peer);
   if (reachable && leading(broker, wait.partition) != nullptr)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
   const core::NetworkClient& network = client.producer() != nullptr
                                            ? client.producer()->network()
                                            : client.consumer()->network(core::consumer::Link::data);
   if (network.owns(wait.channel) && network.in_flight(broker.node) == 0) {
-    // It waits for no response from that broker, so only new metadata can end the wait.
+    // The client waits for no response from that broker, so only new metadata can end the wait.
     for (const auto& [node, connection] : network.connections())
       for (const core::InFlight& sent : connection.in_flight)
         if (sent.is<MetadataRequest>()) return add(request(wait.host, node, network.channel(node)));
@@ -111,26 +113,26 @@ void WaitReader::of_stale_leader(const Wait& wait) {
   add(request(wait.host, broker.node, wait.channel));
 }
 
-void WaitReader::of_failover(const Wait& wait) {
+void WaitReader::expand_failover(const Wait& wait) {
   if (!runs(host_at(controller_)))
     add(Wait{.kind = WaitKind::controller, .host = wait.host});
-  else if (!add_absence(host_at(wait.host), wait.partition))
-    blame(cut_between(wait.host, controller_));
+  else if (!add_unavailability(host_at(wait.host), wait.partition))
+    blame(network_partition_between(wait.host, controller_));
 }
 
-void WaitReader::of_no_leader(const Wait& wait) {
+void WaitReader::expand_no_leader(const Wait& wait) {
   const PartitionRegistration& registration = *metadata_->partition(wait.partition);
   const bool none = registration.isr.empty() && registration.elr.empty() && registration.last_known_elr.empty();
   for (const BrokerId id : registration.replicas) {
     const bool electable = none || has_broker(registration.isr, id) || has_broker(registration.elr, id) ||
                            (registration.elr.empty() && has_broker(registration.last_known_elr, id));
-    if (electable && !add_absence(broker_of(id), wait.partition))
+    if (electable && !add_unavailability(broker_of(id), wait.partition))
       add(Wait{.kind = WaitKind::controller, .host = broker_of(id).index});
   }
 }
 
-// Also for `starting`.
-void WaitReader::of_controller(const Wait& wait) {
+// This function also expands `starting`.
+void WaitReader::expand_controller(const Wait& wait) {
   if (wait.kind == WaitKind::starting) {
     if (lacks_controller(wait.host))
       add(Wait{.kind = WaitKind::controller, .host = wait.host});
@@ -139,7 +141,7 @@ void WaitReader::of_controller(const Wait& wait) {
     return;
   }
   if (!runs(host_at(controller_))) return static_cast<void>(blame_process(host_at(controller_)));
-  if (blame(cut_between(wait.host, controller_))) return;
+  if (blame(network_partition_between(wait.host, controller_))) return;
   // After a fault has ended, a connection to the controller may still be dead or wait for a retransmission.
   for (const auto& [channel, id] : host_at(wait.host).channels) {
     const Connection& connection = world_->network.connection(id);
@@ -150,7 +152,7 @@ void WaitReader::of_controller(const Wait& wait) {
   }
 }
 
-void WaitReader::of_replication(const Wait& wait) {
+void WaitReader::expand_replication(const Wait& wait) {
   const core::Partition* replica = leading(host_at(wait.host), wait.partition);
   if (replica == nullptr) return;
   if (replica->under_min_isr())
@@ -170,29 +172,30 @@ void WaitReader::of_replication(const Wait& wait) {
   }
 }
 
-void WaitReader::of_min_isr(const Wait& wait) {
+void WaitReader::expand_min_isr(const Wait& wait) {
   const core::Partition& replica = *leading(host_at(wait.host), wait.partition);
   for (const BrokerId id : replica.replicas())
-    if (!has_broker(replica.isr(), id) && !add_absence(broker_of(id), wait.partition))
+    if (!has_broker(replica.isr(), id) && !add_unavailability(broker_of(id), wait.partition))
       add(follower_wait(wait.host, broker_of(id).index, replica));
 }
 
-// Also for follower_high_watermark, which waits for replication only if the follower lacks records.
-void WaitReader::of_follower(const Wait& wait) {
+// This function also expands follower_high_watermark, which waits for replication only if the follower lacks records.
+void WaitReader::expand_follower(const Wait& wait) {
   const Host& follower = host_at(wait.peer);
   if (wait.kind == WaitKind::follower_high_watermark) {
     const Host* leader = leader_of(wait.partition);
     const core::Partition* replica = leader == nullptr ? nullptr : leading(*leader, wait.partition);
     if (replica == nullptr || leader == &follower) return;
     const bool lacks = follower.broker()->partition(wait.partition)->log().log_end() < replica->high_watermark();
-    if (lacks || cut_between(leader->index, wait.peer)) add(follower_wait(leader->index, wait.peer, *replica));
+    if (lacks || network_partition_between(leader->index, wait.peer))
+      add(follower_wait(leader->index, wait.peer, *replica));
     return;
   }
   const Host& leader = host_at(wait.host);
   const core::Partition& replica = *leading(leader, wait.partition);
   if (awaits_isr_change(replica, follower))
     return add(Wait{.kind = WaitKind::isr_change, .host = wait.host, .peer = wait.peer, .partition = wait.partition});
-  if (add_absence(follower, wait.partition)) return;
+  if (add_unavailability(follower, wait.partition)) return;
   const core::Partition* copy = follower.broker()->partition(wait.partition);
   if (copy != nullptr && copy->leader_epoch() > replica.leader_epoch())
     return add(Wait{.kind = WaitKind::controller, .host = wait.host});
@@ -201,7 +204,7 @@ void WaitReader::of_follower(const Wait& wait) {
     return static_cast<void>(blame_process(follower));
   if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
-  of_replica_fetch(wait);
+  expand_replica_fetch(wait);
 }
 
 bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& follower) const {
@@ -212,25 +215,25 @@ bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& f
     return in_sync || replica.under_min_isr();
   // A working controller would have fenced the follower by now, which removes it from the ISR.
   if (!in_sync || runs(follower) || !lacks_controller(broker_of(replica.self()).index)) return false;
-  const ImpairmentId stop = impairments_->of_process(follower.index, ImpairmentTracker::kInForce);
+  const ImpairmentId stop = impairments_->process_outage(follower.index, ImpairmentTracker::kInForce);
   return stop && now_ - impairments_->at(*stop).begin.at >
                      broker_settings(*world_, host_at(controller_)).broker_session_timeout;
 }
 
-void WaitReader::of_isr_change(const Wait& wait) {
+void WaitReader::expand_isr_change(const Wait& wait) {
   const std::size_t before = targets_->size();
   const Wait controller{.kind = WaitKind::controller, .host = wait.host};
-  of_controller(controller);
+  expand_controller(controller);
   const bool impaired = targets_->size() > before;
   targets_->resize(before);
   if (impaired) return add(controller);
   const Host& follower = host_at(wait.peer);
-  const bool blamed = runs(follower) ? blame(cut_between(wait.host, wait.peer)) : blame_process(follower);
+  const bool blamed = runs(follower) ? blame(network_partition_between(wait.host, wait.peer)) : blame_process(follower);
   if (!blamed) add(controller);
 }
 
-// The follower knows its leader: what its fetcher thread is doing.
-void WaitReader::of_replica_fetch(const Wait& wait) {
+// The follower knows its leader, so the state of its fetcher thread explains the wait.
+void WaitReader::expand_replica_fetch(const Wait& wait) {
   const core::Broker& follower = *host_at(wait.peer).broker();
   const BrokerId leader = host_at(wait.host).node;
   const BrokerConfig& config = follower.replicas().config();
@@ -242,7 +245,7 @@ void WaitReader::of_replica_fetch(const Wait& wait) {
     const auto delayed = thread.delayed_until().find(wait.partition);
     const bool backs_off = thread.state() == core::FetcherThread::State::asleep ||
                            (delayed != thread.delayed_until().end() && delayed->second > now_);
-    if (cut_between(wait.host, wait.peer)) return add(fetch);
+    if (network_partition_between(wait.host, wait.peer)) return add(fetch);
     if (backs_off)
       return add(Wait{.kind = WaitKind::fetch_backoff,
                       .host = wait.peer,

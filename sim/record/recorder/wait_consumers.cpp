@@ -1,4 +1,4 @@
-// What the records that a group has not received yet wait for, while their partition has an owner.
+// The waits of records that a group has not received yet, while their partition has an owner.
 #include <algorithm>
 
 #include "sim/record/recorder/activity.hpp"
@@ -25,7 +25,7 @@ Instant send_time(const History& history, const Batch& batch, Offset offset) {
   return batch.payload.client < 0 && batch.contents == nullptr ? kStart : batch.max_timestamp;
 }
 
-bool gives_partitions_up(const ConsumerDriver& driver, const core::consumer::PartitionState& state) {
+bool is_revoking(const ConsumerDriver& driver, const core::consumer::PartitionState& state) {
   return state.pending_revocation || driver.step == ConsumerDriver::Step::closing ||
          (driver.step == ConsumerDriver::Step::listening && driver.listener.event != ListenerCalled::Event::assigned);
 }
@@ -38,36 +38,36 @@ void WaitReader::read_group(std::int32_t number) {
       *world_->history.group(world_->scenario().consumers[static_cast<std::size_t>(number)].name);
   if (group.rebalancing_since != kNever) {
     // A coordinator that has loaded the group knows nothing of the rebalance that its predecessor began.
-    const core::ClassicGroup* state = coordinated(group);
+    const core::ClassicGroup* state = coordinator_group(group);
     if (state != nullptr && (state->state() == core::GroupState::stable || state->state() == core::GroupState::empty))
       group.rebalancing_since = kNever;
     else
       roots_.push_back({{.kind = WaitKind::rebalance, .group = number}, group.rebalancing_since});
   }
   read_owners(group);
-  for (auto& [tp, reading] : group.readings) {
+  for (auto& [tp, consumption] : group.partitions) {
     ++work_;
-    read_position(group, history, tp, reading);
-    Instant since = read_backlog(group, tp, reading);
-    if (reading.working) {
-      reading.unowned_since = kNever;
-    } else if (reading.unowned_since == kNever) {
+    read_position(group, history, tp, consumption);
+    Instant since = read_backlog(group, tp, consumption);
+    if (consumption.working) {
+      consumption.unowned_since = kNever;
+    } else if (consumption.unowned_since == kNever) {
       const auto revoked = history.ownerless_since.find(tp);
-      reading.unowned_since =
+      consumption.unowned_since =
           revoked == history.ownerless_since.end() ? previous_ : std::max(previous_, revoked->second);
     }
-    if (!reading.working && !reading.first.known()) since = reading.unowned_since;
+    if (!consumption.working && !consumption.first.known()) since = consumption.unowned_since;
     if (since == kNever) continue;
-    const std::int64_t records = reading.first.known() ? reading.log_end - reading.position : 0;
+    const std::int64_t records = consumption.first.known() ? consumption.log_end - consumption.position : 0;
     roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records});
   }
 }
 
-// A member that the group has left behind may still believe that it owns a partition. The later generation counts.
+// A member that was removed from the group may still believe that it owns a partition. The later generation counts.
 void WaitReader::read_owners(Group& group) {
-  for (auto& [tp, reading] : group.readings) {
-    reading.owner = nullptr;
-    reading.working = false;
+  for (auto& [tp, consumption] : group.partitions) {
+    consumption.owner = nullptr;
+    consumption.working = false;
   }
   for (const std::size_t index : group.members) {
     const ConsumerDriver& driver = world_->consumers[index];
@@ -80,64 +80,65 @@ void WaitReader::read_owners(Group& group) {
            consumer->call().deadline - consumer->config().default_api_timeout});
     if (host.frozen) continue;
     for (const TopicPartition tp : consumer->subscriptions().order()) {
-      if (!group.readings.contains(tp) && metadata_->partition(tp) == nullptr) continue;
-      Reading& reading = group.readings[tp];
-      if (reading.owner != nullptr &&
-          host_at(reading.owner->host).consumer()->group_metadata().generation >= consumer->group_metadata().generation)
+      if (!group.partitions.contains(tp) && metadata_->partition(tp) == nullptr) continue;
+      Consumption& consumption = group.partitions[tp];
+      if (consumption.owner != nullptr && host_at(consumption.owner->host).consumer()->group_metadata().generation >=
+                                              consumer->group_metadata().generation)
         continue;
       const core::consumer::PartitionState& state = *consumer->subscriptions().find(tp);
-      reading.owner = &driver;
-      reading.working = state.position.offset.known() && !gives_partitions_up(driver, state);
+      consumption.owner = &driver;
+      consumption.working = state.position.offset.known() && !is_revoking(driver, state);
     }
   }
 }
 
-// The position stays unknown if the group will skip what the log holds now.
+// The position stays unknown if the group will skip the records that the log holds now.
 void WaitReader::read_position(const Group& group, const GroupHistory& history, TopicPartition tp,
-                               Reading& reading) const {
-  reading.position = Offset{};
-  if (reading.owner != nullptr) {
-    const auto& state = *host_at(reading.owner->host).consumer()->subscriptions().find(tp);
-    reading.position = state.position.offset;
+                               Consumption& consumption) const {
+  consumption.position = Offset{};
+  if (consumption.owner != nullptr) {
+    const auto& state = *host_at(consumption.owner->host).consumer()->subscriptions().find(tp);
+    consumption.position = state.position.offset;
     if (state.state == core::consumer::FetchState::await_reset)
-      reading.position = state.reset_to == OffsetSpec::earliest ? Offset{0} : Offset{};
+      consumption.position = state.reset_to == OffsetSpec::earliest ? Offset{0} : Offset{};
     if (state.state != core::consumer::FetchState::initializing) return;
   }
   const auto standing = history.standing.find(tp);
-  if (standing != history.standing.end()) reading.position = Offset{standing->second.next};
+  if (standing != history.standing.end()) consumption.position = Offset{standing->second.next};
   if (standing != history.standing.end() && standing->second.known) return;
   const Host* coordinator = leader_of(group.offsets_partition);
   if (coordinator == nullptr || coordinator->broker() == nullptr || !group.id.known()) return;
   const core::CommittedOffsets& committed = coordinator->broker()->coordinator().committed(group.id);
-  if (const auto found = committed.find(tp); found != committed.end()) reading.position = found->second.offset;
+  if (const auto found = committed.find(tp); found != committed.end()) consumption.position = found->second.offset;
 }
 
 // Finds the oldest record that waits for the group. Returns when it was passed to send(), or kNever without one.
-Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Reading& reading) {
-  reading.first = Offset{};
-  reading.pending = nullptr;
+Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumption& consumption) {
+  consumption.first = Offset{};
+  consumption.pending = nullptr;
   const core::Log* log = current_log(View{*world_}, tp, *metadata_->partition(tp));
-  reading.log_end = log == nullptr ? Offset{0} : log->log_end();
-  if (!reading.position.known() || group.members.empty()) return kNever;
-  if (log != nullptr && reading.position < log->log_end()) {
-    const ConsumerDriver& member = reading.owner != nullptr ? *reading.owner : world_->consumers[group.members.front()];
+  consumption.log_end = log == nullptr ? Offset{0} : log->log_end();
+  if (!consumption.position.known() || group.members.empty()) return kNever;
+  if (log != nullptr && consumption.position < log->log_end()) {
+    const ConsumerDriver& member =
+        consumption.owner != nullptr ? *consumption.owner : world_->consumers[group.members.front()];
     const core::Consumer* consumer = host_at(member.host).consumer();
     const bool committed_only = (consumer != nullptr ? consumer->config() : member.member.config).read_committed;
-    const Offset from = std::max({reading.position, log->log_start(), log->first_held()});
+    const Offset from = std::max({consumption.position, log->log_start(), log->first_held()});
     for (std::size_t i = log->batches().first_above(from); i < log->batches().size(); ++i) {
       const Batch& batch = log->batches()[i];
       work_ += 1 + (committed_only ? std::ssize(log->aborted_index()) / 64 : 0);
       if (batch.kind == Batch::Kind::control || batch.record_count == 0 || (committed_only && log->was_aborted(batch)))
         continue;
-      reading.first = std::max(from, batch.base_offset);
-      return send_time(world_->history, batch, reading.first);
+      consumption.first = std::max(from, batch.base_offset);
+      return send_time(world_->history, batch, consumption.first);
     }
   }
   Instant since = kNever;
   auto pending =
       std::partition_point(pending_.begin(), pending_.end(), [tp](const Pending& a) { return a.partition < tp; });
   for (; pending != pending_.end() && pending->partition == tp; ++pending) {
-    if (pending->unwritten < since) reading.pending = &*pending;
+    if (pending->unwritten < since) consumption.pending = &*pending;
     since = std::min(since, pending->unwritten);
   }
   return since;
@@ -145,57 +146,57 @@ Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Reading&
 
 void WaitReader::add_progress(std::vector<PartitionProgress>& progress) {
   for (std::size_t group = 0; group < groups_.size(); ++group)
-    for (auto& [tp, reading] : groups_[group].readings) {
-      if (!reading.progress) {
-        reading.progress = progress.size();
+    for (auto& [tp, consumption] : groups_[group].partitions) {
+      if (!consumption.progress) {
+        consumption.progress = progress.size();
         progress.push_back({static_cast<std::int32_t>(group), tp, {}});
       }
-      ProgressPoint point{.at = now_, .log_end = reading.log_end.value(), .position = reading.position.value()};
-      if (reading.owner != nullptr) point.owner = reading.owner->host;
-      progress[*reading.progress].points.push_back(point);
+      ProgressPoint point{.at = now_, .log_end = consumption.log_end.value(), .position = consumption.position.value()};
+      if (consumption.owner != nullptr) point.owner = consumption.owner->host;
+      progress[*consumption.progress].points.push_back(point);
     }
 }
 
-void WaitReader::of_consume(const Wait& wait) {
+void WaitReader::expand_consume(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
-  const Reading& reading = group.readings.at(wait.partition);
-  if (reading.owner == nullptr) return of_unowned(wait);
-  const ConsumerDriver& owner = *reading.owner;
+  const Consumption& consumption = group.partitions.at(wait.partition);
+  if (consumption.owner == nullptr) return expand_unowned(wait);
+  const ConsumerDriver& owner = *consumption.owner;
   const auto& state = *host_at(owner.host).consumer()->subscriptions().find(wait.partition);
-  if (gives_partitions_up(owner, state)) {
+  if (is_revoking(owner, state)) {
     if (group.rebalancing_since != kNever) return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
     if (owner.step == ConsumerDriver::Step::closing) return static_cast<void>(blame_process(host_at(owner.host)));
     return add(Wait{.kind = WaitKind::rejoin, .host = owner.host, .group = wait.group});
   }
-  if (reading.working && reading.pending != nullptr)
-    return add(Wait{.kind = WaitKind::produce, .host = reading.pending->host, .partition = wait.partition});
-  if (!reading.working || !add(unreadable(wait, reading))) of_owner(wait, reading);
+  if (consumption.working && consumption.pending != nullptr)
+    return add(Wait{.kind = WaitKind::produce, .host = consumption.pending->host, .partition = wait.partition});
+  if (!consumption.working || !add(unreadable(wait, consumption))) expand_owner(wait, consumption);
 }
 
-// Why the cluster could not return the first waiting record to its owner; empty if it could, or has done so.
-std::optional<Wait> WaitReader::unreadable(const Wait& wait, const Reading& reading) const {
-  const HostIndex member = reading.owner->host;
+// The reason why the cluster could not return the first waiting record to its owner; empty if it could, or has done so.
+std::optional<Wait> WaitReader::unreadable(const Wait& wait, const Consumption& consumption) const {
+  const HostIndex member = consumption.owner->host;
   const core::Consumer& consumer = *host_at(member).consumer();
-  if (consumer.fetcher().has_fetched(wait.partition, reading.first)) return std::nullopt;
+  if (consumer.fetcher().has_fetched(wait.partition, consumption.first)) return std::nullopt;
   const BrokerId follower = consumer.subscriptions().find(wait.partition)->preferred_replica;
   const core::Partition* replica = follower.known() ? View{*world_}.replica(wait.partition, follower) : nullptr;
-  if (replica == nullptr || replica->high_watermark() <= reading.first) {
+  if (replica == nullptr || replica->high_watermark() <= consumption.first) {
     if (auto reason = outage(member, wait.partition, false)) return reason;
     const Host& leader = *leader_of(wait.partition);
     replica = leading(leader, wait.partition);
-    if (replica->high_watermark() <= reading.first) {
+    if (replica->high_watermark() <= consumption.first) {
       const std::optional<Wait> reason = outage(member, wait.partition, true);
       return reason ? reason : replication(leader, wait.partition);
     }
   }
-  if (!consumer.config().read_committed || reading.first < replica->last_stable_offset()) return std::nullopt;
-  const std::optional<Wait> holder = holder_of(wait.partition, *replica);
+  if (!consumer.config().read_committed || consumption.first < replica->last_stable_offset()) return std::nullopt;
+  const std::optional<Wait> holder = blocking_transaction(wait.partition, *replica);
   return holder ? holder : replication(broker_of(replica->self()), wait.partition);  // its marker is not replicated yet
 }
 
 // The record is readable, or the owner has no position yet.
-void WaitReader::of_owner(const Wait& wait, const Reading& reading) {
-  const ConsumerDriver& owner = *reading.owner;
+void WaitReader::expand_owner(const Wait& wait, const Consumption& consumption) {
+  const ConsumerDriver& owner = *consumption.owner;
   const core::Consumer& consumer = *host_at(owner.host).consumer();
   const auto& state = *consumer.subscriptions().find(wait.partition);
   if (state.paused) {
@@ -204,13 +205,13 @@ void WaitReader::of_owner(const Wait& wait, const Reading& reading) {
     return add(owner.work.pressed ? processing(owner)
                                   : Wait{.kind = WaitKind::paused, .host = owner.host, .partition = wait.partition});
   }
-  const bool fetched = reading.first.known() && consumer.fetcher().has_fetched(wait.partition, reading.first);
+  const bool fetched = consumption.first.known() && consumer.fetcher().has_fetched(wait.partition, consumption.first);
   const BrokerId source = state.reads_from();
   // A member that polls often would not get the record from a wrong or unreachable broker by polling more often.
   bool misdirected = false;
-  if (!fetched && reading.working && source.known()) {
+  if (!fetched && consumption.working && source.known()) {
     const Host& broker = broker_of(source);
-    misdirected = !runs(broker) || cut_between(owner.host, broker.index) ||
+    misdirected = !runs(broker) || network_partition_between(owner.host, broker.index) ||
                   (!state.preferred_replica.known() && &broker != leader_of(wait.partition));
   }
   if (const auto busy = activity(owner); busy && (!misdirected || now_ - busy->second > 1s)) return add(busy->first);
@@ -220,12 +221,12 @@ void WaitReader::of_owner(const Wait& wait, const Reading& reading) {
   const bool looks_up = consumer.call().stage == Stage::coordinator || consumer.call().stage == Stage::committed;
   if (looks_up && !misdirected) return add(coordinator_of(owner.host));
   if (!source.known()) return add(Wait{.kind = WaitKind::metadata, .host = owner.host, .partition = wait.partition});
-  if (!fetched && reading.first.known()) of_fetch(wait, reading);
+  if (!fetched && consumption.first.known()) expand_fetch(wait, consumption);
 }
 
-void WaitReader::of_fetch(const Wait& wait, const Reading& reading) {
+void WaitReader::expand_fetch(const Wait& wait, const Consumption& consumption) {
   const TopicPartition tp = wait.partition;
-  const HostIndex member = reading.owner->host;
+  const HostIndex member = consumption.owner->host;
   const core::Consumer& consumer = *host_at(member).consumer();
   const ConsumerConfig& config = consumer.config();
   const auto& state = *consumer.subscriptions().find(tp);
@@ -234,7 +235,7 @@ void WaitReader::of_fetch(const Wait& wait, const Reading& reading) {
   if (!state.preferred_replica.known() && add(stale_leader(member, tp, source, next.channel))) return;
   const Host& broker = broker_of(source);
   const core::Partition* replica =
-      runs(broker) && !cut_between(member, broker.index) ? broker.broker()->partition(tp) : nullptr;
+      runs(broker) && !network_partition_between(member, broker.index) ? broker.broker()->partition(tp) : nullptr;
   if (replica == nullptr) return add(next);
   const auto limited = [&](WaitKind kind, std::int64_t limit) {
     next.kind = kind;
@@ -242,26 +243,26 @@ void WaitReader::of_fetch(const Wait& wait, const Reading& reading) {
   };
   const core::Log& log = replica->log();
   const std::int64_t size = std::min(config.max_partition_fetch_bytes, config.fetch_max_bytes);
-  if (replica->high_watermark() <= reading.first) {
+  if (replica->high_watermark() <= consumption.first) {
     limited(WaitKind::follower_high_watermark, broker.broker()->replicas().config().replica_fetch_wait_max.count());
     next.partition = tp;
   } else if (const core::ParkedFetch* parked = parked_fetch(next)) {
     const FetchRequest::Partition* asked = parked->partitions.find(tp);
-    if (asked == nullptr || asked->fetch_offset > reading.first)
+    if (asked == nullptr || asked->fetch_offset > consumption.first)
       limited(WaitKind::fetch_wait, config.fetch_max_wait.count());
     else if (parked->min_bytes > 1)
       limited(WaitKind::fetch_min_bytes, parked->min_bytes);
-  } else if (reading.first >= log.first_held()) {
+  } else if (consumption.first >= log.first_held()) {
     // A fetch returns its first batch however large it is.
-    const Batch* batch = log.batch_at(reading.first);
-    if (batch != nullptr &&
-        log.readable_bytes(reading.first, replica->high_watermark()) > std::max<std::int64_t>(size, batch->size_bytes))
+    const Batch* batch = log.batch_at(consumption.first);
+    if (batch != nullptr && log.readable_bytes(consumption.first, replica->high_watermark()) >
+                                std::max<std::int64_t>(size, batch->size_bytes))
       limited(WaitKind::fetch_size, size);
   }
   add(next);
 }
 
-void WaitReader::of_positioning(const Wait& wait) {
+void WaitReader::expand_positioning(const Wait& wait) {
   const core::Consumer& consumer = *host_at(wait.host).consumer();
   // poll() updates positions only while the member knows its coordinator and is not joining.
   const auto group = static_cast<std::int32_t>(member_at(wait.host).group);
@@ -287,7 +288,7 @@ void WaitReader::of_positioning(const Wait& wait) {
   const auto* in_flight = network.connected(leader) ? &network.connections().at(leader).in_flight : nullptr;
   if (in_flight == nullptr || std::any_of(in_flight->begin(), in_flight->end(), asks))
     return add(request(wait.host, leader, network.channel(leader)));
-  // A new leader does not tell its end offset before the high watermark has reached the start of its epoch.
+  // A new leader does not report its end offset before the high watermark has reached the start of its epoch.
   const core::Partition& replica = *leading(broker_of(leader), wait.partition);
   if (replica.high_watermark() < replica.epoch_start_offset()) add(replication(broker_of(leader), wait.partition));
 }
@@ -298,11 +299,11 @@ std::optional<std::pair<Wait, Instant>> WaitReader::activity(const ConsumerDrive
   return found;
 }
 
-// The `slow` that applies to the records that the member is processing. A poll's times are drawn when it returns.
+// The `slow` that applies to the records that the member is processing. A poll's times are sampled when it returns.
 ImpairmentId WaitReader::slowdown(const ConsumerDriver& driver) const {
-  const Instant drawn = driver.member.one_by_one() ? now_ : driver.processing_began;
-  const ImpairmentId id = impairments_->find(driver.host, ImpairmentKind::slow_processing, drawn);
-  return id && impairments_->at(*id).begin.at <= drawn ? id : std::nullopt;
+  const Instant sampled_at = driver.member.one_by_one() ? now_ : driver.processing_began;
+  const ImpairmentId id = impairments_->find(driver.host, ImpairmentKind::slow_processing, sampled_at);
+  return id && impairments_->at(*id).begin.at <= sampled_at ? id : std::nullopt;
 }
 
 Wait WaitReader::processing(const ConsumerDriver& driver) {
@@ -322,8 +323,8 @@ Wait WaitReader::processing(const ConsumerDriver& driver) {
           .observed = client.mean_process_poll.count()};
 }
 
-// For processing, listener, between_polls and committing.
-void WaitReader::of_application(const Wait& wait) {
+// Expands processing, listener, between_polls and committing.
+void WaitReader::expand_application(const Wait& wait) {
   const ConsumerDriver& driver = member_at(wait.host);
   if (wait.kind == WaitKind::between_polls)
     return static_cast<void>(

@@ -1,4 +1,4 @@
-// What clients wait for at a group or transaction coordinator, and what open transactions wait for.
+// The waits of clients at a group or transaction coordinator, and the waits of open transactions.
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
@@ -47,7 +47,7 @@ Wait WaitReader::coordinator_of(HostIndex client) const {
   return wait;
 }
 
-void WaitReader::of_coordinator(const Wait& wait) {
+void WaitReader::expand_coordinator(const Wait& wait) {
   if (add(outage(wait.host, wait.partition, true))) return;
   const Host& client = host_at(wait.host);
   const Host& leader = *leader_of(wait.partition);
@@ -56,23 +56,24 @@ void WaitReader::of_coordinator(const Wait& wait) {
   // A producer can also wait for its coordinator through a partition's leader, or after its own request has ended.
   const bool asks = consumer != nullptr || (producer != nullptr && !client.frozen && producer->transactions().busy() &&
                                             coordinator_of(wait.host).partition == wait.partition);
-  if (!asks) return of_coordinator_log(wait, leader);
+  if (!asks) return expand_coordinator_log(wait, leader);
   using core::consumer::Link;
   const core::NetworkClient& network = consumer != nullptr ? consumer->network(Link::coordinator) : producer->network();
   const BrokerId believed =
       consumer != nullptr ? consumer->coordinator() : producer->transactions().awaited_coordinator();
   if (believed.known() && add(stale_leader(wait.host, wait.partition, believed, network.channel(believed)))) return;
   const bool outstanding = believed.known() && (!network.connected(believed) || network.in_flight(believed) > 0);
-  if (outstanding || cut_between(wait.host, leader.index))
+  if (outstanding || network_partition_between(wait.host, leader.index))
     return add(request(wait.host, leader.node, network.channel(leader.node)));
   const std::size_t before = targets_->size();
-  of_coordinator_log(wait, leader);
+  expand_coordinator_log(wait, leader);
   if (targets_->size() == before && !believed.known())
     add_lookup(wait.host, consumer != nullptr ? consumer->network(Link::data) : network, kApi<FindCoordinatorRequest>);
 }
 
-// The client has no request at the coordinator: what would keep the coordinator from accepting the next one.
-void WaitReader::of_coordinator_log(const Wait& wait, const Host& leader) {
+// The client has no request at the coordinator. Adds the state that would keep the coordinator from accepting the next
+// one.
+void WaitReader::expand_coordinator_log(const Wait& wait, const Host& leader) {
   if (const core::Consumer* consumer = host_at(wait.host).consumer()) {
     const bool writes = consumer->call().kind == core::consumer::ApplicationCall::Kind::commit_sync ||
                         (consumer->subscribed() && !consumer->membership().settled());
@@ -83,10 +84,10 @@ void WaitReader::of_coordinator_log(const Wait& wait, const Host& leader) {
   if (add(replication(leader, wait.partition)) || wait.partition != state_partition(wait.host)) return;
   const core::TransactionMetadata* transaction = transaction_of(wait.host);
   if (transaction == nullptr || !is_ending(*transaction)) return;
-  for (const TopicPartition tp : transaction->now().partitions) {  // those that still lack their marker
+  for (const TopicPartition tp : transaction->now().partitions) {  // partitions that still lack their marker
     if (add(outage(leader.index, tp, true))) continue;
     const Host& target = *leader_of(tp);
-    if (!blame(cut_between(leader.index, target.index))) add(replication(target, tp));
+    if (!blame(network_partition_between(leader.index, target.index))) add(replication(target, tp));
   }
 }
 
@@ -99,12 +100,12 @@ const core::TransactionMetadata* WaitReader::transaction_of(HostIndex producer) 
 }
 
 // The open transaction that holds the replica's last stable offset.
-std::optional<Wait> WaitReader::holder_of(TopicPartition tp, const core::Partition& replica) const {
+std::optional<Wait> WaitReader::blocking_transaction(TopicPartition tp, const core::Partition& replica) const {
   const core::Log& log = replica.log();
   if (log.producers().open().empty()) return std::nullopt;
   const auto [first, id] = *log.producers().open().begin();
   if (first != log.producers().first_unstable()) return std::nullopt;
-  // Producers that share a transactional id also share the producer id, so the batch tells more than the id.
+  // Producers that share a transactional id also share the producer id, so only the batch identifies the producer.
   const Batch* batch = first >= log.first_held() ? log.batch_at(first) : nullptr;
   std::optional<HostIndex> producer = batch == nullptr ? std::nullopt : world_->history.producer_of(batch->payload);
   if (const auto known = producer_ids_.find(id); !producer && known != producer_ids_.end()) producer = known->second;
@@ -120,13 +121,13 @@ std::optional<Wait> WaitReader::holder_of(TopicPartition tp, const core::Partiti
   return Wait{.kind = WaitKind::hanging_transaction, .host = *producer, .partition = tp};
 }
 
-void WaitReader::of_pending_offsets(const Wait& wait) {
+void WaitReader::expand_pending_offsets(const Wait& wait) {
   const TopicPartition tp = groups_[static_cast<std::size_t>(wait.group)].offsets_partition;
   const Host& leader = *leader_of(tp);
-  if (!add(holder_of(tp, *leading(leader, tp)))) add(replication(leader, tp));
+  if (!add(blocking_transaction(tp, *leading(leader, tp)))) add(replication(leader, tp));
 }
 
-void WaitReader::of_transaction(const Wait& wait) {
+void WaitReader::expand_transaction(const Wait& wait) {
   const Host& host = host_at(wait.host);
   const core::TransactionMetadata* transaction = transaction_of(wait.host);
   const Wait coordinator{.kind = WaitKind::coordinator, .host = wait.host, .partition = state_partition(wait.host)};
@@ -139,7 +140,7 @@ void WaitReader::of_transaction(const Wait& wait) {
 }
 
 // A held request is the cause if the leader appended its batch at once when the hold ended.
-void WaitReader::of_hanging_transaction(const Wait& wait) {
+void WaitReader::expand_hanging_transaction(const Wait& wait) {
   const Host& leader = *leader_of(wait.partition);
   const core::Log& log = leader.broker()->partition(wait.partition)->log();
   const Offset first = log.producers().first_unstable();

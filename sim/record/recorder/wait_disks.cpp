@@ -1,4 +1,4 @@
-// When a request waits for a broker's disk or for its threads.
+// The waits of requests for a broker's disk or for its threads.
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
@@ -33,10 +33,10 @@ std::optional<TopicPartition> appended_partition(const Envelope& envelope) {
 
 // The smallest flush.messages of the broker's replicas, or 0 if none sets it.
 std::int64_t flush_messages_of(const Host& broker) {
-  std::int64_t least = kUnlimited;
+  std::int64_t smallest = kUnlimited;
   for (const auto& [tp, replica] : broker.broker()->partitions())
-    least = std::min(least, replica.settings().topic.flush_messages);
-  return least == kUnlimited ? 0 : least;
+    smallest = std::min(smallest, replica.settings().topic.flush_messages);
+  return smallest == kUnlimited ? 0 : smallest;
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ std::optional<Wait> WaitReader::slow_append(const Host& broker, const Envelope& 
 }
 
 // The network thread has not written the response yet. It waits for the disk, for this response or for another one.
-void WaitReader::of_unwritten_response(const Wait& wait, const Envelope& envelope) {
+void WaitReader::expand_unwritten_response(const Wait& wait, const Envelope& envelope) {
   const Host& server = host_at(wait.peer);
   const std::optional<Wait> disk = busy_disk(server);
   const bool follows_append =
@@ -94,10 +94,10 @@ void WaitReader::of_unwritten_response(const Wait& wait, const Envelope& envelop
     add(Wait{.kind = WaitKind::request_queue, .host = wait.host, .peer = wait.peer, .channel = wait.channel});
 }
 
-void WaitReader::of_request_queue(const Wait& wait) {
+void WaitReader::expand_request_queue(const Wait& wait) {
   const Host& server = host_at(wait.peer);
-  const Connection& own = world_->network.connection(host_at(wait.host).channels.at(wait.channel));
-  const Instant thread_free = server.network_threads[own.network_thread % server.network_threads.size()];
+  const Connection& waiting = world_->network.connection(host_at(wait.host).channels.at(wait.channel));
+  const Instant thread_free = server.network_threads[waiting.network_thread % server.network_threads.size()];
   if (thread_free > now_ + 100us && add(busy_disk(server))) return;
   if (appends_at_full_speed(*world_, server)) return;
   for (const Envelope* envelope : envelopes()) {
@@ -106,7 +106,7 @@ void WaitReader::of_request_queue(const Wait& wait) {
   }
 }
 
-void WaitReader::of_disk(const Wait& wait) {
+void WaitReader::expand_disk(const Wait& wait) {
   const Host& broker = host_at(wait.host);
   if (const std::optional<HostIndex> reader = wait.limit == 0 ? cold_reader(broker) : std::nullopt)
     add(Wait{.kind = WaitKind::cold_read, .host = wait.host, .peer = *reader});
@@ -114,14 +114,14 @@ void WaitReader::of_disk(const Wait& wait) {
   const Duration usual =
       wait.limit != 0 ? Duration{std::max<std::int64_t>(1000, world_->plan->fsync.quantile(1, 2))} : 1ms;
   ImpairmentId slowest;
-  Duration most = 2 * usual;
+  Duration longest = 2 * usual;
   for (const std::size_t id : impairments_->in_force(wait.host, wait.host, ImpairmentKind::slow_disk)) {
     const Impairment& fault = impairments_->at(id);
     const Ratio& factor = world_->scenario().timeline[fault.entry.value()].disk.factor;
     const Duration time = usual / factor.denominator * factor.numerator + (wait.limit != 0 ? fault.value : Duration{});
-    if ((fault.log_dir >= 0 && fault.log_dir != wait.observed) || time < most) continue;
+    if ((fault.log_dir >= 0 && fault.log_dir != wait.observed) || time < longest) continue;
     slowest = id;
-    most = time;
+    longest = time;
   }
   blame(slowest);
 }

@@ -1,4 +1,4 @@
-// What partitions without an owner and rebalances wait for.
+// The waits of rebalances and of partitions without an owner.
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
@@ -20,12 +20,12 @@ bool is_same_process(const core::Consumer& consumer, const core::GroupMember& me
 }  // namespace
 
 // The group as its coordinator has it; null if no running broker has it.
-const core::ClassicGroup* WaitReader::coordinated(const Group& group) const {
+const core::ClassicGroup* WaitReader::coordinator_group(const Group& group) const {
   const Host* leader = group.id.known() ? leader_of(group.offsets_partition) : nullptr;
   return leader == nullptr || !runs(*leader) ? nullptr : leader->broker()->coordinator().group(group.id);
 }
 
-void WaitReader::of_unowned(const Wait& wait) {
+void WaitReader::expand_unowned(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
   bool started = false;
   std::optional<HostIndex> running;
@@ -41,8 +41,8 @@ void WaitReader::of_unowned(const Wait& wait) {
   // The session of a frozen member matters only if another member could take its partitions over.
   if (!running) return add(Wait{.kind = started ? WaitKind::no_members : WaitKind::not_started, .group = wait.group});
   if (group.rebalancing_since != kNever) return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
-  const core::ClassicGroup* state = coordinated(group);
-  if (state != nullptr && state->state() == core::GroupState::stable && of_stable_group(wait, *state)) return;
+  const core::ClassicGroup* state = coordinator_group(group);
+  if (state != nullptr && state->state() == core::GroupState::stable && expand_stable_group(wait, *state)) return;
   if (const std::optional<HostIndex> member = joining_member(group))
     add(Wait{.kind = WaitKind::rejoin, .host = *member, .group = wait.group});
   else if (state == nullptr && group.id.known())
@@ -65,7 +65,7 @@ std::optional<HostIndex> WaitReader::joining_member(const Group& group) const {
 }
 
 // Returns false if the assignment does not explain why the partition has no owner.
-bool WaitReader::of_stable_group(const Wait& wait, const core::ClassicGroup& state) {
+bool WaitReader::expand_stable_group(const Wait& wait, const core::ClassicGroup& state) {
   work_ += std::ssize(state.members()) / 4;
   bool subscribed = false;
   for (const auto& [id, member] : state.members()) {
@@ -92,14 +92,14 @@ bool WaitReader::of_stable_group(const Wait& wait, const core::ClassicGroup& sta
   return false;
 }
 
-void WaitReader::of_no_members(const Wait& wait) {
+void WaitReader::expand_no_members(const Wait& wait) {
   for (const std::size_t index : groups_[static_cast<std::size_t>(wait.group)].members)
     blame_process(host_at(world_->consumers[index].host));
 }
 
-void WaitReader::of_rebalance(const Wait& wait) {
+void WaitReader::expand_rebalance(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
-  const core::ClassicGroup* state = coordinated(group);
+  const core::ClassicGroup* state = coordinator_group(group);
   if (state == nullptr) {
     for (const std::size_t index : group.members)
       if (const Host& host = host_at(world_->consumers[index].host); runs(host)) return add(coordinator_of(host.index));
@@ -128,7 +128,7 @@ void WaitReader::add_member(std::int32_t group, const core::GroupMember& member)
   if (named == members_by_name_.end()) return;
   const Host& host = host_at(named->second);
   const HostIndex coordinator = leader_of(groups_[static_cast<std::size_t>(group)].offsets_partition)->index;
-  if (!runs(host) || !is_same_process(*host.consumer(), member) || cut_between(host.index, coordinator))
+  if (!runs(host) || !is_same_process(*host.consumer(), member) || network_partition_between(host.index, coordinator))
     add(Wait{.kind = member.is_static() ? WaitKind::static_session : WaitKind::session,
              .host = host.index,
              .group = group,
@@ -139,16 +139,16 @@ void WaitReader::add_member(std::int32_t group, const core::GroupMember& member)
     add(Wait{.kind = WaitKind::rejoin, .host = host.index, .group = group});
 }
 
-void WaitReader::of_session(const Wait& wait) {
+void WaitReader::expand_session(const Wait& wait) {
   const Host& host = host_at(wait.host);
   const HostIndex coordinator = leader_of(groups_[static_cast<std::size_t>(wait.group)].offsets_partition)->index;
   if (!runs(host))
     blame_process(host);
-  else if (!blame(cut_between(wait.host, coordinator)))
+  else if (!blame(network_partition_between(wait.host, coordinator)))
     blame(last_stop(wait.host, now_ - 2 * Duration{wait.limit}));  // a new process runs on its host
 }
 
-void WaitReader::of_rejoin(const Wait& wait) {
+void WaitReader::expand_rejoin(const Wait& wait) {
   const ConsumerDriver& driver = member_at(wait.host);
   const core::Consumer& consumer = *host_at(wait.host).consumer();
   const Duration interval = consumer.config().heartbeat_interval;

@@ -1,4 +1,4 @@
-// What the records and the blocking calls of producers wait for.
+// The waits of the records and the blocking calls of producers.
 #include <algorithm>
 #include <tuple>
 
@@ -9,7 +9,7 @@ namespace {
 
 Instant first_send(const core::ProducerBatch& batch) { return batch.runs.front().handed_over; }
 
-// When a batch that has never been sent became ready to leave.
+// The time at which a batch that has never been sent became ready to send.
 Instant ready_time(const core::ProducerBatch& batch, Duration linger) {
   const Instant lingered = later(batch.created, linger);
   const RecordRun& last = batch.runs.back();
@@ -65,9 +65,9 @@ void WaitReader::read_producers() {
   pending_.resize(kept);
 }
 
-// Notes all batches in flight, and in each queue those up to the first one that no leader has appended.
+// Collects all batches in flight, and in each queue the batches up to the first one that no leader has appended.
 void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
-  const auto note = [&](const core::ProducerBatch& batch, NodeId node) {
+  const auto collect = [&](const core::ProducerBatch& batch, NodeId node) {
     if (batch.done || batch.refused || batch.runs.empty()) return false;
     bool written = batch.serial != 0;
     if (written) {
@@ -79,10 +79,10 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
     return !written;
   };
   for (const core::Producer::SentRequest& sent : producer.requests())
-    for (const core::ProducerBatch& batch : sent.batches) note(batch, sent.node);
+    for (const core::ProducerBatch& batch : sent.batches) collect(batch, sent.node);
   producer.accumulator().each_queue([&](const Ring<core::ProducerBatch>& batches) {
     for (const core::ProducerBatch& batch : batches)
-      if (note(batch, NodeId{})) return;
+      if (collect(batch, NodeId{})) return;
   });
 }
 
@@ -114,7 +114,7 @@ void WaitReader::add_pending(HostIndex host) {
     if (pending.host == host) add(Wait{.kind = WaitKind::produce, .host = host, .partition = pending.partition});
 }
 
-void WaitReader::of_call(const Wait& wait) {
+void WaitReader::expand_call(const Wait& wait) {
   const Host& host = host_at(wait.host);
   const auto call = static_cast<BlockingCall>(wait.limit);
   if (host.frozen) {
@@ -130,7 +130,7 @@ void WaitReader::of_call(const Wait& wait) {
   }
 }
 
-void WaitReader::of_produce(const Wait& wait) {
+void WaitReader::expand_produce(const Wait& wait) {
   const Host& host = host_at(wait.host);
   if (host.frozen) return static_cast<void>(blame_process(host));
   if (wait.partition.partition < 0)
@@ -145,22 +145,23 @@ void WaitReader::of_produce(const Wait& wait) {
 
   const core::ProducerBatch& batch = *pending.oldest;
   const bool queued = !pending.node.known();
-  const bool hurried = producer.blocked() || world_->producers[clients_[wait.host].driver].calling || host.stop_begun;
-  if (queued && batch.attempts == 0 && !hurried && now_ < ready_time(batch, producer.config().linger))
+  const bool ignores_linger =
+      producer.blocked() || world_->producers[clients_[wait.host].driver].calling || host.stop_begun;
+  if (queued && batch.attempts == 0 && !ignores_linger && now_ < ready_time(batch, producer.config().linger))
     return add(Wait{.kind = WaitKind::linger, .host = wait.host, .limit = producer.config().linger.count()});
   if (queued && add(rejection(wait, batch, node))) return;
 
   // Without acks=all, a broker that believes that it leads acknowledges records whatever the controller has decided.
   const bool replicated = producer.config().acks == Acks::all;
   const Host& broker = broker_of(node);
-  if (replicated || leading(broker, wait.partition) == nullptr || cut_between(wait.host, broker.index)) {
+  if (replicated || leading(broker, wait.partition) == nullptr || network_partition_between(wait.host, broker.index)) {
     if (add(outage(wait.host, wait.partition, replicated))) return;
     if (add(stale_leader(wait.host, wait.partition, node, producer.network().channel(node)))) return;
   }
   if (queued)
-    of_queued(wait, producer, batch);
+    expand_queued(wait, producer, batch);
   else
-    of_connection(wait, producer, node);
+    expand_connection(wait, producer, node);
 }
 
 // The error with which a running broker rejected the batch, unless the producer has learned of a new leader since.
@@ -180,7 +181,7 @@ std::optional<Wait> WaitReader::rejection(const Wait& wait, const core::Producer
 }
 
 // The oldest batch is queued, and its leader serves.
-void WaitReader::of_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch) {
+void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch) {
   const NodeId node = producer.believed_leader(wait.partition).id;
   const HostIndex peer = broker_of(node).index;
   if (producer.transactions().busy()) return add(coordinator_of(wait.host));
@@ -188,18 +189,18 @@ void WaitReader::of_queued(const Wait& wait, const core::Producer& producer, con
     if (!producer.transactions().on()) add(Wait{.kind = WaitKind::producer_id, .host = wait.host});
     return;
   }
-  if (batch.backing_off(now_) && !cut_between(wait.host, peer))
+  if (batch.backing_off(now_) && !network_partition_between(wait.host, peer))
     return add(Wait{.kind = WaitKind::retry_backoff,
                     .host = wait.host,
                     .peer = peer,
                     .partition = wait.partition,
                     .limit = producer.config().client.retry_backoff.count()});
   if (!producer.network().connected(node) || producer.network().in_flight(node) > 0)
-    of_connection(wait, producer, node);
+    expand_connection(wait, producer, node);
 }
 
 // The partition's records wait for the connection to their leader.
-void WaitReader::of_connection(const Wait& wait, const core::Producer& producer, NodeId node) {
+void WaitReader::expand_connection(const Wait& wait, const core::Producer& producer, NodeId node) {
   Wait next = request(wait.host, node, producer.network().channel(node));
   const core::ProducerBatch* head = producer.accumulator().head(wait.partition);
   const auto connection = producer.network().connections().find(node);
@@ -214,8 +215,8 @@ void WaitReader::of_connection(const Wait& wait, const core::Producer& producer,
   add(next);
 }
 
-// Also for retry_backoff.
-void WaitReader::of_rejected(const Wait& wait) {
+// This function also expands retry_backoff.
+void WaitReader::expand_rejected(const Wait& wait) {
   const core::Producer& producer = *host_at(wait.host).producer();
   if (wait.kind == WaitKind::retry_backoff) {
     const Instant since = producer.accumulator().head(wait.partition)->last_attempt;
@@ -231,14 +232,14 @@ void WaitReader::of_rejected(const Wait& wait) {
     if (!add(outage(wait.host, wait.partition, true)))
       add(stale_leader(wait.host, wait.partition, broker.node, producer.network().channel(broker.node)));
   } else if (too_few && replica->under_min_isr()) {
-    of_replication({.kind = WaitKind::replication, .host = wait.peer, .partition = wait.partition});
+    expand_replication({.kind = WaitKind::replication, .host = wait.peer, .partition = wait.partition});
   } else if (producer.transactions().on() && (too_few || wait.error == ErrorCode::CONCURRENT_TRANSACTIONS)) {
     // The leader could not verify the transaction with its coordinator.
     add(Wait{.kind = WaitKind::coordinator, .host = wait.host, .partition = state_partition(wait.host)});
   }
 }
 
-void WaitReader::of_metadata(const Wait& wait) {
+void WaitReader::expand_metadata(const Wait& wait) {
   const Host& host = host_at(wait.host);
   TopicPartition tp = wait.partition;
   if (tp.partition < 0) {
@@ -256,7 +257,7 @@ void WaitReader::of_metadata(const Wait& wait) {
              kApi<MetadataRequest>);
 }
 
-void WaitReader::of_producer_id(const Wait& wait) {
+void WaitReader::expand_producer_id(const Wait& wait) {
   const core::NetworkClient& network = host_at(wait.host).producer()->network();
   const std::size_t before = targets_->size();
   add_lookup(wait.host, network, kApi<InitProducerIdRequest>);

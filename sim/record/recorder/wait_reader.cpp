@@ -1,4 +1,4 @@
-// The start of a sample, the choice of the rule for each kind of wait, and what all rules share.
+// Starts a sample, chooses the rule for each kind of wait, and defines the helpers that all rules share.
 #include "sim/record/recorder/wait_reader.hpp"
 
 #include <algorithm>
@@ -29,10 +29,10 @@ bool WaitReader::watches(std::size_t note_kind) {
   return std::find(std::begin(kKinds), std::end(kKinds), note_kind) != std::end(kKinds);
 }
 
-void WaitReader::noted(const World& world, HostIndex who, const Note& note) {
-  Client& client = clients_[who];
+void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
+  Client& client = clients_[origin];
   if (const auto* failure = std::get_if<BatchError>(&note)) {
-    const core::Producer* producer = world.hosts[who].producer();
+    const core::Producer* producer = world.hosts[origin].producer();
     const core::ProducerBatch* head = producer == nullptr ? nullptr : producer->accumulator().head(failure->partition);
     if (head != nullptr && head->serial == failure->payload.serial)
       client.retried[failure->partition] = {head->serial, failure->error};
@@ -48,7 +48,7 @@ void WaitReader::noted(const World& world, HostIndex who, const Note& note) {
       if (group.id == change->group)
         group.rebalancing_since = rebalances ? std::min(group.rebalancing_since, world.now()) : kNever;
   } else if (const auto* identity = std::get_if<ProducerIdentity>(&note)) {
-    producer_ids_[identity->producer_id] = who;
+    producer_ids_[identity->producer_id] = origin;
     client.error = ErrorCode::NONE;
   } else if (watches(note.index())) {
     client.error = ErrorCode::NONE;
@@ -80,12 +80,12 @@ void WaitReader::read_metadata() {
     group.offsets_partition = offsets_partition(group.id);
     for (const AssignedPartition& named : spec.assign)
       if (const TopicPartition tp{view.topic(named.topic), named.partition}; metadata_->partition(tp) != nullptr)
-        group.readings[tp];
+        group.partitions[tp];
     if (!spec.assign.empty()) continue;
     for (const std::string& name : spec.topics) {
       const TopicId topic = view.topic(name);
       const std::int32_t count = metadata_->partition_count(topic);
-      for (std::int32_t number = 0; number < count; ++number) group.readings[{topic, number}];
+      for (std::int32_t number = 0; number < count; ++number) group.partitions[{topic, number}];
     }
   }
 }
@@ -96,77 +96,77 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
   switch (wait.kind) {
     using enum WaitKind;
     case produce:
-      return of_produce(wait);
+      return expand_produce(wait);
     case consume:
-      return of_consume(wait);
+      return expand_consume(wait);
     case call:
-      return of_call(wait);
+      return expand_call(wait);
     case metadata:
-      return of_metadata(wait);
+      return expand_metadata(wait);
     case producer_id:
-      return of_producer_id(wait);
+      return expand_producer_id(wait);
     case rejected:
     case retry_backoff:
-      return of_rejected(wait);
+      return expand_rejected(wait);
     case in_flight_limit:
     case fetch_size:
       return add(Wait{.kind = WaitKind::request, .host = wait.host, .peer = wait.peer, .channel = wait.channel});
     case no_members:
-      return of_no_members(wait);
+      return expand_no_members(wait);
     case session:
     case static_session:
-      return of_session(wait);
+      return expand_session(wait);
     case rebalance:
-      return of_rebalance(wait);
+      return expand_rebalance(wait);
     case rejoin:
-      return of_rejoin(wait);
+      return expand_rejoin(wait);
     case listener:
     case WaitKind::processing:
     case between_polls:
     case committing:
-      return of_application(wait);
+      return expand_application(wait);
     case positioning:
-      return of_positioning(wait);
+      return expand_positioning(wait);
     case pending_offsets:
-      return of_pending_offsets(wait);
+      return expand_pending_offsets(wait);
     case transaction:
-      return of_transaction(wait);
+      return expand_transaction(wait);
     case hanging_transaction:
-      return of_hanging_transaction(wait);
+      return expand_hanging_transaction(wait);
     case coordinator:
-      return of_coordinator(wait);
+      return expand_coordinator(wait);
     case WaitKind::stale_leader:
-      return of_stale_leader(wait);
+      return expand_stale_leader(wait);
     case failover:
-      return of_failover(wait);
+      return expand_failover(wait);
     case no_leader:
-      return of_no_leader(wait);
+      return expand_no_leader(wait);
     case controller:
     case starting:
-      return of_controller(wait);
+      return expand_controller(wait);
     case WaitKind::replication:
-      return of_replication(wait);
+      return expand_replication(wait);
     case min_isr:
-      return of_min_isr(wait);
+      return expand_min_isr(wait);
     case follower:
     case follower_high_watermark:
-      return of_follower(wait);
+      return expand_follower(wait);
     case isr_change:
-      return of_isr_change(wait);
+      return expand_isr_change(wait);
     case WaitKind::request:
-      return of_request(wait);
+      return expand_request(wait);
     case dead_connection:
       return static_cast<void>(blame(last_stop(wait.peer, kStart)));
     case retransmission:
-      return of_retransmission(wait);
+      return expand_retransmission(wait);
     case network:
-      return of_network(wait);
+      return expand_network(wait);
     case bandwidth:
-      return of_bandwidth(wait);
+      return expand_bandwidth(wait);
     case request_queue:
-      return of_request_queue(wait);
+      return expand_request_queue(wait);
     case disk:
-      return of_disk(wait);
+      return expand_disk(wait);
     default:
       return;
   }
@@ -192,7 +192,7 @@ bool WaitReader::blame(ImpairmentId id) {
 
 bool WaitReader::blame_process(const Host& host) {
   if (host.frozen) return blame(impairments_->find(host.index, ImpairmentKind::frozen, ImpairmentTracker::kInForce));
-  return blame(impairments_->of_process(host.index, ImpairmentTracker::kInForce));
+  return blame(impairments_->process_outage(host.index, ImpairmentTracker::kInForce));
 }
 
 bool WaitReader::runs(const Host& host) {
@@ -200,7 +200,7 @@ bool WaitReader::runs(const Host& host) {
   return !host.stop_begun || host.broker() == nullptr || host.broker()->accepts_clients();
 }
 
-ImpairmentId WaitReader::cut_between(HostIndex first, HostIndex second) const {
+ImpairmentId WaitReader::network_partition_between(HostIndex first, HostIndex second) const {
   for (const auto& [from, to] : {std::pair{first, second}, std::pair{second, first}})
     if (!world_->network.topology().reachable(from, to))
       return impairments_->on_link(from, to, ImpairmentKind::partitioned, ImpairmentTracker::kInForce);
@@ -208,7 +208,7 @@ ImpairmentId WaitReader::cut_between(HostIndex first, HostIndex second) const {
 }
 
 ImpairmentId WaitReader::last_stop(HostIndex host, Instant since) const {
-  const ImpairmentId id = impairments_->of_process(host, since);
+  const ImpairmentId id = impairments_->process_outage(host, since);
   return id && impairments_->at(*id).kind == ImpairmentKind::frozen ? std::nullopt : id;
 }
 

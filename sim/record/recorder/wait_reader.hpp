@@ -1,4 +1,4 @@
-// Reads from the state of a run what waits, and what it waits for. WaitSampler is its only user.
+// Reads the vertices and edges of the wait-for graph from the state of a run. WaitSampler is its only user.
 #pragma once
 
 #include <map>
@@ -12,7 +12,8 @@
 
 namespace kafkasim::sim {
 
-/// Every edge follows from the state of a component. Where that state does not tell, the chain ends.
+/// Every edge follows from the state of a component. The chain ends where that state shows no further reason.
+/// Each expand_*() function adds the states that one kind of wait, or one case of it, waits for.
 class WaitReader {
  public:
   struct Root {
@@ -23,17 +24,17 @@ class WaitReader {
 
   WaitReader(const World& world, const ImpairmentTracker& impairments);
 
-  /// Notes tell it the few things that components do not keep, such as the last error of a batch.
+  /// Notes supply the few things that components do not keep, such as the last error of a batch.
   static bool watches(std::size_t note_kind);
-  void noted(const World& world, HostIndex who, const Note& note);
+  void noted(const World& world, HostIndex origin, const Note& note);
 
   /// Begins a sample and returns its roots. `now` lies between the previous event and the next one.
   const std::vector<Root>& read(const World& world, Instant now);
-  /// Appends what `wait` waits for in this sample.
+  /// Appends the states that `wait` waits for in this sample.
   void expand(const Wait& wait, std::vector<Wait>& targets);
   /// Adds this sample's point to the progress of each group in each partition.
   void add_progress(std::vector<PartitionProgress>& progress);
-  /// What this sample has cost so far, in vertices or their equivalent.
+  /// The cost of this sample so far, in vertices or their equivalent.
   std::int64_t work() const { return work_; }
 
  private:
@@ -42,13 +43,13 @@ class WaitReader {
     TopicPartition partition;
     HostIndex host = 0;
     const core::ProducerBatch* oldest = nullptr;
-    NodeId node{};               // to which `oldest` is in flight; unknown if it is queued
+    NodeId node{};               // the broker to which `oldest` is in flight; unknown if it is queued
     Instant unwritten = kNever;  // send() of the oldest record that no leader has appended
   };
-  /// Where a group stands in one partition.
-  struct Reading {
+  /// The state of a group in one partition.
+  struct Consumption {
     const ConsumerDriver* owner = nullptr;  // a running member that has it assigned
-    bool working = false;                   // the owner has a position and is not giving the partition up
+    bool working = false;                   // the owner has a position and is not revoking the partition
     Instant unowned_since = kNever;
     Offset position{}, log_end{};
     Offset first{};                       // of the first record in the log that poll() will return
@@ -59,7 +60,7 @@ class WaitReader {
     GroupId id;
     std::vector<std::size_t> members;  // in World::consumers
     TopicPartition offsets_partition;
-    PartitionMap<Reading> readings;
+    PartitionMap<Consumption> partitions;
     Instant rebalancing_since = kNever;
   };
   struct Client {
@@ -77,13 +78,13 @@ class WaitReader {
   const Host& host_at(HostIndex index) const { return world_->hosts[index]; }
   const Host& broker_of(NodeId node) const;
   void add(const Wait& wait) { targets_->push_back(wait); }
-  /// These add their argument if there is one, and tell whether there was.
+  /// These three add an edge to their argument or its impairment, if there is one, and return whether there was.
   bool add(const std::optional<Wait>& wait);
   bool blame(ImpairmentId id);
   bool blame_process(const Host& host);
-  /// The process runs, is not frozen, and is not a server that has closed its listener to shut down.
+  /// Whether the process runs, is not frozen, and is not a server that has closed its listener to shut down.
   static bool runs(const Host& host);
-  ImpairmentId cut_between(HostIndex first, HostIndex second) const;
+  ImpairmentId network_partition_between(HostIndex first, HostIndex second) const;
   /// The latest end of the host's process, even if a new process runs.
   ImpairmentId last_stop(HostIndex host, Instant since) const;
 
@@ -93,92 +94,93 @@ class WaitReader {
   void read_call(const ProducerDriver& driver, const core::Producer& producer);
   std::optional<Wait> call_of(const ProducerDriver& driver) const;
   void add_pending(HostIndex host);
-  void of_produce(const Wait& wait);
-  void of_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch);
+  void expand_produce(const Wait& wait);
+  void expand_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch);
   std::optional<Wait> rejection(const Wait& wait, const core::ProducerBatch& batch, BrokerId leader) const;
-  void of_connection(const Wait& wait, const core::Producer& producer, NodeId node);
-  void of_rejected(const Wait& wait);
-  void of_metadata(const Wait& wait);
-  void of_producer_id(const Wait& wait);
-  void of_call(const Wait& wait);
+  void expand_connection(const Wait& wait, const core::Producer& producer, NodeId node);
+  void expand_rejected(const Wait& wait);
+  void expand_metadata(const Wait& wait);
+  void expand_producer_id(const Wait& wait);
+  void expand_call(const Wait& wait);
 
   // wait_consumers.cpp
   void read_group(std::int32_t number);
   void read_owners(Group& group);
-  void read_position(const Group& group, const GroupHistory& history, TopicPartition tp, Reading& reading) const;
-  Instant read_backlog(const Group& group, TopicPartition tp, Reading& reading);
+  void read_position(const Group& group, const GroupHistory& history, TopicPartition tp,
+                     Consumption& consumption) const;
+  Instant read_backlog(const Group& group, TopicPartition tp, Consumption& consumption);
   const ConsumerDriver& member_at(HostIndex host) const { return world_->consumers[clients_[host].driver]; }
   std::optional<std::pair<Wait, Instant>> activity(const ConsumerDriver& driver);
   ImpairmentId slowdown(const ConsumerDriver& driver) const;
   Wait processing(const ConsumerDriver& driver);
-  void of_consume(const Wait& wait);
-  std::optional<Wait> unreadable(const Wait& wait, const Reading& reading) const;
-  void of_owner(const Wait& wait, const Reading& reading);
-  void of_fetch(const Wait& wait, const Reading& reading);
-  void of_positioning(const Wait& wait);
-  void of_application(const Wait& wait);
+  void expand_consume(const Wait& wait);
+  std::optional<Wait> unreadable(const Wait& wait, const Consumption& consumption) const;
+  void expand_owner(const Wait& wait, const Consumption& consumption);
+  void expand_fetch(const Wait& wait, const Consumption& consumption);
+  void expand_positioning(const Wait& wait);
+  void expand_application(const Wait& wait);
 
   // wait_groups.cpp
-  const core::ClassicGroup* coordinated(const Group& group) const;
-  void of_unowned(const Wait& wait);
+  const core::ClassicGroup* coordinator_group(const Group& group) const;
+  void expand_unowned(const Wait& wait);
   std::optional<HostIndex> joining_member(const Group& group) const;
-  bool of_stable_group(const Wait& wait, const core::ClassicGroup& state);
-  void of_rebalance(const Wait& wait);
+  bool expand_stable_group(const Wait& wait, const core::ClassicGroup& state);
+  void expand_rebalance(const Wait& wait);
   void add_member(std::int32_t group, const core::GroupMember& member);
-  void of_session(const Wait& wait);
-  void of_rejoin(const Wait& wait);
-  void of_no_members(const Wait& wait);
+  void expand_session(const Wait& wait);
+  void expand_rejoin(const Wait& wait);
+  void expand_no_members(const Wait& wait);
 
   // wait_coordinators.cpp
   TopicPartition offsets_partition(GroupId group) const;
   TopicPartition state_partition(HostIndex producer) const;
-  /// The client waits for the coordinator that it needs now.
+  /// The state in which the client waits for the coordinator that it needs now.
   Wait coordinator_of(HostIndex client) const;
-  void of_coordinator(const Wait& wait);
-  void of_coordinator_log(const Wait& wait, const Host& leader);
+  void expand_coordinator(const Wait& wait);
+  void expand_coordinator_log(const Wait& wait, const Host& leader);
   const core::TransactionMetadata* transaction_of(HostIndex producer) const;
-  std::optional<Wait> holder_of(TopicPartition tp, const core::Partition& replica) const;
-  void of_pending_offsets(const Wait& wait);
-  void of_transaction(const Wait& wait);
-  void of_hanging_transaction(const Wait& wait);
+  std::optional<Wait> blocking_transaction(TopicPartition tp, const core::Partition& replica) const;
+  void expand_pending_offsets(const Wait& wait);
+  void expand_transaction(const Wait& wait);
+  void expand_hanging_transaction(const Wait& wait);
 
   // wait_cluster.cpp
   /// The host of the leader according to the controller; null if there is none.
   const Host* leader_of(TopicPartition tp) const;
   /// The broker's replica, if the broker serves clients and believes that it leads.
   static const core::Partition* leading(const Host& broker, TopicPartition tp);
-  /// Why no leader serves `client`; empty if one does. `replicated`: the client also needs the ISR.
+  /// The reason why no leader serves `client`; empty if one does. With `replicated`, the client also needs the ISR.
   std::optional<Wait> outage(HostIndex client, TopicPartition tp, bool replicated) const;
   std::optional<Wait> stale_leader(HostIndex client, TopicPartition tp, NodeId used, ChannelId channel) const;
   /// Empty if the broker does not lead, or has neither unreplicated records nor too few in-sync replicas.
   std::optional<Wait> replication(const Host& broker, TopicPartition tp) const;
   bool lacks_controller(HostIndex broker) const;
-  bool add_absence(const Host& broker, TopicPartition tp);
-  void of_stale_leader(const Wait& wait);
-  void of_failover(const Wait& wait);
-  void of_no_leader(const Wait& wait);
-  void of_controller(const Wait& wait);
-  void of_replication(const Wait& wait);
-  void of_min_isr(const Wait& wait);
-  void of_follower(const Wait& wait);
+  bool add_unavailability(const Host& broker, TopicPartition tp);
+  void expand_stale_leader(const Wait& wait);
+  void expand_failover(const Wait& wait);
+  void expand_no_leader(const Wait& wait);
+  void expand_controller(const Wait& wait);
+  void expand_replication(const Wait& wait);
+  void expand_min_isr(const Wait& wait);
+  void expand_follower(const Wait& wait);
   bool awaits_isr_change(const core::Partition& replica, const Host& follower) const;
-  void of_replica_fetch(const Wait& wait);
-  void of_isr_change(const Wait& wait);
+  void expand_replica_fetch(const Wait& wait);
+  void expand_isr_change(const Wait& wait);
 
   // wait_requests.cpp
   Wait request(HostIndex sender, NodeId node, ChannelId channel) const;
-  /// A request that any broker can answer, such as Metadata.
+  /// Adds the wait for a request that any broker can serve, such as Metadata.
   void add_lookup(HostIndex client, const core::NetworkClient& network, std::int32_t api);
   const core::ParkedFetch* parked_fetch(const Wait& request) const;
   const std::vector<const Envelope*>& envelopes();
-  void of_request(const Wait& wait);
-  void of_unconnected(const Wait& wait);
-  void of_parked(const Wait& wait, ConnectionId id);
-  void of_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope);
-  void of_transit(const Wait& wait, const Lane& lane, const Envelope& envelope);
-  void of_retransmission(const Wait& wait);
-  void of_network(const Wait& wait);
-  void of_bandwidth(const Wait& wait);
+  void expand_request(const Wait& wait);
+  void expand_unconnected(const Wait& wait);
+  void expand_parked(const Wait& wait, ConnectionId id);
+  void expand_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope);
+  void expand_transit(const Wait& wait, const Lane& lane, const Envelope& envelope);
+  void expand_retransmission(const Wait& wait);
+  void expand_network(const Wait& wait);
+  void expand_bandwidth(const Wait& wait);
 
   // wait_disks.cpp
   std::optional<HostIndex> cold_reader(const Host& broker);
@@ -186,9 +188,9 @@ class WaitReader {
   std::optional<Wait> busy_disk(const Host& broker);
   /// The broker's disk, if it takes most of the time of this append, which lasts at least `span`.
   std::optional<Wait> slow_append(const Host& broker, const Envelope& envelope, Duration span) const;
-  void of_unwritten_response(const Wait& wait, const Envelope& envelope);
-  void of_request_queue(const Wait& wait);
-  void of_disk(const Wait& wait);
+  void expand_unwritten_response(const Wait& wait, const Envelope& envelope);
+  void expand_request_queue(const Wait& wait);
+  void expand_disk(const Wait& wait);
 
   const ImpairmentTracker* impairments_;
   HostIndex controller_ = 0;

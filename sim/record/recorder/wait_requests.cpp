@@ -1,4 +1,4 @@
-// Where the oldest request of a connection is. A broker serves a connection's requests one at a time.
+// Finds the state of the oldest request of a connection. A broker serves a connection's requests one at a time.
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
@@ -6,7 +6,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// The same request in another state.
+// Returns a copy of a request's wait with another kind and limit.
 Wait in_state(Wait wait, WaitKind kind, std::int64_t limit = 0) {
   wait.kind = kind;
   wait.limit = limit;
@@ -18,7 +18,7 @@ const ClientConfig* client_config(const Host& host) {
   return host.consumer() == nullptr ? nullptr : &host.consumer()->config().client;
 }
 
-// How a producer or consumer sees the connection; null for other processes.
+// The connection's state in a producer or consumer; null for other processes.
 const core::NetworkClient::Connection* client_side(const Host& host, ChannelId channel) {
   const core::NetworkClient* network = host.producer() == nullptr ? nullptr : &host.producer()->network();
   if (const core::Consumer* consumer = host.consumer()) {
@@ -102,7 +102,7 @@ const std::vector<const Envelope*>& WaitReader::envelopes() {
   return envelopes_;
 }
 
-void WaitReader::of_request(const Wait& wait) {
+void WaitReader::expand_request(const Wait& wait) {
   const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
   const auto channel = sender.channels.find(wait.channel);
   const Connection* connection =
@@ -111,8 +111,8 @@ void WaitReader::of_request(const Wait& wait) {
       connection->server_generation != server.generation)
     return add(in_state(wait, WaitKind::dead_connection, request_timeout_of(sender, wait.channel).count()));
   if (!runs(server)) return static_cast<void>(blame_process(server));
-  if (blame(cut_between(wait.host, wait.peer))) return;
-  if (connection == nullptr) return of_unconnected(wait);
+  if (blame(network_partition_between(wait.host, wait.peer))) return;
+  if (connection == nullptr) return expand_unconnected(wait);
   if (!connection->overtaken.empty()) {
     if (!blame(impairments_->on_link(wait.host, wait.peer, ImpairmentKind::messages_held, ImpairmentTracker::kInForce)))
       blame(impairments_->on_link(wait.peer, wait.host, ImpairmentKind::messages_held, ImpairmentTracker::kInForce));
@@ -126,12 +126,12 @@ void WaitReader::of_request(const Wait& wait) {
          std::pair{envelope->to_server, envelope->sequence} < std::pair{oldest->to_server, oldest->sequence}))
       oldest = envelope;
   if (connection->muted && (oldest == nullptr || (oldest->to_server && oldest->began == kNever)))
-    of_parked(wait, channel->second);
+    expand_parked(wait, channel->second);
   else if (oldest != nullptr)
-    of_envelope(wait, *connection, *oldest);
+    expand_envelope(wait, *connection, *oldest);
 }
 
-void WaitReader::of_unconnected(const Wait& wait) {
+void WaitReader::expand_unconnected(const Wait& wait) {
   const core::Broker* broker = host_at(wait.peer).broker();
   if (broker != nullptr && !broker->accepts_clients()) return add(Wait{.kind = WaitKind::starting, .host = wait.peer});
   const auto* side = client_side(host_at(wait.host), wait.channel);
@@ -140,7 +140,7 @@ void WaitReader::of_unconnected(const Wait& wait) {
 }
 
 // The server has handled the request and holds the response back.
-void WaitReader::of_parked(const Wait& wait, ConnectionId id) {
+void WaitReader::expand_parked(const Wait& wait, ConnectionId id) {
   const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
   if (server.broker() == nullptr) return;
   bool appended = false;
@@ -161,7 +161,7 @@ void WaitReader::of_parked(const Wait& wait, ConnectionId id) {
     add(Wait{.kind = WaitKind::coordinator, .host = wait.host, .partition = state_partition(wait.host)});
 }
 
-void WaitReader::of_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope) {
+void WaitReader::expand_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope) {
   const Lane& lane = envelope.to_server ? connection.to_server : connection.to_client;
   if (envelope.to_server && envelope.arrived != kNever) {
     if (envelope.began > now_) return add(in_state(wait, WaitKind::request_queue));
@@ -171,13 +171,13 @@ void WaitReader::of_envelope(const Wait& wait, const Connection& connection, con
   } else if (envelope.missing > 0) {
     add(in_state(wait, WaitKind::retransmission));
   } else if (!envelope.to_server && connection.readable_from > now_) {
-    of_unwritten_response(wait, envelope);
+    expand_unwritten_response(wait, envelope);
   } else {
-    of_transit(wait, lane, envelope);
+    expand_transit(wait, lane, envelope);
   }
 }
 
-void WaitReader::of_transit(const Wait& wait, const Lane& lane, const Envelope& envelope) {
+void WaitReader::expand_transit(const Wait& wait, const Lane& lane, const Envelope& envelope) {
   const Network& network = world_->network;
   const Duration latency = one_way(network, lane.from, lane.to).total;
   // The link that the data leaves last.
@@ -199,7 +199,7 @@ void WaitReader::of_transit(const Wait& wait, const Lane& lane, const Envelope& 
 }
 
 // The segment was lost at most one retransmission timeout ago, which doubles with each attempt.
-void WaitReader::of_retransmission(const Wait& wait) {
+void WaitReader::expand_retransmission(const Wait& wait) {
   const Connection& connection = world_->network.connection(host_at(wait.host).channels.at(wait.channel));
   const Lane& lane = connection.to_client.lost.empty() ? connection.to_server : connection.to_client;
   const Duration first = connection.established ? Duration{200ms} : Duration{1s};
@@ -210,20 +210,20 @@ void WaitReader::of_retransmission(const Wait& wait) {
 }
 
 // The slowest fault is the reason if it adds at least as much as the link takes without faults.
-void WaitReader::of_network(const Wait& wait) {
+void WaitReader::expand_network(const Wait& wait) {
   if (world_->network.degradations().empty()) return;
   ImpairmentId slowest;
-  Duration most = one_way(world_->network, wait.host, wait.peer).base;
+  Duration longest = one_way(world_->network, wait.host, wait.peer).base;
   for (const auto& [from, to] : {std::pair{wait.host, wait.peer}, std::pair{wait.peer, wait.host}})
     for (const std::size_t id : impairments_->in_force(from, to, ImpairmentKind::slow_link)) {
-      if (impairments_->at(id).value < most) continue;
+      if (impairments_->at(id).value < longest) continue;
       slowest = id;
-      most = impairments_->at(id).value;
+      longest = impairments_->at(id).value;
     }
   blame(slowest);
 }
 
-void WaitReader::of_bandwidth(const Wait& wait) {
+void WaitReader::expand_bandwidth(const Wait& wait) {
   for (const auto& [from, to] : {std::pair{wait.host, wait.peer}, std::pair{wait.peer, wait.host}})
     for (const Degradation& fault : degradations_of(world_->network, from, to)) {
       if (fault.queue == 0 || fault.quality.bandwidth_bits != wait.limit ||

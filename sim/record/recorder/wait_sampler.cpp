@@ -1,4 +1,4 @@
-// When samples are taken, and how their graphs are stored.
+// Decides when samples are taken, and stores their graphs.
 #include "sim/record/recorder/wait_sampler.hpp"
 
 #include <algorithm>
@@ -10,11 +10,11 @@
 namespace kafkasim::sim {
 namespace {
 
-// Work is counted in vertices, and in other things that cost about as much to look at. Every run may spend kFreeWork,
-// and one more unit for each kEventsPerWork events. Closer samples after a change may spend as much again.
+// Work is counted in vertices, and in other things that cost about as much to inspect. Every run may spend kFreeWork,
+// and one more unit for each kEventsPerWork events. The extra samples after a change may spend as much again.
 constexpr std::int64_t kFreeWork = 60'000, kEventsPerWork = 16;
-constexpr std::int64_t kMostBacklogs = 400'000, kMostExtraBacklogs = 100'000, kMostProgressPoints = 200'000;
-constexpr Duration kShortestTick = 20ms, kClosestSamples = 1ms;
+constexpr std::int64_t kMaxBacklogs = 400'000, kMaxExtraBacklogs = 100'000, kMaxProgressPoints = 200'000;
+constexpr Duration kShortestTick = 20ms, kMinSampleDistance = 1ms;
 
 // The time over which the budgets are spread. Without a known end, their use grows with the logarithm of the time.
 Duration sampling_horizon(const World& world, Duration elapsed) {
@@ -23,8 +23,8 @@ Duration sampling_horizon(const World& world, Duration elapsed) {
       {1s, elapsed, duration.value_or(std::max<Duration>(60s, std::min<Duration>(elapsed, 500'000h) * 4))});
 }
 
-// Between half a tick and one and a half, so that samples do not follow the period of the traffic.
-Duration irregular(Duration tick, std::uint64_t& noise) {
+// Returns between half a tick and one and a half, so that samples do not follow the period of the traffic.
+Duration jittered(Duration tick, std::uint64_t& noise) {
   noise = noise * 6'364'136'223'846'793'005 + 1'442'695'040'888'963'407;
   return tick / 2 + tick / 4096 * static_cast<std::int64_t>(noise >> 52);
 }
@@ -49,25 +49,25 @@ bool WaitSampler::watches(std::size_t note_kind) const { return WaitReader::watc
 
 // The world does not change between two events, so it shows the state at every tick since the previous event.
 void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
-  while (std::min(next_regular_, next_closer_) <= stamp.at) {
-    const Stamp due{std::min(next_regular_, next_closer_), stamp.event};
+  while (std::min(next_regular_, next_extra_) <= stamp.at) {
+    const Stamp due{std::min(next_regular_, next_extra_), stamp.event};
     if (last_ < due.at) sample(world, due);
     if (due.at == next_regular_)
       plan_regular(world, due);
     else
-      plan_closer(due);
+      plan_extra(due);
   }
   if (event.kind != event_kind::entry) return;
-  focus(stamp);
+  sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
-  if (focused_ == stamp.at && last_ < stamp.at) sample(world, stamp);
+  if (last_change_ == stamp.at && last_ < stamp.at) sample(world, stamp);
 }
 
-void WaitSampler::noted(const World& world, HostIndex who, const Note& note) {
-  reader_->noted(world, who, note);
+void WaitSampler::noted(const World& world, HostIndex origin, const Note& note) {
+  reader_->noted(world, origin, note);
   const auto* change = std::get_if<GroupStateChanged>(&note);
   if (change != nullptr && change->state == GroupStateChanged::State::preparing_rebalance)
-    focus({world.now(), world.scheduler.executing()});
+    sample_densely({world.now(), world.scheduler.executing()});
 }
 
 void WaitSampler::finish(const World& world) {
@@ -75,13 +75,14 @@ void WaitSampler::finish(const World& world) {
   if (last_ < world.now()) sample(world, {world.now(), world.scheduler.executing() + 1});
 }
 
-void WaitSampler::focus(Stamp stamp) {
+// Schedules extra samples after a change, if the budget allows it.
+void WaitSampler::sample_densely(Stamp stamp) {
   const bool affordable = extra_work_ < kFreeWork + static_cast<std::int64_t>(stamp.event) / kEventsPerWork &&
-                          extra_roots_ < kMostExtraBacklogs;
-  focused_ = affordable ? stamp.at : kNever;
+                          extra_roots_ < kMaxExtraBacklogs;
+  last_change_ = affordable ? stamp.at : kNever;
   if (!affordable) return;
-  next_closer_ = std::min(next_closer_, later(stamp.at, kClosestSamples));
-  closer_noise_ = 0;
+  next_extra_ = std::min(next_extra_, later(stamp.at, kMinSampleDistance));
+  extra_noise_ = 0;
 }
 
 void WaitSampler::sample(const World& world, Stamp stamp) {
@@ -102,7 +103,7 @@ void WaitSampler::sample(const World& world, Stamp stamp) {
     reader_->add_progress(facts_->progress);
     const Duration horizon = sampling_horizon(world, stamp.at - kStart);
     const std::int64_t partitions = std::max<std::int64_t>(100, std::ssize(facts_->progress));
-    next_progress_ = later(stamp.at, std::max<Duration>(1s, horizon / kMostProgressPoints * partitions));
+    next_progress_ = later(stamp.at, std::max<Duration>(1s, horizon / kMaxProgressPoints * partitions));
   }
   last_ = stamp.at;
   last_roots_ = std::ssize(roots) + 1;
@@ -117,25 +118,25 @@ void WaitSampler::plan_regular(const World& world, Stamp stamp) {
   const std::int64_t events =
       static_cast<std::int64_t>(stamp.event) * std::min<std::int64_t>(horizon / elapsed, 1 << 20);
   tick_ = std::max({kShortestTick, horizon / (16 * (kFreeWork + events / kEventsPerWork)) * mean_work_,
-                    horizon / (16 * kMostBacklogs) * mean_roots_});
-  next_regular_ = later(stamp.at, irregular(tick_, regular_noise_));
+                    horizon / (16 * kMaxBacklogs) * mean_roots_});
+  next_regular_ = later(stamp.at, jittered(tick_, regular_noise_));
 }
 
-// The distance between closer samples grows with the time since the change, until it reaches the regular one.
-void WaitSampler::plan_closer(Stamp stamp) {
+// The distance between extra samples grows with the time since the change, until it reaches the regular one.
+void WaitSampler::plan_extra(Stamp stamp) {
   extra_work_ += reader_->work();
   extra_roots_ += last_roots_;
-  const Duration tick = focused_ == kNever ? tick_ : std::max(kClosestSamples, (stamp.at - focused_) / 8);
-  next_closer_ = tick < tick_ ? later(stamp.at, irregular(tick, closer_noise_)) : kNever;
+  const Duration tick = last_change_ == kNever ? tick_ : std::max(kMinSampleDistance, (stamp.at - last_change_) / 8);
+  next_extra_ = tick < tick_ ? later(stamp.at, jittered(tick, extra_noise_)) : kNever;
 }
 
 WaitId WaitSampler::intern(const Wait& wait) {
-  const auto [place, added] = ids_.try_emplace(wait, static_cast<WaitId>(facts_->waits.size()));
+  const auto [entry, added] = ids_.try_emplace(wait, static_cast<WaitId>(facts_->waits.size()));
   if (added) {
     facts_->waits.push_back(wait);
     vertices_.emplace_back();
   }
-  return place->second;
+  return entry->second;
 }
 
 // Expands a vertex once in each sample. An edge that would close a cycle is left out.

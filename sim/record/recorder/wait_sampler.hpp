@@ -1,4 +1,4 @@
-// Samples who waits for whom while a run is recorded.
+// Samples the wait-for graph while a run is recorded.
 #pragma once
 
 #include <cstddef>
@@ -25,14 +25,14 @@ struct World;
 /// begins, and further apart in a run that is long or has many partitions, which bounds their cost and memory.
 class WaitSampler {
  public:
-  /// The tracker and the facts must outlive it.
+  /// The tracker and the facts must outlive the sampler.
   WaitSampler(const World& world, const ImpairmentTracker& impairments, WaitFacts& facts);
   ~WaitSampler();
 
   bool watches(std::size_t note_kind) const;
   /// Call it before every event, after ImpairmentTracker::before().
   void before(const World& world, Stamp stamp, const Event& event);
-  void noted(const World& world, HostIndex who, const Note& note);
+  void noted(const World& world, HostIndex origin, const Note& note);
   /// Call it after ImpairmentTracker::finish().
   void finish(const World& world);
 
@@ -48,9 +48,9 @@ class WaitSampler {
   };
 
   void sample(const World& world, Stamp stamp);
-  void focus(Stamp stamp);
+  void sample_densely(Stamp stamp);
   void plan_regular(const World& world, Stamp stamp);
-  void plan_closer(Stamp stamp);
+  void plan_extra(Stamp stamp);
   WaitId intern(const Wait& wait);
   void visit(WaitId id);
   void link(WaitId from, WaitId to);
@@ -62,14 +62,14 @@ class WaitSampler {
   std::vector<Wait> targets_;  // of the vertices on the current path
 
   Instant last_ = kStart, next_progress_ = kStart;
-  // Closer samples come on top of the regular ones. A change therefore moves no sample that is far from it.
-  Instant next_regular_ = kStart + 20ms, next_closer_ = kNever;
-  Instant focused_ = kNever;  // the latest change that gets closer samples
+  // Extra samples are added to the regular ones. A change therefore moves no sample that is far from it.
+  Instant next_regular_ = kStart + 20ms, next_extra_ = kNever;
+  Instant last_change_ = kNever;  // the latest change that gets extra samples
   Duration tick_ = 20ms;
-  std::uint64_t regular_noise_ = 0, closer_noise_ = 0;
+  std::uint64_t regular_noise_ = 0, extra_noise_ = 0;
   std::int64_t last_roots_ = 0;
   std::int64_t mean_work_ = 0, mean_roots_ = 0;    // of recent samples, times 16
-  std::int64_t extra_work_ = 0, extra_roots_ = 0;  // of all closer samples
+  std::int64_t extra_work_ = 0, extra_roots_ = 0;  // of all extra samples
 };
 
 }  // namespace kafkasim::sim

@@ -27,7 +27,7 @@ void follow(Curve& curve, const std::map<std::int64_t, std::int64_t>& changes, D
 // The time at which the analysis dates the loss of an acknowledged batch.
 Instant lost_at(const std::vector<Finding>& findings, const std::string& producer, const Payload& batch) {
   for (const Finding& finding : findings) {
-    if (finding.harm != Harm::lost || !belongs(producer, finding.of)) continue;
+    if (finding.kind != SymptomKind::lost || !matches_client(producer, finding.client)) continue;
     const auto& partitions = finding.partitions;
     if (finding.from <= batch.done && batch.done <= finding.to &&
         std::find(partitions.begin(), partitions.end(), batch.partition) != partitions.end())

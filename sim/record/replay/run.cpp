@@ -89,14 +89,14 @@ void write_effects(JsonWriter& json, const Result& result, const Scenario& scena
     write_count(json, "twice", figures.twice);
     write_count(json, "missing", figures.missing);
     json.key("harmed").begin_array();
-    for (const HarmedFigures& one : figures.harmed) {
+    for (const AffectedInputFigures& one : figures.affected) {
       json.begin_object();
       write_count(json, "records", one.records);
       write_count(json, "outputs", one.outputs);
       json.key("places").begin_array();
       for (const std::string& place : one.places) json.string(place);
       json.end_array();
-      write_text(json, "blow", one.blow);
+      write_text(json, "blow", one.fault);
       json.key("t");
       if (one.at == kNever)
         json.null();
@@ -177,7 +177,7 @@ std::vector<std::size_t> shown_findings(const Result& result) {
 std::vector<std::size_t> told_lines(const std::vector<StoryLine>& story) {
   std::vector<std::size_t> told;
   for (std::size_t i = 0; i < story.size() && told.size() < kMostLines; ++i)
-    if (story.size() <= kMostLines || !story[i].lesser) told.push_back(i);
+    if (story.size() <= kMostLines || !story[i].minor) told.push_back(i);
   return told;
 }
 
@@ -195,10 +195,10 @@ void write_story(JsonWriter& json, const Result& result, const Closeups& closeup
     write_text(json, "id", line.entry);
     write_count(json, "event", static_cast<std::int64_t>(line.event));
     write_count(json, "cause", static_cast<std::int64_t>(line.cause));
-    json.key("lesser").boolean(line.lesser);
+    json.key("lesser").boolean(line.minor);
     if (!line.repeated) write_text(json, "key", line.message.key());
     write_line_findings(json, line, findings);
-    if (!line.lesser && line.kind != StoryKind::fault && line.event != 0 && led++ < kMostLed)
+    if (!line.minor && line.kind != StoryKind::fault && line.event != 0 && led++ < kMostLed)
       closeups.write_led(json, "led", world, line.event);
     json.end_object();
   }

@@ -15,10 +15,10 @@ enum class Cause : std::uint8_t {
 #undef KAFKASIM_CAUSE
 };
 
-/// "acked-by-leader-alone". Empty for Cause::unknown.
+/// The cause's id, such as "acked-by-leader-alone". Empty for Cause::unknown.
 std::string id_of(Cause cause);
 
-/// The rule of Kafka behind the cause. Empty for Cause::unknown.
+/// The rule of Kafka behind the cause. Empty for Cause::unknown and Cause::setting_of_its_own.
 Message rule_of(Cause cause);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,5 @@
 // One line for each cause. Its id is its name with hyphens, and the catalogue has its rule as "rule.ID".
+// The order matters: the analysis selects ranges of causes with comparisons.
 
 // Lost records.
 KAFKASIM_CAUSE(acked_by_leader_alone)

@@ -89,7 +89,7 @@ class Filler {
       const EntryState& state = view_.timeline().entries[i];
       EntryResult one{entry.id, std::nullopt, std::string{row_of(entry.verb).name}, {}, state.got};
       if (state.struck != kNever) one.at = state.struck;
-      for (const HostIndex host : state.hosts) one.struck.push_back(view_.host(host).name);
+      for (const HostIndex host : state.hosts) one.hosts.push_back(view_.host(host).name);
       result_.timeline.push_back(std::move(one));
     }
   }
@@ -404,7 +404,7 @@ Duration GroupFigures::longest_pause() const {
   return longest;
 }
 
-const PauseFigures* GroupFigures::longest_way_back() const {
+const PauseFigures* GroupFigures::longest_recovery() const {
   const PauseFigures* longest = nullptr;
   for (const RebalanceFigures& one : rebalances)
     for (const PauseFigures& pause : one.anatomy)

@@ -68,7 +68,7 @@ struct EntryResult {
   std::string id;             // "" = unnamed
   std::optional<Instant> at;  // none: it never happened
   std::string verb;
-  std::vector<std::string> struck;
+  std::vector<std::string> hosts;
   std::string got;  // "" = nothing was answered
 };
 
@@ -105,21 +105,21 @@ struct DeliveryFigures {
 };
 
 /// Inputs of a pipeline with several outputs, or none, for the same reason.
-struct HarmedFigures {
+struct AffectedInputFigures {
   std::int64_t records = 0;
   std::int64_t outputs = 0;         // of each; 2: or more
   std::vector<std::string> places;  // "records 20 to 29 of orders-0"
-  std::string blow;                 // "biller/1 crashed at 10 s"; "" = nothing struck it
-  Instant at = kNever;              // of the blow
+  std::string fault;                // "biller/1 crashed at 10 s"; "" = no fault
+  Instant at = kNever;              // of the fault
 };
 
 /// Of a pipeline: how many of its inputs have that effect on committed output.
 struct EffectFigures {
   std::int64_t once = 0, twice = 0, missing = 0;
-  std::int64_t waiting = 0;             // not done yet
-  std::int64_t unfounded = 0;           // outputs made from aborted input
-  std::vector<HarmedFigures> harmed{};  // of those with another effect than one; known with the story
-  std::string group{};                  // of its consumers; not in the document
+  std::int64_t waiting = 0;                      // not done yet
+  std::int64_t unfounded = 0;                    // outputs made from aborted input
+  std::vector<AffectedInputFigures> affected{};  // of those with another effect than one; known with the story
+  std::string group{};                           // of its consumers; not in the document
 };
 
 /// Of a producer that uses queues or calls services.
@@ -188,7 +188,7 @@ struct GroupFigures {
   std::vector<RebalanceFigures> rebalances;    // [0] is the first formation
   Duration longest_pause() const;
   /// Until the next reader had caught up; null: nothing paused.
-  const PauseFigures* longest_way_back() const;
+  const PauseFigures* longest_recovery() const;
 };
 
 struct ReplicaFigures {

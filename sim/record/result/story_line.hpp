@@ -26,20 +26,20 @@ struct StoryLine {
   StoryKind kind = StoryKind::action;
   Message message;
   Message reason{};
-  int weight = 50;                      // 0 to 100: heavier lines stay when there is no room for all
+  int weight = 50;                      // 0 to 100: the lines with the most weight are shown first
   std::string entry{};                  // the id of the timeline entry that it is, or that waited for it
   std::uint64_t event = 0;              // in the trace
   std::uint64_t last_event = 0;         // if the line covers several events
   std::uint64_t cause = 0;              // the event that led to it; 0 if none is known
-  std::vector<std::size_t> findings{};  // that it shows
+  std::vector<std::size_t> findings{};  // in Result::findings: the findings that it shows
   std::int64_t repeats = 0;             // later lines that differ only in their numbers
   Instant last_repeat = kNever;
   bool repeated = false;                // an earlier line counts it among its repeats
-  bool lesser = false;                  // shown only with --events all
-  bool reacts = false;                  // to what else its event did
-  std::vector<std::string> variants{};  // that have this line
+  bool minor = false;                   // shown only with --events all
+  bool is_reaction = false;             // it reacts to the other lines of its event, so it follows them
+  std::vector<std::string> variants{};  // the variants that have this line
   Duration spread{};                    // between the first and the last of these variants
-  bool after = false;                   // its cause is not a line of all these variants
+  bool after_variant_lines = false;     // its cause is not a line of all these variants
 
   /// The message, and how often it repeats.
   std::string text() const {

@@ -20,8 +20,8 @@ std::optional<Complaint> complaint_about(const Result& result, const std::string
   const ReadSubject read = read_subject(subject);
   REQUIRE(read.problem == "");
   if (read.asked.expectation > 0) return about(result, read.asked.expectation - 1);
-  REQUIRE(read.asked.harm);
-  return named_harm(result, *read.asked.harm, read.asked.number, client);
+  REQUIRE(read.asked.kind);
+  return named_harm(result, *read.asked.kind, read.asked.number, client);
 }
 
 // The head of causes.txt describes the format.
@@ -39,7 +39,7 @@ void check_case(const test::Case& row) {
     json = answer_json(answer);
     text = answer_text(answer, 120);
     INFO(text);
-    CHECK(id_of(answer.finding.why.cause) == (cause == "unknown" ? "" : cause));
+    CHECK(id_of(answer.finding.explanation.cause) == (cause == "unknown" ? "" : cause));
   }
   INFO(text);
   CHECK(test::unmet_patterns(json, row.expected) == "");

@@ -109,7 +109,7 @@ std::vector<Result> run_story_case(const std::string& yaml) {
     results.push_back(*run_recorded(scenario, {}));
   std::vector<std::vector<StoryLine>*> stories;
   for (Result& result : results) stories.push_back(&result.story);
-  share(stories);
+  merge_variant_stories(stories);
   return results;
 }
 
@@ -118,7 +118,7 @@ void check_story(const std::vector<Result>& results, const std::string& expected
   std::string shown;
   for (const Result& result : results)
     for (const StoryLine& line : result.story)
-      if (!line.lesser && (line.variants.empty() || line.variants.front() == result.variant))
+      if (!line.minor && (line.variants.empty() || line.variants.front() == result.variant))
         shown += clauses_text(lines.emplace_back(clauses_of_line(line, results.size()))) + "\n";
   auto next = lines.begin();
   for (const std::string& text : split_at(expected, "\n")) {
@@ -173,14 +173,14 @@ TEST_CASE("a decisive line stays, and so does the line of its cause", "[story]")
   for (int i = 1; i <= 8; ++i)
     lines.emplace_back(note_line(i * 1s, std::to_string(i), 10)).event = static_cast<std::uint64_t>(i);
   lines[2].weight = 20;
-  lines[6].weight = kDecisive;
+  lines[6].weight = kAlwaysShownWeight;
   lines[6].cause = 4;
-  mark_lesser(lines, 3);
+  mark_minor(lines, 3);
   std::string kept;
-  for (const StoryLine& line : lines) kept += line.lesser ? "" : line.text();
+  for (const StoryLine& line : lines) kept += line.minor ? "" : line.text();
   CHECK(kept == "347");
-  mark_lesser(lines, 8);
-  CHECK(std::none_of(lines.begin(), lines.end(), [](const StoryLine& line) { return line.lesser; }));
+  mark_minor(lines, 8);
+  CHECK(std::none_of(lines.begin(), lines.end(), [](const StoryLine& line) { return line.minor; }));
 }
 
 TEST_CASE("variants share a line that has the same messages at nearly the same time", "[story]") {
@@ -190,7 +190,7 @@ TEST_CASE("variants share a line that has the same messages at nearly the same t
   for (StoryLine& line : b) line.variants = {"b"};
   a[0].reason = {"story.after", {{"span", Duration{9'001ms}}}};  // both are printed as 9 s
   b[0].reason = {"story.after", {{"span", Duration{9'002ms}}}};
-  share({&a, &b});
+  merge_variant_stories({&a, &b});
   using Names = std::vector<std::string>;
   CHECK(a[0].variants == Names{"a", "b"});
   CHECK(a[0].spread == 50ms);

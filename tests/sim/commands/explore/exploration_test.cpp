@@ -75,9 +75,9 @@ TEST_CASE("a promise says which way a crash goes wrong, and transactions have no
     CHECK(one->path.parties.size() == 4);
     CHECK(one->path.parties.front().target == "biller");
   }
-  const auto any = [](const Exploration& found, std::int64_t Effects::*harm) {
+  const auto any = [](const Exploration& found, std::int64_t Effects::*count) {
     return std::any_of(found.crashes.begin(), found.crashes.end(),
-                       [&](const auto& one) { return one.effects.*harm > 0; });
+                       [&](const auto& one) { return one.effects.*count > 0; });
   };
   CHECK(any(once, &Effects::twice));
   CHECK_FALSE(any(once, &Effects::missing));
@@ -85,13 +85,14 @@ TEST_CASE("a promise says which way a crash goes wrong, and transactions have no
   CHECK_FALSE(any(most, &Effects::twice));
   CHECK(both.harmful() == 0);
   CHECK(both.examples.empty());
-  for (const auto& [found, harm] : {std::pair{&once, Harm::duplicated}, std::pair{&most, Harm::skipped}}) {
+  for (const auto& [found, kind] :
+       {std::pair{&once, SymptomKind::duplicated}, std::pair{&most, SymptomKind::skipped}}) {
     REQUIRE(found->examples.size() == 1);
     const std::optional<Finding>& finding = found->examples.front().finding;
     REQUIRE(finding);
-    CHECK(finding->harm == harm);
+    CHECK(finding->kind == kind);
     CHECK(finding->amount == 5);
-    CHECK(finding->why.cause != Cause::unknown);
+    CHECK(finding->explanation.cause != Cause::unknown);
   }
 }
 

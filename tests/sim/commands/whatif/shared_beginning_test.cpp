@@ -35,7 +35,7 @@ std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at
 
 TEST_CASE("an entry that is left out", "[why][shared_beginning]") {
   Complaint complaint;
-  complaint.harm = Harm::outage;
+  complaint.kind = SymptomKind::outage;
   complaint.of = "p";
   const TriedRun whole = try_run(scenario(), complaint);
   SharedBeginning beginning{scenario()};
@@ -51,7 +51,7 @@ TEST_CASE("an entry that is left out", "[why][shared_beginning]") {
 
 TEST_CASE("an entry that strikes at other instants", "[why][shared_beginning]") {
   Complaint complaint;
-  complaint.harm = Harm::lost;
+  complaint.kind = SymptomKind::lost;
   complaint.of = "p";
   constexpr std::size_t kKill = 1;
   SharedBeginning beginning = SharedBeginning::waiting_for(*scenario(), kKill);

@@ -10,7 +10,7 @@
 #include "core/protocol/decision.hpp"
 #include "sim/record/facts/waits.hpp"
 #include "sim/record/result/cause.hpp"
-#include "sim/record/result/harm.hpp"
+#include "sim/record/result/symptom_kind.hpp"
 #include "sim/run/history/latency_split.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
@@ -73,9 +73,9 @@ Ids composed_ids() {
     if (cause != Cause::setting_of_its_own) ids.insert("rule." + id_of(cause));
   for (int i = 1; i <= static_cast<int>(Decision::producer_replaced); ++i)
     ids.insert("decision." + std::string{kafkasim::name(static_cast<Decision>(i))});
-  for (std::size_t i = 0; i < kHarms; ++i) {
-    const auto harm = static_cast<Harm>(i);
-    ids.insert("total." + std::string{harm == Harm::passed ? "passed" : name(harm)});
+  for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+    const auto kind = static_cast<SymptomKind>(i);
+    ids.insert("total." + std::string{kind == SymptomKind::passed ? "passed" : name(kind)});
   }
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
   return ids;

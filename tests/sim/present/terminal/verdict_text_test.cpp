@@ -33,7 +33,7 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
     result->pending.clear();
     for (StoryLine& line : result->story) line.variants = {result->variant};
   }
-  share({&safe.story, &fast.story});
+  merge_variant_stories({&safe.story, &fast.story});
   testing::check_snapshot("summary-variants", verdict_text({safe, fast}, {}));
 }
 
@@ -153,7 +153,7 @@ TEST_CASE("what each variant brought about in its own way stands behind all of t
   b.story.front().message = sample_text("broker 1 freezes");
   for (Result* result : {&a, &b})
     for (StoryLine& line : result->story) line.variants = {result->variant};
-  share({&a.story, &b.story});
+  merge_variant_stories({&a.story, &b.story});
   TextOptions options;
   testing::check_snapshot("story-variants", story_text({a, b}, options));
 }
@@ -170,10 +170,10 @@ TEST_CASE("a story too long keeps what weighs most, in order of time", "[report]
   for (int i = 0; i < 6; ++i)
     lines.push_back(
         {kStart + i * 1s, StoryKind::fault, sample_text(std::to_string(i).c_str()), {}, i % 2 == 0 ? 90 : 10});
-  mark_lesser(lines, 4);
+  mark_minor(lines, 4);
   std::string kept;
   for (const StoryLine& line : lines)
-    if (!line.lesser) kept += line.text();
+    if (!line.minor) kept += line.text();
   CHECK(kept == "0124");
 }
 

@@ -100,7 +100,7 @@ class FactLines {
       line("action", fact.stamp)
           .text("entry", std::to_string(fact.entry))
           .flag("ended", fact.ended)
-          .flag("reacts", fact.reacts);
+          .flag("reacts", fact.is_reaction);
     for (const auto& [entry, fact] : facts_.polls) {
       line("poll", {}).text("entry", std::to_string(entry)).number("records", fact.records);
       for (const std::string& value : fact.values) text("value", value);
@@ -217,7 +217,7 @@ class FactLines {
       line("deduplicated", facts.deduplicated->stamp)
           .host("producer", producer)
           .number("records", facts.deduplicated->records);
-    for (const GrowthLearned& fact : facts.growths)
+    for (const PartitionGrowthFact& fact : facts.growths)
       line("growth", fact.stamp).host("producer", producer).number("partitions", fact.partitions);
   }
 
@@ -240,7 +240,7 @@ class FactLines {
         .text("source", enumerator(fact.source, "batch send buffer retried call commit"))
         .host("host", fact.host)
         .text("exception", fact.exception)
-        .error("answer", fact.answer)
+        .error("answer", fact.broker_error)
         .number("count", fact.count)
         .span("since", fact.since - kStart)
         .decided("decision", fact.decision)
@@ -284,7 +284,7 @@ class FactLines {
           .flag("was_empty", fact.was_empty)
           .flag("cooperative", fact.cooperative)
           .decided("trigger", fact.trigger)
-          .decided("motive", fact.motive);
+          .decided("motive", fact.member_reason);
       for (const std::size_t id : fact.removed) decided("removed", id);
     }
     for (const PositionFact& fact : facts.positions) position(fact);

@@ -351,8 +351,8 @@ TEST_CASE("queries for impairments respect their time and their order of precede
   CHECK(run.tracker.between(producer, broker, kStart + 4s) == 2);
   CHECK_FALSE(run.tracker.between(producer, broker, kStart + 6s));  // 1 ms does not explain 4 s
   CHECK(run.tracker.between(producer, broker, kStart + 9900ms) == 0);
-  CHECK(run.tracker.of_process(broker, kStart + 5s) == 2);
-  CHECK_FALSE(run.tracker.of_process(broker, kStart + 6s));
+  CHECK(run.tracker.process_outage(broker, kStart + 5s) == 2);
+  CHECK_FALSE(run.tracker.process_outage(broker, kStart + 6s));
 }
 
 TEST_CASE("backlogs, progress and activities have the numbers of the run", "[waits]") {

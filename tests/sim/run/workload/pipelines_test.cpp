@@ -101,18 +101,18 @@ TEST_CASE("the ledger names the inputs, and what struck the process that had the
     const auto scenario = testing::load_text(pipeline("delivery: " + delivery, crash_when(when))).at(0);
     const std::optional<Result> result = run_recorded(scenario, {});
     REQUIRE(result.has_value());
-    return result->effects.at(0).second.harmed;
+    return result->effects.at(0).second.affected;
   };
-  const std::vector<HarmedFigures> twice = harmed_by("at_least_once", "log_end(out-0) >= 26");
+  const std::vector<AffectedInputFigures> twice = harmed_by("at_least_once", "log_end(out-0) >= 26");
   REQUIRE(twice.size() == 1);
   CHECK(twice[0].outputs == 2);
   CHECK(twice[0].places.at(0).find("20 to 2") != std::string::npos);
-  CHECK(twice[0].blow.find("w crashed at ") != std::string::npos);
-  const std::vector<HarmedFigures> missing = harmed_by("at_most_once", "processed(g) == 24");
+  CHECK(twice[0].fault.find("w crashed at ") != std::string::npos);
+  const std::vector<AffectedInputFigures> missing = harmed_by("at_most_once", "processed(g) == 24");
   REQUIRE(missing.size() == 1);
   CHECK(missing[0].outputs == 0);
   CHECK(missing[0].places.at(0).ends_with(" to 29 of in-0"));
-  CHECK(missing[0].blow.find("w crashed at ") != std::string::npos);
+  CHECK(missing[0].fault.find("w crashed at ") != std::string::npos);
   CHECK(harmed_by("transactional", "processed(g) == 24").empty());
 }
 

@@ -1,0 +1,183 @@
+// Finds records that a log holds twice, out of order, or although their producer reported a failure. The rule follows
+// each batch through its attempts and appends.
+#include <algorithm>
+#include <tuple>
+
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct SentBatch {
+  const Payload* payload = nullptr;
+  const BatchTrail* trail = nullptr;
+  bool resent = false;                  // the application had passed some of its records to send() before
+  ErrorCode failure = ErrorCode::NONE;  // the error that the application got for them then
+
+  const BatchTrail::Attempt* failed_attempt() const {
+    if (trail != nullptr)
+      for (const BatchTrail::Attempt& attempt : trail->attempts)
+        if (attempt.error != ErrorCode::NONE) return &attempt;
+    return nullptr;
+  }
+  bool appended_late() const {
+    return trail != nullptr && !trail->appends.empty() && trail->appends.back().stamp > trail->done;
+  }
+};
+
+class DuplicateAnalysis {
+ public:
+  DuplicateAnalysis(Analyzer& analyzer, HostIndex producer, const ProducerVerdict& verdict)
+      : analyzer_{analyzer}, producer_{producer}, verdict_{verdict} {
+    const ProducerHistory& history = *analyzer.index.view.history().producer(producer);
+    const std::map<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(producer).trails;
+    IntervalSet sent;
+    std::map<ErrorCode, IntervalSet> failed;
+    for (const UnsentRecords& records : history.unsent)
+      failed[records.error].insert(records.first, records.first + records.count);
+    history.payloads.each([&](PayloadId id, const Payload& payload) {
+      const auto trail = trails.find(id);
+      SentBatch batch{&payload, trail == trails.end() ? nullptr : &trail->second};
+      for (const RecordRun& records : payload.runs) {
+        const std::int64_t end = records.first + records.count;
+        for (const auto& [error, indices] : failed)
+          if (error != ErrorCode::NONE && indices.count(records.first, end) > 0) batch.failure = error;
+        batch.resent = sent.insert(records.first, end) > 0 || batch.resent || batch.failure != ErrorCode::NONE;
+        if (payload.state == Payload::State::failed) failed[payload.error].insert(records.first, end);
+      }
+      if (batch.trail != nullptr || batch.resent)
+        batches_.emplace(std::pair{payload.partition, payload.done == kNever ? payload.closed : payload.done}, batch);
+    });
+  }
+
+  void find() {
+    const bool only_duplicates = verdict_.all.reordered.total() <= verdict_.all.duplicated.total();
+    collect(SymptomKind::duplicated, &RecordVerdict::duplicated, "finding.duplicated", 88);
+    collect(SymptomKind::reordered, &RecordVerdict::reordered, "finding.reordered", only_duplicates ? 0 : 88);
+    collect(SymptomKind::uncertain, &RecordVerdict::failed_in_log, "finding.failed-in-log", 89);
+  }
+
+ private:
+  static bool can_explain(SymptomKind kind, const SentBatch& batch) {
+    if (kind == SymptomKind::uncertain)
+      return batch.payload->state == Payload::State::failed && batch.trail != nullptr && !batch.trail->appends.empty();
+    return batch.resent || batch.trail->appends.size() > 1 ||
+           (kind == SymptomKind::reordered && (batch.failed_attempt() != nullptr || batch.appended_late()));
+  }
+
+  // Batches with the same history within a few seconds are explained once.
+  void collect(SymptomKind kind, DatedCount RecordVerdict::*metric, std::string_view id, int weight) {
+    constexpr Duration kMergeWindow = 5s;
+    for (const auto& [tp, records] : verdict_.by_partition) {
+      std::map<std::tuple<bool, bool, bool, ErrorCode, ErrorCode, ImpairmentId>, Finding> open;
+      for (const auto& [date, count] : (records.*metric).dates()) {
+        const auto [first, end] = batches_.equal_range({tp, date});
+        const auto found = std::find_if(first, end, [&](const auto& entry) { return can_explain(kind, entry.second); });
+        const SentBatch batch = found == end ? SentBatch{} : found->second;
+        const BatchTrail::Attempt* attempt = batch.failed_attempt();
+        Finding& finding = open[{found == end, batch.resent, batch.appended_late(), batch.failure,
+                                 attempt != nullptr ? attempt->error : ErrorCode::NONE,
+                                 attempt != nullptr ? attempt->impairment : ImpairmentId{}}];
+        if (finding.amount > 0 && date - finding.to > kMergeWindow) analyzer_.add(std::exchange(finding, {}));
+        if (finding.amount == 0) {
+          finding = {.kind = kind,
+                     .client = analyzer_.index.node(producer_).name,
+                     .symptom = {id, {{"client", analyzer_.index.name(producer_)}}},
+                     .stamp = {date, 0},
+                     .from = date,
+                     .partitions = {tp},
+                     .weight = weight};
+          if (found != end) explain(finding, batch);
+        }
+        finding.amount += count;
+        finding.to = date;
+      }
+      for (auto& [history, finding] : open) analyzer_.add(std::move(finding));
+    }
+  }
+
+  void explain(Finding& finding, const SentBatch& batch) const {
+    Explanation& explanation = finding.explanation;
+    explanation.partition = batch.payload->partition;
+    if (batch.trail != nullptr && !batch.trail->appends.empty())
+      finding.stamp = finding.kind == SymptomKind::uncertain
+                          ? std::max(batch.trail->done, batch.trail->appends.front().stamp)
+                          : batch.trail->appends.back().stamp;
+    if (finding.kind == SymptomKind::uncertain) return explain_uncertain(explanation, batch);
+    if (batch.resent) {
+      const bool failed = batch.failure != ErrorCode::NONE;
+      explanation.cause = !failed                                   ? Cause::sent_again_by_the_application
+                          : finding.kind == SymptomKind::duplicated ? Cause::reported_failed_yet_stored
+                                                                    : Cause::given_up_and_sent_again;
+      Analyzer::cite(explanation, {"copy.resent", {{"exception", failed ? exception_name(batch.failure) : ""}}});
+      const auto failure =
+          std::find_if(analyzer_.findings.rbegin(), analyzer_.findings.rend(), [&](const Finding& earlier) {
+            return earlier.kind == SymptomKind::failed && earlier.client == finding.client &&
+                   earlier.from <= batch.payload->closed;
+          });
+      if (failed && failure != analyzer_.findings.rend()) explanation.append(failure->explanation);
+      return;
+    }
+    const bool idempotent = analyzer_.index.producer_spec(producer_).config.enable_idempotence;
+    if (!idempotent)
+      explanation.cause = finding.kind == SymptomKind::duplicated ? Cause::retry_after_lost_answer
+                                                                  : Cause::several_in_flight_without_idempotence;
+    if (batch.appended_late())
+      Analyzer::cite(explanation, {"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}},
+                     batch.trail->appends.back().stamp);
+    else if (finding.kind == SymptomKind::duplicated)
+      Analyzer::cite(explanation,
+                     {"copy.appended-before", {{"broker", analyzer_.index.name(batch.trail->appends.front().broker)}}},
+                     batch.trail->appends.front().stamp);
+    cite_attempt(explanation, batch, finding.kind == SymptomKind::duplicated ? "copy.retried" : "copy.overtaken");
+    if (!idempotent) Analyzer::cite(explanation, {"copy.not-idempotent"});
+  }
+
+  void explain_uncertain(Explanation& explanation, const SentBatch& batch) const {
+    explanation.cause = Cause::reported_failed_yet_stored;
+    const BatchTrail::Append& append = batch.trail->appends.front();
+    const std::string broker = analyzer_.index.name(append.broker);
+    if (batch.payload->error == ErrorCode::ILLEGAL_STATE)
+      return Analyzer::cite(explanation, {"copy.outside-transaction"}, append.stamp);
+    const bool late = append.stamp > batch.trail->done;
+    Analyzer::cite(explanation,
+                   {late ? "copy.arrived-after-failure" : "copy.not-acknowledged",
+                    {{"broker", broker}, {"at", append.stamp.at}, {"failed", batch.trail->done.at}}},
+                   append.stamp);
+    cite_attempt(explanation, batch, "");
+  }
+
+  // Cites the reason why the first attempt failed: a fault, a rejection, or the wait of the batch.
+  void cite_attempt(Explanation& explanation, const SentBatch& batch, std::string_view id) const {
+    const BatchTrail::Attempt* attempt = batch.failed_attempt();
+    if (attempt == nullptr) return;
+    if (!id.empty()) Analyzer::cite(explanation, {id, {{"error", name(attempt->error)}}}, attempt->sent);
+    analyzer_.cite_decision(explanation, attempt->rejection);
+    analyzer_.cite(explanation, attempt->impairment);
+    if (attempt->impairment || attempt->error != ErrorCode::REQUEST_TIMED_OUT) return;
+    const Instant next = attempt == &batch.trail->attempts.back() ? batch.trail->done.at : std::next(attempt)->sent.at;
+    Explanation waited = explain_waits(
+        analyzer_, analyzer_.windows(WaitKind::produce, producer_, {batch.payload->partition}, attempt->sent.at, next));
+    waited.cause = Cause::unknown;
+    explanation.append(waited);
+  }
+
+  Analyzer& analyzer_;
+  HostIndex producer_;
+  const ProducerVerdict& verdict_;
+  // unusual batches, by their time in the verdict
+  std::multimap<std::pair<TopicPartition, Instant>, SentBatch> batches_;
+};
+
+}  // namespace
+
+void find_duplicates(Analyzer& analyzer) {
+  for (const auto& [producer, verdict] : analyzer.index.verdict.producers)
+    if (verdict.all.duplicated.total() + verdict.all.reordered.total() + verdict.all.failed_in_log.total() > 0)
+      DuplicateAnalysis{analyzer, producer, verdict}.find();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,184 @@
+#include "sim/record/result/symptom_kind.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/common/text/number_text.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct SymptomKindRow {
+  std::string_view name;
+  SymptomSeverity severity;
+  bool time;
+};
+constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
+    {"lost", SymptomSeverity::loss, false},
+    {"failed", SymptomSeverity::loss, false},
+    {"removed", SymptomSeverity::loss, false},
+    {"passed over", SymptomSeverity::loss, false},
+    {"skipped", SymptomSeverity::loss, false},
+    {"reordered", SymptomSeverity::reordering, false},
+    {"uncertain", SymptomSeverity::duplication, false},
+    {"duplicated", SymptomSeverity::duplication, false},
+    {"outage", SymptomSeverity::delay, true},
+    {"pause", SymptomSeverity::delay, true},
+    {"lag", SymptomSeverity::delay, false},
+    {"latency", SymptomSeverity::delay, true},
+    {"aborted", SymptomSeverity::duplication, false},
+    {"errors", SymptomSeverity::delay, false},
+    {"blocked", SymptomSeverity::delay, true},
+    {"retained", SymptomSeverity::delay, false},
+}};
+const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
+
+std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
+  switch (kind) {
+    case SymptomKind::lost:
+      return figures.lost;
+    case SymptomKind::failed:
+      // A record that was still in flight at the end, or that was resent and stored, has not failed.
+      return figures.lost_unacked - figures.under_way + figures.not_taken;
+    case SymptomKind::removed:
+      return figures.removed;
+    case SymptomKind::reordered:
+      return figures.reordered > figures.duplicated ? figures.reordered : 0;  // duplicates alone do not count
+    case SymptomKind::uncertain:
+      return figures.failed_in_log;
+    case SymptomKind::duplicated:
+      return figures.duplicated;
+    case SymptomKind::outage:
+      return figures.gap.count();
+    default:
+      return 0;
+  }
+}
+
+std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
+  switch (kind) {
+    case SymptomKind::passed:
+      return figures.passed_over + figures.came_late;
+    case SymptomKind::skipped:
+      return figures.skipped + figures.unworked + figures.abandoned;
+    case SymptomKind::reordered:  // redeliveries alone do not count
+      return std::max(figures.overtaken, figures.out_of_order > figures.redelivered ? figures.out_of_order : 0);
+    case SymptomKind::duplicated: {
+      // If the application handles each record itself, the history knows which records it processed twice.
+      const bool handles_each_record =
+          figures.deduplicated + figures.retried + figures.dead_lettered + figures.sent_on > 0;
+      return handles_each_record ? figures.processed_again : figures.redelivered;
+    }
+    case SymptomKind::outage:
+      return figures.waited.count();
+    case SymptomKind::aborted:
+      return figures.aborted;
+    default:
+      return 0;
+  }
+}
+
+std::int64_t sender_amount(const SenderFigures& figures, SymptomKind kind) {
+  return kind == SymptomKind::lost ? figures.lost : kind == SymptomKind::failed ? figures.failed : 0;
+}
+
+std::int64_t receiver_amount(const ReceiverFigures& figures, SymptomKind kind) {
+  switch (kind) {
+    case SymptomKind::reordered:  // messages without keys have no order to keep
+      return figures.keyed ? figures.overtaken : 0;
+    case SymptomKind::duplicated:
+      return figures.processed_again;
+    case SymptomKind::lag:
+      return figures.unread;
+    default:
+      return 0;
+  }
+}
+
+// Only the output of a pipeline counts. Duplicates from its producers and redeliveries to its group are intermediate
+// steps.
+std::int64_t pipeline_amount(const EffectFigures& figures, SymptomKind kind) {
+  return kind == SymptomKind::duplicated ? figures.twice + figures.unfounded
+         : kind == SymptomKind::skipped  ? figures.missing
+                                         : 0;
+}
+
+bool is_measured_by_output(const Result& result, std::string_view client, SymptomKind kind) {
+  return std::any_of(result.effects.begin(), result.effects.end(), [&](const auto& pipeline) {
+    // A pipeline resends failed records, or repeats their transaction.
+    const bool repeatable =
+        kind == SymptomKind::duplicated || kind == SymptomKind::failed || kind == SymptomKind::uncertain;
+    return (repeatable && matches_client(client, pipeline.first)) ||
+           ((kind == SymptomKind::duplicated || kind == SymptomKind::skipped) && client == pipeline.second.group);
+  });
+}
+
+std::int64_t unread_by(const Result& result, const std::string& group) {
+  const auto found = std::find_if(result.delivery.begin(), result.delivery.end(),
+                                  [&](const auto& entry) { return entry.first == group; });
+  return found == result.delivery.end() ? 0 : found->second.unread;
+}
+
+}  // namespace
+
+std::string_view name(SymptomKind kind) { return row(kind).name; }
+SymptomSeverity severity_of(SymptomKind kind) { return row(kind).severity; }
+bool is_time(SymptomKind kind) { return row(kind).time; }
+
+bool matches_client(std::string_view client, std::string_view filter) {
+  if (filter.empty() || client == filter) return true;
+  return client.size() > filter.size() && client.substr(0, filter.size()) == filter && client[filter.size()] == '/';
+}
+
+std::int64_t amount(const Result& result, SymptomKind kind, std::string_view filter) {
+  std::int64_t total = 0;
+  const auto add = [&](std::int64_t value) { total = is_time(kind) ? std::max(total, value) : total + value; };
+  for (const auto& [name, figures] : result.records)
+    if (matches_client(name, filter) && !is_measured_by_output(result, name, kind)) add(producer_amount(figures, kind));
+  for (const auto& [name, figures] : result.delivery)
+    if (matches_client(name, filter) && !is_measured_by_output(result, name, kind)) add(group_amount(figures, kind));
+  for (const auto& [name, figures] : result.effects)
+    if (matches_client(name, filter)) add(pipeline_amount(figures, kind));
+  for (const auto& [name, figures] : result.senders)
+    if (matches_client(name, filter)) add(sender_amount(figures, kind));
+  for (const auto& [name, figures] : result.receivers)
+    if (matches_client(name, filter)) add(receiver_amount(figures, kind));
+  // A group that never commits has no lag, but it can still leave records unread.
+  for (const auto& [name, figures] : result.lag)
+    if (matches_client(name, filter) && kind == SymptomKind::lag)
+      add(std::max(figures.with_traffic, unread_by(result, name)));
+  for (const auto& [name, figures] : result.groups)
+    if (matches_client(name, filter) && kind == SymptomKind::pause) add(figures.longest_pause().count());
+  for (const auto& [name, figures] : result.produce_latency)
+    if (matches_client(name, filter) && kind == SymptomKind::latency) add(figures.p99.count());
+  // End-to-end latency includes the waits of the producers, so it counts only if the filter names the group.
+  for (const auto& [name, figures] : result.end_to_end_latency) {
+    if (filter.empty() || !matches_client(name, filter)) continue;
+    if (kind == SymptomKind::latency) add(figures.p99.count());
+    if (kind == SymptomKind::outage) add(figures.max.count());
+  }
+  return total;
+}
+
+Message amount_message(SymptomKind kind, std::int64_t amount) {
+  const std::string_view id = is_time(kind)                 ? "amount.time"
+                              : kind == SymptomKind::errors ? "amount.errors"
+                                                            : "amount.records";
+  return {id, {{"time", Duration{amount}}, {"count", amount}}};
+}
+
+std::vector<std::string> clients_of(const Result& result) {
+  std::vector<std::string> clients;
+  const auto add = [&](const std::string& name) {
+    const std::string base_name = name.substr(0, name.find('/'));
+    if (std::find(clients.begin(), clients.end(), base_name) == clients.end()) clients.push_back(base_name);
+  };
+  for (const auto& [name, figures] : result.records) add(name);
+  for (const auto& [name, figures] : result.delivery) add(name);
+  for (const auto& [name, figures] : result.senders) add(name);
+  for (const auto& [name, figures] : result.receivers) add(name);
+  return clients;
+}
+
+}  // namespace kafkasim::sim
