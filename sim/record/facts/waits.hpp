@@ -49,7 +49,7 @@ enum class WaitKind : std::uint8_t {
   partition_unknown,  // group, partition, limit: metadata.max.age.ms. The assignment does not contain it yet.
   session,            // group, host, limit: session.timeout.ms. The coordinator still counts a member whose process is
                       // gone, frozen or unreachable -> impaired
-  static_session,  // like `session`, for a static member
+  static_session,     // like `session`, for a static member
   rebalance,          // group -> each member that has not rejoined (session, rejoin, impaired if it closes),
                       // initial_delay, replication (of the assignment), coordinator
   rejoin,             // group, host: it has to join, or to take its assignment -> heartbeat, processing,

@@ -54,7 +54,7 @@ class ImpairmentTracker {
     std::uint16_t generation = 0;
     bool up = false, powered = true;
     bool stopping = false;                 // `stops` has the reason why the current process ends
-    std::optional<std::size_t> leaving{};  // the entry that told the member to leave after its current call
+    std::optional<std::size_t> leaving{};  // the `leave` entry that takes effect after the current call
     Ids stops{};                           // impairments that end when the next process runs
     ImpairmentId frozen{}, slowed{};
     std::vector<ImpairmentId> log_dirs{};
