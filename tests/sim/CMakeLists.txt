@@ -18,7 +18,7 @@ kafkasim_unit_tests(sim
     run/kernel/default_tables_test.cpp run/kernel/distribution_test.cpp run/kernel/event_queue_test.cpp
     run/kernel/fingerprint_test.cpp run/kernel/luck_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
     run/kernel/state_test.cpp run/net/network_test.cpp run/net/topology_test.cpp
-  SOURCES common/text/number_text_test.cpp common/util/json_writer_test.cpp present/files/artefacts_test.cpp
+  SOURCES common/text/number_format_test.cpp common/util/json_writer_test.cpp present/files/artefacts_test.cpp
     present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/verdict_text_test.cpp
     record/recorder/lag_test.cpp record/recorder/series_test.cpp record/result/result_test.cpp
     record/trace/trace_compare_test.cpp run/expect/compile_test.cpp run/expect/instants_test.cpp
@@ -27,7 +27,7 @@ kafkasim_unit_tests(sim
   SOURCES common/util/json_value_test.cpp scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp
     scenario/literals/values_test.cpp scenario/reader/bad_input_test.cpp scenario/reader/load.cpp
     scenario/reader/mangled_test.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
-    scenario/reader/traits_test.cpp scenario/schema/schema_test.cpp scenario/schema/settings_test.cpp
+    scenario/reader/differences_test.cpp scenario/schema/schema_test.cpp scenario/schema/settings_test.cpp
     scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
   SOURCES analysis/story/story_test.cpp record/recorder/fact_lines.cpp record/recorder/facts_test.cpp
     record/recorder/waits_test.cpp

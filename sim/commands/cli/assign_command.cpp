@@ -5,7 +5,7 @@
 
 #include "core/group/assignor.hpp"
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 
 namespace kafkasim::sim {

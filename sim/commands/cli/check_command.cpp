@@ -3,7 +3,7 @@
 
 #include "sim/commands/cli/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 
 namespace kafkasim::sim {

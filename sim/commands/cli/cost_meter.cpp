@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/stable_order.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/kernel/event.hpp"
 

@@ -22,11 +22,11 @@
 #include "sim/commands/cli/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/commands/cli/situation.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -14,7 +14,7 @@
 #include "sim/commands/cli/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/explore/exploration.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
@@ -23,7 +23,7 @@
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/verdict_text.hpp"
-#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -147,13 +147,13 @@ class Explorer {
       if (!directory_) continue;
       names.push_back(file_name(found, names.size() + 1, found.harmful(), crash));
       std::vector<std::string> none;
-      std::vector<KeptFile> files = kept_files(file_.path, texts.back(), none);
+      std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), none);
       files.front().name = names.back();
-      for (const KeptFile& one : files) write(one);
+      for (const SavedFile& one : files) write(one);
     }
   }
 
-  void write(const KeptFile& file) {
+  void write(const SavedFile& file) {
     if (std::find(names_.begin(), names_.end(), file.name) != names_.end()) return;  // data of all of them
     const fs::path place = directory_->path() / file.name;
     fs::create_directories(place.parent_path());

@@ -5,22 +5,22 @@
 #include <set>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/scenario/import/foreign.hpp"
+#include "sim/scenario/import/imported_config.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // What may change a result has a line of its own; the rest is summed up.
-void show_left_out(const Foreign& found, const Terminal& terminal) {
+void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   std::set<std::string> places;
-  for (const auto& [what, entry] : found.left_out) places.insert(entry.places.begin(), entry.places.end());
+  for (const auto& [what, entry] : found.omissions) places.insert(entry.places.begin(), entry.places.end());
   std::string matters;
-  std::map<LeftOut, std::string> others;
-  for (const auto& [what, entry] : found.left_out) {
+  std::map<OmissionKind, std::string> others;
+  for (const auto& [what, entry] : found.omissions) {
     const auto& [written, why] = what;
-    if (entry.kind != LeftOut::matters) {
+    if (entry.kind != OmissionKind::may_affect_result) {
       std::string& names = others[entry.kind];
       names += (names.empty() ? "" : ", ") + printable_line(written);
       continue;
@@ -34,8 +34,8 @@ void show_left_out(const Foreign& found, const Terminal& terminal) {
   if (!matters.empty()) terminal.err << "omitted settings that may affect the result:\n" << matters;
   if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";
   for (const auto& [kind, names] : others) {
-    const std::string title = kind == LeftOut::surroundings ? "connections, security, directories, metrics: "
-                              : kind == LeftOut::removed    ? "removed in Kafka 4.0: "
+    const std::string title = kind == OmissionKind::deployment ? "connections, security, directories, metrics: "
+                              : kind == OmissionKind::removed    ? "removed in Kafka 4.0: "
                                                             : "unknown to Kafka 4.3: ";
     std::string indent = "  ";
     for (const std::string& line : wrap(title + names, static_cast<std::size_t>(terminal.err_columns) - 4)) {
@@ -48,11 +48,11 @@ void show_left_out(const Foreign& found, const Terminal& terminal) {
 }  // namespace
 
 int import_command(const std::vector<std::string>& files, const Terminal& terminal) {
-  Foreign found;
-  for (const std::string& file : files) read_foreign_file(file, found);
+  ImportedConfig found;
+  for (const std::string& file : files) import_file(file, found);
   read_spring(found);
   const std::string scenario =
-      found.empty() ? "" : scenario_of(found, std::filesystem::path{files.front()}.stem().string());
+      found.empty() ? "" : write_scenario(found, std::filesystem::path{files.front()}.stem().string());
   terminal.out << scenario;
   show_left_out(found, terminal);
   if (scenario.empty())

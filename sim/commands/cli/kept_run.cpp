@@ -9,7 +9,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
-#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -42,8 +42,8 @@ KeptRun keep_scenarios(const RunOptions& options, const std::vector<std::string>
     // Several scenarios have a folder each: their names may be the same.
     const fs::path home = texts.size() > 1 ? fs::path{"scenario"} / std::to_string(i + 1) : fs::path{"scenario"};
     std::vector<std::string> sets = options.sets;
-    const std::vector<KeptFile> files = kept_files(options.files[i], texts[i], sets);
-    for (const KeptFile& file : files) {
+    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], sets);
+    for (const SavedFile& file : files) {
       fs::create_directories((folder / home / file.name).parent_path());
       write_file(folder / home / file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of));
       kept.written.push_back((home / file.name).string());

@@ -5,7 +5,7 @@
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/lessons.hpp"
 #include "sim/commands/search/words.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/run/expect/dimensions.hpp"
 #include "sim/run/metrics/names.hpp"

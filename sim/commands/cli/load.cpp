@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "core/base/stable_order.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/utf8.hpp"
 #include "sim/run/expect/condition.hpp"
@@ -24,7 +24,7 @@ void add_source_lines(const std::string& file, std::vector<Diagnostic>& findings
   for (Diagnostic& finding : findings)
     if (finding.source.empty() && finding.place.file == file && finding.place.line > 0 &&
         static_cast<std::size_t>(finding.place.line) <= lines.size())
-      show_source(finding, lines[static_cast<std::size_t>(finding.place.line) - 1]);
+      attach_source_line(finding, lines[static_cast<std::size_t>(finding.place.line) - 1]);
   stable_order(findings, [](const Diagnostic& a, const Diagnostic& b) {
     return std::tie(a.place.line, a.place.column) < std::tie(b.place.line, b.place.column);
   });
@@ -51,7 +51,7 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
     for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
     for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, loaded.faulty);
     for (std::size_t i = read; i < loaded.diagnostics.size(); ++i)
-      loaded.diagnostics[i].message += lookalikes(loaded.diagnostics[i].message);
+      loaded.diagnostics[i].message += lookalike_hint(loaded.diagnostics[i].message);
     add_source_lines(file, loaded.diagnostics);
     // Variants share most lines: a mistake is shown once.
     for (Diagnostic& finding : loaded.diagnostics)

@@ -4,7 +4,7 @@
 
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
 
@@ -43,7 +43,7 @@ std::vector<PageSource> page_sources(const RunOptions& options, const std::vecto
   std::vector<PageSource> sources;
   for (std::size_t i = 0; i < texts.size(); ++i) {
     std::vector<std::string> sets = options.sets;
-    const std::vector<KeptFile> files = kept_files(options.files[i], texts[i], sets);
+    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], sets);
     sources.push_back({files.front().name, files.front().text});
   }
   return sources;

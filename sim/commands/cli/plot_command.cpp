@@ -9,7 +9,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/version.hpp"

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <ostream>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {

@@ -9,7 +9,7 @@
 #include "sim/commands/cli/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/why/page_cures.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -19,7 +19,7 @@
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/record/replay/recorder.hpp"
-#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -47,8 +47,8 @@ JsonValue checked(const fs::path& file, const std::string& directory) {
 // Files that a kept scenario reads stand beside it.
 void add_data(const fs::path& directory, const std::string& name, const std::string& text, PageEngine& engine) {
   std::vector<std::string> sets = engine.sets;
-  const std::vector<KeptFile> files = kept_files((directory / name).string(), text, sets);
-  for (const KeptFile& file : files)
+  const std::vector<SavedFile> files = files_to_save((directory / name).string(), text, sets);
+  for (const SavedFile& file : files)
     if (!file.copy_of.empty()) engine.data.push_back({file.name, read_file(file.copy_of)});
 }
 

@@ -19,7 +19,7 @@
 #include "sim/commands/whatif/complaint.hpp"
 #include "sim/commands/why/page_causes.hpp"
 #include "sim/commands/why/page_cures.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/shell_text.hpp"

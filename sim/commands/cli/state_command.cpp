@@ -9,8 +9,8 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/state/beliefs.hpp"
 #include "sim/commands/state/described_group.hpp"
-#include "sim/common/text/number_text.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -18,13 +18,13 @@
 #include "sim/commands/whatif/entries.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/commands/why/cures.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/host.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

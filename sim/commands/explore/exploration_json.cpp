@@ -1,7 +1,7 @@
 #include <array>
 
 #include "sim/commands/explore/exploration.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
 

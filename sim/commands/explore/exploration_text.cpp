@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/commands/explore/exploration.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/verdict_text.hpp"
 

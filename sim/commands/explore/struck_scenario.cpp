@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/common/text/message.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/overrides.hpp"
@@ -115,7 +115,7 @@ StruckScenario::StruckScenario(const ExploredFile& file) : path_{file.path}, eac
     return std::find(std::begin(kOfTheFile), std::end(kOfTheFile), field.key) != std::end(kOfTheFile);
   });
   put(root_, "seed", text_node(std::to_string(file.seed)));
-  forget_values(root_);
+  redact_values(root_);
   left_out_ = calm_down(root_);
   if (load_scenario(path_, yaml_text(root_)).scenarios.empty())  // what is left speaks of what is gone
     std::erase_if(root_.fields, [](const Field& field) { return field.key == "timeline"; });

@@ -6,7 +6,7 @@
 #include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/csv.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/run_limits.hpp"

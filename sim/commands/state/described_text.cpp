@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/commands/state/described_group.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 
 namespace kafkasim::sim {

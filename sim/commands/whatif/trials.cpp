@@ -9,7 +9,7 @@
 #include "sim/commands/whatif/settings_in_force.hpp"
 #include "sim/commands/whatif/shared_beginning.hpp"
 #include "sim/commands/whatif/tried_run.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/parallel.hpp"
 
 namespace kafkasim::sim {

@@ -5,7 +5,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {

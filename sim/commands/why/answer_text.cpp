@@ -3,7 +3,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/commands/why/answer.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -21,7 +21,7 @@ struct Template {
   std::string_view text;
 };
 
-/// Null if the catalogue has no such id.
+/// Returns null if the catalogue has no such id.
 const Template* find_template(std::string_view id);
 
 /// All templates, sorted by id.

@@ -1,4 +1,4 @@
-// Recorded facts as clauses: impairments, decisions and waits. The ids of the last two end in the name of the
+// Recorded facts as clauses: impairments, decisions and waits. The id of a decision or a wait ends with the name of its
 // enumerator.
 #include "sim/common/text/catalogue.hpp"
 
@@ -131,7 +131,7 @@ std::span<const Template> fact_templates() {
        "another client with the same transactional.id[, {other},] fenced the producer at {at}"},
       {"decision.activity", "since {since}, {activity}"},
 
-      // A kind of wait without a template only leads to others.
+      // A kind of wait that only leads to other waits has no template.
       {"wait.metadata", "{host} knew no leader for {partition}"},
       {"wait.topic_missing", "{partition} did not exist"},
       {"wait.producer_id", "{host} waited for a producer ID"},

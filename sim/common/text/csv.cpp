@@ -1,6 +1,6 @@
 #include "sim/common/text/csv.hpp"
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,4 +1,4 @@
-// Users' text in CSV files.
+// Escapes user-supplied text for CSV files.
 #pragma once
 
 #include <string>
@@ -6,11 +6,11 @@
 
 namespace kafkasim::sim {
 
-/// One field, quoted if necessary. Control characters are written out. A text that a spreadsheet would take for a
-/// formula gets a leading apostrophe.
+/// Returns `text` as one field, quoted if necessary. Control characters are escaped. Text that a spreadsheet would read
+/// as a formula gets a leading apostrophe.
 std::string csv_field(std::string_view text);
 
-/// Removes that apostrophe from a field that has been unquoted.
+/// Removes the apostrophe that csv_field() added. `field` must already be unquoted.
 std::string csv_text(std::string field);
 
 }  // namespace kafkasim::sim

@@ -5,23 +5,23 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/common/text/catalogue.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 using ArgumentType = MessageArgument::Type;
 
-constexpr std::string_view kFormats = ":#?;}";
+constexpr std::string_view kFormatCharacters = ":#?;}";
 
 bool template_uses(std::string_view text, std::string_view name) {
-  for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{', open + 1))
-    if (text.substr(open + 1, text.find_first_of(kFormats, open) - open - 1) == name) return true;
+  for (std::size_t brace = text.find('{'); brace != std::string_view::npos; brace = text.find('{', brace + 1))
+    if (text.substr(brace + 1, text.find_first_of(kFormatCharacters, brace) - brace - 1) == name) return true;
   return false;
 }
 
-// Times are shown in tenths of a second.
-bool alike(const MessageArgument& a, const MessageArgument& b) {
+// Times are shown in tenths of a second, so times that differ by less than 50 ms count as equal.
+bool nearly_equal(const MessageArgument& a, const MessageArgument& b) {
   const bool times = a.type == ArgumentType::time && b.type == ArgumentType::time;
   return a == b || (times && std::chrono::abs(Duration{a.number - b.number}) < 50ms);
 }
@@ -50,7 +50,7 @@ std::string plain_text(const MessageArgument& argument) {
 }
 
 std::string formatted(const MessageArgument& argument, std::string_view format) {
-  constexpr std::int64_t kMostNames = 3;
+  constexpr std::int64_t kMaxNames = 3;
   if (format.empty()) return plain_text(argument);
   const std::int64_t count = argument.type == ArgumentType::count
                                  ? argument.number
@@ -62,7 +62,7 @@ std::string formatted(const MessageArgument& argument, std::string_view format) 
     for (const std::string& part : texts_of(argument)) text += (text.empty() ? "" : "; ") + part;
     return text;
   }
-  if (format[0] == '#' && count <= kMostNames) return plain_text(argument);
+  if (format[0] == '#' && count <= kMaxNames) return plain_text(argument);
   return grouped(count) + " " + word + (count == 1 ? "" : "s");
 }
 
@@ -77,7 +77,7 @@ std::optional<std::string> render(std::string_view& text, const Message& message
     if (next == '[') {
       out += render(text, message).value_or("");
     } else if (next == '{') {
-      const std::size_t format = text.find_first_of(kFormats), close = text.find('}');
+      const std::size_t format = text.find_first_of(kFormatCharacters), close = text.find('}');
       const MessageArgument* argument = message.find(text.substr(0, format));
       if (argument != nullptr) out += formatted(*argument, text.substr(format, close - format));
       complete = complete && argument != nullptr;
@@ -151,7 +151,7 @@ bool Message::absorb(const Message& other) {
   MessageArgument* differing = nullptr;
   for (MessageArgument& argument : arguments_) {
     const MessageArgument* counterpart = other.find(argument.name);
-    if (counterpart != nullptr && alike(*counterpart, argument)) continue;
+    if (counterpart != nullptr && nearly_equal(*counterpart, argument)) continue;
     if (differing != nullptr || counterpart == nullptr || argument.type != ArgumentType::names) return false;
     differing = &argument;
   }

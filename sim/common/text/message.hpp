@@ -14,10 +14,12 @@ namespace kafkasim::sim {
 
 class Message;
 
+/// An argument that is formatted as a size.
 struct Bytes {
   std::int64_t count = 0;
 };
 
+/// An argument that is formatted as a rate.
 struct Rate {
   std::int64_t per_1000s = 0;
 };
@@ -48,13 +50,14 @@ struct MessageArgument {
 
   bool operator==(const MessageArgument& other) const;
 
-  std::string_view name;  // a literal
+  std::string_view name;  // must refer to a string literal
   Type type = Type::absent;
   std::int64_t number = 0;  // nanoseconds for a duration or a time
   std::vector<std::string> names;
   std::vector<Message> messages;
 };
 
+/// One clause or sentence of output. A default-constructed message is empty and converts to false.
 class Message {
  public:
   Message() = default;
@@ -65,20 +68,21 @@ class Message {
   bool operator==(const Message& other) const;
 
   std::string_view id() const { return id_; }
-  /// Only those that the template uses and that are present.
+  /// The arguments that are present and that the template uses.
   const std::vector<MessageArgument>& arguments() const { return arguments_; }
-  /// Null if it is absent.
+  /// Returns null if the argument is absent.
   const MessageArgument* find(std::string_view name) const;
   /// Adds or replaces an argument.
   Message& set(MessageArgument argument);
 
-  /// Takes in a message that is equal, or differs only in the names of one argument. Returns false otherwise.
+  /// Merges `other` into this message if the two are equal or differ only in the names of one argument. Returns false
+  /// otherwise.
   bool absorb(const Message& other);
-  /// Equal for messages that differ only in their numbers.
+  /// A key for grouping. It is equal for messages that differ only in their numbers.
   std::string key() const;
 
   std::string text() const;
-  /// With a capital letter, unless it starts with an identifier such as acks=1 or t-0, and with a full stop.
+  /// The text with a full stop and a capital first letter. A leading identifier such as acks=1 or t-0 keeps its case.
   std::string sentence() const;
 
  private:
@@ -89,7 +93,7 @@ class Message {
 /// The text of a message, for output that keeps no ids.
 std::string say(std::string_view id, std::initializer_list<MessageArgument> arguments = {});
 
-/// Clauses that are shown one after the other. Empty ones are left out, and one clause stands for itself.
+/// Joins clauses into one message. Empty clauses are omitted, and a single clause is returned unchanged.
 Message clauses(std::vector<Message> parts);
 
 /// "2,000/s", "1.5/s", "20/min".

@@ -5,8 +5,8 @@
 
 namespace kafkasim::sim {
 
-/// Output that could not be written or read (disk full, no permission, ...): for the user, with the path and the
-/// reason.
+/// A file could not be written or read, for example because the disk is full. The message is for the user and has the
+/// path and the reason.
 class OutputError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;

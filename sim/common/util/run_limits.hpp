@@ -1,5 +1,5 @@
-// What stops a run from outside: Ctrl-C, --timeout and --max-events. They belong to the process, because a signal
-// handler can reach nothing else, and every simulation of a command obeys them.
+// The external limits that stop a run: Ctrl-C, --timeout and --max-events. They are global because a signal handler can
+// reach only global state. Every simulation of a command obeys them.
 #pragma once
 
 #include <atomic>
@@ -15,14 +15,14 @@ enum class StopReason : std::uint8_t { none, interrupt, timeout, event_limit, no
 struct RunLimits {
   static constexpr std::uint64_t kUnlimited = std::numeric_limits<std::uint64_t>::max();
 
-  std::atomic<StopReason> requested{StopReason::none};  // by a signal
-  std::atomic<std::uint64_t> max_events{kUnlimited};    // of each run
-  std::atomic<int> writers{0};                          // see WritingResults
+  std::atomic<StopReason> requested{StopReason::none};  // set by a signal handler
+  std::atomic<std::uint64_t> max_events{kUnlimited};  // per run
+  std::atomic<int> writers{0};  // the number of WritingResults objects
 };
 
 inline constinit RunLimits run_limits;
 
-/// While one exists, a signal does not end the process, so no result is left half-written.
+/// While an object of this class exists, a signal does not end the process, so no result is left half-written.
 class WritingResults {
  public:
   WritingResults() { ++run_limits.writers; }

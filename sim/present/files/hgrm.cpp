@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,6 +1,6 @@
 #include "sim/present/files/message_json.hpp"
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/result/finding.hpp"
 

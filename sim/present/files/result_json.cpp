@@ -2,7 +2,7 @@
 #include <initializer_list>
 #include <utility>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/message_json.hpp"

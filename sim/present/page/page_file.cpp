@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/page/assets.hpp"
 

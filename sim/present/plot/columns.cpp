@@ -8,7 +8,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/common/text/csv.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/utf8.hpp"
 
 namespace kafkasim::sim {

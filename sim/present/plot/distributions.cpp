@@ -4,7 +4,7 @@
 #include <iterator>
 #include <limits>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/pictures.hpp"
 
 namespace kafkasim::sim {

@@ -6,7 +6,7 @@
 #include <numeric>
 #include <string_view>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/shown_rows.hpp"
 
 namespace kafkasim::sim {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/utf8.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -37,7 +37,7 @@ std::string shell_word(const std::string& word) {
 std::string set_words(const std::vector<std::string>& sets) {
   std::string text;
   for (const std::string& set : sets)
-    if (!names_unmodelled(set.substr(0, set.find('=')))) text += " --set " + shell_word(shown_set(set));
+    if (!is_unmodelled_key(set.substr(0, set.find('=')))) text += " --set " + shell_word(redacted_set(set));
   return text;
 }
 

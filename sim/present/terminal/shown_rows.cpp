@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/scenario/expression/expression.hpp"
 
 namespace kafkasim::sim {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/common/text/message.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/verdict_text.hpp"
 

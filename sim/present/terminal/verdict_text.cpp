@@ -5,7 +5,7 @@
 #include <map>
 
 #include "core/base/stable_order.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/figure_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/common/text/message.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/view.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/common/text/csv.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/record/recorder/serving.hpp"
 #include "sim/run/world/timeline.hpp"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <tuple>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/record/replay/write.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/world.hpp"

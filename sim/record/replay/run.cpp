@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/record/recorder/series.hpp"

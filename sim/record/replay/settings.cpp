@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/record/replay/switches.hpp"
 #include "sim/record/replay/write.hpp"
 #include "sim/run/world/world.hpp"

@@ -1,5 +1,5 @@
 // The log on standard error, through spdlog, with the simulated clock.
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/world/world.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/time.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/trace_file.hpp"
 

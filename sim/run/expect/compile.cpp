@@ -9,7 +9,7 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/dimensions.hpp"
 #include "sim/scenario/expression/lexer.hpp"
-#include "sim/scenario/yaml/faulty_names.hpp"
+#include "sim/scenario/yaml/invalid_definitions.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -227,7 +227,7 @@ class Compiler {
   bool shown_;
 };
 
-bool uses_faulty_name(const std::string& text, const FaultyNames& faulty) {
+bool uses_faulty_name(const std::string& text, const InvalidDefinitions& faulty) {
   std::optional<ParseError> bad;
   const std::vector<Token> tokens = tokenize(text, bad);
   return std::any_of(tokens.begin(), tokens.end(),
@@ -235,7 +235,7 @@ bool uses_faulty_name(const std::string& text, const FaultyNames& faulty) {
 }
 
 Condition compiled(const std::string& text, const Place& place, const Scenario& scenario,
-                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown, const FaultyNames& faulty = {}) {
+                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown, const InvalidDefinitions& faulty = {}) {
   const auto report = [&](Diagnostic::Severity severity, const ParseError& what) {
     Diagnostic found;
     found.severity = severity;
@@ -275,7 +275,7 @@ Condition compile_shown(const ShowLine& shown, const Scenario& scenario, std::ve
   return compiled(shown.text, shown.place, scenario, diagnostics, false, true);
 }
 
-void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const FaultyNames& faulty) {
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const InvalidDefinitions& faulty) {
   const auto one = [&](const std::string& text, const Place& place, bool in_timeline) {
     if (text.empty()) return;  // its reader has said so
     compiled(text, place, scenario, diagnostics, in_timeline, false, faulty);

@@ -12,7 +12,7 @@
 
 namespace kafkasim::sim {
 
-class FaultyNames;
+class InvalidDefinitions;
 class View;
 struct CompiledLine;
 
@@ -66,7 +66,7 @@ Condition compile_shown(const ShowLine& line, const Scenario& scenario, std::vec
 
 /// All conditions of a scenario, for their mistakes: `when`, `wait`, timeline `expect`, `expect`, `show`.
 /// Lines that use a name in `faulty` get only a syntax check.
-void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const FaultyNames& faulty);
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const InvalidDefinitions& faulty);
 void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace kafkasim::sim

@@ -10,8 +10,8 @@
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/literals/hints.hpp"
-#include "sim/scenario/literals/number_text.hpp"
-#include "sim/scenario/model/exceptions.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/error_names.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -56,7 +56,7 @@ void deliver(World& world, QueueServer& server, const Deliveries& deliveries) {
 
 // When the server acts on the silence of a consumer. SQS and Redis have no heartbeats and never do.
 Instant patience_ends(const World& world, const QueueServer& server, const QueueLink& link) {
-  return is_asked(spec_of(world, server).kind) || link.suspended ? kNever : later(link.silent_since, kPatience);
+  return is_pull_based(spec_of(world, server).kind) || link.suspended ? kNever : later(link.silent_since, kPatience);
 }
 
 // A silent consumer makes no new calls: it does not renew its long poll, and it claims nothing.
@@ -260,7 +260,7 @@ void connect(World& world, QueueServer& server, std::size_t worker) {
     if (const auto number = static_cast<std::int32_t>(who.group); !redis->stream().has_group(number))
       redis->change(world.now()).create_group(number, group.from_start);
   // A worker that still has messages asks when it has processed them.
-  if (is_asked(spec_of(world, server).kind) && who.hands.empty()) server.asking.push_back(who.link);
+  if (is_pull_based(spec_of(world, server).kind) && who.hands.empty()) server.asking.push_back(who.link);
   hand_out(world, server);
 }
 

@@ -20,7 +20,7 @@ bool falls_to_share(const World& world, const ConsumerDriver& driver, const Reco
 
 bool is_named(const World& world, const FailureSpec& failure, const RecordOrigin& record) {
   const std::string& topic = world.plan->names->topic(record.partition.topic);
-  const bool place = std::any_of(failure.places.begin(), failure.places.end(), [&](const RecordPlace& one) {
+  const bool place = std::any_of(failure.places.begin(), failure.places.end(), [&](const RecordPosition& one) {
     return one.topic == topic && one.partition == record.partition.partition && one.offset == record.offset.value();
   });
   if (place || failure.keys.empty()) return place;

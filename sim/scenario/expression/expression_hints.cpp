@@ -8,12 +8,12 @@
 namespace kafkasim::sim {
 namespace {
 
-struct LineSlip {
-  std::string_view before, at;  // what stands on both sides of the place
-  std::string_view mend;
+struct ExpressionHint {
+  std::string_view before, after;  // the text on each side of the error position
+  std::string_view advice;
 };
 
-constexpr LineSlip kSlips[] = {
+constexpr ExpressionHint kExpressionHints[] = {
     {"", "=>", "write >="},
     {"", "=<", "write <="},
     {"<", ">", "write !="},
@@ -31,19 +31,19 @@ constexpr LineSlip kSlips[] = {
 
 }  // namespace
 
-ParseError with_mend(std::string_view text, ParseError error) {
+ParseError with_hint(std::string_view text, ParseError error) {
   const std::size_t column = std::min(error.column, text.size());
   const std::string_view before = text.substr(0, column), rest = text.substr(column);
   if (rest.empty() || !error.unexpected) return error;
-  if (static_cast<unsigned char>(rest.front()) >= 0x80) {  // the whole character, so that it can be named
+  if (static_cast<unsigned char>(rest.front()) >= 0x80) {  // show all bytes of a non-ASCII character
     error.message =
         "unexpected '" + std::string{rest.substr(0, std::max<std::size_t>(first_character(rest).bytes, 1))} + "'";
     return error;
   }
-  const auto* const slip = std::find_if(std::begin(kSlips), std::end(kSlips), [&](const LineSlip& one) {
-    return before.ends_with(one.before) && rest.starts_with(one.at);
+  const auto* const match = std::find_if(std::begin(kExpressionHints), std::end(kExpressionHints), [&](const ExpressionHint& hint) {
+    return before.ends_with(hint.before) && rest.starts_with(hint.after);
   });
-  if (slip != std::end(kSlips)) error.message += "; " + std::string{slip->mend};
+  if (match != std::end(kExpressionHints)) error.message += "; " + std::string{match->advice};
   return error;
 }
 

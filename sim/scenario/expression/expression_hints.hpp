@@ -1,4 +1,4 @@
-// Slips in lines of the expect language: what somebody meant who writes other languages, too.
+// Hints for common errors in expressions, mostly the syntax of other languages, such as `=` for `==`.
 #pragma once
 
 #include <string_view>
@@ -7,7 +7,7 @@
 
 namespace kafkasim::sim {
 
-/// The parser's complaint about `text` with the mend behind it, where it is known.
-ParseError with_mend(std::string_view text, ParseError error);
+/// Returns the parser's error for `text`, with advice appended if the error is a common one.
+ParseError with_hint(std::string_view text, ParseError error);
 
 }  // namespace kafkasim::sim

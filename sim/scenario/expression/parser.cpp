@@ -296,13 +296,13 @@ std::optional<Line> parse_line(const std::string& text, ParseError& error) {
   std::optional<ParseError> bad;
   std::vector<Token> tokens = tokenize(text, bad);
   if (bad) {
-    error = with_mend(text, *bad);
+    error = with_hint(text, *bad);
     return std::nullopt;
   }
   try {
     return Parser{std::move(tokens), text}.line();
   } catch (const Failure& failure) {
-    error = with_mend(text, failure.error);
+    error = with_hint(text, failure.error);
     return std::nullopt;
   }
 }

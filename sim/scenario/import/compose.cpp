@@ -1,22 +1,22 @@
-// Clusters as docker-compose starts them.
+// Imports the brokers and clients of a Docker Compose file.
 #include <algorithm>
 #include <array>
 
-#include "sim/scenario/import/foreign.hpp"
+#include "sim/scenario/import/imported_config.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// Everything that makes a container; what it extends is in it.
+// The definition of a Compose service, including the parts that it inherits with `extends`.
 struct Service {
-  Variables from_files, own;  // the latter count
+  Variables from_files, environment;  // `environment` overrides `from_files`
   std::string image, command, replicas;
   bool settings_mounted = false;
 };
 
-// The texts of a value, be it one or a list.
+// Returns the strings of a value that is either one string or a list.
 std::vector<std::string> texts_of(const Node* node) {
   if (node == nullptr) return {};
   if (node->is_text()) return {node->text};
@@ -25,30 +25,30 @@ std::vector<std::string> texts_of(const Node* node) {
   return texts;
 }
 
-std::string joined(const Node* node) {
-  std::string all;
-  for (const std::string& text : texts_of(node)) all += text + "\n";
-  return all;
+std::string joined_lines(const Node* node) {
+  std::string lines;
+  for (const std::string& text : texts_of(node)) lines += text + "\n";
+  return lines;
 }
 
-// Images of brokers by the last word of their names: "registry:5000/confluentinc/cp-kafka:7.5" is one.
-bool is_kafka(std::string_view image) {
+// Recognizes a broker image by the last part of its name, as in "registry:5000/confluentinc/cp-kafka:7.5".
+bool is_broker_image(std::string_view image) {
   constexpr std::array<std::string_view, 6> kNames{"kafka",     "kafka-native",    "cp-kafka",
                                                    "cp-server", "confluent-local", "cp-enterprise-kafka"};
   image.remove_prefix(image.rfind('/') + 1);  // npos + 1 = 0
   return std::find(kNames.begin(), kNames.end(), image.substr(0, image.find_first_of(":@"))) != kNames.end();
 }
 
-class Compose {
+class ComposeReader {
  public:
-  Compose(const Node& services, const std::string& folder, Foreign& found)
-      : services_{services}, folder_{folder}, found_{found} {
-    if (const auto text = read_text_file(beside(".env"))) known_ = parse_env_file(*text);
+  ComposeReader(const Node& services, const std::string& folder, ImportedConfig& imported)
+      : services_{services}, folder_{folder}, imported_{imported} {
+    if (const auto text = read_text_file(resolve_path(".env"))) dotenv_ = parse_env_file(*text);
   }
 
   void read() {
     for (const Field& field : services_.fields) {
-      found_.place = field.key;
+      imported_.place = field.key;
       Service service;
       collect(field.value, service, 0);
       read(service);
@@ -56,95 +56,95 @@ class Compose {
   }
 
  private:
-  static constexpr int kMostBases = 16;
+  static constexpr int kMaxExtendsDepth = 16;
 
-  std::string beside(const std::string& file) const {
+  std::string resolve_path(const std::string& file) const {
     return folder_.empty() || file.starts_with('/') ? file : folder_ + "/" + file;
   }
 
-  void collect(const Node& service, Service& all, int depth) {
+  void collect(const Node& service, Service& merged, int depth) {
     if (const Node* base = service.find("extends")) {
       const Node* name = base->is_text() ? base : base->find("service");
-      const Node* other = name == nullptr || base->find("file") != nullptr ? nullptr : services_.find(name->text);
-      if (other != nullptr && depth < kMostBases)
-        collect(*other, all, depth + 1);
+      const Node* extended = name == nullptr || base->find("file") != nullptr ? nullptr : services_.find(name->text);
+      if (extended != nullptr && depth < kMaxExtendsDepth)
+        collect(*extended, merged, depth + 1);
       else
-        found_.leave("extends", "the extended service is in another file");
+        imported_.omit("extends", "the extended service is in another file");
     }
-    if (const Node* files = service.find("env_file")) read_env_files(*files, all.from_files);
-    if (const Node* own = service.find("environment")) read_variables(*own, all.own);
-    const auto text = [&](const Node* node, std::string& into) {
-      if (node != nullptr && node->is_text()) into = fill_shell_variables(node->text, known_).value_or(node->text);
+    if (const Node* files = service.find("env_file")) read_env_files(*files, merged.from_files);
+    if (const Node* environment = service.find("environment")) read_variables(*environment, merged.environment);
+    const auto read_text = [&](const Node* node, std::string& into) {
+      if (node != nullptr && node->is_text()) into = expand_shell_variables(node->text, dotenv_).value_or(node->text);
     };
-    text(service.find("image"), all.image);
-    text(service.find("scale"), all.replicas);
-    text(find_below(&service, {"deploy", "replicas"}), all.replicas);
+    read_text(service.find("image"), merged.image);
+    read_text(service.find("scale"), merged.replicas);
+    read_text(find_below(&service, {"deploy", "replicas"}), merged.replicas);
     for (const char* key : {"entrypoint", "command"})
-      if (const std::string command = joined(service.find(key)); !command.empty()) all.command += command;
+      if (const std::string command = joined_lines(service.find(key)); !command.empty()) merged.command += command;
     if (const Node* volumes = service.find("volumes"))
       for (const Node& volume : volumes->items)
         for (const std::string& target : {volume.text, text_of(volume.find("target"))})
-          all.settings_mounted = all.settings_mounted || target.find("server.properties") != std::string::npos;
+          merged.settings_mounted = merged.settings_mounted || target.find("server.properties") != std::string::npos;
   }
 
-  // A name, a list of names, or of maps with a `path`.
+  // `files` is a file name, or a list of file names or of maps with a `path`.
   void read_env_files(const Node& files, Variables& variables) {
     std::vector<std::string> names;
     if (files.is_text()) names.push_back(files.text);
     for (const Node& file : files.items) names.push_back(file.is_text() ? file.text : text_of(file.find("path")));
     for (const std::string& name : names) {
-      const auto path = fill_shell_variables(name, known_);
-      const auto text = path ? read_text_file(beside(*path)) : std::nullopt;
-      if (!text) found_.leave("env_file", "cannot read " + in_quotes(name));
+      const auto path = expand_shell_variables(name, dotenv_);
+      const auto text = path ? read_text_file(resolve_path(*path)) : std::nullopt;
+      if (!text) imported_.omit("env_file", "cannot read " + in_quotes(name));
       if (text)
         for (auto& [variable, value] : parse_env_file(*text)) variables.insert_or_assign(variable, value);
     }
   }
 
-  // A map, or a list of "NAME=VALUE". A name alone takes its value from outside.
+  // `node` is a map or a list of "NAME=VALUE". A name without a value takes it from the environment of Compose.
   static void read_variables(const Node& node, Variables& variables) {
-    const auto outer = [](const std::string& name) { return "${" + name + "}"; };
+    const auto reference_to = [](const std::string& name) { return "${" + name + "}"; };
     for (const Field& field : node.fields)
-      variables.insert_or_assign(field.key, field.value.is_text() ? field.value.text : outer(field.key));
+      variables.insert_or_assign(field.key, field.value.is_text() ? field.value.text : reference_to(field.key));
     for (const Node& item : node.items) {
-      if (item.is_map()) read_variables(item, variables);  // "- NAME: VALUE", a slip
+      if (item.is_map()) read_variables(item, variables);  // "- NAME: VALUE" is a common error
       if (!item.is_text()) continue;
       const std::size_t equals = item.text.find('=');
       const std::string name = item.text.substr(0, equals);
-      variables.insert_or_assign(name, equals == std::string::npos ? outer(name) : item.text.substr(equals + 1));
+      variables.insert_or_assign(name, equals == std::string::npos ? reference_to(name) : item.text.substr(equals + 1));
     }
   }
 
   void read(const Service& service) {
-    Variables variables = service.own;
+    Variables variables = service.environment;
     variables.insert(service.from_files.begin(), service.from_files.end());
-    const auto says = [&](std::string_view setting) {
+    const auto sets = [&](std::string_view setting) {
       return std::any_of(variables.begin(), variables.end(), [&](const auto& variable) {
         return !variable.second.empty() && setting_of_variable(variable.first) == setting;
       });
     };
-    const bool serves = says("listeners") || says("advertised.listeners") || says("process.roles");
-    // The image's tools run in containers of their own, too: to make topics, say.
-    const bool broker = serves || (is_kafka(service.image) ? service.command.empty() : says("zookeeper.connect"));
-    const int count = count_of(service.replicas);
+    const bool serves = sets("listeners") || sets("advertised.listeners") || sets("process.roles");
+    // A container with a broker image and its own command runs a tool, for example to create topics.
+    const bool broker = serves || (is_broker_image(service.image) ? service.command.empty() : sets("zookeeper.connect"));
+    const int count = parse_count(service.replicas);
     if (broker && count == 0 && !service.replicas.empty())
-      found_.leave("replicas", "not a number from 1 to 100; one broker is assumed");
+      imported_.omit("replicas", "not a number from 1 to 100; one broker is assumed");
     if (broker && service.settings_mounted)
-      found_.leave("volumes", "server.properties is mounted; import that file, too");
-    read_environment(variables, known_, broker, std::max(count, 1), found_);
-    read_topic_commands(service.command, known_, found_);
+      imported_.omit("volumes", "server.properties is mounted; import that file, too");
+    read_environment(variables, dotenv_, broker, std::max(count, 1), imported_);
+    read_topic_commands(service.command, dotenv_, imported_);
   }
 
   const Node& services_;
   const std::string folder_;
-  Foreign& found_;
-  Variables known_;  // of the file .env, as docker-compose reads it
+  ImportedConfig& imported_;
+  Variables dotenv_;  // the variables of the .env file
 };
 
 }  // namespace
 
-void read_compose(const Node& document, const std::string& folder, Foreign& found) {
-  if (const Node* services = document.find("services")) Compose{*services, folder, found}.read();
+void read_compose(const Node& document, const std::string& folder, ImportedConfig& imported) {
+  if (const Node* services = document.find("services")) ComposeReader{*services, folder, imported}.read();
 }
 
 }  // namespace kafkasim::sim

@@ -1,15 +1,15 @@
-// What containers are told by variables.
+// Imports settings from the environment variables of a container.
 #include <algorithm>
 #include <utility>
 
-#include "sim/scenario/import/foreign.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/import/imported_config.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// "orders:3:1,payments:1:1:compact"
-void create_topics(std::string_view list, Foreign& found) {
+// Reads the value of KAFKA_CREATE_TOPICS, such as "orders:3:1,payments:1:1:compact".
+void create_topics(std::string_view list, ImportedConfig& imported) {
   while (!list.empty()) {
     const std::size_t end = std::min(list.find_first_of(",\n"), list.size());
     std::vector<std::string> parts(1);
@@ -19,15 +19,15 @@ void create_topics(std::string_view list, Foreign& found) {
       else
         parts.back() += c;
     parts.resize(4);
-    ForeignTopic topic{parts[0], parts[1], parts[2], {}};
-    if (!parts[3].empty()) found.take(Section::topic, "cleanup.policy", parts[3], "KAFKA_CREATE_TOPICS", topic.config);
-    if (!topic.name.empty()) found.topics.push_back(std::move(topic));
+    ImportedTopic topic{parts[0], parts[1], parts[2], {}};
+    if (!parts[3].empty()) imported.add_setting(Section::topic, "cleanup.policy", parts[3], "KAFKA_CREATE_TOPICS", topic.config);
+    if (!topic.name.empty()) imported.topics.push_back(std::move(topic));
     list.remove_prefix(std::min(end + 1, list.size()));
   }
 }
 
-// SPRING_KAFKA_PRODUCER_BATCHSIZE or ..._BATCH_SIZE -> spring.kafka.producer.batchsize; names of Kafka's own settings
-// (SPRING_KAFKA_PROPERTIES_LINGER_MS) keep their dots.
+// Converts SPRING_KAFKA_PRODUCER_BATCHSIZE or SPRING_KAFKA_PRODUCER_BATCH_SIZE to spring.kafka.producer.batchsize. The
+// names of Kafka's own settings, as in SPRING_KAFKA_PROPERTIES_LINGER_MS, keep their dots.
 std::string property_of(std::string_view variable) {
   std::string path;
   for (const char c : variable) path += c == '_' ? '.' : c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
@@ -41,7 +41,7 @@ std::string property_of(std::string_view variable) {
 
 }  // namespace
 
-// KAFKA_NUM_PARTITIONS, KAFKA_CFG_NUM_PARTITIONS -> num.partitions; "__" stands for '_' and "___" for '-'.
+// KAFKA_NUM_PARTITIONS and KAFKA_CFG_NUM_PARTITIONS both give num.partitions. "__" stands for '_' and "___" for '-'.
 std::string setting_of_variable(std::string_view variable) {
   if (!variable.starts_with("KAFKA_")) return {};
   variable.remove_prefix(variable.starts_with("KAFKA_CFG_") ? 10 : 6);
@@ -59,33 +59,33 @@ std::string setting_of_variable(std::string_view variable) {
   return name;
 }
 
-void read_environment(const Variables& variables, const Variables& known, bool broker, int count, Foreign& found) {
-  SpringDocument spring{found.place, found.place, "", {}};
-  ForeignBroker one{count, {}};
+void read_environment(const Variables& variables, const Variables& known, bool is_broker, int count, ImportedConfig& imported) {
+  SpringDocument spring{imported.place, imported.place, "", {}};
+  ImportedBroker broker{count, {}};
   const auto roles = std::find_if(variables.begin(), variables.end(), [](const auto& variable) {
     return setting_of_variable(variable.first) == "process.roles";
   });
-  const bool controller = roles != variables.end() && !roles->second.empty() &&
+  const bool is_controller = roles != variables.end() && !roles->second.empty() &&
                           roles->second.find("broker") == std::string::npos &&
                           roles->second.find('$') == std::string::npos;
   for (const auto& [variable, text] : variables) {
-    if (variable.find_first_of(" \t:") != std::string::npos) continue;  // a broken line, perhaps with a value in it
+    if (variable.find_first_of(" \t:") != std::string::npos) continue;  // a malformed name may contain a value
     const std::string setting = setting_of_variable(variable);
-    const auto value = fill_shell_variables(text, known);
+    const auto value = expand_shell_variables(text, known);
     if (variable.starts_with("SPRING_"))
       spring.properties[property_of(variable)] = value.value_or("${" + variable + "}");
     else if (variable == "KAFKA_CREATE_TOPICS" && value)
-      create_topics(*value, found);
-    else if (!setting.empty() && broker)
-      found.take(Section::broker, setting, value, variable, controller ? found.controller : one.config);
+      create_topics(*value, imported);
+    else if (!setting.empty() && is_broker)
+      imported.add_setting(Section::broker, setting, value, variable, is_controller ? imported.controller_config : broker.config);
     else if (!setting.empty() && is_modelled(Section::broker, setting))
-      found.leave(variable, "neither the image nor KAFKA_LISTENERS identifies this service as a broker");
+      imported.omit(variable, "neither the image nor KAFKA_LISTENERS identifies this service as a broker");
   }
-  if (broker && controller) ++found.controllers;
-  if (broker && !controller) found.brokers.push_back(std::move(one));
+  if (is_broker && is_controller) ++imported.controllers;
+  if (is_broker && !is_controller) imported.brokers.push_back(std::move(broker));
   const bool client = std::any_of(spring.properties.begin(), spring.properties.end(),
                                   [](const auto& property) { return property.first.starts_with("spring.kafka."); });
-  if (client) found.spring.push_back(std::move(spring));
+  if (client) imported.spring.push_back(std::move(spring));
 }
 
 }  // namespace kafkasim::sim

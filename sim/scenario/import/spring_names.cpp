@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <iterator>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
+char lower_case(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
 
 bool is_number(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -55,18 +55,18 @@ constexpr SpringUnit kUnits[] = {{"ns", 1},
                                  {"h", 3'600'000'000'000},
                                  {"d", 86'400'000'000'000}};
 
-// "1m" -> 60000 ms, "1h30m" of ISO's "PT1H30M" too; -1: it is none.
+// Converts a duration such as "1m" or "1h30m" to milliseconds. Returns -1 if the text is no such duration.
 std::int64_t milliseconds(std::string_view text) {
-  constexpr std::int64_t kMost = 4'000'000'000'000'000'000;  // nothing that is added to it runs over
+  constexpr std::int64_t kMaxSum = 4'000'000'000'000'000'000;  // one more term cannot overflow the sum
   std::int64_t sum = 0;
   while (!text.empty()) {
     const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
     const std::size_t end = std::min(text.find_first_of("0123456789", digits), text.size());
     const auto number = read_integer(text.substr(0, digits));
-    const auto* const unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const SpringUnit& one) {
-      return one.name == text.substr(digits, end - digits);
+    const auto* const unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const SpringUnit& candidate) {
+      return candidate.name == text.substr(digits, end - digits);
     });
-    if (!number.ok() || number.value > 10'000 || sum > kMost || unit == std::end(kUnits)) return -1;
+    if (!number.ok() || number.value > 10'000 || sum > kMaxSum || unit == std::end(kUnits)) return -1;
     sum += number.value * unit->nanoseconds;
     text.remove_prefix(end);
   }
@@ -76,19 +76,19 @@ std::int64_t milliseconds(std::string_view text) {
 }  // namespace
 
 std::string spring_path(std::string_view written) {
-  constexpr std::string_view kOwn = ".properties.";
+  constexpr std::string_view kProperties = ".properties.";
   std::string path;
-  bool own = false;  // from here on Kafka's names
+  bool in_properties = false;  // the rest of the path is the name of a Kafka setting
   for (std::size_t i = 0; i < written.size(); ++i) {
     const std::size_t end = written[i] == '[' ? written.find(']', i) : std::string_view::npos;
     if (end != std::string_view::npos) {
       const std::string_view inside = written.substr(i + 1, end - i - 1);
       if (!is_number(inside)) path.append(path.ends_with('.') ? "" : ".").append(inside);
       i = end;
-    } else if (own || (written[i] != '-' && written[i] != '_')) {
-      path += own ? written[i] : small(written[i]);
+    } else if (in_properties || (written[i] != '-' && written[i] != '_')) {
+      path += in_properties ? written[i] : lower_case(written[i]);
     }
-    own = own || path.ends_with(kOwn);
+    in_properties = in_properties || path.ends_with(kProperties);
   }
   return path;
 }
@@ -96,7 +96,7 @@ std::string spring_path(std::string_view written) {
 std::string_view kafka_name(Section section, std::string_view property) {
   const auto find = [&](const auto& names) {
     const auto* const found = std::find_if(std::begin(names), std::end(names),
-                                           [&](const SpringName& one) { return one.property == property; });
+                                           [&](const SpringName& entry) { return entry.property == property; });
     return found == std::end(names) ? std::string_view{} : found->setting;
   };
   return section == Section::producer ? find(kProducer) : find(kConsumer);
@@ -104,7 +104,7 @@ std::string_view kafka_name(Section section, std::string_view property) {
 
 std::string kafka_value(std::string_view setting, const std::string& value) {
   std::string text;
-  for (const char c : trimmed(value)) text += small(c);
+  for (const char c : trimmed(value)) text += lower_case(c);
   if (is_number(text)) return text;
   if (setting.ends_with(".ms")) {
     if (text.starts_with('p')) std::erase_if(text, [](char c) { return c == 'p' || c == 't'; });
@@ -119,8 +119,8 @@ std::string kafka_value(std::string_view setting, const std::string& value) {
   return shift >= 0 && count.ok() && count.value < 1'000'000 ? std::to_string(count.value << shift) : value;
 }
 
-bool is_about_connections(std::string_view property) {
-  constexpr std::string_view kBeginnings[] = {"ssl",
+bool is_deployment_property(std::string_view property) {
+  constexpr std::string_view kPrefixes[] = {"ssl",
                                               "security",
                                               "jaas",
                                               "bootstrap",
@@ -130,8 +130,8 @@ bool is_about_connections(std::string_view property) {
                                               "valueserializer",
                                               "valuedeserializer",
                                               "admin"};
-  return std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
-                     [&](std::string_view beginning) { return property.starts_with(beginning); });
+  return std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
+                     [&](std::string_view prefix) { return property.starts_with(prefix); });
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// Spring Boot's words for Kafka's settings.
+// Translates Spring Boot's property names and values to Kafka's.
 #pragma once
 
 #include <string>
@@ -8,17 +8,17 @@
 
 namespace kafkasim::sim {
 
-/// A path as Spring compares them: batch-size, batchSize and batch_size are one name. What stands below `properties`
-/// are Kafka's own names and stays, without the brackets of [linger.ms].
+/// Normalizes a property path as Spring does: batch-size, batchSize and batch_size are equal. The part after
+/// `properties` is the name of a Kafka setting. It stays unchanged, except that brackets as in [linger.ms] are removed.
 std::string spring_path(std::string_view written);
 
-/// The setting that a property of a producer or consumer stands for; "" = Spring has no such property.
+/// Returns the Kafka setting for a normalized producer or consumer property, or "" if it is not in the table.
 std::string_view kafka_name(Section section, std::string_view property);
 
-/// Spring's durations (5s, 1m, PT5S) and sizes (16KB) in Kafka's units.
+/// Converts Spring's durations (5s, 1m, PT5S) and sizes (16KB) to the unit of the Kafka setting.
 std::string kafka_value(std::string_view setting, const std::string& value);
 
-/// Keys, certificates, addresses, serializers.
-bool is_about_connections(std::string_view property);
+/// Whether the property configures security, addresses, the client id, serializers or the admin client.
+bool is_deployment_property(std::string_view property);
 
 }  // namespace kafkasim::sim

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -11,7 +11,7 @@ bool is_name_character(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-// Behind the '}' that closes the "${" at the start of `text`; npos: none does.
+// Returns the position after the '}' that closes the "${" at the start of `text`, or npos.
 std::size_t end_of_variable(std::string_view text) {
   int open = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -25,18 +25,18 @@ std::size_t end_of_variable(std::string_view text) {
   return std::string_view::npos;
 }
 
-// Variables may stand in the defaults of others, and in their values: how much of that is read has an end.
-class Filler {
+// Variables can occur in the defaults and values of other variables, so the depth, work and size are limited.
+class VariableExpander {
  public:
-  Filler(bool shell, const Variables& known) : shell_{shell}, known_{known} {}
+  VariableExpander(bool shell, const Variables& known) : shell_{shell}, known_{known} {}
 
-  std::optional<std::string> fill(std::string_view text, int depth = 0) {
-    if (--left_ < 0 || depth > kMostDepth) return std::nullopt;
-    std::string filled;
+  std::optional<std::string> expand(std::string_view text, int depth = 0) {
+    if (--remaining_expansions_ < 0 || depth > kMaxDepth) return std::nullopt;
+    std::string expanded;
     while (!text.empty()) {
-      const std::size_t sign = std::min(text.find('$'), text.size());
-      filled += text.substr(0, sign);
-      text.remove_prefix(sign);
+      const std::size_t dollar = std::min(text.find('$'), text.size());
+      expanded += text.substr(0, dollar);
+      text.remove_prefix(dollar);
       if (text.empty()) break;
       std::size_t end = 1;
       std::optional<std::string> value{"$"};
@@ -51,23 +51,24 @@ class Filler {
         while (end < text.size() && is_name_character(text[end])) ++end;
         if (end > 1) value = value_of(text.substr(1, end - 1));
       }
-      if (!value || filled.size() + value->size() > kMostBytes) return std::nullopt;
-      filled += *value;
+      if (!value || expanded.size() + value->size() > kMaxBytes) return std::nullopt;
+      expanded += *value;
       text.remove_prefix(end);
     }
-    return filled;
+    return expanded;
   }
 
  private:
-  static constexpr int kMostDepth = 20;
-  static constexpr std::size_t kMostBytes = 10'000;
+  static constexpr int kMaxDepth = 20;
+  static constexpr std::size_t kMaxBytes = 10'000;
 
   std::optional<std::string> value_of(std::string_view name) const {
     const auto found = known_.find(name);
     return found == known_.end() ? std::nullopt : std::optional{found->second};
   }
 
-  // NAME, NAME:-DEFAULT, NAME-DEFAULT, NAME:+VALUE, NAME+VALUE; NAME:?MESSAGE and NAME?MESSAGE must be set.
+  // Supports NAME, NAME:-DEFAULT, NAME-DEFAULT, NAME:+VALUE and NAME+VALUE. With NAME:?MESSAGE and NAME?MESSAGE, the
+  // variable must be set.
   std::optional<std::string> shell_variable(std::string_view inside, int depth) {
     std::size_t end = 0;
     while (end < inside.size() && is_name_character(inside[end])) ++end;
@@ -76,25 +77,26 @@ class Filler {
     if (rest.empty()) return value;
     const bool or_empty = rest.front() == ':';
     if (or_empty) rest.remove_prefix(1);
-    const bool set = value && !(or_empty && value->empty());
-    const char sign = rest.empty() ? ' ' : rest.front();
-    if (sign == '-') return set ? value : fill(rest.substr(1), depth + 1);
-    if (sign == '+' && set) return fill(rest.substr(1), depth + 1);
-    return sign == '?' && set ? value : std::nullopt;
+    const bool is_set = value && !(or_empty && value->empty());
+    const char operation = rest.empty() ? ' ' : rest.front();
+    if (operation == '-') return is_set ? value : expand(rest.substr(1), depth + 1);
+    if (operation == '+' && is_set) return expand(rest.substr(1), depth + 1);
+    return operation == '?' && is_set ? value : std::nullopt;
   }
 
   std::optional<std::string> placeholder(std::string_view inside, int depth) {
     const std::size_t colon = std::min(inside.find(':'), inside.size());
-    if (const auto value = value_of(inside.substr(0, colon))) return fill(*value, depth + 1);
-    return colon == inside.size() ? std::nullopt : fill(inside.substr(colon + 1), depth + 1);
+    if (const auto value = value_of(inside.substr(0, colon))) return expand(*value, depth + 1);
+    return colon == inside.size() ? std::nullopt : expand(inside.substr(colon + 1), depth + 1);
   }
 
   bool shell_;
   const Variables& known_;
-  int left_ = 1'000;  // variables
+  int remaining_expansions_ = 1'000;
 };
 
-// The value in quotes that `text` begins with. Docker puts variables into it unless the quotes are single.
+// Returns the quoted value at the start of `text`. Docker expands no variables in single quotes, so '$' is escaped
+// there.
 std::string quoted_value(std::string_view text) {
   const char quote = text.front();
   std::string value;
@@ -108,17 +110,17 @@ std::string quoted_value(std::string_view text) {
 
 }  // namespace
 
-std::optional<std::string> fill_shell_variables(std::string_view text, const Variables& known) {
-  return Filler{true, known}.fill(text);
+std::optional<std::string> expand_shell_variables(std::string_view text, const Variables& known) {
+  return VariableExpander{true, known}.expand(text);
 }
 
-std::optional<std::string> fill_placeholders(std::string_view text, const Variables& known) {
-  return Filler{false, known}.fill(text);
+std::optional<std::string> expand_placeholders(std::string_view text, const Variables& known) {
+  return VariableExpander{false, known}.expand(text);
 }
 
 Variables parse_env_file(std::string_view text) {
   Variables values;
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);  // a mark that says UTF-8
+  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);  // byte order mark
   while (!text.empty()) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     std::string_view line = trimmed(text.substr(0, end));

@@ -1,4 +1,4 @@
-// Variables that stand for values in the files of other tools.
+// Expands the variables in imported files, and parses .env files.
 #pragma once
 
 #include <functional>
@@ -9,17 +9,17 @@
 
 namespace kafkasim::sim {
 
-/// Names and values as a file or an environment has them.
+/// Names and values from a file or an environment.
 using Variables = std::map<std::string, std::string, std::less<>>;
 
-/// As shells and docker-compose write them: `$X`, `${X}`, `${X:-default}`, one inside another too; `$$` is a '$'.
-/// nullopt: the value of one is not known here.
-std::optional<std::string> fill_shell_variables(std::string_view text, const Variables& known = {});
+/// Expands `$X`, `${X}` and `${X:-default}`, also nested, as shells and Docker Compose do. `$$` gives '$'. Returns
+/// nullopt if the value of a variable is unknown.
+std::optional<std::string> expand_shell_variables(std::string_view text, const Variables& known = {});
 
-/// Spring's `${name:default}`; `known` are the properties of the application, which may hold such ones, too.
-std::optional<std::string> fill_placeholders(std::string_view text, const Variables& known);
+/// Expands Spring's `${name:default}`. `known` holds the application's properties, which may contain placeholders too.
+std::optional<std::string> expand_placeholders(std::string_view text, const Variables& known);
 
-/// NAME=VALUE lines as docker reads them: comments, quotes, `export`.
+/// Parses NAME=VALUE lines as Docker does, with comments, quotes and `export`.
 Variables parse_env_file(std::string_view text);
 
 }  // namespace kafkasim::sim

@@ -8,25 +8,25 @@ namespace {
 
 constexpr std::size_t kListedCandidates = 20;
 
-/// Edits (insert, delete, replace, swap of neighbours) that turn `a` into `b`.
+/// The number of insertions, deletions, replacements and swaps of adjacent characters that turn `a` into `b`.
 std::size_t edit_distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> before(b.size() + 1);
-  std::vector<std::size_t> last(b.size() + 1);
-  std::vector<std::size_t> now(b.size() + 1);
-  std::iota(last.begin(), last.end(), std::size_t{0});
+  std::vector<std::size_t> two_rows_back(b.size() + 1);
+  std::vector<std::size_t> previous_row(b.size() + 1);
+  std::vector<std::size_t> row(b.size() + 1);
+  std::iota(previous_row.begin(), previous_row.end(), std::size_t{0});
   for (std::size_t i = 1; i <= a.size(); ++i) {
-    now[0] = i;
+    row[0] = i;
     for (std::size_t j = 1; j <= b.size(); ++j) {
-      now[j] = std::min({last[j] + 1, now[j - 1] + 1, last[j - 1] + (a[i - 1] == b[j - 1] ? 0U : 1U)});
-      if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) now[j] = std::min(now[j], before[j - 2] + 1);
+      row[j] = std::min({previous_row[j] + 1, row[j - 1] + 1, previous_row[j - 1] + (a[i - 1] == b[j - 1] ? 0U : 1U)});
+      if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) row[j] = std::min(row[j], two_rows_back[j - 2] + 1);
     }
-    before = last;
-    last = now;
+    two_rows_back = previous_row;
+    previous_row = row;
   }
-  return last[b.size()];
+  return previous_row[b.size()];
 }
 
-/// The parts of a dotted name in alphabetical order: the right words in the wrong order are a slip, too.
+/// The parts of a dotted name in alphabetical order. It detects the right words in the wrong order.
 std::vector<std::string> sorted_words(std::string_view name) {
   std::vector<std::string> words(1);
   for (const char c : name) {
@@ -65,9 +65,9 @@ std::optional<std::string> nearest(std::string_view name, const std::vector<std:
 std::string hint(std::string_view name, const std::vector<std::string>& candidates) {
   if (const auto found = nearest(name, candidates)) return "; did you mean '" + *found + "'?";
   if (candidates.empty() || candidates.size() > kListedCandidates) return {};
-  std::string all;
-  for (const std::string& candidate : candidates) all += (all.empty() ? "" : ", ") + candidate;
-  return "; expected one of: " + all;
+  std::string list;
+  for (const std::string& candidate : candidates) list += (list.empty() ? "" : ", ") + candidate;
+  return "; expected one of: " + list;
 }
 
 }  // namespace kafkasim::sim

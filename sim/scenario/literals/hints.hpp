@@ -8,13 +8,14 @@
 
 namespace kafkasim::sim {
 
-/// As messages show what somebody wrote.
+/// Quotes the user's input for an error message.
 inline std::string in_quotes(std::string_view text) { return "'" + std::string(text) + "'"; }
 
-/// The candidate that `name` most probably stands for (a slip of the keyboard away), or nothing.
+/// Returns the candidate that `name` is most probably a typo of, or nullopt.
 std::optional<std::string> nearest(std::string_view name, const std::vector<std::string>& candidates);
 
-/// `; did you mean 'X'?` or, with few candidates and none near, `; known here: a, b, c`. Empty without candidates.
+/// Returns "; did you mean 'X'?" if a candidate is close to `name`. Otherwise it returns "; expected one of: a, b, c",
+/// or "" if there are no candidates or too many.
 std::string hint(std::string_view name, const std::vector<std::string>& candidates);
 
 }  // namespace kafkasim::sim

@@ -6,18 +6,18 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::int64_t kLongestSeconds = 100LL * 365 * 24 * 3600;  // seconds
+constexpr std::int64_t kLongestSeconds = 100LL * 365 * 24 * 3600;
 
 struct IsoUnit {
   char letter;
   std::int64_t seconds;
-  bool of_day;  // stands behind the T
+  bool in_time_part;  // the unit comes after the T
 };
 constexpr IsoUnit kIsoUnits[] = {{'D', 86'400, false}, {'H', 3'600, true}, {'M', 60, true}, {'S', 1, true}};
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
-// Leading digits as a number; -1: none, or too many.
+// Consumes the leading digits. Returns -1 if there are none or the number is too large.
 std::int64_t take_number(std::string_view& text) {
   std::size_t digits = 0;
   std::int64_t number = 0;
@@ -29,7 +29,7 @@ std::int64_t take_number(std::string_view& text) {
   return digits == 0 ? -1 : number;
 }
 
-// ".25": nine digits at most.
+// Consumes a fraction such as ".25", with at most nine digits. Returns nanoseconds.
 std::int64_t take_fraction(std::string_view& text) {
   if (text.empty() || (text.front() != '.' && text.front() != ',')) return 0;
   text.remove_prefix(1);
@@ -47,14 +47,14 @@ std::optional<Duration> read_iso_duration(std::string_view text) {
   if (text.empty() || std::toupper(static_cast<unsigned char>(text.front())) != 'P') return std::nullopt;
   text.remove_prefix(1);
   Duration span{};
-  bool of_day = false, any = false;
+  bool in_time_part = false, has_value = false;
   for (const IsoUnit& unit : kIsoUnits) {
-    if (unit.of_day && !of_day && !text.empty() && std::toupper(static_cast<unsigned char>(text.front())) == 'T') {
-      of_day = true;
-      any = false;  // something has to follow the T
+    if (unit.in_time_part && !in_time_part && !text.empty() && std::toupper(static_cast<unsigned char>(text.front())) == 'T') {
+      in_time_part = true;
+      has_value = false;  // something has to follow the T
       text.remove_prefix(1);
     }
-    if (unit.of_day != of_day) continue;
+    if (unit.in_time_part != in_time_part) continue;
     std::string_view rest = text;
     const std::int64_t number = take_number(rest);
     const std::int64_t fraction = unit.letter == 'S' ? take_fraction(rest) : 0;
@@ -62,9 +62,9 @@ std::optional<Duration> read_iso_duration(std::string_view text) {
     if (number > kLongestSeconds / unit.seconds) return std::nullopt;
     span += std::chrono::seconds{number * unit.seconds} + Duration{fraction};
     text = rest.substr(1);
-    any = true;
+    has_value = true;
   }
-  if (!any || !text.empty()) return std::nullopt;
+  if (!has_value || !text.empty()) return std::nullopt;
   return span;
 }
 

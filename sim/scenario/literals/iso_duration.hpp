@@ -9,8 +9,9 @@
 
 namespace kafkasim::sim {
 
-/// None: it is no such text, negative, or longer than a run can be.
+/// Returns nullopt if the text is not an ISO 8601 duration, is negative, or is longer than a run can be.
 std::optional<Duration> read_iso_duration(std::string_view text);
+/// Formats a duration as Java's Duration.toString does.
 std::string iso_duration(Duration span);
 
 }  // namespace kafkasim::sim

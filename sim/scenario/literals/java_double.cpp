@@ -10,7 +10,7 @@ namespace kafkasim::sim {
 
 namespace {
 
-/// Takes the digits at the front away and says how many there were.
+/// Consumes the leading digits and returns their number.
 std::size_t take_digits(std::string_view& text) {
   const std::size_t count = std::min(text.find_first_not_of("0123456789"), text.size());
   text.remove_prefix(count);
@@ -21,7 +21,7 @@ void take_sign(std::string_view& text) {
   if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
 }
 
-/// The form of a decimal number without its type suffix.
+/// Whether the text is a decimal number. The type suffix must already be removed.
 bool is_decimal_form(std::string_view text) {
   take_sign(text);
   std::size_t digits = take_digits(text);
@@ -53,7 +53,7 @@ std::optional<double> read_java_double(std::string_view text) {
   in.imbue(std::locale::classic());
   double value = 0;
   in >> value;
-  // Out of range the stream fails and leaves the largest value of that sign, or zero.
+  // If the value is out of range, the stream fails and stores the largest value of that sign, or zero.
   if (in.fail() && value != 0) return value > 0 ? kInfinity : -kInfinity;
   return value;
 }

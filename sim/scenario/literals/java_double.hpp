@@ -1,4 +1,4 @@
-// Numbers of Java's settings.
+// Parses the floating-point values of Kafka settings as Java does.
 #pragma once
 
 #include <optional>
@@ -6,8 +6,8 @@
 
 namespace kafkasim::sim {
 
-/// What Java's Double.valueOf makes of a text: `0.5`, `.5`, `1.79E308`, `3d`; what is too large is infinite. Nothing if
-/// Java refuses it. Hexadecimal numbers are not read: nobody configures Kafka with them.
+/// Like Java's Double.valueOf, accepts `0.5`, `.5`, `1.79E308` and `3d`. A value that is too large becomes infinite.
+/// Returns nullopt if Java rejects the text. Hexadecimal numbers are not supported.
 std::optional<double> read_java_double(std::string_view text);
 
 }  // namespace kafkasim::sim

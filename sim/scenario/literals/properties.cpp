@@ -10,12 +10,12 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::string_view kJavaBlanks = " \t\f";
-constexpr std::string_view kMark = "\xef\xbb\xbf";
+constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-// A line of the file with those that continue it. Escapes still stand in it.
+// A line of the file, joined with its continuation lines. Escapes are not yet resolved.
 struct LogicalLine {
   std::string text;
-  int line = 0, column = 0;  // where it begins
+  int line = 0, column = 0;  // the position of its first character
 };
 
 bool is_continued(std::string_view line) {
@@ -30,8 +30,8 @@ std::vector<LogicalLine> logical_lines(std::string_view text) {
   for (int number = 1; !text.empty(); ++number) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     std::string_view line = text.substr(0, end);
-    const bool pair = text.substr(end).starts_with("\r\n");
-    text.remove_prefix(std::min(end + (pair ? 2 : 1), text.size()));
+    const bool crlf = text.substr(end).starts_with("\r\n");
+    text.remove_prefix(std::min(end + (crlf ? 2 : 1), text.size()));
     const std::size_t first = std::min(line.find_first_not_of(kJavaBlanks), line.size());
     line.remove_prefix(first);
     if (!continued) {
@@ -81,8 +81,8 @@ std::string unescaped(std::string_view text) {
 }  // namespace
 
 std::vector<Property> parse_properties(std::string_view text) {
-  if (text.starts_with(kMark)) text.remove_prefix(kMark.size());
-  std::vector<Property> all;
+  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+  std::vector<Property> properties;
   for (const LogicalLine& line : logical_lines(text)) {
     const std::string_view whole = line.text;
     std::size_t end = 0;
@@ -92,16 +92,16 @@ std::vector<Property> parse_properties(std::string_view text) {
     std::size_t value = std::min(whole.find_first_not_of(kJavaBlanks, end), whole.size());
     if (value < whole.size() && (whole[value] == '=' || whole[value] == ':'))
       value = std::min(whole.find_first_not_of(kJavaBlanks, value + 1), whole.size());
-    all.push_back({unescaped(whole.substr(0, end)), unescaped(whole.substr(value)), line.line, line.column});
+    properties.push_back({unescaped(whole.substr(0, end)), unescaped(whole.substr(value)), line.line, line.column});
   }
-  std::set<std::string> later;
-  const auto repeated = [&](const Property& one) { return !later.insert(one.key).second; };
-  all.erase(all.begin(), std::remove_if(all.rbegin(), all.rend(), repeated).base());
-  return all;
+  std::set<std::string> seen;
+  const auto repeated = [&](const Property& property) { return !seen.insert(property.key).second; };
+  properties.erase(properties.begin(), std::remove_if(properties.rbegin(), properties.rend(), repeated).base());
+  return properties;
 }
 
-std::string marked_name(std::string_view text) {
-  if (!text.starts_with(kMark)) return {};
+std::string key_after_byte_order_mark(std::string_view text) {
+  if (!text.starts_with(kByteOrderMark)) return {};
   const std::vector<Property> first = parse_properties(text.substr(0, text.find_first_of("\r\n")));
   return first.empty() ? "" : first.front().key;
 }

@@ -1,4 +1,4 @@
-// Java properties, as Kafka's own files are written.
+// Parses Java properties files, the format of Kafka's configuration files.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@ struct Property {
   int line = 0, column = 0;
 };
 
-/// As java.util.Properties reads a stream: Latin-1, continuation lines, escapes; of equal keys the last counts.
-/// A byte order mark at the start is left out.
+/// Parses as java.util.Properties reads a stream: Latin-1, continuation lines and escapes. If a key is repeated, the
+/// last value is used. Unlike Java, it skips a byte order mark at the start.
 std::vector<Property> parse_properties(std::string_view text);
 
-/// The name behind such a mark, which Java takes for a part of it; "" = there is none.
-std::string marked_name(std::string_view text);
+/// Returns the key that directly follows a byte order mark, or "". Java reads the mark as part of that key.
+std::string key_after_byte_order_mark(std::string_view text);
 
 }  // namespace kafkasim::sim

@@ -1,10 +1,10 @@
-// Measured values from a file, as spreadsheets and tools save them: the first column counts.
+// Reads the samples of an empirical distribution from the first column of a CSV file.
 #include <algorithm>
 #include <string>
 
 #include "sim/common/util/utf8.hpp"
 #include "sim/scenario/literals/hints.hpp"
-#include "sim/scenario/literals/model_text.hpp"
+#include "sim/scenario/literals/model_parser.hpp"
 
 namespace kafkasim::sim {
 
@@ -12,7 +12,7 @@ namespace {
 
 using Samples = std::vector<std::int64_t>;
 
-/// The separator of a file's columns: where commas stand in numbers, it is another one.
+/// Detects the column separator. Files with decimal commas use a semicolon or a tab.
 char separator_of(std::string_view csv) {
   bool quoted = false;
   char found = ',';
@@ -25,11 +25,11 @@ char separator_of(std::string_view csv) {
   return found;
 }
 
-/// The first column and what follows it. In quotes a doubled one stands for itself.
+/// The first column of a line, without its quotes, and the rest of the line.
 struct SampleRow {
   std::string first;
   std::string_view rest;
-  bool more = false;  // there are other columns
+  bool has_more_columns = false;
 };
 
 SampleRow sample_row(std::string_view line, char separator) {
@@ -45,7 +45,7 @@ SampleRow sample_row(std::string_view line, char separator) {
       quoted = !quoted;
     }
   }
-  row.more = at < line.size();
+  row.has_more_columns = at < line.size();
   row.rest = line.substr(std::min(at + 1, line.size()));
   row.first = std::string{trimmed(row.first)};
   return row;
@@ -53,14 +53,14 @@ SampleRow sample_row(std::string_view line, char separator) {
 
 bool begins_number(std::string_view text) { return text.find_first_of("0123456789+-.") == 0; }
 
-/// "0,5ms" in a file whose columns commas part: its value is not 0.
-std::string decimal_comma(const SampleRow& row, char separator, Quantity quantity) {
+/// Returns an error for a value such as "0,5ms" in a comma-separated file, which would otherwise be read as 0.
+std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity quantity) {
   const std::string_view next = trimmed(row.rest.substr(0, row.rest.find(separator)));
-  const bool cut = separator == ',' && row.first.find_first_not_of("+-0123456789") == std::string::npos &&
+  const bool was_split = separator == ',' && row.first.find_first_not_of("+-0123456789") == std::string::npos &&
                    !next.empty() && next.front() >= '0' && next.front() <= '9' &&
                    next.find_first_not_of("0123456789") != std::string_view::npos &&
                    next.find('.') == std::string_view::npos && read_quantity(next, quantity).ok();
-  if (cut)
+  if (was_split)
     return in_quotes(row.first + "," + std::string{next}) + " has a decimal comma; write " + row.first + "." +
            std::string{next};
   if (separator == ',' && row.first.find(',') != std::string::npos && begins_number(row.first))
@@ -71,8 +71,8 @@ std::string decimal_comma(const SampleRow& row, char separator, Quantity quantit
 }  // namespace
 
 Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
-  if (csv.starts_with("\xef\xbb\xbf")) csv.remove_prefix(3);  // a mark that says UTF-8
-  if (csv.find('\0') != std::string_view::npos || broken_utf8(csv) != std::string_view::npos)
+  if (csv.starts_with("\xef\xbb\xbf")) csv.remove_prefix(3);  // byte order mark
+  if (csv.find('\0') != std::string_view::npos || find_invalid_utf8(csv) != std::string_view::npos)
     return unreadable<Samples>("is not UTF-8 text; save it as CSV in UTF-8");
   const char separator = separator_of(csv);
   const char line_end = csv.find('\n') == std::string_view::npos ? '\r' : '\n';
@@ -86,13 +86,13 @@ Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
     if (line.ends_with('\r')) line.remove_suffix(1);
     SampleRow row = sample_row(line, separator);
     if (row.first.empty() || row.first.starts_with('#')) continue;
-    if (samples.empty() && !begins_number(row.first)) continue;  // names of the columns
-    std::string problem = decimal_comma(row, separator, quantity);
+    if (samples.empty() && !begins_number(row.first)) continue;  // a header line
+    std::string problem = decimal_comma_problem(row, separator, quantity);
     if (separator != ',' && std::count(row.first.begin(), row.first.end(), ',') == 1 &&
         row.first.find('.') == std::string::npos)
       std::replace(row.first.begin(), row.first.end(), ',', '.');
     const auto value = read_quantity(row.first, quantity);
-    if (problem.empty() && !value.ok()) problem = value.problem + (row.more ? " (only the first column is read)" : "");
+    if (problem.empty() && !value.ok()) problem = value.problem + (row.has_more_columns ? " (only the first column is read)" : "");
     if (!problem.empty()) return unreadable<Samples>("line " + std::to_string(number) + ": " + problem);
     samples.push_back(value.value);
   }

@@ -13,15 +13,15 @@ std::optional<std::string> read_text_file(const std::string& path) {
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<std::size_t>(file.gcount()));
   if (file.bad() || text.size() > kMaxFileBytes) return std::nullopt;
-  mend_line_ends(text);
+  normalize_line_ends(text);
   return text;
 }
 
-void mend_line_ends(std::string& text) {
+void normalize_line_ends(std::string& text) {
   if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
 }
 
-std::string no_text(const std::string& path) {
+std::string unreadable_reason(const std::string& path) {
   std::error_code error;
   const auto status = std::filesystem::status(path, error);
   if (status.type() == std::filesystem::file_type::not_found) return "there is no such file";

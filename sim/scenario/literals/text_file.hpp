@@ -1,4 +1,4 @@
-// Files that people write.
+// Reads the text files that users write, with a size limit.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,13 @@ namespace kafkasim::sim {
 
 inline constexpr std::size_t kMaxFileBytes = std::size_t{1} << 20;
 
-/// Its text, of at most kMaxFileBytes, with line ends; nullopt: it cannot be read, or is larger.
+/// Returns the text with normalized line ends, or nullopt if the file is unreadable or larger than kMaxFileBytes.
 std::optional<std::string> read_text_file(const std::string& path);
 
-/// Lines may end as on old Macs, too.
-void mend_line_ends(std::string& text);
+/// Converts the line ends of a text that uses only CR, as classic Mac OS did, to LF.
+void normalize_line_ends(std::string& text);
 
-/// Why there is no text to be read.
-std::string no_text(const std::string& path);
+/// Explains to the user why read_text_file() failed for `path`.
+std::string unreadable_reason(const std::string& path);
 
 }  // namespace kafkasim::sim

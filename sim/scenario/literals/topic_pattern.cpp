@@ -37,7 +37,7 @@ class PatternCompiler {
   explicit PatternCompiler(std::string_view text) : text_{text} {}
 
   PatternSteps compile() {
-    within(InputLimit::pattern_length, std::ssize(text_));
+    require_at_most(InputLimit::pattern_length, std::ssize(text_));
     PatternSteps steps = alternatives(0);
     if (at_ < text_.size()) invalid();
     steps.push_back({Kind::accept, 0, {}});
@@ -58,7 +58,7 @@ class PatternCompiler {
         in_quotes(text_) +
         " is not a valid regular expression; check for an unclosed bracket, or a *, + or ? with nothing before it"};
   }
-  static void within(InputLimit limit, std::int64_t amount) {
+  static void require_at_most(InputLimit limit, std::int64_t amount) {
     if (amount > limit_of(limit)) throw BadPattern{limit_problem(limit)};
   }
   bool next_is(std::string_view start) const { return text_.substr(at_).starts_with(start); }
@@ -73,23 +73,23 @@ class PatternCompiler {
   }
   static int length(const PatternSteps& steps) { return static_cast<int>(steps.size()); }
   void append(PatternSteps& steps, const PatternSteps& more) {
-    within(InputLimit::pattern_size, std::ssize(steps) + std::ssize(more));
+    require_at_most(InputLimit::pattern_size, std::ssize(steps) + std::ssize(more));
     // Parts that {0} discards, or that many quantifiers copy, cost time without adding to the size.
     copied_ += std::ssize(more) + 1;
-    within(InputLimit::pattern_size, copied_ / kCopiesPerStep);
+    require_at_most(InputLimit::pattern_size, copied_ / kCopiesPerStep);
     steps.insert(steps.end(), more.begin(), more.end());
   }
 
   PatternSteps alternatives(int depth) {
-    within(InputLimit::pattern_depth, depth);
+    require_at_most(InputLimit::pattern_depth, depth);
     PatternSteps steps;
     std::vector<std::size_t> jumps;
     for (;;) {
-      PatternSteps one;
-      while (at_ < text_.size() && !next_is("|") && !next_is(")")) append(one, term(depth));
+      PatternSteps branch;
+      while (at_ < text_.size() && !next_is("|") && !next_is(")")) append(branch, term(depth));
       const bool more = accept("|");
-      if (more) steps.push_back({Kind::fork, length(one) + 2, {}});
-      append(steps, one);
+      if (more) steps.push_back({Kind::fork, length(branch) + 2, {}});
+      append(steps, branch);
       if (!more) break;
       jumps.push_back(steps.size());
       steps.push_back({Kind::jump, 0, {}});
@@ -98,7 +98,7 @@ class PatternCompiler {
     return steps;
   }
 
-  static PatternSteps only(Kind kind, const CharacterSet& set = {}) { return {PatternStep{kind, 0, set}}; }
+  static PatternSteps single_step(Kind kind, const CharacterSet& set = {}) { return {PatternStep{kind, 0, set}}; }
 
   PatternSteps group(int depth) {
     PatternSteps steps = alternatives(depth + 1);
@@ -115,10 +115,10 @@ class PatternCompiler {
   }
 
   PatternSteps term(int depth) {
-    if (accept("^")) return only(Kind::begin);
-    if (accept("$")) return only(Kind::end);
-    if (accept("\\b")) return only(Kind::boundary);
-    if (accept("\\B")) return only(Kind::no_boundary);
+    if (accept("^")) return single_step(Kind::begin);
+    if (accept("$")) return single_step(Kind::end);
+    if (accept("\\b")) return single_step(Kind::boundary);
+    if (accept("\\B")) return single_step(Kind::no_boundary);
     if (accept("(?=")) return lookahead(Kind::ahead, depth);
     if (accept("(?!")) return lookahead(Kind::not_ahead, depth);
     PatternSteps steps = atom(depth);
@@ -128,41 +128,41 @@ class PatternCompiler {
 
   PatternSteps atom(int depth) {
     if (accept("(?:") || accept("(")) return group(depth);
-    if (accept("[")) return only(Kind::character, bracket());
-    if (accept(".")) return only(Kind::character, ~characters_in("\n\n\r\r"));
+    if (accept("[")) return single_step(Kind::character, bracket());
+    if (accept(".")) return single_step(Kind::character, ~characters_in("\n\n\r\r"));
     if (next_is("*") || next_is("+") || next_is("?") || next_is("{")) invalid();
-    return only(Kind::character, item().set);
+    return single_step(Kind::character, item().set);
   }
 
   /// Applies the next quantifier, if there is one.
   bool quantify(PatternSteps& steps) {
-    std::int64_t least = 0;
-    std::optional<std::int64_t> most;
+    std::int64_t min_count = 0;
+    std::optional<std::int64_t> max_count;
     if (accept("+")) {
-      least = 1;
+      min_count = 1;
     } else if (accept("?")) {
-      most = 1;
+      max_count = 1;
     } else if (accept("{")) {
-      least = count();
+      min_count = count();
       if (!accept(","))
-        most = least;
+        max_count = min_count;
       else if (!next_is("}"))
-        most = count();
-      if (!accept("}") || most.value_or(least) < least) invalid();
+        max_count = count();
+      if (!accept("}") || max_count.value_or(min_count) < min_count) invalid();
     } else if (!accept("*")) {
       return false;
     }
     const PatternSteps body = std::exchange(steps, {});
-    for (std::int64_t i = 0; i < least; ++i) append(steps, body);
-    if (!most && least > 0) {
+    for (std::int64_t i = 0; i < min_count; ++i) append(steps, body);
+    if (!max_count && min_count > 0) {
       steps.push_back({Kind::fork, -length(body), {}});
-    } else if (!most) {
+    } else if (!max_count) {
       steps.push_back({Kind::fork, length(body) + 2, {}});
       append(steps, body);
       steps.push_back({Kind::jump, -length(body) - 1, {}});
     }
-    for (std::int64_t left = most.value_or(least) - least; left > 0; --left) {
-      within(InputLimit::pattern_size, left * (length(body) + 1));
+    for (std::int64_t left = max_count.value_or(min_count) - min_count; left > 0; --left) {
+      require_at_most(InputLimit::pattern_size, left * (length(body) + 1));
       steps.push_back({Kind::fork, static_cast<int>(left) * (length(body) + 1), {}});
       append(steps, body);
     }
@@ -174,7 +174,7 @@ class PatternCompiler {
     std::int64_t value = 0;
     while (at_ < text_.size() && text_[at_] >= '0' && text_[at_] <= '9') {
       value = value * 10 + (take() - '0');
-      within(InputLimit::pattern_size, value);
+      require_at_most(InputLimit::pattern_size, value);
     }
     if (at_ == from) invalid();
     return value;
@@ -205,9 +205,9 @@ class PatternCompiler {
   }
 
   static Item single(int code) {
-    Item made{{}, code};
-    if (code < 256) made.set.set(static_cast<std::size_t>(code));
-    return made;
+    Item result{{}, code};
+    if (code < 256) result.set.set(static_cast<std::size_t>(code));
+    return result;
   }
 
   Item hexadecimal(int digits) {
@@ -250,12 +250,13 @@ class PatternMatcher {
   /// Runs the instructions [first, last) from position `at`. `whole`: they must consume the rest of the name.
   bool run(int first, int last, std::size_t at, bool whole) {
     budget_ -= 1 + (last - first) / 16;
-    std::vector<std::size_t> seen(static_cast<std::size_t>(last - first), std::string_view::npos);  // at this position
-    std::vector<int> now{first}, next;
-    for (; !now.empty(); ++at, now.swap(next)) {
-      while (!now.empty()) {
-        const int index = now.back();
-        now.pop_back();
+    // last position visited
+    std::vector<std::size_t> seen(static_cast<std::size_t>(last - first), std::string_view::npos);
+    std::vector<int> current{first}, next;
+    for (; !current.empty(); ++at, current.swap(next)) {
+      while (!current.empty()) {
+        const int index = current.back();
+        current.pop_back();
         if (--budget_ < 0) return false;
         if (std::exchange(seen[static_cast<std::size_t>(index - first)], at) == at) continue;
         const PatternStep& step = steps_[static_cast<std::size_t>(index)];
@@ -264,8 +265,8 @@ class PatternMatcher {
         } else if (step.kind == Kind::character) {
           if (at < name_.size() && step.characters[static_cast<unsigned char>(name_[at])]) next.push_back(index + 1);
         } else if (passes(step, index, at)) {
-          if (step.kind == Kind::fork) now.push_back(index + 1);
-          now.push_back(index + (step.offset == 0 && step.kind != Kind::fork ? 1 : step.offset));
+          if (step.kind == Kind::fork) current.push_back(index + 1);
+          current.push_back(index + (step.offset == 0 && step.kind != Kind::fork ? 1 : step.offset));
         }
       }
     }
@@ -294,12 +295,12 @@ class PatternMatcher {
     return found->second == (step.kind == Kind::ahead);
   }
 
-  static constexpr std::int64_t kLookaheadSteps = 50;  // its allocations take as long as so many steps
+  static constexpr std::int64_t kLookaheadSteps = 50;  // the cost of a lookahead's allocations, in steps
 
   const PatternSteps& steps_;
   std::string_view name_;
   std::int64_t& budget_;
-  std::map<std::pair<int, std::size_t>, bool> lookaheads_;  // results, so that nested ones take polynomial time
+  std::map<std::pair<int, std::size_t>, bool> lookaheads_;  // cached, so that nested lookaheads take polynomial time
 };
 
 }  // namespace

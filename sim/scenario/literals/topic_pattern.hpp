@@ -10,7 +10,7 @@
 
 namespace kafkasim::sim {
 
-/// One instruction of a nondeterministic automaton. Execution continues with the next one unless the kind says more.
+/// One instruction of a nondeterministic automaton. By default, execution continues with the next instruction.
 struct PatternStep {
   enum class Kind : std::uint8_t {
     character,  // consumes one of `characters`

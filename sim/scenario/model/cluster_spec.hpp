@@ -17,23 +17,24 @@ namespace kafkasim::sim {
 
 struct NetworkSpec {
   DistributionSpec latency{.first = 200'000};    // one way, between machines of one rack
-  DistributionSpec jitter{.first = 100'000};     // uniform 0..jitter added when constant
+  DistributionSpec jitter{.first = 100'000};  // a constant adds a uniform delay from 0 to its value
   std::int64_t bandwidth_bits = 10'000'000'000;  // per link direction, bit/s
-  Duration between_racks = 500us;                // added
-  Duration clients = 300us;                      // added on links to clients
+  Duration between_racks = 500us;  // extra latency between racks
+  Duration clients = 300us;  // extra latency on links to clients
 };
 
+/// The timing and the memory of a broker's machine.
 struct HostSpec {
-  DurationRange start{3s, 3s};              // start command to first registration attempt
-  DurationRange stop{700ms, 700ms};         // grant of a shutdown to the end of the process
-  DurationRange teardown{20ms, 60ms};       // kill to the reset of its connections
+  DurationRange start{3s, 3s};  // from the start command to the first registration attempt
+  DurationRange stop{700ms, 700ms};  // from the approval of a controlled shutdown to the process's exit
+  DurationRange teardown{20ms, 60ms};  // from a kill to the reset of the process's connections
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
 };
 
-/// `p99.9 200ms`: one write in a thousand stands still for that long.
+/// Occasional slow disk writes. `p99.9 200ms` means that one write in a thousand stalls for 200 ms.
 struct StallSpec {
-  Ratio share;  // of the writes
+  Ratio share;  // the fraction of the writes that stall
   Duration length{};
 };
 
@@ -43,7 +44,7 @@ struct DiskSpec {
   Duration writeback = 30s;                    // age at which the system flushes dirty pages
   std::optional<std::int64_t> capacity_bytes;  // of each log directory
   std::optional<StallSpec> stalls;
-  int dirs = 1;  // log directories, a disk each; the first holds the metadata log too
+  int dirs = 1;  // log directories, each on its own disk; the first also holds the metadata log
 };
 
 struct ClusterSpec {
@@ -53,13 +54,14 @@ struct ClusterSpec {
   BrokerConfig config;
   std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
   bool elr = true;                             // eligible.leader.replicas.version 1
-  bool lacks_offsets_topic = false;            // its replication factor is set above the number of brokers
-  bool lacks_transactions_topic = false;       // the same
+  bool lacks_offsets_topic = false;  // __consumer_offsets needs more replicas than there are brokers
+  bool lacks_transactions_topic = false;  // __transaction_state needs more replicas than there are brokers
   NetworkSpec network;
   HostSpec host;
   DiskSpec disk;
 };
 
+/// The records that each partition of a topic already holds when the run starts.
 struct PreloadSpec {
   std::int64_t records = 0;
   Duration spacing{};
@@ -74,7 +76,7 @@ struct TopicSpec {
   int replication_factor = 3;
   std::vector<std::vector<int>> assignment;  // empty: placed by the controller's rule (R3.32)
   TopicConfig config;
-  bool invalid_config = false;  // of a create_topic or alter_config that wants to hear INVALID_CONFIG
+  bool invalid_config = false;  // a create_topic or alter_config entry expects INVALID_CONFIG
   std::optional<PreloadSpec> preload;
   Place place;
 };

@@ -9,9 +9,9 @@ namespace {
 
 struct LimitRow {
   InputLimit limit;
-  std::int64_t most;
+  std::int64_t max;
   std::int64_t bytes;  // measured memory of one unit when a run starts
-  std::string_view what;
+  std::string_view description;
   std::string_view advice;
 };
 
@@ -52,7 +52,7 @@ constexpr std::array<LimitRow, kInputLimits> kLimitRows{{
     {InputLimit::group_members, 1'000, 0, "members in a group", ""},
     {InputLimit::producer_loops, 10'000, 0, "await loops in a producer", ""},
     {InputLimit::keys, 1'000'000'000, 0, "keys", ""},
-    // 2 GiB less 1 KiB, which leaves room for the headers of the record, the batch and the request.
+    // 2 GiB less 1 KiB, which leaves space for the headers of the record, the batch and the request.
     {InputLimit::record_bytes, 2'147'482'624, 0, "bytes in the key and value of a record",
      "Kafka stores sizes as 32-bit integers"},
     // A quarter of the range of Duration, as for a single duration.
@@ -85,14 +85,14 @@ std::string with_separators(std::int64_t amount) {
 
 }  // namespace
 
-std::int64_t limit_of(InputLimit limit) { return kLimitRows[limit_index(limit)].most; }
+std::int64_t limit_of(InputLimit limit) { return kLimitRows[limit_index(limit)].max; }
 
 std::string limit_problem(InputLimit limit, std::int64_t amount) {
   const LimitRow& row = kLimitRows[limit_index(limit)];
   std::string text = "too many ";
-  text.append(row.what).append(": ");
+  text.append(row.description).append(": ");
   if (amount > 0 && amount < kCappedAmount) text.append(with_separators(amount)).append(", and ");
-  text.append("the limit is ").append(with_separators(row.most));
+  text.append("the limit is ").append(with_separators(row.max));
   if (!row.advice.empty()) text.append("; ").append(row.advice);
   return text;
 }

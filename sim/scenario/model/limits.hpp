@@ -61,7 +61,7 @@ std::string limit_problem(InputLimit limit, std::int64_t amount = 0);
 std::int64_t capped_sum(std::int64_t a, std::int64_t b);
 std::int64_t capped_product(std::int64_t a, std::int64_t b);
 
-/// Ends the reading of a file, because reading on could exhaust time or memory. load_scenario() reports it.
+/// Thrown to stop reading a file, because continuing could exhaust time or memory. load_scenario() reports it.
 struct InputTooLarge {
   Place place;
   std::string message;
@@ -70,12 +70,12 @@ struct InputTooLarge {
 /// Throws InputTooLarge if a single amount is above its limit.
 void require_within(InputLimit limit, std::int64_t amount, const Place& place);
 
-/// The sums so far. Add an amount before allocating anything by it.
+/// Sums the amounts of a scenario. Add an amount before allocating memory that depends on it.
 class InputUsage {
  public:
   /// Also adds the amount's memory to `startup_bytes`. Throws InputTooLarge if either sum exceeds its limit.
   void add(InputLimit limit, std::int64_t amount, const Place& place);
-  /// What may still be added.
+  /// The amount that can still be added within the limit.
   std::int64_t left(InputLimit limit) const;
   /// The usage with which the next variant begins: only the sums over the file remain.
   InputUsage for_next_variant() const;

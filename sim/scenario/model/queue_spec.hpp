@@ -1,4 +1,4 @@
-// Queues and services beside the topics, and the producers and consumers that use them.
+// Messaging systems other than Kafka (RabbitMQ, SQS, Redis streams and direct calls), and their clients.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +16,12 @@
 
 namespace kafkasim::sim {
 
-/// service: called directly, nothing is stored.
+/// `classic` and `quorum` are RabbitMQ queues. A `service` is called directly and stores nothing.
 enum class QueueKind : std::uint8_t { classic, quorum, sqs, redis, service };
 
-/// Its consumers ask for messages; the others get them pushed.
-constexpr bool is_asked(QueueKind kind) { return kind == QueueKind::sqs || kind == QueueKind::redis; }
-/// It lives on one machine, which can be struck, or on several of which one leads.
+/// Whether consumers poll for messages. The other kinds push messages to their consumers.
+constexpr bool is_pull_based(QueueKind kind) { return kind == QueueKind::sqs || kind == QueueKind::redis; }
+/// Whether the queue runs on a simulated machine that faults can target. For a replicated queue, that is the leader.
 constexpr bool has_machine(QueueKind kind) { return kind != QueueKind::sqs && kind != QueueKind::service; }
 
 struct QueueSpec {
@@ -30,12 +30,12 @@ struct QueueSpec {
   queue::RabbitSettings rabbit;
   queue::SqsSettings sqs;
   queue::RedisSaving saving = queue::RedisSaving::snapshots;
-  Duration last_save{};  // Redis: how long before the start its last snapshot was taken
+  Duration last_save{};  // Redis: the age of the latest snapshot when the run starts
   queue::CallSettings call;
   Place place;
 };
 
-/// A producer with `queue:`: each of its queues gets every message (RQ-1).
+/// A producer with `queue:`. It sends every message to each of its queues (RQ-1).
 struct SenderSpec {
   std::string name;
   std::vector<std::string> queues;
@@ -49,20 +49,20 @@ struct SenderSpec {
   Place place;
 };
 
-/// What a consumer does with a message that it cannot work through. keep: it neither confirms it nor gives it back.
+/// The reaction of a consumer to a message that it fails to process. `keep` neither acknowledges nor returns it.
 enum class OnMessageFailure : std::uint8_t { reject, nack, discard, keep };
 
-/// Consumers with `queue:`. Those of one Redis group, or of one queue, share its messages.
+/// A group of consumers with `queue:`. The consumers of one queue, or of one Redis group, share its messages.
 struct QueueGroupSpec {
   std::string name;
   std::string queue;
   int members = 1;
-  DistributionSpec process;               // per message
-  std::optional<std::int32_t> prefetch;   // in hand at most, or asked for at a time
-  bool confirms_together = false;         // all it has in hand, when the last one is done
-  bool from_start = true;                 // Redis: its group is created at 0, not at $
-  std::optional<Duration> claim;          // Redis: takes over what others have held for so long
-  std::vector<std::string> failing_keys;  // messages that it cannot work through
+  DistributionSpec process;  // processing time per message
+  std::optional<std::int32_t> prefetch;  // limit of unacknowledged messages, or of messages per receive call
+  bool confirms_together = false;  // acknowledges all received messages after processing the last one
+  bool from_start = true;  // Redis: the group is created at 0, not at $
+  std::optional<Duration> claim;  // Redis: claims entries that have been pending for this long
+  std::vector<std::string> failing_keys;  // the keys of the messages whose processing fails
   OnMessageFailure on_failure = OnMessageFailure::reject;
   DurationRange start{};
   bool manual_start = false;

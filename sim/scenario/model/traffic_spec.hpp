@@ -1,4 +1,4 @@
-// When applications send, and with which keys, as a scenario says it.
+// The send rate and the record keys of a producer, as the scenario describes them.
 #pragma once
 
 #include <cstdint>
@@ -16,15 +16,16 @@ struct KeySpec {
   Kind kind = Kind::none;
   std::string constant;
   std::int64_t keys = 0;
-  Ratio shape{};  // zipf exponent; share of the hot key
+  Ratio shape{};  // the zipf exponent, or the share of the hot key
   friend bool operator==(const KeySpec&, const KeySpec&) = default;
   FIELDS(kind, constant, keys, shape)
 };
 
+/// One phase of a rate that changes over time.
 struct RateStep {
-  Duration length{};            // 0 = for ever
+  Duration length{};  // 0 means forever
   std::int64_t from_milli = 0;  // records per 1000 s at the start of the step
-  std::int64_t to_milli = 0;    // at its end (a ramp when different)
+  std::int64_t to_milli = 0;  // the rate at the end of the step; a different value makes a ramp
   friend bool operator==(const RateStep&, const RateStep&) = default;
   FIELDS(length, from_milli, to_milli)
 };
@@ -32,11 +33,11 @@ struct RateStep {
 struct RateSpec {
   enum class Kind : std::uint8_t { none, even, poisson, on_off, steps, max, await };
   Kind kind = Kind::none;
-  std::int64_t per_1000s = 0;  // records per 1000 s, rounded (5/h = 1.39 becomes 1: use per_second for the interval)
-  Ratio per_second{};          // the same, exact: 10/min = 1/6
-  Duration on{}, off{};        // on_off
+  std::int64_t per_1000s = 0;  // records per 1000 s, rounded (5/h gives 1); compute intervals from per_second
+  Ratio per_second{};  // the exact rate: 10/min is 1/6
+  Duration on{}, off{};  // the lengths of the phases of on_off
   std::vector<RateStep> steps;
-  int loops = 0;  // await(N)
+  int loops = 0;  // the N of await(N)
   friend bool operator==(const RateSpec&, const RateSpec&) = default;
   FIELDS(kind, per_1000s, per_second, on, off, steps, loops)
 };

@@ -1,4 +1,4 @@
-// What a consumer's application does with its records one by one: those that fail, threads, what it knows already.
+// How a consumer application processes single records: failure handling, worker threads, pipelines and deduplication.
 #pragma once
 
 #include <cstdint>
@@ -12,18 +12,18 @@
 
 namespace kafkasim::sim {
 
-/// What a consumer's application does with a record that it cannot work through.
+/// The reaction of a consumer application to a record that it fails to process.
 enum class OnRecordFailure : std::uint8_t { retry, skip, crash, close, dead_letter, retry_topics };
 
-struct RecordPlace {
+struct RecordPosition {
   std::string topic;
   int partition = 0;
   std::int64_t offset = 0;
-  friend bool operator==(const RecordPlace&, const RecordPlace&) = default;
+  friend bool operator==(const RecordPosition&, const RecordPosition&) = default;
   FIELDS(topic, partition, offset)
 };
 
-/// A record that failed is sent there, and tried again when it has lain there for `delay`.
+/// A failed record is sent to this topic and retried after `delay`.
 struct RetryTopic {
   std::string topic;
   Duration delay{};
@@ -31,55 +31,57 @@ struct RetryTopic {
   FIELDS(topic, delay)
 };
 
-/// on.failure: which records the application cannot work through, and what it does.
+/// The key `on.failure`: the records whose processing fails, and the application's reaction. If none of `share`, `keys`
+/// and `places` selects records, every record fails.
 struct FailureSpec {
+  /// Whether the scenario has `on.failure`.
   bool given = false;
-  Ratio share{0, 1};                    // of all records
-  std::vector<std::string> keys;        // ... those of these keys
-  std::vector<RecordPlace> places;      // ... and these; with neither of the three: all
-  std::optional<DurationRange> during;  // only then
-  std::int64_t times = 0;               // a record works after as many failures; 0: never
+  Ratio share{0, 1};  // this fraction of all records fails
+  std::vector<std::string> keys;  // records with these keys fail
+  std::vector<RecordPosition> places;  // records at these offsets fail
+  std::optional<DurationRange> during;  // records fail only in this interval
+  std::int64_t times = 0;  // a record succeeds after this many failures; 0 means never
   OnRecordFailure then = OnRecordFailure::retry;
-  std::int64_t retries = 0;    // in place, before `then`
-  Duration backoff = 1s;       // between attempts in place
-  Duration backoff_max{};      // it doubles up to that; 0: it stays as it is
-  bool keeps_polling = false;  // between attempts in place: it seeks back to the record, and reads other partitions
+  std::int64_t retries = 0;  // blocking retries before `then` applies
+  Duration backoff = 1s;  // the wait between blocking retries
+  Duration backoff_max{};  // the backoff doubles up to this limit; 0 keeps it constant
+  bool keeps_polling = false;  // during the backoff, seeks back to the record and consumes other partitions
   std::vector<RetryTopic> retry_topics;
-  std::string dead_letter;          // topic; "" = none: after the last retry topic a record is skipped
-  std::optional<Duration> restart;  // after `crash` and `close`; none: never
+  std::string dead_letter;  // the dead letter topic; if empty, a record is skipped after the last retry topic
+  std::optional<Duration> restart;  // the delay of the restart after `crash` or `close`; nullopt means never
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
   FIELDS(given, share, keys, places, during, times, then, retries, backoff, backoff_max, keeps_polling, retry_topics,
          dead_letter, restart)
 };
 
-/// workers: threads to which the polling one hands its records.
+/// The key `workers`: a thread pool to which the polling thread passes its records.
 struct WorkerSpec {
   enum class Order : std::uint8_t { key, partition, none };
-  int threads = 0;  // 0: the polling thread works through them itself
+  int threads = 0;  // 0 means that the polling thread processes the records
   Order order = Order::key;
-  std::int64_t pause_above = 0;  // records in hand; 0: it never pauses
+  std::int64_t pause_above = 0;  // pauses above this many unprocessed records; 0 means never
   friend bool operator==(const WorkerSpec&, const WorkerSpec&) = default;
   FIELDS(threads, order, pause_above)
 };
 
-/// What a pipeline promises: which of output and offsets comes first, or that both become valid together.
+/// The delivery guarantee of a pipeline: it writes output before offsets, offsets before output, or both atomically.
 enum class DeliveryMode : std::uint8_t { at_least_once, at_most_once, transactional };
 
-/// Consume, process, produce: what a member makes of its records.
+/// The consume-process-produce loop of a group member.
 struct PipelineSpec {
-  std::string name;  // "" = the member belongs to none
-  std::string to;    // topic of its output: a record for each that it has worked through
+  std::string name;  // empty if the member is not part of a pipeline
+  std::string to;  // the output topic; it gets one record for each processed record
   DeliveryMode mode = DeliveryMode::at_least_once;
-  std::int64_t records = 0;  // transactional: one ends after as many; 0: `span` after its first
+  std::int64_t records = 0;  // records per transaction; if 0, a transaction ends `span` after its first record
   Duration span{};
-  bool seeks_back = true;  // after an aborted transaction, to where the last commit stands
+  bool seeks_back = true;  // returns to the committed offsets after an aborted transaction
   bool on() const { return !name.empty(); }
   bool transactional() const { return mode == DeliveryMode::transactional; }
   friend bool operator==(const PipelineSpec&, const PipelineSpec&) = default;
   FIELDS(name, to, mode, records, span, seeks_back)
 };
 
-/// By what a group tells records that it has worked through already.
+/// How a group recognizes records that it has already processed.
 enum class Deduplicate : std::uint8_t { none, id, offset };
 
 }  // namespace kafkasim::sim

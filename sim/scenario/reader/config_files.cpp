@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/properties.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
-#include "sim/scenario/schema/setting_kinds.hpp"
+#include "sim/scenario/schema/unmodelled_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -22,7 +22,7 @@ std::optional<Section> section_at(std::string_view path) {
 }
 
 void put_setting(Node& map, Field field) {
-  std::erase_if(map.fields, [&](const Field& before) { return before.key == field.key; });
+  std::erase_if(map.fields, [&](const Field& existing) { return existing.key == field.key; });
   map.fields.push_back(std::move(field));
 }
 
@@ -39,7 +39,7 @@ class ConfigFiles {
  public:
   ConfigFiles(Diagnostics& diagnostics, const std::string& folder) : diagnostics_{diagnostics}, folder_{folder} {}
 
-  // A file's name, or a list of names and maps, of which the last word counts.
+  // `config` is a file name, or a list of file names and maps. A later item overrides an earlier one.
   bool expand(Node& config, Section section) {
     if (!config.is_text() && !config.is_list()) return false;
     Node map;
@@ -54,7 +54,7 @@ class ConfigFiles {
     }
     const bool file = config.is_text() || std::any_of(config.items.begin(), config.items.end(),
                                                       [](const Node& item) { return item.is_text(); });
-    if (section == Section::broker && file) say_silence(map);
+    if (section == Section::broker && file) add_topic_defaults(map);
     config = std::move(map);
     return true;
   }
@@ -72,16 +72,16 @@ class ConfigFiles {
     diagnostics_.add_source(path, *text);
     std::vector<std::string> ignored;
     for (const Property& property : parse_properties(*text)) {
-      const bool known = find_setting(section, property.key) != nullptr || is_of_a_listener(property.key) ||
+      const bool known = find_setting(section, property.key) != nullptr || is_listener_setting(property.key) ||
                          was_removed(property.key) ||
                          (section == Section::consumer && find_setting(Section::group, property.key) != nullptr);
       if (known)
-        take(property, section, {path, property.line, property.column}, map);
+        add_property(property, section, {path, property.line, property.column}, map);
       else
-        ignored.push_back(reads_as_setting(section, property.key, property.value) ? property.key : "...");
+        ignored.push_back(looks_like_setting(section, property.key, property.value) ? property.key : "...");
     }
-    if (const std::string marked = marked_name(*text); find_setting(section, marked) != nullptr)
-      diagnostics_.warning({path, 1, 1}, "Kafka reads the byte order mark before " + in_quotes(marked) +
+    if (const std::string first_key = key_after_byte_order_mark(*text); find_setting(section, first_key) != nullptr)
+      diagnostics_.warning({path, 1, 1}, "Kafka reads the byte order mark before " + in_quotes(first_key) +
                                              " as part of the name; save the file without a byte order mark");
     if (ignored.empty()) return;
     std::string names;
@@ -92,28 +92,29 @@ class ConfigFiles {
                                          std::string(section_name(section)) + " settings: " + names);
   }
 
-  // What Kafka takes and a simulation does not have is left out, as `kafkasim import` does: the file need not change.
-  void take(const Property& property, Section section, const Place& place, Node& map) {
+  // A value that is valid in Kafka but not modelled is omitted with a warning, so a real file works unchanged.
+  void add_property(const Property& property, Section section, const Place& place, Node& map) {
     const std::string value{trimmed(property.value)};
     const KafkaSetting* setting = find_setting(section, property.key);
-    const bool sound = setting != nullptr && check_setting(*setting, value).empty();
-    const std::string problem = sound ? unmodelled_value(section, property.key, value) : "";
+    const bool is_valid = setting != nullptr && check_setting(*setting, value).empty();
+    const std::string problem = is_valid ? unmodelled_value(section, property.key, value) : "";
     if (problem.empty())
       put_setting(map, text_field(property.key, place, value));
     else
       diagnostics_.warning(place, in_quotes(property.key) + " is ignored: " + problem);
   }
 
-  // A broker that is told nothing makes topics of 1 partition with 1 replica; a scenario has more replicas.
-  void say_silence(Node& map) {
-    std::string silent;
+  // Kafka's default is 1 partition with 1 replica, but a scenario's default has more replicas. A real broker's file
+  // gets Kafka's default.
+  void add_topic_defaults(Node& map) {
+    std::string missing;
     for (const char* name : {"num.partitions", "default.replication.factor"}) {
       if (map.find(name) != nullptr) continue;
       put_setting(map, text_field(name, map.place, "1"));
-      silent += (silent.empty() ? "" : " and ") + in_quotes(name);
+      missing += (missing.empty() ? "" : " and ") + in_quotes(name);
     }
-    if (!silent.empty())
-      diagnostics_.warning(map.place, "the settings do not include " + silent +
+    if (!missing.empty())
+      diagnostics_.warning(map.place, "the settings do not include " + missing +
                                           ", so topics without their own value use Kafka's default of 1");
   }
 
@@ -127,25 +128,25 @@ bool expand_config_file(Diagnostics& diagnostics, std::string_view path, Node& v
   const std::optional<Section> section = section_at(path);
   const bool config = section && path.ends_with(".config") && !path.ends_with("brokers.config");
   if (config) return ConfigFiles{diagnostics, folder}.expand(value, *section);
-  bool any = false;  // `producers.p: { config: FILE }`
+  bool expanded = false;  // the path may name a parent, as in `producers.p: { config: FILE }`
   if (section)
     for (Field& field : value.fields)
-      any = expand_config_file(diagnostics, std::string{path} + "." + field.key, field.value, folder) || any;
-  return any;
+      expanded = expand_config_file(diagnostics, std::string{path} + "." + field.key, field.value, folder) || expanded;
+  return expanded;
 }
 
 bool expand_config_files(Diagnostics& diagnostics, Node& root, const std::string& folder) {
-  bool any = false;
+  bool expanded = false;
   for (Field& part : root.fields) {
     if (part.key != "variants") {
-      any = expand_config_file(diagnostics, part.key, part.value, folder) || any;
+      expanded = expand_config_file(diagnostics, part.key, part.value, folder) || expanded;
       continue;
     }
     for (Field& variant : part.value.fields)
       for (Field& path : variant.value.fields)
-        any = expand_config_file(diagnostics, path.key, path.value, folder) || any;
+        expanded = expand_config_file(diagnostics, path.key, path.value, folder) || expanded;
   }
-  return any;
+  return expanded;
 }
 
 }  // namespace kafkasim::sim

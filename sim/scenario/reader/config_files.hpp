@@ -1,4 +1,4 @@
-// `config: server.properties`: Kafka's own files in place of maps.
+// Supports `config: server.properties`, that is, a Kafka properties file instead of a map of settings.
 #pragma once
 
 #include <string>
@@ -8,12 +8,12 @@
 
 namespace kafkasim::sim {
 
-/// Puts what such files say into the tree, below `cluster`, `topics`, `producers`, `consumers` and in variants; they
-/// are looked for in `folder`. From then on the tree says everything that counts, Kafka's silent defaults of topics
-/// included. True: there was one.
+/// Replaces each such file name in the tree, variants included, with the settings in the file. Relative paths start at
+/// `folder`. Afterwards the tree is self-contained and includes Kafka's defaults for topics. Returns whether it
+/// replaced anything.
 bool expand_config_files(Diagnostics& diagnostics, Node& root, const std::string& folder);
 
-/// The same for the value of a path, such as `producers.p.config`.
+/// Like expand_config_files() for the value of one path, such as `producers.p.config`.
 bool expand_config_file(Diagnostics& diagnostics, std::string_view path, Node& value, const std::string& folder);
 
 }  // namespace kafkasim::sim

@@ -181,7 +181,7 @@ void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const
 
 void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder) {
   const std::size_t equals = setting.find('=');
-  const std::string file = "--set " + shown_set(setting);
+  const std::string file = "--set " + redacted_set(setting);
   const Place place{file, 0, 0};
   if (equals == std::string::npos || equals == 0 || equals + 1 == setting.size()) {
     diagnostics.error(place, "write PATH=VALUE, such as producers.checkout.config.acks=1");

@@ -8,12 +8,12 @@
 #include <map>
 #include <sstream>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/overrides.hpp"
-#include "sim/scenario/reader/traits.hpp"
+#include "sim/scenario/reader/differences.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/parts.hpp"
@@ -224,7 +224,7 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     const std::vector<Diagnostic> findings = diagnostics.sorted();
     for (const Node& tree : trees) loaded.faulty.add(tree, findings);
   }
-  find_traits(loaded.scenarios, trees, variants);
+  describe_differences(loaded.scenarios, trees, variants);
 }
 
 }  // namespace
@@ -269,10 +269,10 @@ Loaded load_scenario_file(const std::string& path, const LoadOptions& options) {
   }
   if (!file.is_open() || file.bad()) {
     Loaded loaded;
-    loaded.diagnostics.push_back({Diagnostic::Severity::error, {path, 0, 0}, no_text(path), {}});
+    loaded.diagnostics.push_back({Diagnostic::Severity::error, {path, 0, 0}, unreadable_reason(path), {}});
     return loaded;
   }
-  mend_line_ends(text);
+  normalize_line_ends(text);
   Loaded loaded = load_scenario(path, text, options);
   loaded.text = std::move(text);
   return loaded;

@@ -10,7 +10,7 @@
 #include "core/group/assignor.hpp"
 #include "sim/scenario/literals/iso_duration.hpp"
 #include "sim/scenario/literals/java_double.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 

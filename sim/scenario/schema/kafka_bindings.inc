@@ -1,5 +1,9 @@
 // The tables of modelled Kafka settings, included by kafka_bindings.cpp. Each description appears in the manual and in
 // the JSON schema. `why` quotes it after a lead-in, so it begins with "The" or "Whether".
+//
+// A row binds Kafka's name to a member of a struct in core/protocol/config.hpp. The type, default and range come from
+// kafka_settings.inc. core/ cannot read this table, so two kinds of setting need a row there too: a topic setting in
+// core/protocol/topic_settings.cpp, and a dynamic broker setting in core/protocol/broker_settings.cpp.
 
 constexpr Binding<BrokerConfig> kBroker[] = {
     {"replica.lag.time.max.ms", &BrokerConfig::replica_lag_time_max,
@@ -205,6 +209,7 @@ constexpr Binding<TopicConfig> kTopic[] = {
     {"index.interval.bytes", &TopicConfig::index_interval_bytes, "The number of log bytes between two index entries."},
 };
 
+// The settings that producers and consumers share.
 constexpr Binding<ClientConfig> kClient[] = {
     {"request.timeout.ms", &ClientConfig::request_timeout,
      "The time that the client waits for a response. After it, the client disconnects, and all requests in flight "
@@ -308,6 +313,7 @@ constexpr std::string_view kRecoveryDoc =
     "discards its metadata and starts again from its bootstrap servers. With none, it keeps trying the known "
     "brokers.";
 
+// Settings that do not map to one integer, duration or boolean member. Most are converted by apply_setting().
 constexpr Special kSpecial[] = {
     {Section::broker, "log.retention.minutes",
      "The retention time in minutes. It applies if log.retention.ms is not set."},

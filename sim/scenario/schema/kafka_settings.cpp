@@ -7,7 +7,7 @@
 
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/java_double.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
 

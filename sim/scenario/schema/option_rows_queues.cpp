@@ -1,4 +1,5 @@
 // clang-format off
+// The scenario keys under `queues` and `direct`.
 #include "sim/scenario/schema/option_rows.hpp"
 
 namespace kafkasim::sim {

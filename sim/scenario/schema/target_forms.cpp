@@ -1,4 +1,5 @@
 // clang-format off
+// The ways to name the targets of a timeline entry. The reader and the manual use this table.
 #include "sim/scenario/schema/option_table.hpp"
 
 namespace kafkasim::sim {

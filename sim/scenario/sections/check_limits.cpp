@@ -11,14 +11,14 @@
 #include <utility>
 #include <vector>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/limits.hpp"
 
 namespace kafkasim::sim {
 
 namespace {
 
-std::int64_t held_bytes(const std::vector<std::string>& texts) {
+std::int64_t estimated_bytes(const std::vector<std::string>& texts) {
   std::size_t bytes = texts.size() * 32;
   for (const std::string& text : texts) bytes += text.size();
   return static_cast<std::int64_t>(bytes);
@@ -27,20 +27,20 @@ std::int64_t held_bytes(const std::vector<std::string>& texts) {
 // Fixed sizes instead of sizeof, so that every platform accepts the same files.
 constexpr std::int64_t kClientSpecBytes = 1'500, kEntrySpecBytes = 4'000, kListItemBytes = 64;
 
-std::int64_t held_bytes(const MemberSpec& member) {
+std::int64_t estimated_bytes(const MemberSpec& member) {
   const FailureSpec& failure = member.failure;
   const std::int64_t samples = std::ssize(member.process.samples) + std::ssize(member.process_poll.samples) +
                                std::ssize(member.on_revoked.takes.samples) +
                                std::ssize(member.on_assigned.takes.samples);
-  return kClientSpecBytes + held_bytes(member.topics) + held_bytes(failure.keys) + 8 * samples +
+  return kClientSpecBytes + estimated_bytes(member.topics) + estimated_bytes(failure.keys) + 8 * samples +
          kListItemBytes * (std::ssize(failure.places) + std::ssize(failure.retry_topics)) + std::ssize(member.rack) +
          std::ssize(member.pattern) + std::ssize(member.pipeline.name) + std::ssize(failure.dead_letter);
 }
 
-std::int64_t held_bytes(const ProducerSpec& producer) {
+std::int64_t estimated_bytes(const ProducerSpec& producer) {
   const std::int64_t samples = std::ssize(producer.value_size.samples) + std::ssize(producer.key_size.samples) +
                                std::ssize(producer.timestamp_offset.samples);
-  return kClientSpecBytes + held_bytes(producer.topics) + 8 * samples + 4 * std::ssize(producer.bootstrap) +
+  return kClientSpecBytes + estimated_bytes(producer.topics) + 8 * samples + 4 * std::ssize(producer.bootstrap) +
          kListItemBytes * std::ssize(producer.rate.steps) + std::ssize(producer.key.constant) +
          std::ssize(producer.rack) + std::ssize(producer.name) + std::ssize(producer.transactional_id);
 }
@@ -58,8 +58,8 @@ Place place_of_path(const Node& root, std::initializer_list<std::string_view> pa
   return place;
 }
 
-/// The largest size that the distribution names. A larger draw from its tail fails in send().
-std::int64_t largest_named(const DistributionSpec& size) {
+/// The largest size among the parameters of the distribution. A larger random value from its tail fails in send().
+std::int64_t largest_parameter(const DistributionSpec& size) {
   return std::max({size.first, size.second, size.samples.empty() ? std::int64_t{0} : size.samples.back()});
 }
 
@@ -91,8 +91,8 @@ class ScenarioCounter {
     for (const QueueGroupSpec& receiver : scenario_.receivers) {
       usage_.add(InputLimit::members, receiver.members, receiver.place);
       machines(receiver.members, receiver.place);
-      const std::int64_t each = held_bytes(receiver.failing_keys) + 8 * std::ssize(receiver.process.samples);
-      usage_.add(InputLimit::startup_bytes, each * receiver.members, receiver.place);
+      const std::int64_t bytes_per_member = estimated_bytes(receiver.failing_keys) + 8 * std::ssize(receiver.process.samples);
+      usage_.add(InputLimit::startup_bytes, bytes_per_member * receiver.members, receiver.place);
     }
     timeline();
   }
@@ -109,7 +109,7 @@ class ScenarioCounter {
     machines_ += more;
   }
 
-  /// Raises the topic to that many partitions. A topic that exists keeps its replication factor.
+  /// Raises the topic's partition count to `partitions`. A topic that exists keeps its replication factor.
   void grow(const std::string& name, std::int64_t partitions, std::int64_t factor, const Place& place) {
     const std::int64_t possible = std::min<std::int64_t>(factor, scenario_.cluster.brokers);
     const auto [found, fresh] = shapes_.try_emplace(name, Shape{0, std::max<std::int64_t>(1, possible)});
@@ -178,8 +178,8 @@ class ScenarioCounter {
     usage_.add(InputLimit::burst_records, spec.burst, spec.place);
     rate(spec.rate, 1, spec.place);
     keys(spec.key, spec.place);
-    const std::int64_t key = std::max<std::int64_t>(largest_named(spec.key_size), std::ssize(spec.key.constant));
-    const std::int64_t value = largest_named(spec.value_size);
+    const std::int64_t key = std::max<std::int64_t>(largest_parameter(spec.key_size), std::ssize(spec.key.constant));
+    const std::int64_t value = largest_parameter(spec.value_size);
     if (const std::int64_t bytes = capped_sum(key, value); bytes > limit_of(InputLimit::record_bytes)) {
       const std::string name = spec.name.substr(0, spec.name.find('/'));
       require_within(InputLimit::record_bytes, bytes,
@@ -199,7 +199,7 @@ class ScenarioCounter {
     prototypes_.try_emplace(spec.name, &spec.prototype);
   }
 
-  /// The producers that an entry addresses.
+  /// The number of producer instances that an entry targets.
   std::int64_t instances_of(const Entry& entry) const {
     std::int64_t sum = 0;
     for (const Target& target : entry.targets) {
@@ -234,15 +234,15 @@ class ScenarioCounter {
       usage_.add(InputLimit::description_bytes, kEntrySpecBytes, entry.place);
       const std::int64_t times = repetitions_of(entry.when, end);
       if (entry.verb == Verb::join) {
-        join(entry);  // it has a lower limit on repetitions
+        join(entry);  // a join has its own, lower limit on repetitions
         continue;
       }
       if (entry.when.kind == When::Kind::every) usage_.add(InputLimit::repetitions, times, entry.place);
       if (entry.verb == Verb::rate) rate(entry.rate, instances_of(entry), entry.place);
       const SendSpec& send = entry.send;
-      std::int64_t each = send.records + std::ssize(send.values) + std::ssize(send.again);
-      for (const std::vector<GivenRecord>& batch : send.batches) each += std::ssize(batch);
-      const std::int64_t records = capped_product(each, instances_of(entry));
+      std::int64_t per_producer = send.records + std::ssize(send.values) + std::ssize(send.again);
+      for (const std::vector<GivenRecord>& batch : send.batches) per_producer += std::ssize(batch);
+      const std::int64_t records = capped_product(per_producer, instances_of(entry));
       usage_.add(InputLimit::send_records, records, entry.place);
       usage_.add(InputLimit::repeated_send_records, capped_product(records, times), entry.place);
     }
@@ -296,12 +296,12 @@ void check_sizing_settings(const Node& node) {
 }
 
 void count_member_copies(Context& context, const MemberSpec& member, std::int64_t copies, const Place& place) {
-  context.usage.add(InputLimit::description_bytes, capped_product(held_bytes(member), copies), place);
+  context.usage.add(InputLimit::description_bytes, capped_product(estimated_bytes(member), copies), place);
 }
 
 void count_producer_copies(Context& context, const ProducerSpec& producer, std::int64_t copies, const Place& place) {
   context.usage.add(InputLimit::producers, copies, place);
-  context.usage.add(InputLimit::description_bytes, capped_product(held_bytes(producer), copies), place);
+  context.usage.add(InputLimit::description_bytes, capped_product(estimated_bytes(producer), copies), place);
 }
 
 void count_joins_and_senders(Context& context, const Scenario& scenario) {

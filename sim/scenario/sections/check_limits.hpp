@@ -11,10 +11,10 @@
 
 namespace kafkasim::sim {
 
-/// The node and all nodes below it.
+/// Counts the node and all nodes below it.
 std::int64_t count_yaml_values(const Node& node);
 
-/// Checks broker settings that size an allocation, wherever they stand in the tree.
+/// Checks the broker settings that determine the size of an allocation, anywhere in the tree.
 void check_sizing_settings(const Node& node);
 
 /// Call these before making that many copies of the specification.

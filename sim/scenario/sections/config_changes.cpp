@@ -1,4 +1,4 @@
-// The settings of `start` and `restart`, checked together with those that the process has by then.
+// Checks the settings of `start` and `restart` entries together with the settings that the process already has.
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
@@ -20,7 +20,7 @@ class SettingChanges {
  public:
   SettingChanges(Context& context, const Scenario& scenario) : context_{context}, brokers_{context.broker_settings} {
     for (const ProducerSpec& spec : scenario.producers) {
-      // Any other delivery.timeout.ms than the one that the client derives was written in the file.
+      // A delivery.timeout.ms that differs from the client's derived default must have been written in the file.
       const Duration derived = std::max(ProducerConfig{}.delivery_timeout, least_delivery_timeout(spec.config));
       ChangedProducer producer{spec.config, spec.idempotence.has_value(), spec.config.delivery_timeout != derived};
       producer.config.enable_idempotence = spec.idempotence.value_or(true);
@@ -53,7 +53,7 @@ class SettingChanges {
     bool delivery_timeout_written = false;
   };
 
-  void refuse(const UserSettings& user, std::initializer_list<std::string_view> names, const std::string& text) {
+  void reject(const UserSettings& user, std::initializer_list<std::string_view> names, const std::string& text) {
     for (const std::string_view name : names)
       if (user.has(name)) return context_.error(user.place(name, {}), text + ": the client refuses to start");
   }
@@ -70,10 +70,10 @@ class SettingChanges {
 
   template <class Client>
   void change_clients(std::map<std::string, Client>& clients, const std::string& name, const UserSettings& user) {
-    if (const auto one = clients.find(name); one != clients.end()) change_client(one->second, user);
+    if (const auto found = clients.find(name); found != clients.end()) change_client(found->second, user);
     const std::string prefix = name + "/";
-    for (auto at = clients.lower_bound(prefix); at != clients.end() && at->first.starts_with(prefix); ++at)
-      change_client(at->second, user);
+    for (auto it = clients.lower_bound(prefix); it != clients.end() && it->first.starts_with(prefix); ++it)
+      change_client(it->second, user);
   }
 
   void change_client(ChangedProducer& producer, const UserSettings& user) {
@@ -82,21 +82,21 @@ class SettingChanges {
     producer.idempotence_written = producer.idempotence_written || user.has("enable.idempotence");
     producer.delivery_timeout_written = producer.delivery_timeout_written || user.has("delivery.timeout.ms");
     if (config.enable_idempotence && producer.idempotence_written && config.acks != Acks::all)
-      refuse(user, {"acks", "enable.idempotence"}, "enable.idempotence: true needs acks: all");
+      reject(user, {"acks", "enable.idempotence"}, "enable.idempotence: true needs acks: all");
     if (config.enable_idempotence && producer.idempotence_written && config.retries == 0)
-      refuse(user, {"retries", "enable.idempotence"}, "enable.idempotence: true needs retries above 0");
+      reject(user, {"retries", "enable.idempotence"}, "enable.idempotence: true needs retries above 0");
     if (config.enable_idempotence && config.max_in_flight > 5)
-      refuse(user, {"max.in.flight.requests.per.connection", "enable.idempotence"},
+      reject(user, {"max.in.flight.requests.per.connection", "enable.idempotence"},
              "the idempotent producer allows at most 5 requests in flight");
     if (producer.delivery_timeout_written && config.delivery_timeout < least_delivery_timeout(config))
-      refuse(user, {"delivery.timeout.ms", "linger.ms", "request.timeout.ms"},
+      reject(user, {"delivery.timeout.ms", "linger.ms", "request.timeout.ms"},
              "delivery.timeout.ms must be at least linger.ms + request.timeout.ms");
   }
 
   void change_client(ConsumerConfig& config, const UserSettings& user) {
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
     if (config.heartbeat_interval >= config.session_timeout)
-      refuse(user, {"session.timeout.ms", "heartbeat.interval.ms"},
+      reject(user, {"session.timeout.ms", "heartbeat.interval.ms"},
              "heartbeat.interval.ms must be below session.timeout.ms");
   }
 
@@ -118,8 +118,8 @@ void check_changed_settings(Context& context, const Scenario& scenario) {
   std::vector<const Entry*> entries;
   for (const Entry& entry : scenario.timeline)
     if (context.changed_settings.contains({entry.place.line, entry.place.column})) entries.push_back(&entry);
-  // The order of the file stands in for the order in time unless every entry has a fixed time.
-  if (std::all_of(entries.begin(), entries.end(), [](const Entry* one) { return one->when.kind == When::Kind::at; }))
+  // The entries are sorted by time only if all have a fixed time. Otherwise the order of the file is used.
+  if (std::all_of(entries.begin(), entries.end(), [](const Entry* entry) { return entry->when.kind == When::Kind::at; }))
     std::stable_sort(entries.begin(), entries.end(),
                      [](const Entry* a, const Entry* b) { return a->when.at.low < b->when.at.low; });
   SettingChanges changes{context, scenario};

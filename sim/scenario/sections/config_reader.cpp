@@ -3,7 +3,7 @@
 #include <type_traits>
 
 #include "core/protocol/topic_settings.hpp"
-#include "sim/scenario/schema/setting_kinds.hpp"
+#include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "sim/scenario/sections/section.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -91,7 +91,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
                   UserSettings& settings, std::vector<const Field*>& surroundings) {
   const KafkaSetting* setting = find_setting(section, field.key);
   if (setting == nullptr && section == Section::consumer) setting = find_setting(Section::group, field.key);
-  if (setting == nullptr && is_of_a_listener(field.key)) {
+  if (setting == nullptr && is_listener_setting(field.key)) {
     surroundings.push_back(&field);
     return;
   }
@@ -130,7 +130,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
     return;
   }
-  if (!modelled && is_about_surroundings(field.key))
+  if (!modelled && is_deployment_setting(field.key))
     surroundings.push_back(&field);
   else if (!modelled)
     context.warning(field.place,

@@ -14,16 +14,16 @@
 namespace kafkasim::sim {
 namespace {
 
-/// The value that is written or Kafka's default. Empty if it is unknown: a kept scenario has no unmodelled values.
-std::string_view text_in_force(Section section, const SettingTexts& texts, std::string_view name) {
+/// Returns the written value or Kafka's default. It is empty if unknown: a saved scenario has no unmodelled values.
+std::string_view effective_text(Section section, const SettingTexts& texts, std::string_view name) {
   const KafkaSetting* setting = find_setting(section, name);
   INVARIANT(setting != nullptr, "a rule names real settings");
   const auto found = texts.find(name);
   return found == texts.end() ? setting->fallback : std::string_view{found->second};
 }
 
-std::optional<std::int64_t> number_in_force(Section section, const SettingTexts& texts, std::string_view name) {
-  const std::string_view text = text_in_force(section, texts, name);
+std::optional<std::int64_t> effective_number(Section section, const SettingTexts& texts, std::string_view name) {
+  const std::string_view text = effective_text(section, texts, name);
   return setting_number(*find_setting(section, name), text);
 }
 
@@ -36,7 +36,7 @@ bool local_exceeds(std::optional<std::int64_t> local, std::int64_t total) {
 
 class BrokerRules {
  public:
-  BrokerRules(const SettingTexts& all, const UserSettings& changed) : all_{all}, changed_{changed} {}
+  BrokerRules(const SettingTexts& settings, const UserSettings& changed) : settings_{settings}, changed_{changed} {}
 
   std::vector<Violation> check(BrokerCheck when) {
     logs(when);
@@ -44,17 +44,17 @@ class BrokerRules {
     not_above("replica.fetch.wait.max.ms", "replica.socket.timeout.ms");
     connections();
     groups();
-    return std::move(found_);
+    return std::move(violations_);
   }
 
  private:
   std::optional<std::int64_t> number(std::string_view name) const {
-    return number_in_force(Section::broker, all_, name);
+    return effective_number(Section::broker, settings_, name);
   }
 
   void violated(std::initializer_list<std::string_view> names, std::string text) {
     for (const std::string_view name : names)
-      if (changed_.has(name)) return found_.push_back({changed_.place(name, {}), std::move(text)});
+      if (changed_.has(name)) return violations_.push_back({changed_.place(name, {}), std::move(text)});
   }
 
   void not_above(std::string_view low, std::string_view high) {
@@ -67,16 +67,16 @@ class BrokerRules {
     if (a && b && *a >= *b) violated({low, high}, in_quotes(low) + " must be below " + in_quotes(high));
   }
 
-  void at_least(std::string_view name, std::int64_t least) {
-    if (number(name).value_or(least) < least)
-      violated({name}, in_quotes(name) + " must be at least " + std::to_string(least));
+  void at_least(std::string_view name, std::int64_t minimum) {
+    if (number(name).value_or(minimum) < minimum)
+      violated({name}, in_quotes(name) + " must be at least " + std::to_string(minimum));
   }
 
   void logs(BrokerCheck when) {
     std::string_view retention = "log.retention.hours";
     std::int64_t unit = 3'600'000;
-    if (all_.contains("log.retention.minutes")) retention = "log.retention.minutes", unit = 60'000;
-    if (all_.contains("log.retention.ms")) retention = "log.retention.ms", unit = 1;
+    if (settings_.contains("log.retention.minutes")) retention = "log.retention.minutes", unit = 60'000;
+    if (settings_.contains("log.retention.ms")) retention = "log.retention.ms", unit = 1;
     const std::int64_t retention_ms = number(retention).value_or(-1) * unit;
     if (retention_ms == 0) violated({retention}, in_quotes(retention) + " must be at least 1, or -1 for no limit");
     at_least("log.roll.ms", 1);
@@ -88,8 +88,8 @@ class BrokerRules {
                "'log.cleaner.dedupe.buffer.size' must be above 1 MiB for each of the 'log.cleaner.threads'");
     if (when == BrokerCheck::at_start) {
       not_above("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
-      if (!all_.contains("log.flush.interval.ms")) at_least("log.flush.scheduler.interval.ms", 0);  // its default
-      if (!spells_true(text_in_force(Section::broker, all_, "remote.log.storage.system.enable"))) return;
+      if (!settings_.contains("log.flush.interval.ms")) at_least("log.flush.scheduler.interval.ms", 0);  // the fallback
+      if (!spells_true(effective_text(Section::broker, settings_, "remote.log.storage.system.enable"))) return;
     }
     if (local_exceeds(number("log.local.retention.ms"), retention_ms))
       violated({"log.local.retention.ms", retention},
@@ -104,11 +104,11 @@ class BrokerRules {
       not_above("socket.request.max.bytes", "queued.max.request.bytes");
     if (number("connections.max.idle.ms").value_or(-1) >= 0)
       below("connection.failed.authentication.delay.ms", "connections.max.idle.ms");
-    if (!all_.contains("max.connections.per.ip.overrides") && number("max.connections.per.ip").value_or(1) == 0)
+    if (!settings_.contains("max.connections.per.ip.overrides") && number("max.connections.per.ip").value_or(1) == 0)
       violated({"max.connections.per.ip"}, "'max.connections.per.ip' of 0 needs 'max.connections.per.ip.overrides'");
   }
 
-  /// `group.share.` and `session.timeout.ms`: the value must lie between its `min.` and `max.` settings.
+  /// Checks that a setting such as `group.share.session.timeout.ms` lies between its `min.` and `max.` settings.
   void within_bounds(const std::string& prefix, const std::string& name) {
     not_above(prefix + "min." + name, prefix + name);
     not_above(prefix + name, prefix + "max." + name);
@@ -128,9 +128,9 @@ class BrokerRules {
     not_above("group.streams.num.standby.replicas", "group.streams.max.standby.replicas");
   }
 
-  const SettingTexts& all_;
+  const SettingTexts& settings_;
   const UserSettings& changed_;
-  std::vector<Violation> found_;
+  std::vector<Violation> violations_;
 };
 
 /// The dynamic settings that are not modelled, apart from those of listeners.
@@ -179,16 +179,16 @@ constexpr std::string_view kUnmodelledDynamic[] = {"allow.everyone.if.no.acl.fou
 
 std::optional<Violation> remote_storage_violation(const Context& context, const UserSettings& user,
                                                   const TopicConfig& config, bool complete) {
-  if (!spells_true(text_in_force(Section::topic, user.texts, "remote.storage.enable"))) return std::nullopt;
+  if (!spells_true(effective_text(Section::topic, user.texts, "remote.storage.enable"))) return std::nullopt;
   const Place place = user.place("remote.storage.enable", {});
-  if (!spells_true(text_in_force(Section::broker, context.cluster_settings.texts, "remote.log.storage.system.enable")))
+  if (!spells_true(effective_text(Section::broker, context.cluster_settings.texts, "remote.log.storage.system.enable")))
     return Violation{place, "remote.storage.enable needs remote.log.storage.system.enable in cluster.config"};
   if (!complete) return std::nullopt;
   if (config.compacts) return Violation{place, "remote.storage.enable does not allow cleanup.policy: compact"};
   const std::int64_t retention_ms = config.retention == kNever.time_since_epoch() ? -1 : config.retention / 1ms;
-  if (local_exceeds(number_in_force(Section::topic, user.texts, "local.retention.ms"), retention_ms))
+  if (local_exceeds(effective_number(Section::topic, user.texts, "local.retention.ms"), retention_ms))
     return Violation{user.place("local.retention.ms", place), "local.retention.ms is above retention.ms"};
-  if (local_exceeds(number_in_force(Section::topic, user.texts, "local.retention.bytes"), config.retention_bytes))
+  if (local_exceeds(effective_number(Section::topic, user.texts, "local.retention.bytes"), config.retention_bytes))
     return Violation{user.place("local.retention.bytes", place), "local.retention.bytes is above retention.bytes"};
   return std::nullopt;
 }
@@ -197,13 +197,13 @@ std::optional<Violation> remote_storage_violation(const Context& context, const 
 bool cannot_be_created(Context& context, const std::string& topic, const std::string& setting, const char* effect) {
   if (context.topics.contains(topic) || context.broker_settings.empty()) return false;
   const auto too_many = [&](const SettingTexts& texts) {
-    return texts.contains(setting) && number_in_force(Section::broker, texts, setting).value_or(0) > context.brokers;
+    return texts.contains(setting) && effective_number(Section::broker, texts, setting).value_or(0) > context.brokers;
   };
   bool fails = true;
   for (const auto& [broker, texts] : context.broker_settings) fails = fails && too_many(texts);
   std::vector<Place> places;
-  for (const UserSettings& own : context.own_broker_settings)
-    if (own.has(setting)) places.push_back(own.place(setting, {}));
+  for (const UserSettings& overrides : context.own_broker_settings)
+    if (overrides.has(setting)) places.push_back(overrides.place(setting, {}));
   if (!fails) {
     for (const Place& place : places)
       context.warning(place, in_quotes(setting) + " has no effect here: the simulator reads it from cluster.config");
@@ -218,15 +218,15 @@ bool cannot_be_created(Context& context, const std::string& topic, const std::st
 
 }  // namespace
 
-std::vector<Violation> change_broker(SettingTexts& all, const UserSettings& changed, BrokerCheck when) {
+std::vector<Violation> change_broker(SettingTexts& settings, const UserSettings& changed, BrokerCheck when) {
   if (changed.texts.empty()) return {};
-  for (const auto& [name, text] : changed.texts) all[name] = text;
-  return BrokerRules{all, changed}.check(when);
+  for (const auto& [name, text] : changed.texts) settings[name] = text;
+  return BrokerRules{settings, changed}.check(when);
 }
 
-void start_broker(Context& context, SettingTexts& all, const UserSettings& changed) {
-  for (const Violation& one : change_broker(all, changed, BrokerCheck::at_start))
-    context.error(one.place, one.text + ": brokers refuse to start");
+void start_broker(Context& context, SettingTexts& settings, const UserSettings& changed) {
+  for (const Violation& violation : change_broker(settings, changed, BrokerCheck::at_start))
+    context.error(violation.place, violation.text + ": brokers refuse to start");
 }
 
 bool is_dynamic(std::string_view broker_setting) {
@@ -239,9 +239,9 @@ bool is_dynamic(std::string_view broker_setting) {
 
 std::optional<Violation> topic_violation(const Context& context, const UserSettings& user, const TopicConfig& config,
                                          bool complete) {
-  const bool least = user.has("min.compaction.lag.ms"), most = user.has("max.compaction.lag.ms");
-  if ((complete ? least || most : least && most) && config.min_compaction_lag > config.max_compaction_lag)
-    return Violation{user.place(least ? "min.compaction.lag.ms" : "max.compaction.lag.ms", {}),
+  const bool has_min = user.has("min.compaction.lag.ms"), has_max = user.has("max.compaction.lag.ms");
+  if ((complete ? has_min || has_max : has_min && has_max) && config.min_compaction_lag > config.max_compaction_lag)
+    return Violation{user.place(has_min ? "min.compaction.lag.ms" : "max.compaction.lag.ms", {}),
                      "min.compaction.lag.ms is above max.compaction.lag.ms"};
   return remote_storage_violation(context, user, config, complete);
 }

@@ -19,21 +19,21 @@ struct Violation {
 /// Kafka checks some rules only when a broker starts, and some only when a running broker is reconfigured.
 enum class BrokerCheck : bool { at_start, while_running };
 
-/// Adds `changed` to the broker settings `all`. Returns the violated rules in which a setting of `changed` takes part.
-std::vector<Violation> change_broker(SettingTexts& all, const UserSettings& changed, BrokerCheck when);
+/// Adds `changed` to a broker's `settings`. Returns the violated rules that involve a setting of `changed`.
+std::vector<Violation> change_broker(SettingTexts& settings, const UserSettings& changed, BrokerCheck when);
 
 /// Like change_broker for a broker that starts. Reports each violation as an error.
-void start_broker(Context& context, SettingTexts& all, const UserSettings& changed);
+void start_broker(Context& context, SettingTexts& settings, const UserSettings& changed);
 
 /// Whether `alter_config` may set this broker setting, modelled or not.
 bool is_dynamic(std::string_view broker_setting);
 
-/// Why the controller rejects the topic settings `user`. `config` has them applied. It is `complete` unless it stands
-/// for a change of a topic whose other settings are known only during the run.
+/// Returns the reason why the controller rejects the topic settings `user`, if any. `config` has them applied.
+/// `complete` is false for a change to a topic whose other settings are known only during the run.
 std::optional<Violation> topic_violation(const Context& context, const UserSettings& user, const TopicConfig& config,
                                          bool complete);
 
-/// Warns of settings of single brokers that only the controller reads, or that count only when a topic is created.
+/// Warns if a single broker has a setting that only the controller reads, or that applies only when a topic is created.
 void warn_of_cluster_settings(Context& context, const UserSettings& user);
 
 /// P-31: linger.ms plus request.timeout.ms, limited to the largest delivery.timeout.ms.

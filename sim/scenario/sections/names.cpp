@@ -2,7 +2,7 @@
 #include <array>
 #include <cctype>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/context.hpp"
 
 namespace kafkasim::sim {

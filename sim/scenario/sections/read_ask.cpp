@@ -1,4 +1,4 @@
-// Questions to bet on before a run is seen, and the answers that are offered.
+// Reads the section `ask`: the multiple-choice questions that `kafkasim drill` asks before it shows a run.
 #include <algorithm>
 
 #include "sim/scenario/sections/parts.hpp"
@@ -7,26 +7,26 @@ namespace kafkasim::sim {
 
 namespace {
 
-constexpr std::size_t kFewestAnswers = 2;
-constexpr std::size_t kMostAnswers = 9;  // one key chooses
+constexpr std::size_t kMinAnswers = 2;
+constexpr std::size_t kMaxAnswers = 9;  // the user answers with one digit
 
-/// `concerned`: the run of this variant has a say in it.
-void read_answer(Context& context, const Node& item, bool concerned, std::vector<AnswerSpec>& answers) {
+/// `applies` says whether the question is about the variant that is being read.
+void read_answer(Context& context, const Node& item, bool applies, std::vector<AnswerSpec>& answers) {
   if (!item.is_map() || item.fields.size() != 1) {
     context.error(item.place,
                   "each item must be one answer of the form TEXT: CONDITION, such as 'nothing is lost: lost() == 0'");
     return;
   }
   const Field& field = item.fields.front();
-  const bool known =
+  const bool duplicate =
       std::any_of(answers.begin(), answers.end(), [&](const AnswerSpec& other) { return other.text == field.key; });
-  if (known) context.error(field.place, "the answer " + in_quotes(field.key) + " is listed twice");
+  if (duplicate) context.error(field.place, "the answer " + in_quotes(field.key) + " is listed twice");
   if (field.value.kind == Node::Kind::nothing)
     context.error(field.place, "the answer " + in_quotes(field.key) + " has no condition");
   AnswerSpec answer{field.key, {}};
-  const bool reads = field.value.kind != Node::Kind::nothing && (concerned || context.first);
+  const bool reads = field.value.kind != Node::Kind::nothing && (applies || context.first);
   if (reads) answer.lines = read_expect(context, field.value);
-  if (!concerned) answer.lines.clear();  // they were read for their mistakes
+  if (!applies) answer.lines.clear();  // the conditions were read only to report their errors
   answers.push_back(std::move(answer));
 }
 
@@ -56,9 +56,9 @@ AskSpec read_question(Context& context, const Node& node) {
   const Field* answers = section.field("answers");
   if (answers == nullptr) return ask;
   const std::vector<Node>& items = answers->value.items;
-  if (!answers->value.is_list() || items.size() < kFewestAnswers || items.size() > kMostAnswers) {
-    section.error("answers", "'answers' must be a list of " + std::to_string(kFewestAnswers) + " to " +
-                                 std::to_string(kMostAnswers) + " answers, each with a condition");
+  if (!answers->value.is_list() || items.size() < kMinAnswers || items.size() > kMaxAnswers) {
+    section.error("answers", "'answers' must be a list of " + std::to_string(kMinAnswers) + " to " +
+                                 std::to_string(kMaxAnswers) + " answers, each with a condition");
     return ask;
   }
   for (const Node* item : sound_items(context, answers->value))
@@ -69,13 +69,13 @@ AskSpec read_question(Context& context, const Node& node) {
 }  // namespace
 
 std::vector<AskSpec> read_ask(Context& context, const Node& node) {
-  std::vector<AskSpec> all;
+  std::vector<AskSpec> questions;
   if (!node.is_list()) {
     context.error(node.place, "'ask' must be a list of questions, not " + std::string(kind_name(node)));
-    return all;
+    return questions;
   }
-  for (const Node* item : sound_items(context, node)) all.push_back(read_question(context, *item));
-  return all;
+  for (const Node* item : sound_items(context, node)) questions.push_back(read_question(context, *item));
+  return questions;
 }
 
 }  // namespace kafkasim::sim

@@ -1,7 +1,7 @@
 // Expectations: lines with their places. What a line says is read by the judge.
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/parts.hpp"
 
 namespace kafkasim::sim {

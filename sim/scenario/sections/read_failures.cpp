@@ -1,7 +1,7 @@
-// consumers: on.failure, workers, deduplicate: what an application does with its records one by one.
+// Reads the consumer keys `on.failure`, `workers` and `deduplicate`.
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -10,7 +10,7 @@ namespace kafkasim::sim {
 
 namespace {
 
-/// A topic that failed records are sent to: it exists, and the group does not read it as its own work.
+/// Reads a retry or dead letter topic. The topic must exist and must not be an input topic of the group.
 bool read_sink_topic(Context& context, const Node& node, const MemberSpec& member, std::string& topic) {
   if (!context.topics.contains(node.text)) {
     context.error(node.place, "there is no topic " + in_quotes(node.text) + hint(node.text, keys_of(context.topics)) +
@@ -26,7 +26,7 @@ bool read_sink_topic(Context& context, const Node& node, const MemberSpec& membe
   return true;
 }
 
-/// `then: dead_letter(orders-dlt)`, or one word.
+/// Reads `then`, which is one word or `dead_letter(TOPIC)`.
 void read_then(Context& context, const SectionReader& section, const MemberSpec& member, FailureSpec& failure) {
   const Node* node = section.text("then");
   if (node == nullptr) return;
@@ -45,11 +45,11 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   const auto found = std::find(words.begin(), words.end(), word);
   const bool names_topic = bracket != std::string_view::npos;
   if (found == words.end() || (names_topic && (word != "dead_letter" || text.back() != ')'))) {
-    const std::string meant = hint(word, words);
+    const std::string suggestion = hint(word, words);
     context.error(
         node->place,
         in_quotes(node->text) + " is not a valid value for 'then'" +
-            (meant.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics" : meant));
+            (suggestion.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics" : suggestion));
     return;
   }
   failure.then = kFailureWords[static_cast<std::size_t>(found - words.begin())].second;
@@ -59,12 +59,12 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   read_sink_topic(context, topic, member, failure.dead_letter);
 }
 
-/// `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
+/// Reads `fail.offsets`, such as `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
 void read_failing_offsets(Context& context, const SectionReader& section, FailureSpec& failure) {
-  const Node* all = section.map("fail.offsets");
-  if (all == nullptr) return;
-  for (const Field& field : all->fields) {
-    RecordPlace place;
+  const Node* partitions = section.map("fail.offsets");
+  if (partitions == nullptr) return;
+  for (const Field& field : partitions->fields) {
+    RecordPosition place;
     if (!read_partition(context, field.key, field.place, place.topic, place.partition, false)) continue;
     std::vector<const Node*> offsets{&field.value};
     if (field.value.is_list()) offsets = sound_items(context, field.value);
@@ -85,27 +85,27 @@ void read_retry_topics(Context& context, const Node& list, const MemberSpec& mem
   }
   for (const Node* item : sound_items(context, list)) {
     const SectionReader section(context, *item, "consumers/*/on.failure/retry_topics/*", "retry_topics");
-    RetryTopic one;
+    RetryTopic retry;
     const Node* topic = section.text("topic");
     if (topic == nullptr) {
       if (!section.wrote("topic")) section.error("topic", "a retry topic needs a name, such as topic: orders-retry");
       continue;
     }
-    section.read("delay", one.delay);
-    if (!read_sink_topic(context, *topic, member, one.topic)) continue;
-    const bool twice = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
-                                   [&](const RetryTopic& other) { return other.topic == one.topic; });
-    if (twice)
-      context.error(topic->place, in_quotes(one.topic) + " is already a retry topic; each attempt needs its own topic");
+    section.read("delay", retry.delay);
+    if (!read_sink_topic(context, *topic, member, retry.topic)) continue;
+    const bool duplicate = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
+                                   [&](const RetryTopic& other) { return other.topic == retry.topic; });
+    if (duplicate)
+      context.error(topic->place, in_quotes(retry.topic) + " is already a retry topic; each attempt needs its own topic");
     else
-      failure.retry_topics.push_back(std::move(one));
+      failure.retry_topics.push_back(std::move(retry));
   }
 }
 
-/// What says nothing in this place, or contradicts itself.
+/// Reports keys that have no effect or that contradict each other.
 void check_failure(Context& context, const SectionReader& section, const FailureSpec& failure) {
-  const bool ends = failure.then == OnRecordFailure::crash || failure.then == OnRecordFailure::close;
-  const bool in_place = failure.then == OnRecordFailure::retry;
+  const bool stops_consumer = failure.then == OnRecordFailure::crash || failure.then == OnRecordFailure::close;
+  const bool retries_forever = failure.then == OnRecordFailure::retry;
   if (failure.then == OnRecordFailure::retry_topics && failure.retry_topics.empty() && !section.wrote("retry_topics"))
     section.error(
         "then",
@@ -113,19 +113,19 @@ void check_failure(Context& context, const SectionReader& section, const Failure
   if (failure.then != OnRecordFailure::retry_topics && !failure.retry_topics.empty())
     section.error("then", "'retry_topics' is used only with 'then: retry_topics'; remove 'then' or 'retry_topics'");
   const Node* then = section.text("then");
-  const bool named = then != nullptr && then->text.find('(') != std::string::npos;  // whatever became of it
-  if (failure.then == OnRecordFailure::dead_letter && failure.dead_letter.empty() && !named)
+  const bool names_topic = then != nullptr && then->text.find('(') != std::string::npos;  // the topic may be invalid
+  if (failure.then == OnRecordFailure::dead_letter && failure.dead_letter.empty() && !names_topic)
     section.error("then", "'then: dead_letter' needs a topic, such as dead_letter(orders-dlt)");
   if (section.has("dead_letter") && failure.then != OnRecordFailure::dead_letter &&
       failure.then != OnRecordFailure::retry_topics)
     section.error("dead_letter", "without retry topics, write then: dead_letter(" + failure.dead_letter + ")");
-  if (section.has("restart") && !ends)
+  if (section.has("restart") && !stops_consumer)
     context.warning(section.field("restart")->place, "'restart' applies only with 'then: crash' or 'then: close'");
-  const bool unknown = then != nullptr && in_place && trimmed(then->text) != "retry";  // that is said already
-  if (failure.retries > 0 && in_place && !unknown)
+  const bool invalid_then = then != nullptr && retries_forever && trimmed(then->text) != "retry";  // already reported
+  if (failure.retries > 0 && retries_forever && !invalid_then)
     section.error("retries", "'then: retry' retries forever; with 'retries: " + std::to_string(failure.retries) +
                                  "', choose what happens after the last retry, such as then: skip");
-  const bool waits = in_place || failure.retries > 0;
+  const bool waits = retries_forever || failure.retries > 0;
   for (const std::string_view key : {"backoff", "backoff.max", "keep.polling"})
     if (section.has(key) && !waits)
       context.warning(section.field(key)->place,
@@ -152,7 +152,7 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   }
   failure.given = true;
   const SectionReader section(context, *node, "consumers/*/on.failure", consumer.shown() + ".on.failure");
-  const bool says_share = section.read("fail", failure.share);
+  const bool has_share = section.read("fail", failure.share);
   std::vector<const Node*> keys;
   if (section.read("fail.keys", keys))
     for (const Node* key : keys) failure.keys.push_back(key->text);
@@ -177,11 +177,11 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   read_then(context, section, member, failure);
   if (failure.then == OnRecordFailure::crash && !failure.restart) failure.restart = 5s;
   check_failure(context, section, failure);
-  if (says_share && failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty())
+  if (has_share && failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty())
     section.error("fail", "with 'fail: 0%' no record fails; remove 'on.failure'");
 }
 
-/// `pause.above: 1000 records`.
+/// Reads `pause.above`, such as `1000 records`.
 void read_pause(Context& context, const SectionReader& section, WorkerSpec& workers) {
   const Node* node = section.text("pause.above");
   if (node == nullptr) return;
@@ -220,16 +220,16 @@ void read_workers(Context& context, const SectionReader& consumer, MemberSpec& m
     consumer.error("workers", "with worker threads the consumer always keeps polling; remove 'keep.polling'");
 }
 
-bool sends_on(const MemberSpec& member) {
+bool forwards_failed_records(const MemberSpec& member) {
   return member.failure.given && (!member.failure.dead_letter.empty() || !member.failure.retry_topics.empty());
 }
 
 }  // namespace
 
 void subscribe_to_retries(MemberSpec& member) {
-  for (const RetryTopic& one : member.failure.retry_topics)
-    if (std::find(member.topics.begin(), member.topics.end(), one.topic) == member.topics.end())
-      member.topics.push_back(one.topic);
+  for (const RetryTopic& retry : member.failure.retry_topics)
+    if (std::find(member.topics.begin(), member.topics.end(), retry.topic) == member.topics.end())
+      member.topics.push_back(retry.topic);
 }
 
 void check_record_work(const SectionReader& section, const MemberSpec& member) {
@@ -249,9 +249,9 @@ void read_record_work(Context& context, const SectionReader& consumer, GroupSpec
   MemberSpec& member = group.prototype;
   read_failure(context, consumer, member);
   read_workers(context, consumer, member);
-  std::string by;
-  if (consumer.read("deduplicate", by))
-    member.deduplicate = by == "id" ? Deduplicate::id : by == "offset" ? Deduplicate::offset : Deduplicate::none;
+  std::string method;
+  if (consumer.read("deduplicate", method))
+    member.deduplicate = method == "id" ? Deduplicate::id : method == "offset" ? Deduplicate::offset : Deduplicate::none;
   if (!group.assign.empty() && !member.failure.retry_topics.empty())
     consumer.error("assign", "retry topics need a subscription; write 'topics' instead of 'assign'");
   check_record_work(consumer, member);
@@ -260,17 +260,17 @@ void read_record_work(Context& context, const SectionReader& consumer, GroupSpec
 
 void add_senders(Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers) {
-    if (!sends_on(group.prototype)) continue;
+    if (!forwards_failed_records(group.prototype)) continue;
     int members = static_cast<int>(group.members.size());
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)
         if (entry.verb == Verb::join && target.name == group.name) members += joining_members(entry, scenario.duration);
     const FailureSpec& failure = group.prototype.failure;
     ProducerSpec sender;
-    sender.manual_start = true;  // with its consumer
+    sender.manual_start = true;  // it starts with its consumer
     sender.place = group.place;
     sender.bootstrap = group.bootstrap;
-    for (const RetryTopic& one : failure.retry_topics) sender.topics.push_back(one.topic);
+    for (const RetryTopic& retry : failure.retry_topics) sender.topics.push_back(retry.topic);
     if (!failure.dead_letter.empty()) sender.topics.push_back(failure.dead_letter);
     for (int number = 1; number <= members; ++number) {
       sender.member = group.name + "/" + std::to_string(number);

@@ -1,5 +1,5 @@
-// pipelines: consume, process, produce. An instance is a member of a group with a producer in its process, so both are
-// read as what they are.
+// Reads the section `pipelines` (consume, process, produce). Each instance is a group member with a producer in the
+// same process, so the readers of consumers and producers do most of the work.
 #include <algorithm>
 #include <initializer_list>
 #include <map>
@@ -38,22 +38,22 @@ Node text_at(const Place& place, std::string text) {
   return node;
 }
 
-/// The settings of one of its clients: those of `config` that are for it, then its own.
+/// Returns the settings of the pipeline's consumer or producer. Its own settings override those in the shared `config`.
 Node settings_of_client(const SectionReader& section, Section client) {
   const bool consumer = client == Section::consumer;
-  Node all = map_at(section.place());
+  Node settings = map_at(section.place());
   if (const Node* shared = section.map("config"))
     for (const Field& field : shared->fields) {
-      const bool others = find_setting(Section::producer, field.key) != nullptr;
-      // Whatever neither knows is reported once.
-      if (find_setting(client, field.key) != nullptr || (consumer && !others)) all.fields.push_back(field);
+      const bool is_producer_setting = find_setting(Section::producer, field.key) != nullptr;
+      // An unknown setting goes only to the consumer, so it is reported once.
+      if (find_setting(client, field.key) != nullptr || (consumer && !is_producer_setting)) settings.fields.push_back(field);
     }
   if (const Node* own = section.map(consumer ? "consumer.config" : "producer.config"))
     for (const Field& field : own->fields) {
-      std::erase_if(all.fields, [&](const Field& one) { return one.key == field.key; });
-      all.fields.push_back(field);
+      std::erase_if(settings.fields, [&](const Field& existing) { return existing.key == field.key; });
+      settings.fields.push_back(field);
     }
-  return all;
+  return settings;
 }
 
 void copy_keys(const SectionReader& section, std::initializer_list<std::string_view> keys, Node& to) {
@@ -61,13 +61,13 @@ void copy_keys(const SectionReader& section, std::initializer_list<std::string_v
     if (const Field* field = section.field(key)) to.fields.push_back(*field);
 }
 
-void read_promise(Context& context, const SectionReader& section, PipelineSpec& pipeline) {
+void read_delivery(Context& context, const SectionReader& section, PipelineSpec& pipeline) {
   std::string word;
   section.read("delivery", word);
   if (word == "at_most_once") pipeline.mode = DeliveryMode::at_most_once;
   if (word == "transactional" || word == "exactly_once_v2") pipeline.mode = DeliveryMode::transactional;
   if (pipeline.transactional()) pipeline.span = kCommitInterval;
-  for (const std::string_view key : {"transaction", "on.abort"})  // whoever tries another promise leaves them there
+  for (const std::string_view key : {"transaction", "on.abort"})  // only a warning, so users can try another `delivery`
     if (const Field* field = section.field(key); field != nullptr && !pipeline.transactional())
       context.warning(field->place, in_quotes(key) + " has no effect without 'delivery: transactional'");
   if (const Node* node = section.map("transaction")) {
@@ -81,7 +81,7 @@ void read_promise(Context& context, const SectionReader& section, PipelineSpec& 
   pipeline.seeks_back = !section.read("on.abort", after) || after == "seek";
 }
 
-void read_ends(Context& context, const SectionReader& section, PipelineSpec& pipeline, std::vector<std::string>& from) {
+void read_input_and_output(Context& context, const SectionReader& section, PipelineSpec& pipeline, std::vector<std::string>& from) {
   std::vector<const Node*> names;
   if (!section.read("from", names) && !section.wrote("from"))
     section.error("from", section.shown() + " needs 'from': the input topics");
@@ -111,7 +111,7 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
   Node node = map_at(section.place());
   copy_keys(section, {"process", "start", "rack"}, node);
   Node settings = settings_of_client(section, Section::consumer);
-  // Who writes in transactions does not read what others take back.
+  // A transactional pipeline must not consume aborted records.
   if (pipeline.transactional() && settings.find("isolation.level") == nullptr)
     add_field(settings, "isolation.level", text_at(section.place(), "read_committed"));
   add_field(node, "config", settings);
@@ -130,7 +130,7 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
   return member;
 }
 
-/// The producer of the first instance; the others differ by their names.
+/// Reads the producer of the first instance. The other instances differ only in their names.
 ProducerSpec read_sender(Context& context, const SectionReader& section, const PipelineSpec& pipeline,
                          const Place& place) {
   Node node = map_at(section.place());
@@ -139,7 +139,7 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
   const Node* id = settings.find("transactional.id");
   if (pipeline.transactional() && id == nullptr)
     add_field(settings, "transactional.id", text_at(section.place(), pipeline.name));
-  if (!pipeline.transactional() && id != nullptr) {  // the same
+  if (!pipeline.transactional() && id != nullptr) {  // only a warning, as in read_delivery()
     context.warning(id->place, "'transactional.id' has no effect without 'delivery: transactional'");
     std::erase_if(settings.fields, [](const Field& field) { return field.key == "transactional.id"; });
   }
@@ -150,11 +150,11 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
   sender.pipeline = pipeline.name;
   if (!pipeline.to.empty())
     read_producer(context, SectionReader{context, node, "producers/*", section.shown()}, sender);
-  sender.manual_start = true;  // with its consumer
+  sender.manual_start = true;  // it starts with its consumer
   return sender;
 }
 
-/// A group of the scenario, or one that is there because of this pipeline.
+/// Returns the group with this name. Adds the group if the scenario does not define it.
 GroupSpec& group_of(Context& context, const SectionReader& section, const std::string& name, const MemberSpec& member,
                     Scenario& scenario) {
   const auto known = std::find_if(scenario.consumers.begin(), scenario.consumers.end(),
@@ -174,51 +174,51 @@ GroupSpec& group_of(Context& context, const SectionReader& section, const std::s
   return scenario.consumers.back();
 }
 
-/// The producer of one more, in that member's process.
+/// Adds the producer of one more instance, which runs in the process of `member`.
 void add_instance(std::vector<ProducerSpec>& producers, const PipelineSpec& pipeline, std::string member) {
-  const auto is_one = [&](const ProducerSpec& one) { return one.pipeline == pipeline.name; };
-  const auto first = std::find_if(producers.begin(), producers.end(), is_one);
-  if (first == producers.end()) return;  // reported there
-  const std::string suffix = std::to_string(std::count_if(producers.begin(), producers.end(), is_one) + 1);
+  const auto in_pipeline = [&](const ProducerSpec& producer) { return producer.pipeline == pipeline.name; };
+  const auto first = std::find_if(producers.begin(), producers.end(), in_pipeline);
+  if (first == producers.end()) return;  // the error has been reported already
+  const std::string suffix = std::to_string(std::count_if(producers.begin(), producers.end(), in_pipeline) + 1);
   ProducerSpec sender = *first;
   std::string& id = sender.transactional_id;
-  if (id.ends_with("-1") && std::next(first) != producers.end() && is_one(*std::next(first))) id.resize(id.size() - 2);
+  if (id.ends_with("-1") && std::next(first) != producers.end() && in_pipeline(*std::next(first))) id.resize(id.size() - 2);
   if (!id.empty()) id += "-" + suffix;
   sender.name = pipeline.name + "/" + suffix;
   sender.member = std::move(member);
   producers.push_back(std::move(sender));
 }
 
-/// Records that come back to the pipeline that has made them go round for ever.
-void warn_of_circles(Context& context, const std::vector<GroupSpec>& groups) {
-  std::multimap<std::string, const MemberSpec*> readers;  // by topic, one instance of each pipeline
+/// Warns if the output of a pipeline flows back into its input through other pipelines.
+void warn_of_cycles(Context& context, const std::vector<GroupSpec>& groups) {
+  std::multimap<std::string, const MemberSpec*> consumers;  // by topic, one instance of each pipeline
   std::set<std::string> listed;
   for (const GroupSpec& group : groups)
     for (const MemberSpec& member : group.members)
       if (member.pipeline.on() && listed.insert(member.pipeline.name).second)
-        for (const std::string& topic : member.topics) readers.emplace(topic, &member);
-  std::set<std::string> told;
+        for (const std::string& topic : member.topics) consumers.emplace(topic, &member);
+  std::set<std::string> warned;
   for (const GroupSpec& group : groups)
     for (const MemberSpec& member : group.members) {
-      const bool by_itself =  // has been refused
+      const bool reads_own_output =  // already an error
           std::find(member.topics.begin(), member.topics.end(), member.pipeline.to) != member.topics.end();
-      if (!member.pipeline.on() || by_itself || !told.insert(member.pipeline.name).second) continue;
+      if (!member.pipeline.on() || reads_own_output || !warned.insert(member.pipeline.name).second) continue;
       std::set<std::string> reached{member.pipeline.to};
       std::vector<std::string> next{member.pipeline.to};
       while (!next.empty()) {
-        const auto [begin, end] = readers.equal_range(next.back());
+        const auto [begin, end] = consumers.equal_range(next.back());
         next.pop_back();
-        for (auto one = begin; one != end; ++one)
-          if (reached.insert(one->second->pipeline.to).second) next.push_back(one->second->pipeline.to);
+        for (auto it = begin; it != end; ++it)
+          if (reached.insert(it->second->pipeline.to).second) next.push_back(it->second->pipeline.to);
       }
-      const auto back = std::find_if(member.topics.begin(), member.topics.end(),
+      const auto looping_topic = std::find_if(member.topics.begin(), member.topics.end(),
                                      [&](const std::string& topic) { return reached.contains(topic); });
-      if (back == member.topics.end()) continue;
-      for (const GroupSpec& other : groups)  // one warning for all on the circle
-        for (const MemberSpec& one : other.members)
-          if (reached.contains(one.pipeline.to)) told.insert(one.pipeline.name);
+      if (looping_topic == member.topics.end()) continue;
+      for (const GroupSpec& other : groups)  // warn only once for each cycle
+        for (const MemberSpec& instance : other.members)
+          if (reached.contains(instance.pipeline.to)) warned.insert(instance.pipeline.name);
       context.warning(group.place, "the output of " + in_quotes(member.pipeline.name) +
-                                       " flows back into its input topic " + in_quotes(*back) +
+                                       " flows back into its input topic " + in_quotes(*looping_topic) +
                                        ", so records loop forever");
     }
 }
@@ -234,14 +234,14 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     PipelineSpec pipeline;
     pipeline.name = field.key;
     std::vector<std::string> from;
-    read_ends(context, section, pipeline, from);
-    read_promise(context, section, pipeline);
+    read_input_and_output(context, section, pipeline, from);
+    read_delivery(context, section, pipeline);
     int instances = 0;
     section.read("instances", instances);
     MemberSpec member = read_instance(context, section, pipeline, from);
-    std::string by;
-    if (section.read("deduplicate", by))
-      member.deduplicate = by == "id" ? Deduplicate::id : by == "offset" ? Deduplicate::offset : Deduplicate::none;
+    std::string method;
+    if (section.read("deduplicate", method))
+      member.deduplicate = method == "id" ? Deduplicate::id : method == "offset" ? Deduplicate::offset : Deduplicate::none;
     ProducerSpec sender = read_sender(context, section, pipeline, field.place);
     sender.rack = member.rack;
     if (const Field* span = section.field("transaction"); span != nullptr && pipeline.transactional())
@@ -268,12 +268,12 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     context.groups[group.name] = static_cast<int>(group.members.size());
     context.in_pipeline = false;
   }
-  warn_of_circles(context, scenario.consumers);
+  warn_of_cycles(context, scenario.consumers);
 }
 
 void add_joining_instances(Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers) {
-    int number = 0;  // of the last member
+    int number = 0;  // the highest member number so far
     for (const MemberSpec& member : group.members) number = std::max(number, member.number);
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)

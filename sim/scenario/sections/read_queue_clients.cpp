@@ -1,4 +1,4 @@
-// Producers and consumers with `queue:`.
+// Reads the producers and consumers that have the key `queue`.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -17,18 +17,18 @@ namespace {
 constexpr std::array<std::string_view, 7> kSenderKeys{"queue", "rate", "burst", "count", "key", "start", "stop"};
 constexpr std::array<std::string_view, 10> kReceiverKeys{"queue",      "members",  "process", "start", "stop",
                                                          "on.failure", "prefetch", "confirm", "from",  "claim"};
-/// Of consumers that have a queue, and no others.
-constexpr std::array<std::string_view, 4> kOnlyOfQueues{"prefetch", "confirm", "from", "claim"};
+/// Keys that a consumer may have only together with `queue`.
+constexpr std::array<std::string_view, 4> kQueueOnlyKeys{"prefetch", "confirm", "from", "claim"};
 
-/// Keys that mean something to clients of Kafka alone.
+/// Reports each key that is not in `keys`. Those keys apply only to Kafka clients.
 template <class Keys>
-void refuse_others(const SectionReader& section, const Node& client, const Keys& keys) {
+void reject_other_keys(const SectionReader& section, const Node& client, const Keys& keys) {
   for (const Field& field : client.fields)
     if (section.has(field.key) && std::find(keys.begin(), keys.end(), field.key) == keys.end())
       section.error(field.key, in_quotes(field.key) + " cannot be combined with 'queue'");
 }
 
-/// `key`: what names a topic in its place.
+/// Reports an unknown queue. If the name is a topic, the error suggests `key` instead of `queue`.
 bool known_queue(Context& context, const Node& name, const std::string& key) {
   if (context.queues.contains(name.text)) return true;
   const std::string topic = key == "topics" ? "[" + name.text + "]" : name.text;
@@ -46,7 +46,7 @@ bool is_paced(const RateSpec& rate) {
 void read_sender(Context& context, const Field& field, std::vector<SenderSpec>& senders) {
   declare_name(context, field.key, "producer", field.place);
   const SectionReader section(context, field.value, "producers/*", "producers." + field.key);
-  refuse_others(section, field.value, kSenderKeys);
+  reject_other_keys(section, field.value, kSenderKeys);
   SenderSpec sender;
   sender.name = field.key;
   sender.place = field.place;
@@ -72,12 +72,12 @@ void read_sender(Context& context, const Field& field, std::vector<SenderSpec>& 
   senders.push_back(std::move(sender));
 }
 
-/// on.failure: what each kind of queue knows; SQS and Redis take no for an answer in their own way.
+/// Reads `on.failure`. The valid values of `then` and its default depend on the kind of queue.
 void read_failure(Context& context, const Node* node, const std::string& shown, QueueKind kind, QueueGroupSpec& group) {
-  group.on_failure = is_asked(kind) ? OnMessageFailure::keep : OnMessageFailure::reject;
+  group.on_failure = is_pull_based(kind) ? OnMessageFailure::keep : OnMessageFailure::reject;
   if (node == nullptr) return;
   const SectionReader section(context, *node, "consumers/*/on.failure", shown + ".on.failure");
-  refuse_others(section, *node, std::array<std::string_view, 2>{"fail.keys", "then"});
+  reject_other_keys(section, *node, std::array<std::string_view, 2>{"fail.keys", "then"});
   std::vector<const Node*> keys;
   section.read("fail.keys", keys);
   for (const Node* key : keys) group.failing_keys.push_back(key->text);
@@ -85,24 +85,24 @@ void read_failure(Context& context, const Node* node, const std::string& shown, 
     section.error("fail.keys", "with 'queue', 'on.failure' needs 'fail.keys': the keys of the messages that fail");
   const Node* then = section.text("then");
   if (then == nullptr) return;
-  struct Answer {
+  struct Choice {
     std::string_view word;
-    OnMessageFailure what;
-    bool known;  // to this kind
+    OnMessageFailure reaction;
+    bool supported;  // by this kind of queue
   };
   const bool rabbit = kind == QueueKind::classic || kind == QueueKind::quorum;
-  const std::array<Answer, 4> answers{{{"reject", OnMessageFailure::reject, !is_asked(kind)},
+  const std::array<Choice, 4> choices{{{"reject", OnMessageFailure::reject, !is_pull_based(kind)},
                                        {"nack", OnMessageFailure::nack, rabbit || kind == QueueKind::sqs},
                                        {"discard", OnMessageFailure::discard, kind != QueueKind::service},
                                        {"keep", OnMessageFailure::keep, kind != QueueKind::service}}};
   std::vector<std::string> words;
-  for (const Answer& one : answers) {
-    if (!one.known) continue;
-    if (one.word == then->text) {
-      group.on_failure = one.what;
+  for (const Choice& choice : choices) {
+    if (!choice.supported) continue;
+    if (choice.word == then->text) {
+      group.on_failure = choice.reaction;
       return;
     }
-    words.emplace_back(one.word);
+    words.emplace_back(choice.word);
   }
   context.error(then->place, in_quotes(then->text) + " is not a valid value for 'then' with this kind of queue" +
                                  hint(then->text, words));
@@ -121,7 +121,7 @@ void read_number_of_members(Context& context, const SectionReader& section, Queu
 void read_receiver(Context& context, const Field& field, std::vector<QueueGroupSpec>& groups) {
   declare_name(context, field.key, "consumer group", field.place);
   const SectionReader section(context, field.value, "consumers/*", "consumers." + field.key);
-  refuse_others(section, field.value, kReceiverKeys);
+  reject_other_keys(section, field.value, kReceiverKeys);
   QueueGroupSpec group;
   group.name = field.key;
   group.place = field.place;
@@ -167,7 +167,7 @@ bool goes_with(const Node& client, std::string_view path) {
       return path.starts_with(key) && (path.size() == key.size() || path[key.size()] == '.');
     });
   };
-  return uses_queue(client) ? has(kSenderKeys) || has(kReceiverKeys) : !has(kOnlyOfQueues);
+  return uses_queue(client) ? has(kSenderKeys) || has(kReceiverKeys) : !has(kQueueOnlyKeys);
 }
 
 void read_queue_clients(Context& context, const Node* producers, const Node* consumers, Scenario& scenario) {
@@ -180,7 +180,7 @@ void read_queue_clients(Context& context, const Node* producers, const Node* con
       read_receiver(context, field, scenario.receivers);
       continue;
     }
-    for (const std::string_view key : kOnlyOfQueues)
+    for (const std::string_view key : kQueueOnlyKeys)
       if (const Node* value = field.value.is_map() ? field.value.find(std::string(key)) : nullptr)
         context.error(value->place, in_quotes(key) + " is allowed only with 'queue'");
   }

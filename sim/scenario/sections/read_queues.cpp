@@ -1,4 +1,4 @@
-// Queues and services beside the topics.
+// Reads the sections `queues` and `direct`, and checks the timeline entries that target them.
 #include <algorithm>
 #include <array>
 #include <string>
@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 
 namespace {
 
-/// Keys that only some kinds have.
+/// A key that only some kinds of queue accept.
 struct KindKey {
   std::string_view key;
   std::string_view kinds;
@@ -37,10 +37,10 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   std::string kind = "classic";
   section.read("kind", kind);
   queue.kind = kind_of(kind);
-  for (const KindKey& one : kKindKeys)
-    if (section.has(one.key) && one.kinds.find(kind) == std::string_view::npos)
-      section.error(one.key, in_quotes(one.key) + " is allowed with 'kind: " +
-                                 std::string(one.kinds.substr(0, one.kinds.find(' '))) + "', not with " + kind);
+  for (const KindKey& rule : kKindKeys)
+    if (section.has(rule.key) && rule.kinds.find(kind) == std::string_view::npos)
+      section.error(rule.key, in_quotes(rule.key) + " is allowed with 'kind: " +
+                                 std::string(rule.kinds.substr(0, rule.kinds.find(' '))) + "', not with " + kind);
   queue.rabbit.quorum = queue.kind == QueueKind::quorum;
   section.read("single.active.consumer", queue.rabbit.single_active_consumer);
   section.read("delivery.limit", queue.rabbit.delivery_limit);
@@ -63,34 +63,34 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
                                              : queue::RedisSaving::snapshots;
 }
 
-QueueSpec& add_queue(Context& context, const Field& field, const char* what, std::vector<QueueSpec>& all) {
-  declare_name(context, field.key, what, field.place);
-  QueueSpec& queue = all.emplace_back();
+QueueSpec& add_queue(Context& context, const Field& field, const char* noun, std::vector<QueueSpec>& specs) {
+  declare_name(context, field.key, noun, field.place);
+  QueueSpec& queue = specs.emplace_back();
   queue.name = field.key;
   queue.place = field.place;
   return queue;
 }
 
-/// Verbs for the machine of a queue, and for a client's; `slow` is one for consumers.
-constexpr std::array<Verb, 5> kMachine{Verb::crash, Verb::power_loss, Verb::start, Verb::freeze, Verb::thaw};
+/// The verbs that apply to the machine of a queue or of a queue's client.
+constexpr std::array<Verb, 5> kMachineVerbs{Verb::crash, Verb::power_loss, Verb::start, Verb::freeze, Verb::thaw};
 
 template <class Verbs>
 bool is_one_of(const Verbs& verbs, Verb verb) {
   return std::find(verbs.begin(), verbs.end(), verb) != verbs.end();
 }
 
-/// "" = it can be done.
+/// Explains why the entry cannot target `name`. Returns "" if it can.
 std::string queue_problem(const Context& context, const Entry& entry, const std::string& name) {
   const std::string verb = in_quotes(row_of(entry.verb).name);
   if (const auto queue = context.queues.find(name); queue != context.queues.end()) {
     if (queue->second == QueueKind::service) return in_quotes(name) + " is a service; use its instances as the target";
     if (!has_machine(queue->second))
       return in_quotes(name) + " cannot be a target: it has no machine in the simulation";
-    return is_one_of(kMachine, entry.verb) ? "" : not_modelled(verb + " on a queue");
+    return is_one_of(kMachineVerbs, entry.verb) ? "" : not_modelled(verb + " on a queue");
   }
-  const bool works = entry.verb == Verb::slow && context.receivers.contains(name);
+  const bool slows_consumer = entry.verb == Verb::slow && context.receivers.contains(name);
   const bool stops = entry.verb == Verb::shutdown || entry.verb == Verb::restart;
-  if (works || stops || is_one_of(kMachine, entry.verb)) return "";
+  if (slows_consumer || stops || is_one_of(kMachineVerbs, entry.verb)) return "";
   return not_modelled(verb + " on a client that uses a queue");
 }
 
@@ -105,16 +105,16 @@ void check_targets(Context& context, const Entry& entry, const std::vector<Targe
 
 }  // namespace
 
-void read_queues(Context& context, const Node* queues, const Node* services, std::vector<QueueSpec>& all) {
+void read_queues(Context& context, const Node* queues, const Node* services, std::vector<QueueSpec>& specs) {
   if (queues != nullptr)
     for (const Field& field : queues->fields) {
-      QueueSpec& queue = add_queue(context, field, "queue", all);
+      QueueSpec& queue = add_queue(context, field, "queue", specs);
       read_queue(context, SectionReader{context, field.value, "queues/*", "queues." + field.key}, queue);
       context.queues[field.key] = queue.kind;
     }
   if (services != nullptr)
     for (const Field& field : services->fields) {
-      QueueSpec& service = add_queue(context, field, "service", all);
+      QueueSpec& service = add_queue(context, field, "service", specs);
       service.kind = QueueKind::service;
       const SectionReader section(context, field.value, "direct/*", "direct." + field.key);
       section.read("attempts", service.call.attempts);

@@ -1,4 +1,4 @@
-// What the verdict's table shows: measured values, each perhaps with a name of its own.
+// Reads the section `show`: the metrics for the table of the run summary, each with an optional label.
 #include "sim/scenario/sections/parts.hpp"
 
 namespace kafkasim::sim {
@@ -23,11 +23,11 @@ void read_shown(Context& context, const std::string& label, const Node& node, st
 
 void read_shown_item(Context& context, const Node& node, std::vector<ShowLine>& lines) {
   if (!node.is_map()) {
-    // In quotes, NAME: VALUE is one text.
-    Node measure = node;
+    // A quoted "LABEL: METRIC" is one string, not a map.
+    Node metric = node;
     const std::size_t colon = node.is_text() ? node.text.find(": ") : std::string::npos;
-    if (colon != std::string::npos) measure.text = node.text.substr(node.text.find_first_not_of(' ', colon + 1));
-    read_shown(context, colon == std::string::npos ? "" : node.text.substr(0, colon), measure, lines);
+    if (colon != std::string::npos) metric.text = node.text.substr(node.text.find_first_not_of(' ', colon + 1));
+    read_shown(context, colon == std::string::npos ? "" : node.text.substr(0, colon), metric, lines);
     return;
   }
   for (const Field& field : node.fields) read_shown(context, field.key, field.value, lines);

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/sections/parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"

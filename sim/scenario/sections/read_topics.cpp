@@ -4,7 +4,7 @@
 
 #include "core/protocol/batch.hpp"
 #include "core/protocol/topic_settings.hpp"
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/parts.hpp"
 

@@ -1,8 +1,8 @@
 // What an entry of the timeline does: its verb, the target and what stands beside it.
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
-#include "sim/scenario/model/exceptions.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/error_names.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -13,12 +13,12 @@ namespace {
 /// What `gets` may say: ok, an exception's name, an error code.
 void read_gets(Context& context, const SectionReader& section, Entry& entry) {
   if (section.option("gets") == nullptr || !section.read("gets", entry.gets)) return;
-  if (!is_answer(entry.gets))
+  if (!is_call_outcome(entry.gets))
     context.error(
         section.field("gets")->value.place,
         in_quotes(entry.gets) +
             " is not ok, an exception (such as CommitFailedException) or an error code (such as OFFSET_OUT_OF_RANGE)" +
-            hint(entry.gets, answer_names()));
+            hint(entry.gets, error_names()));
 }
 
 }  // namespace

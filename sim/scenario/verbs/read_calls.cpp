@@ -1,7 +1,7 @@
 // Calls of clients' APIs: send, resend, flush, poll, commit, seek, and those of transactions.
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -334,7 +334,7 @@ void start(ActionReader& in) {
   in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] =
       check_settings(in.context, *map, *whose, transactional);
   for (const Field& field : map->fields) {
-    if (names_unmodelled(field.key)) continue;
+    if (is_unmodelled_key(field.key)) continue;
     std::string text = field.value.text;
     for (const Node& item : field.value.items) text += (text.empty() ? "" : ",") + item.text;
     in.entry.differing.push_back({field.key, text});

@@ -1,7 +1,7 @@
 // Faults of disks and clocks.
 #include <algorithm>
 
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 

@@ -2,5 +2,5 @@
 kafkasim_module(yaml PCH base
   DEPENDS schema
   USES yaml-cpp::yaml-cpp
-  SOURCES diagnostics.cpp faulty_names.cpp private_values.cpp tree.cpp yaml_hints.cpp
+  SOURCES diagnostics.cpp invalid_definitions.cpp private_values.cpp tree.cpp yaml_hints.cpp
   ALONE yaml.cpp)

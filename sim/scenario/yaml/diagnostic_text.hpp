@@ -1,4 +1,4 @@
-// How findings fit a terminal, and what a reader cannot see in them.
+// Helpers for printing diagnostics: fitting them to the terminal, and pointing out misleading Unicode characters.
 #pragma once
 
 #include <cstddef>
@@ -10,11 +10,11 @@
 
 namespace kafkasim::sim {
 
-/// render() for lines of `columns`: of a longer one the part around the place is shown.
+/// Like render(), for a terminal with `columns` columns. A longer source line is clipped around the error position.
 std::string render_within(const std::vector<Diagnostic>& findings, bool coloured, std::size_t columns);
 
-/// What looks like another character, where a message shows a user's text: "; there is a no-break space ... in it".
-/// Empty: there is none.
-std::string lookalikes(std::string_view message);
+/// Returns a hint such as "; the text contains a no-break space: ..." if `message` contains a Unicode character that
+/// looks like an ASCII one. Otherwise the result is empty.
+std::string lookalike_hint(std::string_view message);
 
 }  // namespace kafkasim::sim

@@ -76,7 +76,7 @@ bool has_errors(const std::vector<Diagnostic>& findings) {
                      [](const Diagnostic& f) { return f.severity == Diagnostic::Severity::error; });
 }
 
-std::string lookalikes(std::string_view message) {
+std::string lookalike_hint(std::string_view message) {
   struct Lookalike {
     std::string_view characters;  // each of them; all have as many bytes
     std::size_t bytes;
@@ -126,9 +126,9 @@ std::string Diagnostics::line(const std::string& file, int number) const {
 }
 
 void Diagnostics::add(Diagnostic::Severity severity, const Place& place, std::string message) {
-  if (severity == Diagnostic::Severity::error) message += lookalikes(message);
+  if (severity == Diagnostic::Severity::error) message += lookalike_hint(message);
   Diagnostic finding{severity, place, std::move(message)};
-  if (!inside_private_value(place)) show_source(finding, line(place.file, place.line));
+  if (!inside_private_value(place)) attach_source_line(finding, line(place.file, place.line));
   findings_.push_back(std::move(finding));
 }
 
@@ -139,7 +139,7 @@ bool Diagnostics::inside_private_value(const Place& place) const {
     const std::string text = line(place.file, above);
     if (text.find_first_not_of(' ') >= indent) continue;  // empty lines too
     Diagnostic shown{Diagnostic::Severity::error, {place.file, above, 1}, {}};
-    show_source(shown, text);
+    attach_source_line(shown, text);
     return shown.source != text;
   }
   return false;

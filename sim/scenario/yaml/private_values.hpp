@@ -1,5 +1,5 @@
-// Settings that are not modelled change nothing here, and may hold passwords (`sasl.jaas.config`). So only their names
-// are ever shown or kept, never their values.
+// Redacts the values of unmodelled Kafka settings. These settings do not affect a run and may hold passwords
+// (`sasl.jaas.config`), so only their names are ever shown or saved.
 #pragma once
 
 #include <string>
@@ -10,19 +10,20 @@
 
 namespace kafkasim::sim {
 
-/// A key of a scenario, or the path of a --set, that ends with one of Kafka's settings that are not modelled.
-bool names_unmodelled(std::string_view key);
+/// Whether a scenario key or a --set path ends with an unmodelled Kafka setting.
+bool is_unmodelled_key(std::string_view key);
 
-/// Takes the values of such settings out of a tree. False: it holds none. `settings`: the node is a `config:` itself.
-bool forget_values(Node& node, bool settings = false);
+/// Removes the values of unmodelled settings from a tree. Returns whether it found any. `is_config` says that `node` is
+/// itself a `config:` map.
+bool redact_values(Node& node, bool is_config = false);
 
-/// `PATH=VALUE` without such values; PATH alone when nothing else was set.
-std::string shown_set(const std::string& set);
+/// Returns the --set argument `PATH=VALUE` without unmodelled values. If the whole value is private, it returns PATH.
+std::string redacted_set(const std::string& set);
 
-/// Puts a line of the file below a finding, without values of settings that are not modelled or that nobody knows.
-void show_source(Diagnostic& finding, std::string_view line);
+/// Stores the source line in the diagnostic, without the values of unmodelled or unknown settings.
+void attach_source_line(Diagnostic& diagnostic, std::string_view line);
 
-/// The text mentions such a setting together with a value, be it in a comment.
+/// Whether `text` contains an unmodelled setting with a value, even in a comment.
 bool mentions_unmodelled(std::string_view text);
 
 }  // namespace kafkasim::sim

@@ -51,7 +51,7 @@ Node parse_yaml(const std::string& file, std::string_view text, Diagnostics& dia
 struct ForeignYaml {
   std::vector<Node> documents;
   int broken_line = 0;  // 0 = none
-  std::string slip;     // what is wrong there, if it is a usual slip; never what stands there: it may be a password
+  std::string hint;     // what is wrong there, if it is a common error; never what stands there: it may be a password
 };
 ForeignYaml parse_foreign_yaml(const std::string& text);
 

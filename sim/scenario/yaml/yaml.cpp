@@ -122,7 +122,7 @@ class Builder : public YAML::EventHandler {
 
   /// Else the parser takes what follows for text, up to the next quote.
   void must_close(const YAML::Mark& mark) const {
-    const Spot at{static_cast<std::size_t>(mark.line), static_cast<std::size_t>(mark.column)};
+    const SourcePosition at{static_cast<std::size_t>(mark.line), static_cast<std::size_t>(mark.column)};
     if (at.line >= lines_.size() || at.column >= lines_[at.line].size()) return;
     const char first = lines_[at.line][at.column];
     if ((first == '"' || first == '\'') && !end_of_quote(lines_, at)) throw StopReading{place(mark), kOpenQuote};
@@ -279,7 +279,7 @@ ForeignYaml parse_foreign_yaml(const std::string& text) {
       if (document.IsMap()) parsed.documents.push_back(converted(document, 0, left));
   } catch (const YAML::Exception& problem) {
     const SourceLines lines = source_lines(text);
-    if (const auto slip = find_slip(lines)) return {{}, static_cast<int>(slip->at.line) + 1, slip->message};
+    if (const auto hint = find_yaml_hint(lines)) return {{}, static_cast<int>(hint->at.line) + 1, hint->message};
     const int line = std::max(problem.mark.line, 0);
     const auto index = static_cast<std::size_t>(line);
     const bool tab = index < lines.size() && lines[index].find('\t') != std::string_view::npos;
@@ -312,7 +312,7 @@ Node parse_yaml(const std::string& file, std::string_view text, Diagnostics& dia
     return {};
   }
   const SourceLines lines = source_lines(text);
-  if (const std::size_t broken = broken_utf8(text); broken != std::string_view::npos) {
+  if (const std::size_t broken = find_invalid_utf8(text); broken != std::string_view::npos) {
     const std::string_view before = text.substr(0, broken);
     const auto line = std::count(before.begin(), before.end(), '\n');
     const std::size_t begin = before.rfind('\n') + 1;  // npos + 1 = 0
@@ -330,9 +330,9 @@ Node parse_yaml(const std::string& file, std::string_view text, Diagnostics& dia
     diagnostics.error(problem.place, problem.message);
   } catch (const YAML::Exception& problem) {
     const Place at{file, std::max(problem.mark.line, 0) + 1, std::max(problem.mark.column, 0) + 1};
-    if (const auto slip = find_slip(lines))
-      diagnostics.error({file, static_cast<int>(slip->at.line) + 1, static_cast<int>(slip->at.column) + 1},
-                        slip->message);
+    if (const auto hint = find_yaml_hint(lines))
+      diagnostics.error({file, static_cast<int>(hint->at.line) + 1, static_cast<int>(hint->at.column) + 1},
+                        hint->message);
     else
       diagnostics.error(at, explain(problem.msg, diagnostics.line(file, at.line)));
   } catch (const std::exception&) {

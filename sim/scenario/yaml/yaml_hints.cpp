@@ -17,7 +17,7 @@ bool ends_key(std::string_view line, std::size_t colon) {
   return line[colon] == ':' && (colon + 1 == line.size() || line[colon + 1] == ' ');
 }
 
-// "- ..." or "key: ...": nobody begins a line of prose like that, further left than where the prose began.
+// Whether the line begins with "- " or "key: ". Unless it is indented further, such a line does not continue a string.
 bool begins_entry(std::string_view line) {
   line.remove_prefix(indentation(line));
   if (line.starts_with("- ")) return true;
@@ -26,103 +26,103 @@ bool begins_entry(std::string_view line) {
   return end > 0 && end < line.size() && ends_key(line, end);
 }
 
-// Reads as much of YAML as it takes to know where quotes and brackets open.
-class SlipFinder {
+// Scans just enough of the YAML syntax to know where quotes and brackets open.
+class YamlHintFinder {
  public:
-  explicit SlipFinder(const SourceLines& lines) : lines_{lines} {}
+  explicit YamlHintFinder(const SourceLines& lines) : lines_{lines} {}
 
-  std::optional<Slip> find() {
-    while (!slip_ && at_.line < lines_.size()) {
-      block_line();
+  std::optional<YamlHint> find() {
+    while (!hint_ && at_.line < lines_.size()) {
+      scan_block_line();
       at_ = {at_.line + 1, 0};
     }
-    return slip_;
+    return hint_;
   }
 
  private:
   std::string_view text() const { return lines_[at_.line]; }
-  bool behind_text() const { return at_.column >= text().size(); }
+  bool at_line_end() const { return at_.column >= text().size(); }
   void skip_blanks() { at_.column = std::min(text().find_first_not_of(' ', at_.column), text().size()); }
-  void report(Spot at, std::string_view message) { slip_ = Slip{at, std::string{message}}; }
+  void report(SourcePosition at, std::string_view message) { hint_ = YamlHint{at, std::string{message}}; }
 
-  // A line outside of brackets: items, a key, a value.
-  void block_line() {
+  // Scans a line outside brackets: list item markers, a key and a value.
+  void scan_block_line() {
     at_.column = indentation(text());
-    std::size_t parent = at_.column;  // what belongs to the line is indented more
+    std::size_t parent = at_.column;  // the content of this line's value is indented further than this
     if (text().substr(at_.column).starts_with("```"))
       report(at_, "a Markdown code fence is not part of a scenario; remove this line");
-    if (text().substr(at_.column).starts_with(kNoBreakSpace)) no_break_space(at_.column);
+    if (text().substr(at_.column).starts_with(kNoBreakSpace)) report_no_break_space(at_.column);
     while (text().substr(at_.column).starts_with("- ")) {
       parent = at_.column;
       at_.column += 2;
       skip_blanks();
     }
-    if (slip_ || behind_text() || text()[at_.column] == '#') return;
+    if (hint_ || at_line_end() || text()[at_.column] == '#') return;
     if (text()[at_.column] == '"' || text()[at_.column] == '\'') {
-      if (!quote()) return;  // a key, perhaps
+      if (!scan_quoted()) return;  // the quoted text may be a key
     } else if (text().find_first_of("{[|>", at_.column) != at_.column) {
       const std::size_t key = at_.column;
-      while (!behind_text() && is_key_character(text()[at_.column])) ++at_.column;
-      if (!behind_text() && text()[at_.column] == ':' && !ends_key(text(), at_.column)) {
+      while (!at_line_end() && is_key_character(text()[at_.column])) ++at_.column;
+      if (!at_line_end() && text()[at_.column] == ':' && !ends_key(text(), at_.column)) {
         if (text().substr(at_.column + 1).starts_with(kNoBreakSpace))
-          no_break_space(at_.column + 1);
+          report_no_break_space(at_.column + 1);
         else if (key <= last_key_ && !text().substr(at_.column).starts_with("://"))
           report({at_.line, at_.column + 1}, "a space is missing after the colon");
         return;
       }
-      if (!behind_text() && ends_key(text(), at_.column)) parent = last_key_ = key;
+      if (!at_line_end() && ends_key(text(), at_.column)) parent = last_key_ = key;
     }
-    if (!behind_text() && ends_key(text(), at_.column)) {
+    if (!at_line_end() && ends_key(text(), at_.column)) {
       ++at_.column;
       skip_blanks();
     }
-    value(parent);
+    scan_value(parent);
   }
 
-  void value(std::size_t parent) {
-    if (behind_text()) return;
+  void scan_value(std::size_t parent) {
+    if (at_line_end()) return;
     const char first = text()[at_.column];
-    if (first == '"' || first == '\'') quote();
-    if (first == '{' || first == '[') brackets();
+    if (first == '"' || first == '\'') scan_quoted();
+    if (first == '{' || first == '[') scan_brackets();
     if (first != '|' && first != '>') return;
-    while (at_.line + 1 < lines_.size()) {  // a text of its own: anything may stand in it
+    while (at_.line + 1 < lines_.size()) {  // skip a block scalar, which may contain any text
       const std::string_view next = lines_[at_.line + 1];
       if (indentation(next) <= parent && indentation(next) < next.size()) return;
       ++at_.line;
     }
   }
 
-  bool quote() {
+  bool scan_quoted() {
     const auto end = end_of_quote(lines_, at_);
     if (!end) report(at_, kOpenQuote);
     if (end) at_ = *end;
     return end.has_value();
   }
 
-  // From an opening bracket to behind its closing one.
-  void brackets() {
+  // Advances from an opening bracket past the matching closing bracket.
+  void scan_brackets() {
     const std::size_t indent = indentation(text());
-    std::vector<Spot> open;
+    std::vector<SourcePosition> open;
     bool commented = false;
-    for (bool begins = true; !slip_;) {  // `begins`: a quote here opens a text
+    for (bool at_scalar_start = true; !hint_;) {  // a quotation mark opens a string only at the start of a scalar
       skip_blanks();
       const bool comment =
-          !behind_text() && text()[at_.column] == '#' && (at_.column == 0 || text()[at_.column - 1] == ' ');
-      if (behind_text() || comment) {
+          !at_line_end() && text()[at_.column] == '#' && (at_.column == 0 || text()[at_.column - 1] == ' ');
+      if (at_line_end() || comment) {
         commented = commented || comment;
         at_ = {at_.line + 1, 0};
-        const bool over = at_.line == lines_.size();
-        if (over || (indentation(text()) <= indent && begins_entry(text()))) {
-          const Spot last = open.back();
+        const bool at_file_end = at_.line == lines_.size();
+        if (at_file_end || (indentation(text()) <= indent && begins_entry(text()))) {
+          const SourcePosition last = open.back();
           report(last, std::string{"the '"} + lines_[last.line][last.column] + "' that opens here is never closed" +
                            (commented ? "; the text after ' #' is a comment" : ""));
         }
         continue;
       }
       const char c = text()[at_.column];
-      if (begins && (c == '"' || c == '\'')) {
-        quote();
-        begins = false;
+      if (at_scalar_start && (c == '"' || c == '\'')) {
+        scan_quoted();
+        at_scalar_start = false;
         continue;
       }
       if (c == '{' || c == '[') open.push_back(at_);
@@ -133,20 +133,20 @@ class SlipFinder {
                                             : "the '[' that opens here is closed by '}'");
         open.pop_back();
       }
-      begins = c == '{' || c == '[' || c == ',' || ends_key(text(), at_.column);
+      at_scalar_start = c == '{' || c == '[' || c == ',' || ends_key(text(), at_.column);
       ++at_.column;
       if (open.empty()) return;
     }
   }
 
-  void no_break_space(std::size_t column) {
+  void report_no_break_space(std::size_t column) {
     report({at_.line, column}, "this is a no-break space; type a normal space");
   }
 
   const SourceLines& lines_;
-  Spot at_;
-  std::size_t last_key_ = 0;  // column of the latest key: what stands further right may be prose
-  std::optional<Slip> slip_;
+  SourcePosition at_;
+  std::size_t last_key_ = 0;  // the column of the latest key; text that is indented further may be prose
+  std::optional<YamlHint> hint_;
 };
 
 }  // namespace
@@ -163,7 +163,7 @@ SourceLines source_lines(std::string_view text) {
   return lines;
 }
 
-std::optional<Spot> end_of_quote(const SourceLines& lines, Spot at) {
+std::optional<SourcePosition> end_of_quote(const SourceLines& lines, SourcePosition at) {
   const char quote = lines[at.line][at.column];
   const std::size_t indent = indentation(lines[at.line]);
   std::size_t column = at.column + 1;
@@ -175,12 +175,12 @@ std::optional<Spot> end_of_quote(const SourceLines& lines, Spot at) {
       if (doubled || (quote == '"' && text[column] == '\\'))
         ++column;
       else if (text[column] == quote)
-        return Spot{line, column + 1};
+        return SourcePosition{line, column + 1};
     }
   }
   return std::nullopt;
 }
 
-std::optional<Slip> find_slip(const SourceLines& lines) { return SlipFinder{lines}.find(); }
+std::optional<YamlHint> find_yaml_hint(const SourceLines& lines) { return YamlHintFinder{lines}.find(); }
 
 }  // namespace kafkasim::sim

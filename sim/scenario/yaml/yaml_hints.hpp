@@ -1,5 +1,5 @@
-// What people get wrong when they type YAML, told where it began: a parser complains where it gave up, or takes half
-// the file for one text.
+// Finds common YAML syntax errors and reports them where they begin. The YAML parser reports only the position at which
+// it failed, or it reads half of the file as one string.
 #pragma once
 
 #include <cstddef>
@@ -13,22 +13,23 @@ namespace kafkasim::sim {
 using SourceLines = std::vector<std::string_view>;
 SourceLines source_lines(std::string_view text);
 
-/// Counted from 0, in bytes.
-struct Spot {
+/// A position in the source. Both numbers start at 0, and the column counts bytes.
+struct SourcePosition {
   std::size_t line = 0, column = 0;
 };
 
-/// Behind the closing quote of the text whose opening one stands at `at`. Nothing when a line comes first that can only
-/// be a key or an item, or the end of the file.
-std::optional<Spot> end_of_quote(const SourceLines& lines, Spot at);
+/// Returns the position after the quotation mark that closes the one at `at`. Returns nullopt if the file ends first,
+/// or if a line comes first that can only be a key or a list item.
+std::optional<SourcePosition> end_of_quote(const SourceLines& lines, SourcePosition at);
 
-struct Slip {
-  Spot at;
+/// A syntax error and the advice for it.
+struct YamlHint {
+  SourcePosition at;
   std::string message;
 };
 
-/// Of a file that is no YAML: the first of the usual slips; nothing when there is none.
-std::optional<Slip> find_slip(const SourceLines& lines);
+/// Returns the first common syntax error in a file that is not valid YAML, or nullopt if there is none.
+std::optional<YamlHint> find_yaml_hint(const SourceLines& lines);
 
 inline constexpr const char* kOpenQuote =
     "this quotation mark is not closed on its line, so the following lines are read as quoted text";

@@ -1,7 +1,7 @@
 #include "sim/present/terminal/verdict_text.hpp"
 
 #include "sim/analysis/story/story.hpp"
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/figure_rows.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"

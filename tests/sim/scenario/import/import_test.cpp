@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/scenario/import/profiles.hpp"
+#include "sim/scenario/import/spring_profiles.hpp"
 #include "sim/scenario/import/spring_names.hpp"
 #include "sim/scenario/import/variables.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -116,8 +116,8 @@ TEST_CASE("variables of shells and of Spring", "[import]") {
   };
   for (const Row& row : rows) {
     INFO(row.text);
-    CHECK(fill_shell_variables(row.text, known).value_or("?") == row.shell);
-    CHECK(fill_placeholders(row.text, known).value_or("?") == row.spring);
+    CHECK(expand_shell_variables(row.text, known).value_or("?") == row.shell);
+    CHECK(expand_placeholders(row.text, known).value_or("?") == row.spring);
   }
 }
 

@@ -1,6 +1,6 @@
 #include "sim/scenario/yaml/private_values.hpp"
 
-#include "sim/scenario/reader/kept_scenario.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
 
@@ -29,7 +29,7 @@ TEST_CASE("lines are shown without values of settings that are not modelled", "[
   for (const Row& row : rows) {
     INFO(row.line);
     Diagnostic finding{Diagnostic::Severity::error, {"x.yaml", 1, row.column}, "m"};
-    show_source(finding, row.line);
+    attach_source_line(finding, row.line);
     CHECK(finding.source == row.shown);
     CHECK(finding.caret == row.caret);
   }
@@ -59,7 +59,7 @@ TEST_CASE("no message shows the value of a setting that is not modelled", "[scen
 TEST_CASE("a kept scenario is the file, or the same without what is nobody's business", "[scenario]") {
   std::vector<std::string> sets;
   const std::string plain = "# a comment\nname: x\ntopics: { t: {} }\n";
-  CHECK(kept_files("some/x.yaml", plain, sets).front().text == plain);
+  CHECK(files_to_save("some/x.yaml", plain, sets).front().text == plain);
 
   const std::string full =
       "name: \"a: b, 'c' # no comment\"\n# ssl.key.password: old\ntopics: { t: { partitions: 3 } }\n"
@@ -68,7 +68,7 @@ TEST_CASE("a kept scenario is the file, or the same without what is nobody's bus
       "expect:\n  - lost(p) == 0\nabout: |\n  two\n  lines\n";
   sets = {"producers.p.config.ssl.key.password=hunter2", "producers.p.config={ssl.key.password: hunter2, acks: 1}",
           "duration=3s"};
-  const std::vector<KeptFile> files = kept_files("some/x.yaml", full, sets);
+  const std::vector<SavedFile> files = files_to_save("some/x.yaml", full, sets);
   REQUIRE(files.size() == 3);
   CHECK(files[0].name == "x.yaml");
   CHECK(files[0].text.find("hunter2") == std::string::npos);

@@ -1,4 +1,4 @@
-#include "sim/scenario/literals/number_text.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 #include <algorithm>
 #include <array>

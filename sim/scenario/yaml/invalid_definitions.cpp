@@ -1,4 +1,4 @@
-#include "sim/scenario/yaml/faulty_names.hpp"
+#include "sim/scenario/yaml/invalid_definitions.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -11,10 +11,10 @@ namespace {
 
 class ErrorPlaces {
  public:
-  explicit ErrorPlaces(const std::vector<Diagnostic>& findings) {
-    for (const Diagnostic& finding : findings)
-      if (finding.severity == Diagnostic::Severity::error)
-        places_.emplace(finding.place.file, finding.place.line, finding.place.column);
+  explicit ErrorPlaces(const std::vector<Diagnostic>& diagnostics) {
+    for (const Diagnostic& diagnostic : diagnostics)
+      if (diagnostic.severity == Diagnostic::Severity::error)
+        places_.emplace(diagnostic.place.file, diagnostic.place.line, diagnostic.place.column);
   }
 
   bool at(const Place& place) const { return places_.contains({place.file, place.line, place.column}); }
@@ -31,8 +31,8 @@ class ErrorPlaces {
 
 }  // namespace
 
-void FaultyNames::add(const Node& root, const std::vector<Diagnostic>& findings) {
-  const ErrorPlaces errors{findings};
+void InvalidDefinitions::add(const Node& root, const std::vector<Diagnostic>& diagnostics) {
+  const ErrorPlaces errors{diagnostics};
   for (const Field& section : root.fields) {
     if (section.key == "expect" || section.key == "show" || section.key == "ask" || !errors.within(section)) continue;
     if (section.key == "cluster") names_.insert("broker");
@@ -48,8 +48,8 @@ void FaultyNames::add(const Node& root, const std::vector<Diagnostic>& findings)
   }
 }
 
-// A definition can also name others: a pipeline names its group, and an entry has an id or creates a topic.
-void FaultyNames::add_below(const Node& node) {
+// A definition can also define other names: a pipeline names its group, and an entry has an id or creates a topic.
+void InvalidDefinitions::add_below(const Node& node) {
   for (const Field& field : node.fields) {
     const bool defines = field.key == "id" || field.key == "group" || field.key == "create_topic" ||
                          field.key == "add_partitions" || field.key == "join";
@@ -60,8 +60,8 @@ void FaultyNames::add_below(const Node& node) {
   for (const Node& item : node.items) add_below(item);
 }
 
-bool FaultyNames::covers(std::string_view word) const {
-  return all_ || names_.contains(word) || names_.contains(word.substr(0, word.find_last_of("-/.")));
+bool InvalidDefinitions::covers(std::string_view word) const {
+  return covers_everything_ || names_.contains(word) || names_.contains(word.substr(0, word.find_last_of("-/.")));
 }
 
 }  // namespace kafkasim::sim

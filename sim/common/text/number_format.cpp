@@ -1,4 +1,4 @@
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 
 #include <algorithm>
 #include <iterator>

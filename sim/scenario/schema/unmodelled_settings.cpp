@@ -1,4 +1,4 @@
-#include "sim/scenario/schema/setting_kinds.hpp"
+#include "sim/scenario/schema/unmodelled_settings.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -19,19 +19,19 @@ std::string unmodelled_value(Section section, std::string_view name, std::string
                                         : apply_setting(consumer, name, value);
 }
 
-bool reads_as_setting(Section section, std::string_view name, std::string_view value) {
-  const auto is_part = [](char c) {
+bool looks_like_setting(Section section, std::string_view name, std::string_view value) {
+  const auto is_name_part = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' ||
            c == '-';
   };
-  if (value.empty() || value.front() == '=' || !std::all_of(name.begin(), name.end(), is_part)) return false;
+  if (value.empty() || value.front() == '=' || !std::all_of(name.begin(), name.end(), is_name_part)) return false;
   return name.find('.') != std::string_view::npos || nearest(name, setting_names(section));
 }
 
-bool is_of_a_listener(std::string_view name) { return name.starts_with("listener.name."); }
+bool is_listener_setting(std::string_view name) { return name.starts_with("listener.name."); }
 
-bool is_about_surroundings(std::string_view name) {
-  constexpr std::string_view kBeginnings[] = {"ssl.",
+bool is_deployment_setting(std::string_view name) {
+  constexpr std::string_view kPrefixes[] = {"ssl.",
                                               "sasl.",
                                               "security.",
                                               "listener",
@@ -64,8 +64,8 @@ bool is_about_surroundings(std::string_view name) {
                                               "connection.failed",
                                               "interceptor.classes",
                                               "config.providers"};
-  return name == "log.dir" || std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
-                                          [&](std::string_view beginning) { return name.starts_with(beginning); });
+  return name == "log.dir" || std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
+                                          [&](std::string_view prefix) { return name.starts_with(prefix); });
 }
 
 bool needs_another_protocol(std::string_view name) {

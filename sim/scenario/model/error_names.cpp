@@ -1,4 +1,4 @@
-#include "sim/scenario/model/exceptions.hpp"
+#include "sim/scenario/model/error_names.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -8,7 +8,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// Of Kafka 4.3's clients, and what they throw of Java's own.
+// The exceptions of Kafka 4.3's clients, and the Java exceptions that they throw. The list must stay sorted.
 constexpr std::string_view kExceptions[] = {
     "ApplicationRecoverableException",
     "AuthenticationException",
@@ -173,8 +173,8 @@ constexpr std::string_view kExceptions[] = {
     "WakeupException",
 };
 
-// Errors of Kafka 4.3's protocol, modelled or not.
-constexpr std::string_view kCodes[] = {
+// The error codes of Kafka 4.3's protocol, modelled or not. The list must stay sorted.
+constexpr std::string_view kProtocolErrors[] = {
     "BROKER_ID_NOT_REGISTERED",
     "BROKER_NOT_AVAILABLE",
     "CLUSTER_AUTHORIZATION_FAILED",
@@ -312,23 +312,23 @@ constexpr std::string_view kCodes[] = {
 };
 
 template <std::size_t N>
-bool holds(const std::string_view (&names)[N], std::string_view name) {
+bool sorted_contains(const std::string_view (&names)[N], std::string_view name) {
   return std::binary_search(std::begin(names), std::end(names), name);
 }
 
 }  // namespace
 
-bool is_exception(std::string_view name) { return holds(kExceptions, name); }
+bool is_exception(std::string_view name) { return sorted_contains(kExceptions, name); }
 std::vector<std::string> exception_names() { return {std::begin(kExceptions), std::end(kExceptions)}; }
 
-bool is_answer(std::string_view text) {
-  ErrorCode own{};  // errors that clients make up themselves have a code here as well
-  return text == "ok" || is_exception(text) || holds(kCodes, text) ||
-         (parse_error_code(text, own) && own != ErrorCode::NONE);
+bool is_call_outcome(std::string_view text) {
+  ErrorCode code{};  // ErrorCode also has the errors that clients raise locally
+  return text == "ok" || is_exception(text) || sorted_contains(kProtocolErrors, text) ||
+         (parse_error_code(text, code) && code != ErrorCode::NONE);
 }
-std::vector<std::string> answer_names() {
+std::vector<std::string> error_names() {
   std::vector<std::string> names = exception_names();
-  names.insert(names.end(), std::begin(kCodes), std::end(kCodes));
+  names.insert(names.end(), std::begin(kProtocolErrors), std::end(kProtocolErrors));
   return names;
 }
 

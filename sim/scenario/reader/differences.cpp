@@ -1,4 +1,4 @@
-#include "sim/scenario/reader/traits.hpp"
+#include "sim/scenario/reader/differences.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -12,10 +12,10 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMostTraits = 5;
-constexpr std::size_t kLongest = 40;  // a longer value is no word for a difference
+constexpr std::size_t kMaxDifferences = 5;
+constexpr std::size_t kMaxValueLength = 40;  // a longer value is too long for a label
 
-// "1", "[orders, invoices]"; none: a map, or too long.
+// Returns a text such as "1" or "[orders, invoices]", or nullopt for a map or a value that is too long.
 std::optional<std::string> value_text(const Node& node) {
   std::string text = node.text;
   if (node.is_list()) {
@@ -25,21 +25,21 @@ std::optional<std::string> value_text(const Node& node) {
     }
     text += text.empty() ? "[]" : "]";
   }
-  if (text.starts_with("org.apache.kafka.")) text.erase(0, text.rfind('.') + 1);  // a class: its own name will do
-  if (node.is_map() || text.size() > kLongest) return std::nullopt;
+  if (text.starts_with("org.apache.kafka.")) text.erase(0, text.rfind('.') + 1);  // omit the Java package
+  if (node.is_map() || text.size() > kMaxValueLength) return std::nullopt;
   return text;
 }
 
-// Dotted paths of all single values below a node.
-void collect(const Node& node, const std::string& path, std::vector<std::string>& paths) {
+// Adds the dotted path of every value below `node` that is not a map.
+void collect_paths(const Node& node, const std::string& path, std::vector<std::string>& paths) {
   if (!node.is_map()) {
     if (std::find(paths.begin(), paths.end(), path) == paths.end()) paths.push_back(path);
     return;
   }
-  for (const Field& field : node.fields) collect(field.value, path.empty() ? field.key : path + "." + field.key, paths);
+  for (const Field& field : node.fields) collect_paths(field.value, path.empty() ? field.key : path + "." + field.key, paths);
 }
 
-// Keys hold dots; entries of the timeline go by their ids.
+// Finds the node at a dotted path. Keys may contain dots themselves. Timeline entries are addressed by their ids.
 const Node* at_path(const Node& node, std::string_view path) {
   if (path.empty()) return &node;
   const auto below = [&](std::string_view key, const Node& child) -> const Node* {
@@ -54,16 +54,16 @@ const Node* at_path(const Node& node, std::string_view path) {
   return nullptr;
 }
 
-// What holds where the file says nothing. The path names a client or a topic, or has a `*` for it.
-std::optional<std::string> fallback(const std::string& path) {
+// Returns the value that applies if the file does not set `path`. The name of a client or topic in it may be `*`.
+std::optional<std::string> default_value(const std::string& path) {
   const std::string_view section = std::string_view{path}.substr(0, path.find('.'));
   if (const std::size_t at = path.find("config."); at != std::string::npos) {
     const bool of_producer = section == "producers" || path.find(".producer.config.") != std::string::npos;
-    const Section whose = of_producer                                        ? Section::producer
+    const Section owner = of_producer                                        ? Section::producer
                           : section == "consumers" || section == "pipelines" ? Section::consumer
                           : section == "topics"                              ? Section::topic
                                                                              : Section::broker;
-    const KafkaSetting* setting = find_setting(whose, std::string_view{path}.substr(at + 7));
+    const KafkaSetting* setting = find_setting(owner, std::string_view{path}.substr(at + 7));
     if (setting == nullptr || setting->fallback.empty()) return std::nullopt;
     return std::string{setting->fallback};
   }
@@ -82,17 +82,17 @@ std::optional<std::string> fallback(const std::string& path) {
   return std::string{option->fallback};
 }
 
-// What a group says holds for its members: "consumers.g.members.2.process" is "consumers.g.process".
-std::string of_the_group(std::string path) {
+// Members inherit the keys of their group, so this maps "consumers.g.members.2.process" to "consumers.g.process".
+std::string group_level_path(std::string path) {
   const std::size_t members = path.find(".members.");
   if (!path.starts_with("consumers.") || members == std::string::npos) return path;
   const std::size_t end = path.find('.', members + 9);
   return end == std::string::npos ? path : path.erase(members, end - members);
 }
 
-// "acks" of "producers.p.config.acks", "kill.for" of "timeline.kill.for".
+// Shortens "producers.p.config.acks" to "acks", and "timeline.kill.for" to "kill.for".
 std::string short_name(const std::string& path) {
-  // Of one member alone: "g/2 process".
+  // A key of a single member becomes "g/2 process".
   const std::size_t members = path.find(".members.");
   if (path.starts_with("consumers.") && members != std::string::npos) {
     const std::string rest = path.substr(members + 9);
@@ -102,7 +102,7 @@ std::string short_name(const std::string& path) {
   }
   if (const std::size_t at = path.find("config."); at != std::string::npos) return path.substr(at + 7);
   if (path.starts_with("timeline.")) return path.substr(9);
-  std::string_view longest;  // keys hold dots
+  std::string_view longest;  // keys may contain dots
   for (const Option& option : option_table())
     if (const std::string_view key = option.key();
         key.size() > longest.size() && path.ends_with("." + std::string{key}))
@@ -110,7 +110,7 @@ std::string short_name(const std::string& path) {
   return longest.empty() ? path.substr(path.rfind('.') + 1) : std::string{longest};
 }
 
-// "RangeAssignor, CooperativeStickyAssignor": classes without the packages that Kafka has them in.
+// Removes Kafka's Java packages from class names, which gives "RangeAssignor, CooperativeStickyAssignor".
 std::string without_packages(const std::string& value) {
   constexpr std::string_view kPackage = "org.apache.kafka.";
   std::string text;
@@ -125,22 +125,22 @@ std::string without_packages(const std::string& value) {
   return text;
 }
 
-// Kafka's greatest number stands for none.
-std::string people_value(const std::string& name, const std::string& value) {
+// Kafka uses Long.MAX_VALUE for "no limit".
+std::string display_value(const std::string& name, const std::string& value) {
   if (value != "9223372036854775807") return without_packages(value);
   return name.starts_with("flush.") ? "never" : "no limit";
 }
 
-// One column of values for each of those that are compared; what all have alike is left out.
-class Table {
+// Has a column for each variant or client, and a row for each key whose values differ.
+class DifferenceTable {
  public:
-  /// `brief`: what most have alike is said once.
-  Table(std::size_t count, bool brief) : count_{count}, brief_{brief} {}
+  /// If `brief` is true, a value that most columns share is shown only once.
+  DifferenceTable(std::size_t count, bool brief) : count_{count}, brief_{brief} {}
 
   void row(const std::string& path, const std::vector<std::optional<std::string>>& values) {
     const bool equal =
-        std::all_of(values.begin(), values.end(), [&](const auto& one) { return one == values.front(); });
-    if (equal || names_unmodelled(path) || rows_.size() == kMostTraits) return;
+        std::all_of(values.begin(), values.end(), [&](const auto& value) { return value == values.front(); });
+    if (equal || is_unmodelled_key(path) || rows_.size() == kMaxDifferences) return;
     std::string name = short_name(path);
     // Two clients may differ in the same setting.
     if (std::any_of(rows_.begin(), rows_.end(), [&](const Row& other) { return other.name == name; })) name = path;
@@ -148,13 +148,13 @@ class Table {
   }
 
   std::string text(std::size_t column) const {
-    const std::size_t usual = usual_column();
+    const std::size_t baseline = baseline_column();
     std::string text;
     for (const Row& row : rows_) {
       const std::optional<std::string>& value = row.values[column];
-      if (usual != kNone && column != usual && value == row.values[usual]) continue;
-      if (!brief_ && value.value_or("null") == "null") continue;  // a client is told by what it has
-      text += (text.empty() ? "" : ", ") + row.name + (value ? "=" + people_value(row.name, *value) : " not set");
+      if (baseline != kNone && column != baseline && value == row.values[baseline]) continue;
+      if (!brief_ && value.value_or("null") == "null") continue;  // a client lists only the keys that it has
+      text += (text.empty() ? "" : ", ") + row.name + (value ? "=" + display_value(row.name, *value) : " not set");
     }
     return text;
   }
@@ -166,9 +166,9 @@ class Table {
   };
   static constexpr std::size_t kNone = SIZE_MAX;
 
-  // Of many that differ in many settings the first that has only usual values stands for them: the others need only say
-  // what is special.
-  std::size_t usual_column() const {
+  // With at least three columns and rows, the baseline is the first column that has the majority value in every row.
+  // The other columns then list only their differences from the baseline.
+  std::size_t baseline_column() const {
     if (!brief_ || count_ < 3 || rows_.size() < 3) return kNone;
     for (std::size_t column = 0; column < count_; ++column)
       if (std::all_of(rows_.begin(), rows_.end(), [&](const Row& row) {
@@ -183,18 +183,18 @@ class Table {
   std::vector<Row> rows_;
 };
 
-void of_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
+void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
                  const std::vector<const Field*>& variants) {
   std::vector<std::string> paths;
   for (const Field* variant : variants)
-    if (variant != nullptr) collect(variant->value, "", paths);
-  Table table{scenarios.size(), true};
+    if (variant != nullptr) collect_paths(variant->value, "", paths);
+  DifferenceTable table{scenarios.size(), true};
   for (const std::string& path : paths) {
     std::vector<std::optional<std::string>> values;
     for (const Node& tree : trees) {
       const Node* node = at_path(tree, path);
-      if (node == nullptr) node = at_path(tree, of_the_group(path));
-      values.push_back(node == nullptr ? fallback(of_the_group(path)) : value_text(*node));
+      if (node == nullptr) node = at_path(tree, group_level_path(path));
+      values.push_back(node == nullptr ? default_value(group_level_path(path)) : value_text(*node));
     }
     table.row(path, values);
   }
@@ -202,36 +202,36 @@ void of_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& tree
     if (!table.text(i).empty()) scenarios[i].traits.push_back({scenarios[i].variant, table.text(i)});
 }
 
-// Several producers, or several groups.
-void of_clients(Scenario& scenario, const Node& tree, const std::string& section) {
-  const Node* all = tree.find(section);
-  if (all == nullptr || all->fields.size() < 2) return;
+// Describes the differences between the clients of `section`, which is "producers" or "consumers".
+void describe_clients(Scenario& scenario, const Node& tree, const std::string& section) {
+  const Node* clients = tree.find(section);
+  if (clients == nullptr || clients->fields.size() < 2) return;
   std::vector<std::string> paths;
-  for (const Field& client : all->fields) collect(client.value, "", paths);
-  Table table{all->fields.size(), false};
+  for (const Field& client : clients->fields) collect_paths(client.value, "", paths);
+  DifferenceTable table{clients->fields.size(), false};
   for (const std::string& path : paths) {
     std::vector<std::optional<std::string>> values;
-    for (const Field& client : all->fields) {
+    for (const Field& client : clients->fields) {
       const Node* node = at_path(client.value, path);
       if (node != nullptr)
         values.push_back(value_text(*node));
       else
-        values.push_back(goes_with(client.value, path) ? fallback(section + ".*." + path) : std::nullopt);
+        values.push_back(goes_with(client.value, path) ? default_value(section + ".*." + path) : std::nullopt);
     }
     table.row(path, values);
   }
-  for (std::size_t i = 0; i < all->fields.size(); ++i)
-    if (!table.text(i).empty()) scenario.traits.push_back({all->fields[i].key, table.text(i)});
+  for (std::size_t i = 0; i < clients->fields.size(); ++i)
+    if (!table.text(i).empty()) scenario.traits.push_back({clients->fields[i].key, table.text(i)});
 }
 
 }  // namespace
 
-void find_traits(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
+void describe_differences(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
                  const std::vector<const Field*>& variants) {
-  if (scenarios.size() > 1) of_variants(scenarios, trees, variants);
+  if (scenarios.size() > 1) describe_variants(scenarios, trees, variants);
   for (std::size_t i = 0; i < scenarios.size(); ++i) {
-    of_clients(scenarios[i], trees[i], "producers");
-    of_clients(scenarios[i], trees[i], "consumers");
+    describe_clients(scenarios[i], trees[i], "producers");
+    describe_clients(scenarios[i], trees[i], "consumers");
   }
 }
 

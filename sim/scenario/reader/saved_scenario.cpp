@@ -1,0 +1,83 @@
+#include "sim/scenario/reader/saved_scenario.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool stays_in_folder(const fs::path& path) {
+  return path.is_relative() &&
+         std::none_of(path.begin(), path.end(), [](const fs::path& part) { return part == ".." || part == "."; });
+}
+
+// Replaces control characters, so that a file name contains no line break or escape sequence.
+std::string sanitized_name(std::string name) {
+  for (char& c : name)
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = '_';
+  return name;
+}
+
+// Returns the file name of `path`, with a prefix if `files` already has that name.
+std::string unique_file_name(const fs::path& path, const std::vector<SavedFile>& files) {
+  std::string name = sanitized_name(path.filename().string());
+  const auto taken = [&] {
+    return std::any_of(files.begin(), files.end(), [&](const SavedFile& file) { return file.name == name; });
+  };
+  while (taken()) name.insert(0, "other-");
+  return name;
+}
+
+// Adds the files of `empirical(FILE)` distributions to `files`. Returns whether it changed a file name in the tree.
+bool collect_sample_files(Node& node, const fs::path& folder, std::vector<SavedFile>& files) {
+  bool renamed = false;
+  const auto call = read_call(node.text);
+  if (node.is_text() && call.ok() && call.value.name == "empirical" && call.value.arguments.size() == 1) {
+    const fs::path written = std::string{call.value.arguments.front()};
+    const std::string source = (written.is_absolute() ? written : folder / written).string();
+    auto known = std::find_if(files.begin(), files.end(), [&](const SavedFile& file) { return file.copy_of == source; });
+    if (known == files.end()) {
+      const std::string name = stays_in_folder(written) ? sanitized_name(written.string()) : unique_file_name(written, files);
+      known = files.insert(files.end(), {name, "", source});
+    }
+    renamed = known->name != written;
+    if (renamed) node.text = "empirical(" + known->name + ")";
+  }
+  for (Field& field : node.fields) renamed = collect_sample_files(field.value, folder, files) || renamed;
+  for (Node& item : node.items) renamed = collect_sample_files(item, folder, files) || renamed;
+  return renamed;
+}
+
+}  // namespace
+
+std::vector<SavedFile> files_to_save(const std::string& path, std::string_view text, std::vector<std::string>& sets) {
+  Diagnostics ignored;  // the scenario has been read and checked before
+  Node root = parse_yaml(path, text, ignored);
+  fs::path name = fs::path{path}.filename();
+  if (!name.has_extension()) name += ".yaml";  // the scenario may come from a pipe
+  std::vector<SavedFile> files{{sanitized_name(name.string()), std::string{text}, ""}};
+  const fs::path folder = fs::path{path}.parent_path();
+  const bool expanded = expand_config_files(ignored, root, folder.string());
+  const bool renamed = collect_sample_files(root, folder, files) || expanded;
+  const bool redacted = redact_values(root);
+  if (renamed || redacted || mentions_unmodelled(text))
+    files.front().text =
+        "# The scenario as it was run. Comments and the values of unmodelled settings are omitted.\n" + yaml_text(root);
+  std::erase_if(sets, [](const std::string& set) { return is_unmodelled_key(set.substr(0, set.find('='))); });
+  for (std::string& set : sets) {
+    const std::size_t value = set.find('=') + 1;
+    Node node = parse_yaml("", std::string_view{set}.substr(value), ignored);
+    const bool inlined = expand_config_file(ignored, std::string_view{set}.substr(0, value - 1), node, folder.string());
+    const bool moved = collect_sample_files(node, folder, files) || inlined;
+    if (redact_values(node) || moved) set = set.substr(0, value) + yaml_text(node, YamlStyle::one_line);
+  }
+  return files;
+}
+
+}  // namespace kafkasim::sim
