@@ -1,4 +1,5 @@
 // Kafka's settings: the table of real names against the members they set.
+#include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "tests/support/catch.hpp"
@@ -50,6 +51,15 @@ TEST_CASE("every setting reaches its own member", "[scenario]") {
     if (setting.section == Section::topic) CHECK_FALSE(topic == TopicConfig{});
     if (setting.section == Section::producer) CHECK_FALSE(producer == ProducerConfig{});
     if (setting.section == Section::consumer) CHECK_FALSE(consumer == ConsumerConfig{});
+  }
+}
+
+// Without that row, alter_config would silently ignore the setting.
+TEST_CASE("every modelled topic setting has a row in core/protocol/topic_settings.cpp", "[scenario]") {
+  for (const KafkaSetting& setting : kafka_settings()) {
+    if (setting.section != Section::topic || !is_modelled(setting.section, setting.name)) continue;
+    INFO(setting.name);
+    CHECK(own_bit(setting.name) != 0);
   }
 }
 
