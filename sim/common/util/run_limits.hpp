@@ -16,8 +16,8 @@ struct RunLimits {
   static constexpr std::uint64_t kUnlimited = std::numeric_limits<std::uint64_t>::max();
 
   std::atomic<StopReason> requested{StopReason::none};  // set by a signal handler
-  std::atomic<std::uint64_t> max_events{kUnlimited};  // per run
-  std::atomic<int> writers{0};  // the number of WritingResults objects
+  std::atomic<std::uint64_t> max_events{kUnlimited};    // per run
+  std::atomic<int> writers{0};                          // the number of WritingResults objects
 };
 
 inline constinit RunLimits run_limits;

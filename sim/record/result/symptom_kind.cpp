@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/common/text/number_text.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {

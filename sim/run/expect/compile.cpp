@@ -235,7 +235,8 @@ bool uses_faulty_name(const std::string& text, const InvalidDefinitions& faulty)
 }
 
 Condition compiled(const std::string& text, const Place& place, const Scenario& scenario,
-                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown, const InvalidDefinitions& faulty = {}) {
+                   std::vector<Diagnostic>& diagnostics, bool in_timeline, bool shown,
+                   const InvalidDefinitions& faulty = {}) {
   const auto report = [&](Diagnostic::Severity severity, const ParseError& what) {
     Diagnostic found;
     found.severity = severity;
@@ -275,7 +276,8 @@ Condition compile_shown(const ShowLine& shown, const Scenario& scenario, std::ve
   return compiled(shown.text, shown.place, scenario, diagnostics, false, true);
 }
 
-void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics, const InvalidDefinitions& faulty) {
+void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics,
+                      const InvalidDefinitions& faulty) {
   const auto one = [&](const std::string& text, const Place& place, bool in_timeline) {
     if (text.empty()) return;  // its reader has said so
     compiled(text, place, scenario, diagnostics, in_timeline, false, faulty);

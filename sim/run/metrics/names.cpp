@@ -11,7 +11,7 @@
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/model/error_names.hpp"
+#include "sim/scenario/model/call_outcomes.hpp"
 
 namespace kafkasim::sim {
 namespace {

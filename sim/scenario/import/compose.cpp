@@ -125,7 +125,8 @@ class ComposeReader {
     };
     const bool serves = sets("listeners") || sets("advertised.listeners") || sets("process.roles");
     // A container with a broker image and its own command runs a tool, for example to create topics.
-    const bool broker = serves || (is_broker_image(service.image) ? service.command.empty() : sets("zookeeper.connect"));
+    const bool broker =
+        serves || (is_broker_image(service.image) ? service.command.empty() : sets("zookeeper.connect"));
     const int count = parse_count(service.replicas);
     if (broker && count == 0 && !service.replicas.empty())
       imported_.omit("replicas", "not a number from 1 to 100; one broker is assumed");

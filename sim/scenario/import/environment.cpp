@@ -20,7 +20,8 @@ void create_topics(std::string_view list, ImportedConfig& imported) {
         parts.back() += c;
     parts.resize(4);
     ImportedTopic topic{parts[0], parts[1], parts[2], {}};
-    if (!parts[3].empty()) imported.add_setting(Section::topic, "cleanup.policy", parts[3], "KAFKA_CREATE_TOPICS", topic.config);
+    if (!parts[3].empty())
+      imported.add_setting(Section::topic, "cleanup.policy", parts[3], "KAFKA_CREATE_TOPICS", topic.config);
     if (!topic.name.empty()) imported.topics.push_back(std::move(topic));
     list.remove_prefix(std::min(end + 1, list.size()));
   }
@@ -59,15 +60,16 @@ std::string setting_of_variable(std::string_view variable) {
   return name;
 }
 
-void read_environment(const Variables& variables, const Variables& known, bool is_broker, int count, ImportedConfig& imported) {
+void read_environment(const Variables& variables, const Variables& known, bool is_broker, int count,
+                      ImportedConfig& imported) {
   SpringDocument spring{imported.place, imported.place, "", {}};
   ImportedBroker broker{count, {}};
   const auto roles = std::find_if(variables.begin(), variables.end(), [](const auto& variable) {
     return setting_of_variable(variable.first) == "process.roles";
   });
   const bool is_controller = roles != variables.end() && !roles->second.empty() &&
-                          roles->second.find("broker") == std::string::npos &&
-                          roles->second.find('$') == std::string::npos;
+                             roles->second.find("broker") == std::string::npos &&
+                             roles->second.find('$') == std::string::npos;
   for (const auto& [variable, text] : variables) {
     if (variable.find_first_of(" \t:") != std::string::npos) continue;  // a malformed name may contain a value
     const std::string setting = setting_of_variable(variable);
@@ -77,7 +79,8 @@ void read_environment(const Variables& variables, const Variables& known, bool i
     else if (variable == "KAFKA_CREATE_TOPICS" && value)
       create_topics(*value, imported);
     else if (!setting.empty() && is_broker)
-      imported.add_setting(Section::broker, setting, value, variable, is_controller ? imported.controller_config : broker.config);
+      imported.add_setting(Section::broker, setting, value, variable,
+                           is_controller ? imported.controller_config : broker.config);
     else if (!setting.empty() && is_modelled(Section::broker, setting))
       imported.omit(variable, "neither the image nor KAFKA_LISTENERS identifies this service as a broker");
   }

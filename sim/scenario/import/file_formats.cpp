@@ -54,8 +54,8 @@ bool read_variables(const std::string& text, ImportedConfig& imported) {
   const bool has_settings = std::any_of(variables.begin(), variables.end(), [](const auto& variable) {
     return variable.first.starts_with("KAFKA_") || variable.first.starts_with("SPRING_KAFKA_");
   });
-  const bool broker =
-      std::any_of(variables.begin(), variables.end(), [](const auto& variable) { return variable.first.starts_with("KAFKA_"); });
+  const bool broker = std::any_of(variables.begin(), variables.end(),
+                                  [](const auto& variable) { return variable.first.starts_with("KAFKA_"); });
   if (has_settings) read_environment(variables, {}, broker, 1, imported);
   return has_settings;
 }
@@ -63,11 +63,12 @@ bool read_variables(const std::string& text, ImportedConfig& imported) {
 bool read_properties(const std::string& text, const std::string& path, ImportedConfig& imported) {
   if (add_spring_properties(text, path, imported)) return true;
   Variables properties;
-  for (Property& property : parse_properties(text)) properties.insert_or_assign(std::move(property.key), std::move(property.value));
+  for (Property& property : parse_properties(text))
+    properties.insert_or_assign(std::move(property.key), std::move(property.value));
   if (!read_kafka_properties(properties, path, imported)) return read_variables(text, imported);
   if (const std::string name = key_after_byte_order_mark(text); is_known(name))
     imported.remarks.push_back("Kafka reads the byte order mark before " + name +
-                            " as part of the name. Save that file without it.");
+                               " as part of the name. Save that file without it.");
   return true;
 }
 

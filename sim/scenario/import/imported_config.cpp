@@ -15,8 +15,8 @@ constexpr std::size_t kMaxHints = 1'000;  // each hint searches all setting name
 // often resemble Kafka's.
 std::string likely_setting(Section section, std::string_view name) {
   const auto candidate = nearest(name, setting_names(section));
-  const bool is_typo =
-      candidate && candidate->front() == name.front() && candidate->size() < name.size() + 3 && name.size() < candidate->size() + 3;
+  const bool is_typo = candidate && candidate->front() == name.front() && candidate->size() < name.size() + 3 &&
+                       name.size() < candidate->size() + 3;
   return is_typo ? *candidate : "";
 }
 
@@ -29,7 +29,8 @@ void ImportedConfig::omit(const std::string& written, const std::string& reason,
 }
 
 std::optional<std::string> ImportedConfig::checked_value(Section section, std::string_view name,
-                                           const std::optional<std::string>& value, const std::string& written) {
+                                                         const std::optional<std::string>& value,
+                                                         const std::string& written) {
   const auto rejected = [&](const std::string& reason, OmissionKind kind = OmissionKind::may_affect_result) {
     omit(written, reason, kind);
     return std::nullopt;
@@ -41,12 +42,13 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
     const std::string suggestion = omissions.size() < kMaxHints ? likely_setting(section, name) : "";
     if (suggestion.empty()) return rejected("", OmissionKind::unknown);
     return rejected("not a " + std::string{section_name(section)} + " setting in Kafka 4.3; did you mean " +
-               in_quotes(suggestion) + "?");
+                    in_quotes(suggestion) + "?");
   }
   if (name == "broker.rack") return rejected("set racks under cluster.racks");
   if (setting == nullptr || !is_modelled(section, name)) {
     const bool harmless = setting == nullptr || is_deployment_setting(name);
-    return rejected(harmless ? "" : "not modelled", harmless ? OmissionKind::deployment : OmissionKind::may_affect_result);
+    return rejected(harmless ? "" : "not modelled",
+                    harmless ? OmissionKind::deployment : OmissionKind::may_affect_result);
   }
   if (!value) return rejected("its value comes from a variable");
   const std::string text{trimmed(*value)};
@@ -57,7 +59,7 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
 }
 
 void ImportedConfig::add_setting(Section section, std::string_view name, const std::optional<std::string>& value,
-                   const std::string& written, ImportedSettings& settings) {
+                                 const std::string& written, ImportedSettings& settings) {
   const auto accepted = checked_value(section, name, value, written);
   if (!accepted) return;
   const auto [known, fresh] = settings.try_emplace(std::string{name}, *accepted);
@@ -67,7 +69,8 @@ void ImportedConfig::add_setting(Section section, std::string_view name, const s
 void ImportedConfig::add_settings(Section section, const Node* map, ImportedSettings& settings) {
   if (map == nullptr) return;
   for (const Field& field : map->fields)
-    if (field.value.is_text()) add_setting(section, field.key, expand_shell_variables(field.value.text), field.key, settings);
+    if (field.value.is_text())
+      add_setting(section, field.key, expand_shell_variables(field.value.text), field.key, settings);
 }
 
 const Node* find_below(const Node* node, std::initializer_list<std::string_view> path) {

@@ -39,7 +39,7 @@ struct ImportedProfile {
 
 struct ImportedClient {
   std::string name, topic;  // empty if not specified
-  std::string commit;  // the value of the scenario key `commit`; empty if not specified
+  std::string commit;       // the value of the scenario key `commit`; empty if not specified
   int instances = 1;
   ImportedSettings config;
   std::map<std::string, ImportedProfile> profiles;
@@ -47,8 +47,8 @@ struct ImportedClient {
 
 /// The properties of a Spring application from one document of a file, or from one container's environment.
 struct SpringDocument {
-  std::string application;  // identifies the documents that belong together
-  std::string place;  // the file or service, for messages
+  std::string application;   // identifies the documents that belong together
+  std::string place;         // the file or service, for messages
   std::string file_profile;  // the PROFILE of application-PROFILE.yml
   Variables properties;
 };
@@ -56,9 +56,9 @@ struct SpringDocument {
 /// The reason why a setting is omitted from the scenario.
 enum class OmissionKind : std::uint8_t {
   may_affect_result,  // the real system may behave differently without it
-  deployment,  // connections, security, directories or metrics
-  removed,  // removed in Kafka 4.0
-  unknown,  // unknown to Kafka
+  deployment,         // connections, security, directories or metrics
+  removed,            // removed in Kafka 4.0
+  unknown,            // unknown to Kafka
 };
 
 /// An omitted setting, with the files or services that contain it.
@@ -71,30 +71,31 @@ struct Omission {
 class ImportedConfig {
  public:
   std::vector<ImportedBroker> brokers;
-  int controllers = 0;  // nodes that are only controllers
+  int controllers = 0;                 // nodes that are only controllers
   ImportedSettings controller_config;  // the settings of those nodes
-  int pool_brokers = 0;  // brokers in Strimzi node pools; if not 0, it replaces the counts in `brokers`
+  int pool_brokers = 0;                // brokers in Strimzi node pools; if not 0, it replaces the counts in `brokers`
   std::vector<ImportedTopic> topics;
   std::vector<ImportedClient> producers, consumers;
   std::vector<SpringDocument> spring;  // consumed by read_spring()
-  std::vector<std::string> profiles;  // the Spring profiles that change a client
-  std::string base_profile;  // the profile that `producers` and `consumers` describe
+  std::vector<std::string> profiles;   // the Spring profiles that change a client
+  std::string base_profile;            // the profile that `producers` and `consumers` describe
   std::map<std::pair<std::string, std::string>, Omission> omissions;  // by the name in the file and the reason
-  std::vector<std::string> remarks;  // comments for the top of the scenario
-  std::string place;  // the file or service that is being read
+  std::vector<std::string> remarks;                                   // comments for the top of the scenario
+  std::string place;                                                  // the file or service that is being read
 
   /// Whether the files contain nothing that a scenario can describe.
   bool empty() const {
-    return brokers.empty() && controllers + pool_brokers == 0 && topics.empty() && producers.empty() && consumers.empty();
+    return brokers.empty() && controllers + pool_brokers == 0 && topics.empty() && producers.empty() &&
+           consumers.empty();
   }
 
   /// Returns the value for the scenario, or records an omission and returns nullopt. `written` is the name that the
   /// file uses. `value` is nullopt if it comes from an unknown variable.
-  std::optional<std::string> checked_value(Section section, std::string_view name, const std::optional<std::string>& value,
-                                    const std::string& written);
+  std::optional<std::string> checked_value(Section section, std::string_view name,
+                                           const std::optional<std::string>& value, const std::string& written);
   /// Checks a setting and adds it to `settings`. If it is set twice, the first value is used.
-  void add_setting(Section section, std::string_view name, const std::optional<std::string>& value, const std::string& written,
-            ImportedSettings& settings);
+  void add_setting(Section section, std::string_view name, const std::optional<std::string>& value,
+                   const std::string& written, ImportedSettings& settings);
   /// Calls add_setting() for each entry of a map from Kafka's names to values. `map` may be null.
   void add_settings(Section section, const Node* map, ImportedSettings& settings);
   /// Records that a setting is omitted, so that the command can report it.
@@ -113,7 +114,8 @@ void read_compose(const Node& document, const std::string& folder, ImportedConfi
 
 /// Reads the environment of a container (KAFKA_NUM_PARTITIONS, SPRING_KAFKA_PRODUCER_ACKS). `known` resolves `${X}` in
 /// the values. If `is_broker` is true, the container stands for `count` brokers.
-void read_environment(const Variables& variables, const Variables& known, bool is_broker, int count, ImportedConfig& imported);
+void read_environment(const Variables& variables, const Variables& known, bool is_broker, int count,
+                      ImportedConfig& imported);
 
 /// Returns the broker setting that an environment variable stands for, or "".
 std::string setting_of_variable(std::string_view variable);

@@ -43,13 +43,13 @@ std::string value_in(const ImportedSettings& settings, const std::string& name) 
 
 // The settings that a controller reads. The other settings in its file apply only to brokers.
 constexpr const char* kControllerSettings[] = {"auto.leader.rebalance.enable",
-                                          "broker.session.timeout.ms",
-                                          "default.replication.factor",
-                                          "leader.imbalance.check.interval.seconds",
-                                          "min.insync.replicas",
-                                          "num.partitions",
-                                          "unclean.leader.election.enable",
-                                          "unclean.leader.election.interval.ms"};
+                                               "broker.session.timeout.ms",
+                                               "default.replication.factor",
+                                               "leader.imbalance.check.interval.seconds",
+                                               "min.insync.replicas",
+                                               "num.partitions",
+                                               "unclean.leader.election.enable",
+                                               "unclean.leader.election.interval.ms"};
 
 // Builds the YAML tree of the scenario.
 class ScenarioWriter {
@@ -157,7 +157,8 @@ class ScenarioWriter {
     }
     int id = 0;
     for (ImportedBroker& broker : imported_.brokers) {
-      std::erase_if(broker.config, [&](const auto& setting) { return value_in(common, setting.first) == setting.second; });
+      std::erase_if(broker.config,
+                    [&](const auto& setting) { return value_in(common, setting.first) == setting.second; });
       for (int i = 0; i < broker.count && id < count; ++i) {
         ++id;
         if (!broker.config.empty()) put_field(per_broker, std::to_string(id), settings_node(broker.config));
@@ -183,7 +184,9 @@ class ScenarioWriter {
   Node topics() {
     Node map = map_node();
     for (const ImportedTopic& topic : imported_.topics) {
-      if (!topic.name.empty() && std::find(original_topics_.begin(), original_topics_.end(), topic.name) != original_topics_.end()) continue;
+      if (!topic.name.empty() &&
+          std::find(original_topics_.begin(), original_topics_.end(), topic.name) != original_topics_.end())
+        continue;
       const std::string name = unique_name(topic.name, "topic", true);
       Node node = map_node();
       if (parse_count(topic.partitions, 10'000) > 0) put_field(node, "partitions", text_node(topic.partitions));
@@ -262,7 +265,7 @@ class ScenarioWriter {
 
   ImportedConfig& imported_;
   Node variants_ = map_node();
-  std::map<std::string, std::string> variant_of_;  // by profile
+  std::map<std::string, std::string> variant_of_;      // by profile
   std::vector<std::string> original_topics_, topics_;  // the names of the topics in the files and in the scenario
   std::set<std::string> taken_;
   std::map<std::string, int> partitions_;  // by topic, for name_problem()
@@ -270,6 +273,8 @@ class ScenarioWriter {
 
 }  // namespace
 
-std::string write_scenario(ImportedConfig& imported, const std::string& name) { return ScenarioWriter{imported}.scenario(name); }
+std::string write_scenario(ImportedConfig& imported, const std::string& name) {
+  return ScenarioWriter{imported}.scenario(name);
+}
 
 }  // namespace kafkasim::sim

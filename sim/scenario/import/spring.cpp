@@ -4,8 +4,8 @@
 #include <set>
 
 #include "sim/scenario/import/imported_config.hpp"
-#include "sim/scenario/import/spring_profiles.hpp"
 #include "sim/scenario/import/spring_names.hpp"
+#include "sim/scenario/import/spring_profiles.hpp"
 #include "sim/scenario/literals/properties.hpp"
 
 namespace kafkasim::sim {
@@ -60,7 +60,8 @@ class Application {
         if (precedence == 0 && path.starts_with("spring.cloud.stream.kafka."))
           imported_.omit("spring.cloud.stream", "its bindings are not read");
         else if (path.starts_with(kSpringKafka) && precedence_of(path) == precedence)
-          read(std::string_view{path}.substr(kSpringKafka.size()), property.written, expand_placeholders(property.value, raw_));
+          read(std::string_view{path}.substr(kSpringKafka.size()), property.written,
+               expand_placeholders(property.value, raw_));
     if (const auto name = raw_.find("spring.application.name"); name != raw_.end())
       clients_.producer.name = expand_placeholders(name->second, raw_).value_or("");
     if (has_common_settings_ && !clients_.produces && !clients_.consumes) clients_.produces = clients_.consumes = true;
@@ -136,7 +137,7 @@ class Application {
       clients_.producer.topic = value.value_or("");
     } else {
       imported_.omit(written, is_deployment_property(key) ? "" : "not modelled",
-                   is_deployment_property(key) ? OmissionKind::deployment : OmissionKind::may_affect_result);
+                     is_deployment_property(key) ? OmissionKind::deployment : OmissionKind::may_affect_result);
     }
   }
 
@@ -160,7 +161,7 @@ class Application {
 
   ImportedConfig& imported_;
   std::map<std::string, SourceProperty> properties_;  // by normalized path
-  Variables raw_;  // by the path as written, to resolve placeholders
+  Variables raw_;                                     // by the path as written, to resolve placeholders
   Clients clients_;
   std::string commit_ = "sync";
   bool has_common_settings_ = false;  // spring.kafka.properties is present
@@ -181,7 +182,8 @@ ImportedProfile difference(const ImportedClient& base, const ImportedClient& oth
 std::vector<std::string> profiles_of(const std::vector<const SpringDocument*>& documents) {
   std::vector<std::string> profiles;
   const auto add = [&](const std::string& name) {
-    if (name != "default" && profiles.size() < kMaxProfiles && std::find(profiles.begin(), profiles.end(), name) == profiles.end())
+    if (name != "default" && profiles.size() < kMaxProfiles &&
+        std::find(profiles.begin(), profiles.end(), name) == profiles.end())
       profiles.push_back(name);
   };
   for (const SpringDocument* document : documents) {

@@ -121,15 +121,15 @@ std::string kafka_value(std::string_view setting, const std::string& value) {
 
 bool is_deployment_property(std::string_view property) {
   constexpr std::string_view kPrefixes[] = {"ssl",
-                                              "security",
-                                              "jaas",
-                                              "bootstrap",
-                                              "clientid",
-                                              "keyserializer",
-                                              "keydeserializer",
-                                              "valueserializer",
-                                              "valuedeserializer",
-                                              "admin"};
+                                            "security",
+                                            "jaas",
+                                            "bootstrap",
+                                            "clientid",
+                                            "keyserializer",
+                                            "keydeserializer",
+                                            "valueserializer",
+                                            "valuedeserializer",
+                                            "admin"};
   return std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
                      [&](std::string_view prefix) { return property.starts_with(prefix); });
 }

@@ -38,9 +38,10 @@ void read_creation(std::string_view call, const Variables& known, ImportedConfig
   topic.replicas = expand_shell_variables(value_of("--replication-factor"), known).value_or("");
   for (std::size_t i = 0; i + 2 < words.size(); ++i)
     if (words[i] == "--config")
-      imported.add_setting(Section::topic, words[i + 1], expand_shell_variables(words[i + 2], known), words[i + 1], topic.config);
+      imported.add_setting(Section::topic, words[i + 1], expand_shell_variables(words[i + 2], known), words[i + 1],
+                           topic.config);
   const bool exists = std::any_of(imported.topics.begin(), imported.topics.end(),
-                                 [&](const ImportedTopic& other) { return other.name == topic.name; });
+                                  [&](const ImportedTopic& other) { return other.name == topic.name; });
   if (!exists) imported.topics.push_back(std::move(topic));
 }
 

@@ -49,7 +49,8 @@ std::optional<Duration> read_iso_duration(std::string_view text) {
   Duration span{};
   bool in_time_part = false, has_value = false;
   for (const IsoUnit& unit : kIsoUnits) {
-    if (unit.in_time_part && !in_time_part && !text.empty() && std::toupper(static_cast<unsigned char>(text.front())) == 'T') {
+    if (unit.in_time_part && !in_time_part && !text.empty() &&
+        std::toupper(static_cast<unsigned char>(text.front())) == 'T') {
       in_time_part = true;
       has_value = false;  // something has to follow the T
       text.remove_prefix(1);

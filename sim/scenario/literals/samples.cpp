@@ -57,9 +57,9 @@ bool begins_number(std::string_view text) { return text.find_first_of("012345678
 std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity quantity) {
   const std::string_view next = trimmed(row.rest.substr(0, row.rest.find(separator)));
   const bool was_split = separator == ',' && row.first.find_first_not_of("+-0123456789") == std::string::npos &&
-                   !next.empty() && next.front() >= '0' && next.front() <= '9' &&
-                   next.find_first_not_of("0123456789") != std::string_view::npos &&
-                   next.find('.') == std::string_view::npos && read_quantity(next, quantity).ok();
+                         !next.empty() && next.front() >= '0' && next.front() <= '9' &&
+                         next.find_first_not_of("0123456789") != std::string_view::npos &&
+                         next.find('.') == std::string_view::npos && read_quantity(next, quantity).ok();
   if (was_split)
     return in_quotes(row.first + "," + std::string{next}) + " has a decimal comma; write " + row.first + "." +
            std::string{next};
@@ -92,7 +92,8 @@ Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
         row.first.find('.') == std::string::npos)
       std::replace(row.first.begin(), row.first.end(), ',', '.');
     const auto value = read_quantity(row.first, quantity);
-    if (problem.empty() && !value.ok()) problem = value.problem + (row.has_more_columns ? " (only the first column is read)" : "");
+    if (problem.empty() && !value.ok())
+      problem = value.problem + (row.has_more_columns ? " (only the first column is read)" : "");
     if (!problem.empty()) return unreadable<Samples>("line " + std::to_string(number) + ": " + problem);
     samples.push_back(value.value);
   }

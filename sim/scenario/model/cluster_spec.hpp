@@ -17,17 +17,17 @@ namespace kafkasim::sim {
 
 struct NetworkSpec {
   DistributionSpec latency{.first = 200'000};    // one way, between machines of one rack
-  DistributionSpec jitter{.first = 100'000};  // a constant adds a uniform delay from 0 to its value
+  DistributionSpec jitter{.first = 100'000};     // a constant adds a uniform delay from 0 to its value
   std::int64_t bandwidth_bits = 10'000'000'000;  // per link direction, bit/s
-  Duration between_racks = 500us;  // extra latency between racks
-  Duration clients = 300us;  // extra latency on links to clients
+  Duration between_racks = 500us;                // extra latency between racks
+  Duration clients = 300us;                      // extra latency on links to clients
 };
 
 /// The timing and the memory of a broker's machine.
 struct HostSpec {
-  DurationRange start{3s, 3s};  // from the start command to the first registration attempt
-  DurationRange stop{700ms, 700ms};  // from the approval of a controlled shutdown to the process's exit
-  DurationRange teardown{20ms, 60ms};  // from a kill to the reset of the process's connections
+  DurationRange start{3s, 3s};              // from the start command to the first registration attempt
+  DurationRange stop{700ms, 700ms};         // from the approval of a controlled shutdown to the process's exit
+  DurationRange teardown{20ms, 60ms};       // from a kill to the reset of the process's connections
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
 };
@@ -54,8 +54,8 @@ struct ClusterSpec {
   BrokerConfig config;
   std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
   bool elr = true;                             // eligible.leader.replicas.version 1
-  bool lacks_offsets_topic = false;  // __consumer_offsets needs more replicas than there are brokers
-  bool lacks_transactions_topic = false;  // __transaction_state needs more replicas than there are brokers
+  bool lacks_offsets_topic = false;            // __consumer_offsets needs more replicas than there are brokers
+  bool lacks_transactions_topic = false;       // __transaction_state needs more replicas than there are brokers
   NetworkSpec network;
   HostSpec host;
   DiskSpec disk;

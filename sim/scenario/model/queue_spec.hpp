@@ -57,11 +57,11 @@ struct QueueGroupSpec {
   std::string name;
   std::string queue;
   int members = 1;
-  DistributionSpec process;  // processing time per message
-  std::optional<std::int32_t> prefetch;  // limit of unacknowledged messages, or of messages per receive call
-  bool confirms_together = false;  // acknowledges all received messages after processing the last one
-  bool from_start = true;  // Redis: the group is created at 0, not at $
-  std::optional<Duration> claim;  // Redis: claims entries that have been pending for this long
+  DistributionSpec process;               // processing time per message
+  std::optional<std::int32_t> prefetch;   // limit of unacknowledged messages, or of messages per receive call
+  bool confirms_together = false;         // acknowledges all received messages after processing the last one
+  bool from_start = true;                 // Redis: the group is created at 0, not at $
+  std::optional<Duration> claim;          // Redis: claims entries that have been pending for this long
   std::vector<std::string> failing_keys;  // the keys of the messages whose processing fails
   OnMessageFailure on_failure = OnMessageFailure::reject;
   DurationRange start{};

@@ -23,9 +23,9 @@ struct KeySpec {
 
 /// One phase of a rate that changes over time.
 struct RateStep {
-  Duration length{};  // 0 means forever
+  Duration length{};            // 0 means forever
   std::int64_t from_milli = 0;  // records per 1000 s at the start of the step
-  std::int64_t to_milli = 0;  // the rate at the end of the step; a different value makes a ramp
+  std::int64_t to_milli = 0;    // the rate at the end of the step; a different value makes a ramp
   friend bool operator==(const RateStep&, const RateStep&) = default;
   FIELDS(length, from_milli, to_milli)
 };
@@ -34,8 +34,8 @@ struct RateSpec {
   enum class Kind : std::uint8_t { none, even, poisson, on_off, steps, max, await };
   Kind kind = Kind::none;
   std::int64_t per_1000s = 0;  // records per 1000 s, rounded (5/h gives 1); compute intervals from per_second
-  Ratio per_second{};  // the exact rate: 10/min is 1/6
-  Duration on{}, off{};  // the lengths of the phases of on_off
+  Ratio per_second{};          // the exact rate: 10/min is 1/6
+  Duration on{}, off{};        // the lengths of the phases of on_off
   std::vector<RateStep> steps;
   int loops = 0;  // the N of await(N)
   friend bool operator==(const RateSpec&, const RateSpec&) = default;

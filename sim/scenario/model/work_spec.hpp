@@ -36,18 +36,18 @@ struct RetryTopic {
 struct FailureSpec {
   /// Whether the scenario has `on.failure`.
   bool given = false;
-  Ratio share{0, 1};  // this fraction of all records fails
-  std::vector<std::string> keys;  // records with these keys fail
-  std::vector<RecordPosition> places;  // records at these offsets fail
+  Ratio share{0, 1};                    // this fraction of all records fails
+  std::vector<std::string> keys;        // records with these keys fail
+  std::vector<RecordPosition> places;   // records at these offsets fail
   std::optional<DurationRange> during;  // records fail only in this interval
-  std::int64_t times = 0;  // a record succeeds after this many failures; 0 means never
+  std::int64_t times = 0;               // a record succeeds after this many failures; 0 means never
   OnRecordFailure then = OnRecordFailure::retry;
-  std::int64_t retries = 0;  // blocking retries before `then` applies
-  Duration backoff = 1s;  // the wait between blocking retries
-  Duration backoff_max{};  // the backoff doubles up to this limit; 0 keeps it constant
+  std::int64_t retries = 0;    // blocking retries before `then` applies
+  Duration backoff = 1s;       // the wait between blocking retries
+  Duration backoff_max{};      // the backoff doubles up to this limit; 0 keeps it constant
   bool keeps_polling = false;  // during the backoff, seeks back to the record and consumes other partitions
   std::vector<RetryTopic> retry_topics;
-  std::string dead_letter;  // the dead letter topic; if empty, a record is skipped after the last retry topic
+  std::string dead_letter;          // the dead letter topic; if empty, a record is skipped after the last retry topic
   std::optional<Duration> restart;  // the delay of the restart after `crash` or `close`; nullopt means never
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
   FIELDS(given, share, keys, places, during, times, then, retries, backoff, backoff_max, keeps_polling, retry_topics,
@@ -70,7 +70,7 @@ enum class DeliveryMode : std::uint8_t { at_least_once, at_most_once, transactio
 /// The consume-process-produce loop of a group member.
 struct PipelineSpec {
   std::string name;  // empty if the member is not part of a pipeline
-  std::string to;  // the output topic; it gets one record for each processed record
+  std::string to;    // the output topic; it gets one record for each processed record
   DeliveryMode mode = DeliveryMode::at_least_once;
   std::int64_t records = 0;  // records per transaction; if 0, a transaction ends `span` after its first record
   Duration span{};

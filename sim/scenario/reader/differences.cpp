@@ -36,7 +36,8 @@ void collect_paths(const Node& node, const std::string& path, std::vector<std::s
     if (std::find(paths.begin(), paths.end(), path) == paths.end()) paths.push_back(path);
     return;
   }
-  for (const Field& field : node.fields) collect_paths(field.value, path.empty() ? field.key : path + "." + field.key, paths);
+  for (const Field& field : node.fields)
+    collect_paths(field.value, path.empty() ? field.key : path + "." + field.key, paths);
 }
 
 // Finds the node at a dotted path. Keys may contain dots themselves. Timeline entries are addressed by their ids.
@@ -184,7 +185,7 @@ class DifferenceTable {
 };
 
 void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
-                 const std::vector<const Field*>& variants) {
+                       const std::vector<const Field*>& variants) {
   std::vector<std::string> paths;
   for (const Field* variant : variants)
     if (variant != nullptr) collect_paths(variant->value, "", paths);
@@ -227,7 +228,7 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
 }  // namespace
 
 void describe_differences(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
-                 const std::vector<const Field*>& variants) {
+                          const std::vector<const Field*>& variants) {
   if (scenarios.size() > 1) describe_variants(scenarios, trees, variants);
   for (std::size_t i = 0; i < scenarios.size(); ++i) {
     describe_clients(scenarios[i], trees[i], "producers");

@@ -12,6 +12,6 @@ namespace kafkasim::sim {
 /// Fills Scenario::traits. `trees` has the YAML tree of each scenario, with its variant and --set applied. `variants`
 /// has the definition of each variant, or null for a scenario without one.
 void describe_differences(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
-                 const std::vector<const Field*>& variants);
+                          const std::vector<const Field*>& variants);
 
 }  // namespace kafkasim::sim

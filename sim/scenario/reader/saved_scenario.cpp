@@ -41,9 +41,11 @@ bool collect_sample_files(Node& node, const fs::path& folder, std::vector<SavedF
   if (node.is_text() && call.ok() && call.value.name == "empirical" && call.value.arguments.size() == 1) {
     const fs::path written = std::string{call.value.arguments.front()};
     const std::string source = (written.is_absolute() ? written : folder / written).string();
-    auto known = std::find_if(files.begin(), files.end(), [&](const SavedFile& file) { return file.copy_of == source; });
+    auto known =
+        std::find_if(files.begin(), files.end(), [&](const SavedFile& file) { return file.copy_of == source; });
     if (known == files.end()) {
-      const std::string name = stays_in_folder(written) ? sanitized_name(written.string()) : unique_file_name(written, files);
+      const std::string name =
+          stays_in_folder(written) ? sanitized_name(written.string()) : unique_file_name(written, files);
       known = files.insert(files.end(), {name, "", source});
     }
     renamed = known->name != written;

@@ -8,8 +8,8 @@
 namespace kafkasim::sim {
 
 struct SavedFile {
-  std::string name;  // relative to the folder of the saved scenario
-  std::string text;  // the content, if this is the scenario itself
+  std::string name;     // relative to the folder of the saved scenario
+  std::string text;     // the content, if this is the scenario itself
   std::string copy_of;  // the source path, if this is a sample file; otherwise empty
 };
 

@@ -91,7 +91,8 @@ class ScenarioCounter {
     for (const QueueGroupSpec& receiver : scenario_.receivers) {
       usage_.add(InputLimit::members, receiver.members, receiver.place);
       machines(receiver.members, receiver.place);
-      const std::int64_t bytes_per_member = estimated_bytes(receiver.failing_keys) + 8 * std::ssize(receiver.process.samples);
+      const std::int64_t bytes_per_member =
+          estimated_bytes(receiver.failing_keys) + 8 * std::ssize(receiver.process.samples);
       usage_.add(InputLimit::startup_bytes, bytes_per_member * receiver.members, receiver.place);
     }
     timeline();

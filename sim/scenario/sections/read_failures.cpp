@@ -46,10 +46,10 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   const bool names_topic = bracket != std::string_view::npos;
   if (found == words.end() || (names_topic && (word != "dead_letter" || text.back() != ')'))) {
     const std::string suggestion = hint(word, words);
-    context.error(
-        node->place,
-        in_quotes(node->text) + " is not a valid value for 'then'" +
-            (suggestion.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics" : suggestion));
+    context.error(node->place,
+                  in_quotes(node->text) + " is not a valid value for 'then'" +
+                      (suggestion.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics"
+                                          : suggestion));
     return;
   }
   failure.then = kFailureWords[static_cast<std::size_t>(found - words.begin())].second;
@@ -94,9 +94,10 @@ void read_retry_topics(Context& context, const Node& list, const MemberSpec& mem
     section.read("delay", retry.delay);
     if (!read_sink_topic(context, *topic, member, retry.topic)) continue;
     const bool duplicate = std::any_of(failure.retry_topics.begin(), failure.retry_topics.end(),
-                                   [&](const RetryTopic& other) { return other.topic == retry.topic; });
+                                       [&](const RetryTopic& other) { return other.topic == retry.topic; });
     if (duplicate)
-      context.error(topic->place, in_quotes(retry.topic) + " is already a retry topic; each attempt needs its own topic");
+      context.error(topic->place,
+                    in_quotes(retry.topic) + " is already a retry topic; each attempt needs its own topic");
     else
       failure.retry_topics.push_back(std::move(retry));
   }
@@ -251,7 +252,9 @@ void read_record_work(Context& context, const SectionReader& consumer, GroupSpec
   read_workers(context, consumer, member);
   std::string method;
   if (consumer.read("deduplicate", method))
-    member.deduplicate = method == "id" ? Deduplicate::id : method == "offset" ? Deduplicate::offset : Deduplicate::none;
+    member.deduplicate = method == "id"       ? Deduplicate::id
+                         : method == "offset" ? Deduplicate::offset
+                                              : Deduplicate::none;
   if (!group.assign.empty() && !member.failure.retry_topics.empty())
     consumer.error("assign", "retry topics need a subscription; write 'topics' instead of 'assign'");
   check_record_work(consumer, member);

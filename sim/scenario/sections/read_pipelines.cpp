@@ -46,7 +46,8 @@ Node settings_of_client(const SectionReader& section, Section client) {
     for (const Field& field : shared->fields) {
       const bool is_producer_setting = find_setting(Section::producer, field.key) != nullptr;
       // An unknown setting goes only to the consumer, so it is reported once.
-      if (find_setting(client, field.key) != nullptr || (consumer && !is_producer_setting)) settings.fields.push_back(field);
+      if (find_setting(client, field.key) != nullptr || (consumer && !is_producer_setting))
+        settings.fields.push_back(field);
     }
   if (const Node* own = section.map(consumer ? "consumer.config" : "producer.config"))
     for (const Field& field : own->fields) {
@@ -81,7 +82,8 @@ void read_delivery(Context& context, const SectionReader& section, PipelineSpec&
   pipeline.seeks_back = !section.read("on.abort", after) || after == "seek";
 }
 
-void read_input_and_output(Context& context, const SectionReader& section, PipelineSpec& pipeline, std::vector<std::string>& from) {
+void read_input_and_output(Context& context, const SectionReader& section, PipelineSpec& pipeline,
+                           std::vector<std::string>& from) {
   std::vector<const Node*> names;
   if (!section.read("from", names) && !section.wrote("from"))
     section.error("from", section.shown() + " needs 'from': the input topics");
@@ -182,7 +184,8 @@ void add_instance(std::vector<ProducerSpec>& producers, const PipelineSpec& pipe
   const std::string suffix = std::to_string(std::count_if(producers.begin(), producers.end(), in_pipeline) + 1);
   ProducerSpec sender = *first;
   std::string& id = sender.transactional_id;
-  if (id.ends_with("-1") && std::next(first) != producers.end() && in_pipeline(*std::next(first))) id.resize(id.size() - 2);
+  if (id.ends_with("-1") && std::next(first) != producers.end() && in_pipeline(*std::next(first)))
+    id.resize(id.size() - 2);
   if (!id.empty()) id += "-" + suffix;
   sender.name = pipeline.name + "/" + suffix;
   sender.member = std::move(member);
@@ -212,7 +215,7 @@ void warn_of_cycles(Context& context, const std::vector<GroupSpec>& groups) {
           if (reached.insert(it->second->pipeline.to).second) next.push_back(it->second->pipeline.to);
       }
       const auto looping_topic = std::find_if(member.topics.begin(), member.topics.end(),
-                                     [&](const std::string& topic) { return reached.contains(topic); });
+                                              [&](const std::string& topic) { return reached.contains(topic); });
       if (looping_topic == member.topics.end()) continue;
       for (const GroupSpec& other : groups)  // warn only once for each cycle
         for (const MemberSpec& instance : other.members)
@@ -241,7 +244,9 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     MemberSpec member = read_instance(context, section, pipeline, from);
     std::string method;
     if (section.read("deduplicate", method))
-      member.deduplicate = method == "id" ? Deduplicate::id : method == "offset" ? Deduplicate::offset : Deduplicate::none;
+      member.deduplicate = method == "id"       ? Deduplicate::id
+                           : method == "offset" ? Deduplicate::offset
+                                                : Deduplicate::none;
     ProducerSpec sender = read_sender(context, section, pipeline, field.place);
     sender.rack = member.rack;
     if (const Field* span = section.field("transaction"); span != nullptr && pipeline.transactional())

@@ -40,7 +40,7 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   for (const KindKey& rule : kKindKeys)
     if (section.has(rule.key) && rule.kinds.find(kind) == std::string_view::npos)
       section.error(rule.key, in_quotes(rule.key) + " is allowed with 'kind: " +
-                                 std::string(rule.kinds.substr(0, rule.kinds.find(' '))) + "', not with " + kind);
+                                  std::string(rule.kinds.substr(0, rule.kinds.find(' '))) + "', not with " + kind);
   queue.rabbit.quorum = queue.kind == QueueKind::quorum;
   section.read("single.active.consumer", queue.rabbit.single_active_consumer);
   section.read("delivery.limit", queue.rabbit.delivery_limit);

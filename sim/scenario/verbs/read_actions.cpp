@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/model/error_names.hpp"
+#include "sim/scenario/model/call_outcomes.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 

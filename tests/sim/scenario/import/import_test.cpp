@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/scenario/import/spring_profiles.hpp"
 #include "sim/scenario/import/spring_names.hpp"
+#include "sim/scenario/import/spring_profiles.hpp"
 #include "sim/scenario/import/variables.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"

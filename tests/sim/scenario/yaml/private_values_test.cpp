@@ -1,7 +1,7 @@
 #include "sim/scenario/yaml/private_values.hpp"
 
-#include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {

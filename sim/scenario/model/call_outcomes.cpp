@@ -1,4 +1,4 @@
-#include "sim/scenario/model/error_names.hpp"
+#include "sim/scenario/model/call_outcomes.hpp"
 
 #include <algorithm>
 #include <iterator>
