@@ -1,4 +1,5 @@
 #include "tests/chaos/explanations.hpp"
+#include "sim/present/files/result_json.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -19,7 +19,7 @@ kafkasim_unit_tests(sim
     run/kernel/fingerprint_test.cpp run/kernel/luck_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
     run/kernel/state_test.cpp run/net/network_test.cpp run/net/topology_test.cpp
   SOURCES common/text/number_format_test.cpp common/util/json_writer_test.cpp present/files/artefacts_test.cpp
-    present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/verdict_text_test.cpp
+    present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/summary_text_test.cpp
     record/recorder/lag_test.cpp record/recorder/series_test.cpp record/result/result_test.cpp
     record/trace/trace_compare_test.cpp run/expect/compile_test.cpp run/expect/instants_test.cpp
     run/expect/when_test.cpp run/metrics/contract_test.cpp run/metrics/own_names_test.cpp run/metrics/truths_test.cpp

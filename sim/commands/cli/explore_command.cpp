@@ -22,7 +22,7 @@
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
-#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/present/terminal/summary_text.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -70,7 +70,7 @@ class Explorer {
     for (const ScenarioPtr& scenario : variants)
       if (!explore_one(*scenario)) stop_if_interrupted();
     if (directory_) {
-      directory_->claim(names_);
+      directory_->check_conflicts(names_);
       directory_->publish();
     }
     tell();
@@ -178,7 +178,7 @@ class Explorer {
   }
 
   std::string same_runs() const {
-    std::string words = set_words(options_.sets);
+    std::string words = set_options(options_.sets);
     if (!options_.variant.empty()) words += " --variant " + shell_word(options_.variant);
     if (options_.seed) words += " --seed " + std::to_string(*options_.seed);
     return words;

@@ -15,9 +15,9 @@
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/files/run_folders.hpp"
-#include "sim/present/plot/damage.hpp"
 #include "sim/present/plot/gnuplot.hpp"
-#include "sim/present/plot/pictures.hpp"
+#include "sim/present/plot/integrity_warnings.hpp"
+#include "sim/present/plot/plots.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -34,21 +34,21 @@ class Plotter {
   // The pictures of some runs, in a folder of the directory. False: interrupted.
   bool draw_all(const std::vector<RunData>& runs, const fs::path& folder) {
     struct Task {
-      const Picture* picture;
+      const Plot* picture;
       std::string format;
       fs::path file;
     };
-    const std::vector<Picture> pictures = pictures_of(runs);
+    const std::vector<Plot> pictures = plots_of(runs);
     std::vector<Task> tasks;
     std::vector<std::string> files;
-    for (const Picture& picture : pictures)
+    for (const Plot& picture : pictures)
       for (const char* format : {"svg", "png"}) {
         tasks.push_back({&picture, format, folder / (picture.name + "." + format)});
         files.push_back(tasks.back().file.string());
       }
     // A picture that somebody wrote into stays his; the others are drawn.
-    const std::vector<std::string> taken = output_.taken(files);
-    if (!taken.empty() && taken.size() == files.size()) output_.claim(files);
+    const std::vector<std::string> taken = output_.conflicts(files);
+    if (!taken.empty() && taken.size() == files.size()) output_.check_conflicts(files);
     std::erase_if(tasks, [&](const Task& task) {
       return std::find(taken.begin(), taken.end(), task.file.string()) != taken.end();
     });
@@ -73,7 +73,7 @@ class Plotter {
   std::string publish() {
     progress_.clear();
     output_.add();
-    return output_.set_aside().string();
+    return output_.legacy_folder().string();
   }
   const std::vector<fs::path>& drawn() const { return drawn_; }
   // Pictures that were not drawn anew, relative.
@@ -105,9 +105,9 @@ int plot_command(const std::string& directory, const Terminal& terminal) {
     const fs::path home = folder.empty() ? fs::path{directory} : fs::path{directory} / folder;
     const bool first = read_before.insert(folder).second;
     if (first)
-      for (const std::string& damage : damages(home)) terminal.err << printable_line(damage) << "\n";
+      for (const std::string& damage : integrity_warnings(home)) terminal.err << printable_line(damage) << "\n";
     RunData run = read_run(directory, folder);
-    if (first && !run.told)
+    if (first && !run.has_result)
       terminal.err << printable_line((home / "result.json").string())
                    << ": not the result of a run, so the plots do not show the run's name\n";
     else if (!told && run.version != program_version())

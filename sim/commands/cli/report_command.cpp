@@ -18,7 +18,7 @@
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/record/replay/recorder.hpp"
+#include "sim/record/replay/page_recorder.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
@@ -65,7 +65,7 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
     words += " " + shell_word(file);
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
-  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_words(run["set"].strings());
+  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings());
 }
 
 // What single changes would have saved in a run, whose scenario is run again for each.
@@ -109,7 +109,7 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   PageContents contents;
   if (live) contents.engine = PageEngine{page_engine(), {}, {}};
   std::string title, seed;
-  for (std::size_t i = 0; i < std::min(runs.size(), kMostPageRuns); ++i) {
+  for (std::size_t i = 0; i < std::min(runs.size(), kMaxPageRuns); ++i) {
     const fs::path file = fs::path{directory} / runs[i] / kPageData;
     const JsonValue data = checked(file, directory);
     if (i == 0) title = data["scenario"].string(), seed = data["seed"].string();
@@ -120,11 +120,11 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   if (live && contents.sources.empty())
     throw OutputError{directory + ": does not contain its scenario, so the report cannot rerun it"};
   ResultDirectory output{directory};
-  output.claim({kPageFile});
+  output.check_conflicts({kPageFile});
   write_file(output.path() / kPageFile, page_html(contents, title));
   output.add();
-  if (runs.size() > kMostPageRuns)
-    terminal.err << "the report shows the first " << kMostPageRuns << " of " << runs.size() << " runs\n";
+  if (runs.size() > kMaxPageRuns)
+    terminal.err << "the report shows the first " << kMaxPageRuns << " of " << runs.size() << " runs\n";
   terminal.out << printable_line((fs::path{directory} / kPageFile).string()) << "\n";
   return exit_code::holds;
 }

@@ -22,8 +22,9 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/present/terminal/summary_text.hpp"
 #include "sim/run/world/observers.hpp"
 
 namespace kafkasim::sim {
@@ -100,10 +101,10 @@ class Runner {
     PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
     std::string words;
     for (const PageSource& source : contents.sources) words += " " + shell_word(source.file);
-    contents.command =
-        "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_words(options_.sets) + variant_words();
+    contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_options(options_.sets) +
+                       variant_words();
     page_->write(page_html(contents, first->name));
-    if (runs_ > kMostPageRuns) tell(say("run.report.truncated", {{"shown", kMostPageRuns}, {"runs", runs_}}));
+    if (runs_ > kMaxPageRuns) tell(say("run.report.truncated", {{"shown", kMaxPageRuns}, {"runs", runs_}}));
     if (!options_.json && !options_.quiet)
       terminal_.out << "  " << say("run.report.written", {{"file", printable_line(options_.report)}}) << "\n";
   }
@@ -221,7 +222,7 @@ class Runner {
   std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
     if (output_) return {};  // told once, when everything is in place
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
-    std::string same = set_words(options_.sets);
+    std::string same = set_options(options_.sets);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_word(short_name(scenario.file));
     const std::string again = "kafkasim run " + file + same + variant_words();
@@ -249,7 +250,7 @@ class Runner {
     std::vector<Result> results;  // of the file that is being told
     auto file = files.begin();
     std::size_t awaited = 0;
-    const std::size_t pages = page_ ? kMostPageRuns : 0;
+    const std::size_t pages = page_ ? kMaxPageRuns : 0;
     const auto waiting = [&] {
       double done = 0;
       for (std::size_t i = 0; i < all.size(); ++i) done += i < awaited ? 1 : share_done(*all[i], runs[i].now);
@@ -311,7 +312,7 @@ class Runner {
       if (options_.quiet)
         for (const Result& result : results) terminal_.out << quiet_text(result, text_options({}));
       else
-        terminal_.out << verdict_text(results, text_options(next(*scenarios.front(), results)));
+        terminal_.out << summary_text(results, text_options(next(*scenarios.front(), results)));
       terminal_.out.flush();
     }
     keep(results);
@@ -390,7 +391,7 @@ class Runner {
           if (const auto asked = what_to_ask({result}))
             terminal_.out << commands_text({"run.next.why-label"},
                                            {{"kafkasim why " + shell_word(short_name(scenario.file)) + *asked +
-                                             set_words(options_.sets) + " --seed " + std::to_string(result.seed)}},
+                                             set_options(options_.sets) + " --seed " + std::to_string(result.seed)}},
                                            text_options({}));
           break;
         }

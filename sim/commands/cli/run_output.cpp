@@ -5,6 +5,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -34,7 +35,7 @@ RunOutput::RunOutput(const RunOptions& options, const std::vector<std::vector<Sc
     : options_{options}, directory_{options.out} {
   choose_names(files);
   kept_ = keep_scenarios(options, texts, directory_.path());
-  directory_.reads(kept_.inputs);
+  directory_.set_inputs(kept_.inputs);
   std::vector<std::string> wanted = kept_.written;
   wanted.insert(wanted.end(), {"result.json", "run.json"});
   for (const auto& variants : files)
@@ -48,7 +49,7 @@ RunOutput::RunOutput(const RunOptions& options, const std::vector<std::vector<Sc
         if (seed == last) break;
       }
     }
-  directory_.claim(wanted);
+  directory_.check_conflicts(wanted);
 }
 
 void RunOutput::choose_names(const std::vector<std::vector<ScenarioPtr>>& files) {
@@ -78,14 +79,14 @@ std::string RunOutput::publish(const std::vector<Result>& results) {
   const auto notify = [&](Message notice) {
     said += (said.empty() ? "" : "\n") + notice.set({"directory", options_.out}).text();
   };
-  if (!directory_.set_aside().empty()) notify({"run.out.moved", {{"target", directory_.set_aside().string()}}});
+  if (!directory_.legacy_folder().empty()) notify({"run.out.moved", {{"target", directory_.legacy_folder().string()}}});
   if (directory_.replaced_another()) notify({"run.out.replaced"});
   for (const std::string& file : directory_.kept()) notify({"run.out.kept-file", {{"file", file}}});
   return said;
 }
 
 std::string RunOutput::publish_finished(const std::vector<Result>& results) {
-  if (directory_.holds_result()) return say("run.stopped.earlier-results", {{"directory", options_.out}});
+  if (directory_.has_result()) return say("run.stopped.earlier-results", {{"directory", options_.out}});
   if (finished_.empty()) return say("run.stopped.none-finished");
   std::set<std::string> whole{finished_.begin(), finished_.end()};
   whole.insert("scenario");

@@ -34,7 +34,7 @@ class RunOutput {
   /// became of them.
   std::string publish_finished(const std::vector<Result>& results);
   /// A message that names files by the places they were meant for.
-  std::string in_place(const std::string& message) const { return directory_.in_place(message); }
+  std::string in_place(const std::string& message) const { return directory_.with_final_paths(message); }
 
  private:
   void choose_names(const std::vector<std::vector<ScenarioPtr>>& files);

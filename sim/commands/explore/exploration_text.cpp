@@ -6,7 +6,7 @@
 #include "sim/commands/explore/exploration.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
-#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/present/terminal/summary_text.hpp"
 
 namespace kafkasim::sim {
 namespace {

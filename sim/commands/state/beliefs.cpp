@@ -9,7 +9,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
-#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/present/terminal/summary_text.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/queues/queue_steps.hpp"

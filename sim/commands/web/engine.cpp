@@ -24,6 +24,7 @@
 #include "sim/commands/why/page_causes.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
@@ -84,7 +85,7 @@ int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, P
     if (alone && !variant.empty() && scenario->variant != variant) continue;
     std::string data;
     RunWatch watch;
-    if (results.size() < kMostPageRuns) watch.page = &data;
+    if (results.size() < kMaxPageRuns) watch.page = &data;
     watch.causes = page_causes;
     watch.go_on = [](std::uint64_t, kafkasim::Instant now) {
       tell_progress(static_cast<double>(kafkasim::nanoseconds(now)) / 1e9);

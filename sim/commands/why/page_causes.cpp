@@ -6,8 +6,8 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
-#include "sim/record/replay/run.hpp"
-#include "sim/record/replay/write.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/result_sections.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -27,7 +27,7 @@ std::vector<std::size_t> lines_like(const Result& result, const Finding& finding
 
 void write_cause(JsonWriter& json, const Scenario& scenario, const Result& result, const Complaint& complaint) {
   constexpr std::size_t kMostTries = 4;
-  const std::vector<std::size_t> shown = page::told_lines(result.story);
+  const std::vector<std::size_t> shown = page::shown_story_lines(result.story);
   const auto places = [&](const char* key, const std::vector<std::size_t>& lines) {
     json.key(key).begin_array();
     for (const std::size_t line : lines)

@@ -2,5 +2,4 @@
 kafkasim_module(files PCH facts
   DEPENDS result
   USES PkgConfig::XXHASH
-  SOURCES file_list.cpp hgrm.cpp message_json.cpp released_files.cpp result_directory.cpp result_json.cpp
-    run_folders.cpp)
+  SOURCES file_list.cpp hgrm.cpp legacy_files.cpp message_json.cpp result_directory.cpp result_json.cpp run_folders.cpp)

@@ -41,8 +41,8 @@ std::string hash_of(const fs::path& file) {
   INVARIANT(state != nullptr, "there is memory for the state of a hash");
   XXH3_128bits_reset(state.get());
   char buffer[1 << 16];
-  while (const std::size_t got = std::fread(buffer, 1, sizeof buffer, in.get()))
-    XXH3_128bits_update(state.get(), buffer, got);
+  while (const std::size_t size = std::fread(buffer, 1, sizeof buffer, in.get()))
+    XXH3_128bits_update(state.get(), buffer, size);
   if (std::ferror(in.get()) != 0) throw OutputError{file.string() + ": cannot read it: " + std::strerror(errno)};
   XXH128_canonical_t canonical;
   XXH128_canonicalFromHash(&canonical, XXH3_128bits_digest(state.get()));
@@ -77,20 +77,20 @@ std::string FileList::text() const {
   return text;
 }
 
-bool FileList::holds(const fs::path& directory, const std::string& path) const {
+bool FileList::is_unchanged(const fs::path& directory, const std::string& path) const {
   const auto listed = files.find(path);
-  if (listed == files.end() || !plain_way(directory, path)) return false;
+  if (listed == files.end() || !has_plain_parents(directory, path)) return false;
   std::error_code error;
   return fs::is_regular_file(fs::symlink_status(directory / path, error)) &&
          hash_of(directory / path) == listed->second;
 }
 
-bool plain_way(const fs::path& directory, const fs::path& file) {
-  fs::path at = directory;
+bool has_plain_parents(const fs::path& directory, const fs::path& file) {
+  fs::path parent = directory;
   for (const fs::path& part : file.parent_path()) {
-    at /= part;
+    parent /= part;
     std::error_code error;
-    const fs::file_status status = fs::symlink_status(at, error);
+    const fs::file_status status = fs::symlink_status(parent, error);
     if (status.type() == fs::file_type::not_found) return true;
     if (!fs::is_directory(status)) return false;
   }

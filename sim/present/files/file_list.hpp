@@ -1,5 +1,5 @@
-// The list of what the program wrote into a directory, with a hash of every file. Whatever is on it and unchanged may
-// be replaced or removed; everything else belongs to somebody.
+// The manifest of a result directory: the files that kafkasim wrote, each with a hash. kafkasim replaces or removes
+// only files that are listed and unchanged. All other files belong to the user.
 #pragma once
 
 #include <filesystem>
@@ -9,25 +9,26 @@
 
 namespace kafkasim::sim {
 
-/// XXH3's 128 bits of a file's bytes, in the digits that `xxh128sum` prints. Throws OutputError when it cannot be read.
+/// Returns the 128-bit XXH3 hash of a file, as `xxh128sum` prints it. Throws OutputError if the file cannot be read.
 std::string hash_of(const std::filesystem::path& file);
 
-/// Paths are relative to the directory, with '/' between their parts and no line break in them.
+/// Paths are relative to the directory, use '/' as the separator and contain no line break.
 struct FileList {
   static constexpr const char* kName = "kafkasim.files";
 
-  std::map<std::string, std::string> files;  // path and hash
-  std::set<std::string> folders;             // made for them; one that was there before is nobody's to remove
+  std::map<std::string, std::string> files;  // the hash of each path
+  std::set<std::string> folders;             // created by kafkasim; a folder that existed before is never removed
 
-  /// Of a directory without a list an empty one. Lines that lead out of the directory count for nothing.
+  /// Returns an empty list if the directory has none. Ignores paths that lead out of the directory.
   static FileList read(const std::filesystem::path& directory);
-  /// `xxh128sum --check` reads it too.
+  /// Returns the list in a format that `xxh128sum --check` can read.
   std::string text() const;
-  /// The file stands in the directory as it was written.
-  bool holds(const std::filesystem::path& directory, const std::string& path) const;
+  /// Returns whether the file is listed, exists and still has the listed hash.
+  bool is_unchanged(const std::filesystem::path& directory, const std::string& path) const;
 };
 
-/// Every folder on the way to the file is one, not a link and not a file, or is not there yet.
-bool plain_way(const std::filesystem::path& directory, const std::filesystem::path& file);
+/// Returns whether each parent of `file` below `directory` is a real directory or does not exist yet. A symbolic link
+/// or a file in that position makes it false.
+bool has_plain_parents(const std::filesystem::path& directory, const std::filesystem::path& file);
 
 }  // namespace kafkasim::sim

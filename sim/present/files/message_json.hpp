@@ -1,4 +1,4 @@
-// Messages and findings as JSON.
+// Writes messages and findings as JSON.
 #pragma once
 
 #include <string_view>
@@ -9,8 +9,8 @@ class JsonWriter;
 class Message;
 struct Finding;
 
-/// {"id": ..., "args": {...}}, or null for an empty message. Times and durations are seconds, sizes are bytes, and
-/// rates are records a second.
+/// Writes {"id": ..., "args": {...}}, or null for an empty message. Times and durations are in seconds, sizes in bytes,
+/// and rates in records per second.
 void write_message(JsonWriter& json, std::string_view key, const Message& message);
 
 void write_finding(JsonWriter& json, const Finding& finding);

@@ -19,60 +19,62 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// A run's own folder, and the one whose files are on their way into place.
-constexpr std::string_view kRunning = ".kafkasim-run-";
+// The prefix of a staging folder, and the name that the folder gets while its files are moved into place.
+constexpr std::string_view kStagingPrefix = ".kafkasim-run-";
 constexpr const char* kReady = ".kafkasim-ready";
 constexpr const char* kResult = "result.json";
 
-[[noreturn]] void refuse(const fs::path& path, const std::string& what, const std::string& why) {
-  throw OutputError{path.string() + ": " + what + ": " + why};
+[[noreturn]] void throw_output_error(const fs::path& path, const std::string& problem, const std::string& reason) {
+  throw OutputError{path.string() + ": " + problem + ": " + reason};
 }
 
-// Files among `next` that may not be put in place. One with the same bytes is as good as the new one.
-std::vector<std::string> taken_files(const fs::path& directory, const FileList& old, const FileList& next,
-                                     const std::vector<std::string>& released) {
-  std::vector<std::string> taken;
+// Returns the files of `next` that must not be moved into place. An existing file with the same content is no conflict.
+std::vector<std::string> conflicting_files(const fs::path& directory, const FileList& old, const FileList& next,
+                                           const std::vector<std::string>& legacy) {
+  std::vector<std::string> conflicts;
   for (const auto& [path, hash] : next.files) {
     std::error_code error;
-    const fs::file_status there = fs::symlink_status(directory / path, error);
-    if (there.type() == fs::file_type::not_found && plain_way(directory, path)) continue;
-    if (old.holds(directory, path) || std::binary_search(released.begin(), released.end(), path)) continue;
-    if (fs::is_regular_file(there) && plain_way(directory, path) && hash_of(directory / path) == hash) continue;
-    taken.push_back(path);
+    const fs::file_status status = fs::symlink_status(directory / path, error);
+    if (status.type() == fs::file_type::not_found && has_plain_parents(directory, path)) continue;
+    if (old.is_unchanged(directory, path) || std::binary_search(legacy.begin(), legacy.end(), path)) continue;
+    if (fs::is_regular_file(status) && has_plain_parents(directory, path) && hash_of(directory / path) == hash)
+      continue;
+    conflicts.push_back(path);
   }
-  return taken;
+  return conflicts;
 }
 
-void must_be_free(const fs::path& directory, const FileList& old, const FileList& next,
-                  const std::vector<std::string>& released) {
-  std::vector<std::string> taken = taken_files(directory, old, next, released);
-  if (taken.empty()) return;
-  const std::string more = taken.size() > 3 ? " and " + std::to_string(taken.size() - 3) + " more" : "";
-  taken.resize(std::min<std::size_t>(taken.size(), 3));
+void require_no_conflicts(const fs::path& directory, const FileList& old, const FileList& next,
+                          const std::vector<std::string>& legacy) {
+  std::vector<std::string> conflicts = conflicting_files(directory, old, next, legacy);
+  if (conflicts.empty()) return;
+  const std::string more = conflicts.size() > 3 ? " and " + std::to_string(conflicts.size() - 3) + " more" : "";
+  conflicts.resize(std::min<std::size_t>(conflicts.size(), 3));
   std::string names;
-  for (const std::string& name : taken) names += (names.empty() ? "" : ", ") + (directory / name).string();
+  for (const std::string& name : conflicts) names += (names.empty() ? "" : ", ") + (directory / name).string();
   throw OutputError{names + more +
                     ": will not overwrite files that kafkasim did not write or that were modified; move them, or "
                     "choose another directory"};
 }
 
-// NAME-1, or the next that is not there.
-fs::path free_name(const fs::path& directory, const std::string& name) {
+// Returns the first of NAME-1, NAME-2 and so on that does not exist.
+fs::path unused_name(const fs::path& directory, const std::string& name) {
   for (int i = 1;; ++i)
     if (const fs::path path = directory / (name + "-" + std::to_string(i)); !fs::exists(fs::symlink_status(path)))
       return path;
 }
 
-// From the ready folder into place. It can be cut short at any instant and done again: the old list stands until the
-// end.
+// Moves the files from the ready folder into place. The function can be interrupted at any point and run again, because
+// it replaces the old file list last.
 void install(const fs::path& directory) {
   const fs::path ready = directory / kReady;
   const FileList old = FileList::read(directory), next = FileList::read(ready);
   for (const auto& [path, hash] : old.files)
-    if (!next.files.contains(path) && old.holds(directory, path)) fs::remove(directory / path);
-  std::error_code error;  // a folder stays when something is left in it
+    if (!next.files.contains(path) && old.is_unchanged(directory, path)) fs::remove(directory / path);
+  std::error_code error;  // removing a folder fails if it is not empty, which is intended
   for (auto folder = old.folders.rbegin(); folder != old.folders.rend(); ++folder)
-    if (!next.folders.contains(*folder) && plain_way(directory, *folder)) fs::remove(directory / *folder, error);
+    if (!next.folders.contains(*folder) && has_plain_parents(directory, *folder))
+      fs::remove(directory / *folder, error);
   for (const auto& [path, hash] : next.files) {
     if (!fs::exists(ready / path)) continue;
     fs::create_directories((directory / path).parent_path());
@@ -84,14 +86,14 @@ void install(const fs::path& directory) {
 
 }  // namespace
 
-// Held by an open file: it ends with the program, however that ends. Where a file system knows no locks everybody
-// counts as alone.
+// An flock() on a folder. The system releases it when the process ends for any reason. On a file system without locks,
+// every attempt succeeds.
 class ResultDirectory::Lock {
  public:
-  /// Waits until it is free.
+  /// Blocks until the lock is free.
   explicit Lock(const fs::path& folder) : Lock{folder, LOCK_EX} {}
-  /// None when somebody holds it.
-  static std::unique_ptr<Lock> attempt(const fs::path& folder) {
+  /// Returns null if the lock is already held.
+  static std::unique_ptr<Lock> try_lock(const fs::path& folder) {
     std::unique_ptr<Lock> lock{new Lock{folder, LOCK_EX | LOCK_NB}};
     if (!lock->held_ && errno == EWOULDBLOCK) return nullptr;
     return lock;
@@ -103,9 +105,9 @@ class ResultDirectory::Lock {
   int file() const { return file_; }
 
  private:
-  Lock(const fs::path& folder, int how) : file_{open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)} {
-    if (file_ < 0) refuse(folder, "cannot open the directory", std::strerror(errno));
-    do held_ = flock(file_, how) == 0;
+  Lock(const fs::path& folder, int operation) : file_{open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)} {
+    if (file_ < 0) throw_output_error(folder, "cannot open the directory", std::strerror(errno));
+    do held_ = flock(file_, operation) == 0;
     while (!held_ && errno == EINTR);
   }
 
@@ -117,50 +119,52 @@ ResultDirectory::ResultDirectory(fs::path directory) : directory_{std::move(dire
   while (!directory_.has_filename() && directory_.has_relative_path()) directory_ = directory_.parent_path();
   std::error_code error;
   if (const fs::file_status status = fs::status(directory_, error); fs::exists(status) && !fs::is_directory(status))
-    refuse(directory_, "cannot write results there", "it is a file");
-  for (fs::path at = directory_; !at.empty() && fs::symlink_status(at, error).type() == fs::file_type::not_found;
-       at = at.parent_path())
-    made_.push_back(at);
+    throw_output_error(directory_, "cannot write results there", "it is a file");
+  for (fs::path ancestor = directory_;
+       !ancestor.empty() && fs::symlink_status(ancestor, error).type() == fs::file_type::not_found;
+       ancestor = ancestor.parent_path())
+    created_.push_back(ancestor);
   try {
     fs::create_directories(directory_, error);
-    if (error) refuse(directory_, "cannot create the directory", error.message());
+    if (error) throw_output_error(directory_, "cannot create the directory", error.message());
     const Lock lock{directory_};
     clean_up();
-    std::string name = (directory_ / (std::string{kRunning} + "XXXXXX")).string();
-    if (mkdtemp(name.data()) == nullptr) refuse(directory_, "cannot write results there", std::strerror(errno));
+    std::string name = (directory_ / (std::string{kStagingPrefix} + "XXXXXX")).string();
+    if (mkdtemp(name.data()) == nullptr)
+      throw_output_error(directory_, "cannot write results there", std::strerror(errno));
     staging_ = name;
-    alive_ = Lock::attempt(staging_);
+    staging_lock_ = Lock::try_lock(staging_);
   } catch (...) {
-    for (const fs::path& made : made_) fs::remove(made, error);
+    for (const fs::path& created : created_) fs::remove(created, error);
     throw;
   }
   const FileList list = FileList::read(directory_);
   const auto result = list.files.find(kResult);
-  if (result != list.files.end()) first_result_ = result->second;
-  holds_result_ = result != list.files.end() || !released_files(directory_).empty();
+  if (result != list.files.end()) initial_result_hash_ = result->second;
+  has_result_ = result != list.files.end() || !legacy_files(directory_).empty();
 }
 
 ResultDirectory::~ResultDirectory() {
   if (published_) return;
   std::error_code ignored;
   fs::remove_all(staging_, ignored);
-  for (const fs::path& made : made_) fs::remove(made, ignored);
+  for (const fs::path& created : created_) fs::remove(created, ignored);
 }
 
-// What programs left that were killed. The directory is locked.
+// Removes the staging folders of killed processes, and completes an interrupted install(). The caller holds the lock.
 void ResultDirectory::clean_up() const {
-  std::vector<fs::path> left;
+  std::vector<fs::path> leftovers;
   for (const auto& entry : fs::directory_iterator{directory_})
-    if (entry.path().filename().string().starts_with(kRunning) && fs::is_directory(entry.symlink_status()))
-      left.push_back(entry.path());
+    if (entry.path().filename().string().starts_with(kStagingPrefix) && fs::is_directory(entry.symlink_status()))
+      leftovers.push_back(entry.path());
   std::error_code ignored;
-  for (const fs::path& one : left)
-    if (const auto lock = Lock::attempt(one)) fs::remove_all(one, ignored);
+  for (const fs::path& leftover : leftovers)
+    if (const auto lock = Lock::try_lock(leftover)) fs::remove_all(leftover, ignored);
   const fs::path ready = directory_ / kReady;
   if (!fs::is_regular_file(ready / FileList::kName)) return;
   FileList next = FileList::read(ready);
   std::erase_if(next.files, [&](const auto& file) { return !fs::exists(ready / file.first); });
-  must_be_free(directory_, FileList::read(directory_), next, {});
+  require_no_conflicts(directory_, FileList::read(directory_), next, {});
   install(directory_);
 }
 
@@ -168,11 +172,11 @@ fs::path ResultDirectory::folder(const fs::path& relative) const {
   std::error_code error;
   const fs::path path = relative.empty() ? staging_ : staging_ / relative;
   fs::create_directories(path, error);
-  if (error) refuse(directory_ / relative, "cannot create the directory", error.message());
+  if (error) throw_output_error(directory_ / relative, "cannot create the directory", error.message());
   return path;
 }
 
-FileList ResultDirectory::wanted(const std::vector<std::string>& files) const {
+FileList ResultDirectory::with_hashes(const std::vector<std::string>& files) const {
   FileList list;
   std::error_code error;
   for (const std::string& file : files)
@@ -180,15 +184,15 @@ FileList ResultDirectory::wanted(const std::vector<std::string>& files) const {
   return list;
 }
 
-void ResultDirectory::claim(const std::vector<std::string>& files) const {
-  must_be_free(directory_, listed(), wanted(files), released_files(directory_));
+void ResultDirectory::check_conflicts(const std::vector<std::string>& files) const {
+  require_no_conflicts(directory_, listed(), with_hashes(files), legacy_files(directory_));
 }
 
-std::vector<std::string> ResultDirectory::taken(const std::vector<std::string>& files) const {
-  return taken_files(directory_, listed(), wanted(files), released_files(directory_));
+std::vector<std::string> ResultDirectory::conflicts(const std::vector<std::string>& files) const {
+  return conflicting_files(directory_, listed(), with_hashes(files), legacy_files(directory_));
 }
 
-// The list, without what the run reads: from now on that is its user's.
+// Returns the file list without the inputs of the run. From now on they count as files of the user.
 FileList ResultDirectory::listed() const {
   FileList list = FileList::read(directory_);
   std::error_code error;
@@ -210,41 +214,41 @@ FileList ResultDirectory::staged() const {
   return list;
 }
 
-void ResultDirectory::put_in_place(bool replace) {
+void ResultDirectory::move_into_place(bool replace) {
   const Lock lock{directory_};
   const WritingResults writing;
   const FileList old = listed();
   FileList next = staged();
   try {
-    must_be_free(directory_, old, next, released_files(directory_));
-  } catch (const OutputError& taken) {  // since claim(): what took long to make is not thrown away
+    require_no_conflicts(directory_, old, next, legacy_files(directory_));
+  } catch (const OutputError& conflict) {  // a conflict appeared after check_conflicts(); keep the new result
     if (!replace) throw;
-    const fs::path kept = free_name(directory_, "new");
+    const fs::path kept = unused_name(directory_, "new");
     fs::rename(staging_, kept);
     published_ = true;
-    throw OutputError{std::string{taken.what()} + "\n  the new result is in " + kept.string()};
+    throw OutputError{std::string{conflict.what()} + "\n  the new result is in " + kept.string()};
   }
   if (replace) {
     const auto result = old.files.find(kResult);
-    replaced_another_ = result != old.files.end() && result->second != first_result_;
+    replaced_another_ = result != old.files.end() && result->second != initial_result_hash_;
     for (const auto& [path, hash] : old.files)
-      if (!next.files.contains(path) && fs::exists(directory_ / path) && !old.holds(directory_, path))
+      if (!next.files.contains(path) && fs::exists(directory_ / path) && !old.is_unchanged(directory_, path))
         kept_.push_back(path);
   }
   if (!inputs_.empty() && !old.files.empty()) {
     write_file(staging_ / FileList::kName, old.text());
     fs::rename(staging_ / FileList::kName, directory_ / FileList::kName);
   }
-  // Somebody's own file with the same bytes stays, and stays his.
+  // An unlisted file with the same content stays in place and remains a file of the user.
   const FileList known = FileList::read(directory_);
   std::erase_if(next.files, [&](const auto& file) {
-    const bool same = fs::exists(directory_ / file.first) && !old.holds(directory_, file.first) &&
+    const bool same = fs::exists(directory_ / file.first) && !old.is_unchanged(directory_, file.first) &&
                       hash_of(directory_ / file.first) == file.second;
     if (same) fs::remove(staging_ / file.first);
     return same && !known.files.contains(file.first);
   });
-  move_released(next, replace);
-  // Folders that were there before stay their owner's.
+  move_legacy_files(next, replace);
+  // Folders that existed before are not listed, so they are never removed.
   std::erase_if(next.folders, [&](const std::string& folder) {
     return !old.folders.contains(folder) && fs::exists(directory_ / folder);
   });
@@ -253,7 +257,7 @@ void ResultDirectory::put_in_place(bool replace) {
     next.folders.insert(old.folders.begin(), old.folders.end());
   }
   write_file(staging_ / FileList::kName, next.text());
-  // Before an earlier result goes the new one must be on the disk.
+  // The new result must be on disk before an earlier result is removed.
 #ifdef __linux__
   if (!old.files.empty()) syncfs(lock.file());
 #else
@@ -264,25 +268,26 @@ void ResultDirectory::put_in_place(bool replace) {
   install(directory_);
 }
 
-void ResultDirectory::move_released(const FileList& next, bool all) {
-  std::vector<std::string> files = released_files(directory_);
-  if (!all) std::erase_if(files, [&](const std::string& file) { return !next.files.contains(file); });
+void ResultDirectory::move_legacy_files(const FileList& next, bool move_all) {
+  std::vector<std::string> files = legacy_files(directory_);
+  if (!move_all) std::erase_if(files, [&](const std::string& file) { return !next.files.contains(file); });
   if (files.empty()) return;
-  set_aside_ = free_name(directory_, "earlier");
+  legacy_folder_ = unused_name(directory_, "earlier");
   for (const std::string& file : files) {
-    fs::create_directories((set_aside_ / file).parent_path());
-    fs::rename(directory_ / file, set_aside_ / file);
+    fs::create_directories((legacy_folder_ / file).parent_path());
+    fs::rename(directory_ / file, legacy_folder_ / file);
   }
-  std::error_code ignored;  // folders that are empty now
+  std::error_code ignored;  // only the folders that are now empty are removed
   for (const std::string& file : files)
-    for (fs::path at = fs::path{file}.parent_path(); !at.empty(); at = at.parent_path())
-      fs::remove(directory_ / at, ignored);
+    for (fs::path parent = fs::path{file}.parent_path(); !parent.empty(); parent = parent.parent_path())
+      fs::remove(directory_ / parent, ignored);
 }
 
-std::string ResultDirectory::in_place(std::string text) const {
-  const std::string hidden = staging_.string();
-  for (std::size_t at = text.find(hidden); at != std::string::npos; at = text.find(hidden, at))
-    text.replace(at, hidden.size(), directory_.string());
+std::string ResultDirectory::with_final_paths(std::string text) const {
+  const std::string staging = staging_.string();
+  for (std::size_t position = text.find(staging); position != std::string::npos;
+       position = text.find(staging, position))
+    text.replace(position, staging.size(), directory_.string());
   return text;
 }
 

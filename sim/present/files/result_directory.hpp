@@ -1,4 +1,5 @@
-// The directory of `run --out` and `plot`: a new result stands there whole or not at all, and nobody's file is touched.
+// The output directory of `run --out` and `plot`. A new result is published completely or not at all, and the user's
+// files are never overwritten.
 #pragma once
 
 #include <filesystem>
@@ -10,68 +11,69 @@
 
 namespace kafkasim::sim {
 
-/// New files are written into a hidden folder below DIR and put in place together. So DIR itself is never renamed: it
-/// may be a mount point, the current folder, a link, or stand in a folder that takes nothing. Only files that the list
-/// names and that are unchanged give way to new ones. Destroyed before publish() or add() an object leaves DIR as it
-/// was.
+/// New files are written to a hidden staging folder below the directory (DIR) and then moved into place together. DIR
+/// itself is never renamed, because it may be a mount point, the working directory or a link, or have a read-only
+/// parent. Only unchanged files of the FileList are replaced. If the object is destroyed before publish() or add(), DIR
+/// stays as it was.
 class ResultDirectory {
  public:
-  /// Makes DIR when it is not there. Throws OutputError when nothing can be written there.
+  /// Creates DIR if it does not exist. Throws OutputError if DIR is not writable.
   explicit ResultDirectory(std::filesystem::path directory);
   ResultDirectory(const ResultDirectory&) = delete;
   ResultDirectory& operator=(const ResultDirectory&) = delete;
   ~ResultDirectory();
 
-  /// Where to write until the files are put in place.
+  /// The staging folder, to which the caller writes the new files.
   const std::filesystem::path& path() const { return staging_; }
-  /// Makes a folder below (also several levels) and returns it.
+  /// Creates a folder below the staging folder, including its parents, and returns its path.
   std::filesystem::path folder(const std::filesystem::path& relative) const;
-  /// What a run reads stays, even if an earlier run wrote it.
-  void reads(std::vector<std::filesystem::path> inputs) { inputs_ = std::move(inputs); }
-  /// Throws OutputError when one of these files (relative paths) could not be put in place, as something stands there
-  /// that the program did not write, or that was changed since. The same bytes are in nobody's way.
-  void claim(const std::vector<std::string>& files) const;
-  /// Those of these files that claim() would refuse.
-  std::vector<std::string> taken(const std::vector<std::string>& files) const;
-  /// An earlier result stands in DIR.
-  bool holds_result() const { return holds_result_; }
+  /// Names the files that the run reads. They are kept even if an earlier run wrote them.
+  void set_inputs(std::vector<std::filesystem::path> inputs) { inputs_ = std::move(inputs); }
+  /// Throws OutputError if one of `files` (relative paths) would overwrite a file that kafkasim did not write or that
+  /// was modified. An existing file with the same content is no conflict.
+  void check_conflicts(const std::vector<std::string>& files) const;
+  /// Returns the subset of `files` that check_conflicts() would reject.
+  std::vector<std::string> conflicts(const std::vector<std::string>& files) const;
+  /// Whether DIR contained a result when this object was created.
+  bool has_result() const { return has_result_; }
 
-  /// The new files take the place of everything that earlier runs and plots wrote.
-  void publish() { put_in_place(true); }
-  /// They take the place of files of the same names only.
-  void add() { put_in_place(false); }
-  /// Folder in DIR to which files went that a release without lists had written: of those nobody knows whether they
-  /// were changed. Empty: there were none.
-  const std::filesystem::path& set_aside() const { return set_aside_; }
-  /// After publish(): files of the earlier result that somebody had changed; they stay, relative to DIR.
+  /// Moves the new files into place, and removes all other files that earlier runs and plots wrote.
+  void publish() { move_into_place(true); }
+  /// Moves the new files into place. Only files with the same names are replaced.
+  void add() { move_into_place(false); }
+  /// The folder in DIR to which the files of release 0.1.0 were moved, or an empty path if there were none. These files
+  /// have no hashes and may have been modified, so they are not deleted.
+  const std::filesystem::path& legacy_folder() const { return legacy_folder_; }
+  /// After publish(): the files of the earlier result that were kept because they were modified, relative to DIR.
   const std::vector<std::string>& kept() const { return kept_; }
-  /// After publish(): it took the place of a result that somebody else had put there since this object was made.
+  /// After publish(): whether it replaced a result that another process wrote after this object was created.
   bool replaced_another() const { return replaced_another_; }
-  /// A text that names files by the places they were meant for.
-  std::string in_place(std::string text) const;
+  /// Replaces the staging folder with DIR in all paths in `text`.
+  std::string with_final_paths(std::string text) const;
 
  private:
-  class Lock;  // of a folder
+  class Lock;  // a lock on a folder
 
   void clean_up() const;
-  void put_in_place(bool replace);
-  FileList wanted(const std::vector<std::string>& files) const;
+  void move_into_place(bool replace);
+  FileList with_hashes(const std::vector<std::string>& files) const;
   FileList listed() const;
   FileList staged() const;
-  void move_released(const FileList& next, bool all);
+  void move_legacy_files(const FileList& next, bool move_all);
 
-  std::filesystem::path directory_, staging_, set_aside_;
+  std::filesystem::path directory_, staging_, legacy_folder_;
   std::vector<std::filesystem::path> inputs_;
-  std::vector<std::filesystem::path> made_;  // DIR and folders above it that were not there; innermost first
-  std::unique_ptr<Lock> alive_;              // of the hidden folder: its owner still runs
+  std::vector<std::filesystem::path>
+      created_;                         // DIR and those of its parents that this object created, innermost first
+  std::unique_ptr<Lock> staging_lock_;  // shows other processes that the staging folder is in use
   std::vector<std::string> kept_;
-  std::string first_result_;  // hash of the one that was there at first
+  std::string initial_result_hash_;  // hash of the result.json that DIR had at the start
   bool replaced_another_ = false;
-  bool holds_result_ = false;
+  bool has_result_ = false;
   bool published_ = false;
 };
 
-/// What release 0.1.0 wrote into a directory (relative paths, in order): it kept no list.
-std::vector<std::string> released_files(const std::filesystem::path& directory);
+/// Returns the sorted relative paths of the files that release 0.1.0 wrote into a directory. It wrote no FileList.
+std::vector<std::string> legacy_files(const std::filesystem::path& directory);
 
 }  // namespace kafkasim::sim

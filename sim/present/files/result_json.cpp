@@ -1,4 +1,6 @@
 // The result document: the order of everything in it is fixed here.
+#include "sim/present/files/result_json.hpp"
+
 #include <initializer_list>
 #include <utility>
 

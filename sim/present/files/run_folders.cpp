@@ -10,14 +10,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kDeepest = 3;  // collection, result, run
+constexpr int kMaxDepth = 3;  // collection, result, run
 
 bool is_run(const fs::path& folder) {
   std::error_code error;
   return fs::is_directory(folder / "series", error) || fs::is_regular_file(folder / "events.ndjson.zst", error);
 }
 
-// As run.json names them; releases before it are looked through.
+// Returns the runs that run.json lists. Earlier releases wrote no run.json, so find_runs() searches their folders.
 std::vector<std::string> named_runs(const fs::path& directory) {
   std::vector<std::string> names;
   for (const std::string& run : read_json(directory / "run.json")["runs"].strings())
@@ -25,24 +25,24 @@ std::vector<std::string> named_runs(const fs::path& directory) {
   return names;
 }
 
-void find_runs(const fs::path& directory, const fs::path& below, int depth, std::vector<std::string>& found) {
-  const fs::path here = below.empty() ? directory : directory / below;
-  if (const std::vector<std::string> named = named_runs(here); !named.empty()) {
-    for (const std::string& run : named) found.push_back(run.empty() ? below.string() : (below / run).string());
+void find_runs(const fs::path& directory, const fs::path& relative, int depth, std::vector<std::string>& found) {
+  const fs::path current = relative.empty() ? directory : directory / relative;
+  if (const std::vector<std::string> named = named_runs(current); !named.empty()) {
+    for (const std::string& run : named) found.push_back(run.empty() ? relative.string() : (relative / run).string());
     return;
   }
-  if (is_run(here)) {
-    found.push_back(below.string());
+  if (is_run(current)) {
+    found.push_back(relative.string());
     return;
   }
   std::vector<fs::path> folders;
-  std::error_code error;  // what cannot be read holds no result
-  for (const auto& entry : fs::directory_iterator{here, error})
+  std::error_code error;  // an unreadable folder counts as empty
+  for (const auto& entry : fs::directory_iterator{current, error})
     if (entry.is_directory(error) && !entry.path().filename().string().starts_with('.'))
       folders.push_back(entry.path().filename());
   std::sort(folders.begin(), folders.end());
-  if (depth < kDeepest)
-    for (const fs::path& folder : folders) find_runs(directory, below / folder, depth + 1, found);
+  if (depth < kMaxDepth)
+    for (const fs::path& folder : folders) find_runs(directory, relative / folder, depth + 1, found);
 }
 
 }  // namespace

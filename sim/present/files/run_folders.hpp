@@ -1,4 +1,4 @@
-// Where the single runs of a result lie.
+// Finds the folders of the individual runs in a result directory.
 #pragma once
 
 #include <filesystem>
@@ -7,8 +7,8 @@
 
 namespace kafkasim::sim {
 
-/// Folders of runs, relative to the directory: "" when it holds one itself, else one for each variant, file and seed,
-/// in the order in which they were run. Of a folder in which results were collected, the runs of all of them.
+/// Returns paths relative to `directory`, in the order of the runs: one for each variant, file and seed, or "" if the
+/// directory itself holds a single run. For a directory that contains several results, returns the runs of all of them.
 std::vector<std::string> run_folders(const std::filesystem::path& directory);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// The page's own sources inside the program: embed.cmake writes their definition when it is built.
+// The HTML, CSS and JavaScript of the report, embedded in the program. embed.cmake generates the definition.
 #pragma once
 
 #include <string_view>
@@ -6,10 +6,10 @@
 namespace kafkasim::sim::page {
 
 struct Assets {
-  std::string_view page;     // HTML with marks: {{TITLE}}
+  std::string_view page;     // HTML with placeholders such as {{TITLE}}
   std::string_view style;    // CSS
   std::string_view d3;       // d3 with its licence; empty if the build found none
-  std::string_view program;  // the modules as one script
+  std::string_view program;  // all JavaScript modules as one script
 };
 extern const Assets kAssets;
 

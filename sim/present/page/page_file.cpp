@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view kGenerator = "<meta name=\"generator\" content=\"kafkasim\">";
 
-std::string escaped(std::string_view text) {
+std::string html_escaped(std::string_view text) {
   std::string html;
   for (const char c : text) {
     if (c == '<')
@@ -26,8 +26,8 @@ std::string escaped(std::string_view text) {
   return html;
 }
 
-// Inside a script element no text can end it.
-std::string inside_script(std::string_view json) {
+// Escapes each '<', so that the JSON cannot close the script element that contains it.
+std::string script_escaped(std::string_view json) {
   std::string text;
   text.reserve(json.size());
   for (const char c : json) {
@@ -52,7 +52,7 @@ void write_files(JsonWriter& json, const std::vector<PageSource>& files) {
 
 std::string engine_element(const PageContents& contents) {
   if (!contents.engine) return "";
-  return "<script type=\"application/json\" id=\"engine\">" + inside_script(contents.engine->module) + "</script>";
+  return "<script type=\"application/json\" id=\"engine\">" + script_escaped(contents.engine->module) + "</script>";
 }
 
 }  // namespace
@@ -72,13 +72,13 @@ std::string page_document(const PageContents& contents) {
     json.end_object();
   }
   json.key("runs").begin_array();
-  for (std::size_t i = 0; i < std::min(contents.runs.size(), kMostPageRuns); ++i) {
+  for (std::size_t i = 0; i < std::min(contents.runs.size(), kMaxPageRuns); ++i) {
     json.begin_object();
     json.key("label").string(contents.runs[i].label);
     std::string_view data = contents.runs[i].data;
     while (data.ends_with('\n')) data.remove_suffix(1);
     json.key("run").raw(data);
-    if (!contents.runs[i].cures.empty()) json.key("cures").raw(contents.runs[i].cures);
+    if (!contents.runs[i].what_if.empty()) json.key("cures").raw(contents.runs[i].what_if);
     json.end_object();
   }
   json.end_array();
@@ -97,17 +97,17 @@ std::string page_html(const PageContents& contents, const std::string& title) {
   require_d3();
   const page::Assets& assets = page::kAssets;
   std::string html;
-  // In one pass: what a user wrote may look like a mark.
+  // The placeholders are replaced in one pass, because text from the user may look like a placeholder.
   std::string_view rest = assets.page;
   while (true) {
-    const std::size_t mark = rest.find("{{");
-    html += rest.substr(0, mark);
-    if (mark == std::string_view::npos) break;
-    const std::size_t end = rest.find("}}", mark);
+    const std::size_t start = rest.find("{{");
+    html += rest.substr(0, start);
+    if (start == std::string_view::npos) break;
+    const std::size_t end = rest.find("}}", start);
     INVARIANT(end != std::string_view::npos, "a mark of the page ends");
-    const std::string_view name = rest.substr(mark + 2, end - mark - 2);
+    const std::string_view name = rest.substr(start + 2, end - start - 2);
     if (name == "TITLE")
-      html += escaped(printable_line(title));
+      html += html_escaped(printable_line(title));
     else if (name == "STYLE")
       html += assets.style;
     else if (name == "LIBRARY")
@@ -117,7 +117,7 @@ std::string page_html(const PageContents& contents, const std::string& title) {
     else if (name == "ENGINE")
       html += engine_element(contents);
     else
-      html += inside_script(page_document(contents));
+      html += script_escaped(page_document(contents));
     rest.remove_prefix(end + 2);
   }
   return html;

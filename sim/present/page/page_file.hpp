@@ -1,4 +1,4 @@
-// One offline HTML file from the data of one or several runs.
+// Builds the HTML report, a single file that works offline, from the data of one or more runs.
 #pragma once
 
 #include <filesystem>
@@ -9,44 +9,44 @@
 
 namespace kafkasim::sim {
 
-/// How many runs a page holds; of more the first ones.
-inline constexpr std::size_t kMostPageRuns = 6;
+/// A report omits the runs beyond this number.
+inline constexpr std::size_t kMaxPageRuns = 6;
 
 struct PageRun {
-  std::string label;    // tells it from the others
-  std::string data;     // of PageRecorder::finish()
-  std::string cures{};  // what single changes did to its harms, as JSON; "" = nothing was tried
+  std::string label;      // distinguishes the run from the others
+  std::string data;       // from PageRecorder::finish()
+  std::string what_if{};  // the outcomes of --what-if as JSON; empty if no change was tested
 };
 
-/// A scenario as it was run.
+/// A scenario file or a data file, as the run read it.
 struct PageSource {
-  std::string file;  // its name alone
+  std::string file;  // the name without the directory
   std::string text;
 };
 
-/// With it a page can run its scenarios again.
+/// The simulator as WebAssembly, with its inputs. A live report uses it to rerun its scenarios in the browser.
 struct PageEngine {
-  std::string module;             // the file that preset `web` makes
-  std::vector<std::string> sets;  // PATH=VALUE, as the runs had them
+  std::string module;             // the content of the file that the CMake preset `web` builds
+  std::vector<std::string> sets;  // the --set options of the runs, as PATH=VALUE
   std::vector<PageSource> data;   // files that the scenarios read
 };
 
 struct PageContents {
   std::vector<PageRun> runs;
   std::vector<PageSource> sources;
-  std::string command;  // runs it again
+  std::string command;  // the command line that repeats the runs
   std::optional<PageEngine> engine{};
 };
 
-/// The data of a page as one document: what README.md beside this file describes.
+/// Returns the data of a report as one JSON document. README.md in this directory describes the format.
 std::string page_document(const PageContents& contents);
 /// Throws OutputError if the program was built without d3.
 void require_d3();
 
-/// Whatever a user wrote is text in it, never markup.
+/// Returns the HTML file. Text from the user is escaped, so it never becomes markup.
 std::string page_html(const PageContents& contents, const std::string& title);
 
-/// What a page begins with: by that one knows a file that may be replaced.
+/// Returns whether `html` starts like a report of kafkasim. Only such a file may be overwritten.
 bool is_page(std::string_view html);
 
 }  // namespace kafkasim::sim

@@ -11,36 +11,36 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr double kMostTicks = 10;
+constexpr double kMaxTicks = 10;
 
-// 1, 2 or 5 times a power of ten, not below `least`.
-double round_step(double least) {
-  const double unit = std::pow(10.0, std::floor(std::log10(least)));
+// Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `minimum`.
+double round_step(double minimum) {
+  const double unit = std::pow(10.0, std::floor(std::log10(minimum)));
   for (const double factor : {1.0, 2.0, 5.0})
-    if (unit * factor >= least * 0.999999) return unit * factor;
+    if (unit * factor >= minimum * 0.999999) return unit * factor;
   return unit * 10;
 }
 
-// Steps of a clock above a second.
-double time_step(double least) {
-  if (least <= 1) return round_step(least);
+// Above one second, the steps are round numbers of seconds, minutes, hours or days.
+double time_step(double minimum) {
+  if (minimum <= 1) return round_step(minimum);
   for (const double step : {2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400, 21600, 43200, 86400})
-    if (step >= least) return step;
-  return round_step(least / 86400) * 86400;
+    if (step >= minimum) return step;
+  return round_step(minimum / 86400) * 86400;
 }
 
 template <class Label>
-std::vector<Tick> every(double step, double high, Label label) {
+std::vector<Tick> evenly_spaced_ticks(double step, double high, Label label) {
   std::vector<Tick> ticks;
   for (int i = 0; i * step <= high * 1.000001; ++i) ticks.push_back({i * step, label(i * step)});
   return ticks;
 }
 
 std::vector<Tick> time_ticks(double high) {
-  const double step = time_step(high / kMostTicks);
-  return every(step, high, [step, high](double at) {
+  const double step = time_step(high / kMaxTicks);
+  return evenly_spaced_ticks(step, high, [step, high](double at) {
     if (step >= 1 || high < 1 || at == 0) return time_label(at, step);
-    char text[32];  // parts of a second beside whole ones
+    char text[32];  // fractions of a second on an axis that also has whole seconds
     std::snprintf(text, sizeof text, "%.*f s", step < 0.1 ? 2 : 1, at);
     return std::string{text};
   });
@@ -53,7 +53,7 @@ constexpr std::array<std::uint8_t, 95> kWidths = {
     60, 79, 69, 63, 61, 73, 68, 99, 69,  61, 69, 39, 34, 39, 84, 50, 50, 61, 63, 55, 63, 62, 35, 63,
     63, 28, 28, 58, 28, 97, 63, 61, 63,  63, 41, 52, 39, 63, 59, 82, 59, 59, 52, 64, 34, 64, 84};
 
-// Of the character whose UTF-8 begins with this byte; 0 for the bytes behind it.
+// Returns the width of the character whose UTF-8 encoding starts with this byte, or 0 for a continuation byte.
 double byte_width(char c) {
   const auto byte = static_cast<unsigned char>(c);
   if (byte < 0x20 || byte == 0x7f) return 0.6;
@@ -95,7 +95,7 @@ Axis duration_axis(double high) {
 Axis count_axis(double high) {
   Axis axis{0, std::max(high, 1.0) * 1.05, false, {}};
   const double step = std::max(1.0, round_step(axis.high / 6));
-  axis.ticks = every(step, axis.high, [](double at) { return grouped(std::llround(at)); });
+  axis.ticks = evenly_spaced_ticks(step, axis.high, [](double at) { return grouped(std::llround(at)); });
   return axis;
 }
 
@@ -123,7 +123,7 @@ double text_width(std::string_view text) {
   return width;
 }
 
-std::string shortened(std::string_view name, double ems) {
+std::string elide_middle(std::string_view name, double ems) {
   if (text_width(name) <= ems) return std::string{name};
   const double half = (ems - text_width("...")) / 2;
   std::size_t head = 0, tail = name.size();
@@ -135,15 +135,15 @@ std::string shortened(std::string_view name, double ems) {
   return std::string{name.substr(0, head)} + "..." + std::string{name.substr(tail)};
 }
 
-std::string fitted(std::string_view text, double ems) {
+std::string elide_end(std::string_view text, double ems) {
   if (text_width(text) <= ems) return std::string{text};
   double width = text_width("...");
   std::size_t end = 0;
   while (end < text.size() && width + byte_width(text[end]) <= ems) width += byte_width(text[end++]);
   while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
-  std::string cut{text.substr(0, end)};
-  while (!cut.empty() && cut.back() == ' ') cut.pop_back();
-  return cut + "...";
+  std::string head{text.substr(0, end)};
+  while (!head.empty() && head.back() == ' ') head.pop_back();
+  return head + "...";
 }
 
 }  // namespace kafkasim::sim

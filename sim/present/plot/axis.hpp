@@ -1,4 +1,4 @@
-// Axes as people read them: round numbers, with their unit.
+// Plot axes with round tick values and units, and functions that measure and shorten labels.
 #pragma once
 
 #include <string>
@@ -18,24 +18,25 @@ struct Axis {
   std::vector<Tick> ticks;
 };
 
-/// "250 us", "100 s", "20 min", "3 h", "7 d": in the largest unit of which `step`, the distance of ticks, is a
+/// Formats a time, such as "250 us", "20 min" or "7 d", in the largest unit of which the tick distance `step` is a
 /// multiple.
 std::string time_label(double seconds, double step);
 
-/// From 0 to `last` seconds.
+/// A linear axis from 0 to `last` seconds.
 Axis time_axis(double last);
-/// Times in seconds, all above 0, from `low` to `high`: by powers of ten, with 2 and 5 between where these are few.
+/// A logarithmic axis that covers `low` to `high` seconds, both above 0. It has ticks at the powers of ten, and at 2
+/// and 5 times these if the range is small.
 Axis latency_axis(double low, double high);
-/// From 0 to a little above `high`.
+/// A linear axis from 0 to slightly above `high`.
 Axis count_axis(double high);
-/// From 0 to a little above `high` seconds.
+/// A linear axis from 0 to slightly above `high` seconds.
 Axis duration_axis(double high);
 
-/// Width of a text in ems, as DejaVu Sans is cut.
+/// Returns the width of a text in ems of the font DejaVu Sans.
 double text_width(std::string_view text);
-/// Cut to that many ems, with "..." where something is missing.
-std::string fitted(std::string_view text, double ems);
-/// The same, with "..." in the middle: names often differ at their end.
-std::string shortened(std::string_view name, double ems);
+/// Shortens a text to `ems` by replacing its end with "...".
+std::string elide_end(std::string_view text, double ems);
+/// Shortens a name to `ems` by replacing its middle with "...", because names often differ only at the end.
+std::string elide_middle(std::string_view name, double ems);
 
 }  // namespace kafkasim::sim

@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 namespace {
 
-bool is_plain(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+bool is_alphanumeric(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 }  // namespace
 
@@ -62,7 +62,7 @@ Csv parse_csv(std::string_view text) {
       row.emplace_back();
     } else if (c == '\n') {
       end_row();
-    } else if (c == '\r' && i + 1 < text.size() && text[i + 1] == '\n') {  // of a file that went through Windows
+    } else if (c == '\r' && i + 1 < text.size() && text[i + 1] == '\n') {  // a Windows line ending
     } else {
       row.back() += c;
     }
@@ -74,13 +74,13 @@ Csv parse_csv(std::string_view text) {
 std::string gnuplot_field(std::string_view value) {
   const std::string shown = printable(value);
   std::string field = "\"";
-  bool escaped = false;  // gnuplot reads as many octal digits as there are: one that follows is escaped, too
+  bool escaped = false;  // gnuplot reads any number of octal digits, so a digit after an escape is escaped too
   for (std::string_view text = shown; !text.empty();) {
     const std::size_t length = first_character(text).bytes;
     INVARIANT(length > 0, "what can be printed is UTF-8");
     const auto byte = static_cast<unsigned char>(text.front());
     const bool digit = byte >= '0' && byte <= '9';
-    const bool plain = length > 1 || (is_plain(text.front()) && !(escaped && digit));
+    const bool plain = length > 1 || (is_alphanumeric(text.front()) && !(escaped && digit));
     if (plain)
       field += text.substr(0, length);
     else

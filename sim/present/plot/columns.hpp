@@ -1,5 +1,5 @@
-// Tables between the program and the scripts in plots/: CSV files are read here, and what the scripts need is written
-// in columns. Texts of users are data there and nothing else.
+// Reads the CSV files of a result, and writes the data files for the gnuplot scripts in plots/. Text from the user
+// reaches gnuplot only as data.
 #pragma once
 
 #include <filesystem>
@@ -15,19 +15,19 @@ struct Csv {
   std::vector<std::string> names;
   std::vector<std::vector<std::string>> rows;
 
-  /// npos: there is no such column.
+  /// Returns the index of a column, or npos if there is no such column.
   std::size_t column(std::string_view name) const;
-  /// A field as a number; NaN when it is none.
+  /// Returns a field as a number, or NaN if it is not a number.
   double number(std::size_t row, std::size_t column) const;
   const std::string& text(std::size_t row, std::size_t column) const;
 };
 Csv parse_csv(std::string_view text);
 
-/// What gnuplot reads as this very text: no quote, backslash, separator or line break of it is ever seen as one.
-/// Control characters and broken UTF-8 are shown as on a terminal: "\\x1b".
+/// Quotes and escapes a text, so that gnuplot gives no special meaning to its quotes, backslashes, separators and line
+/// breaks. Control characters and invalid UTF-8 are shown as on the terminal: "\\x1b".
 std::string gnuplot_field(std::string_view value);
 
-/// Rows of a file for gnuplot, columns separated by tabs. Two empty lines part its data sets.
+/// Builds a data file for gnuplot. Tabs separate the columns, and two empty lines separate the data sets.
 class Columns {
  public:
   Columns& number(double value);

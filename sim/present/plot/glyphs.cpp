@@ -10,16 +10,17 @@
 namespace kafkasim::sim {
 namespace {
 
-// Fonts of colours or dots hold pictures, which gnuplot does not scale.
-constexpr const char* kAskFonts = "fc-list ':scalable=true:color=false' --format '%{charset}\\n' 2>/dev/null";
-constexpr std::string_view kUsual = "20-7e a0-17f 384-38a 38c 38e-3a1 3a3-3ce 400-45f 2010-2015 2018-2022 2026 20ac";
+// Colour fonts and bitmap fonts are excluded, because gnuplot does not scale their glyphs.
+constexpr const char* kListFontsCommand = "fc-list ':scalable=true:color=false' --format '%{charset}\\n' 2>/dev/null";
+constexpr std::string_view kDefaultRanges =
+    "20-7e a0-17f 384-38a 38c 38e-3a1 3a3-3ce 400-45f 2010-2015 2018-2022 2026 20ac";
 constexpr std::string_view kBox = "\xe2\x96\xaf";  // U+25AF
 
 struct ClosePipe {
   void operator()(std::FILE* pipe) const { pclose(pipe); }
 };
 
-// One of a list: "20-7e", "a0". Without hexadecimal digits it is nothing.
+// Parses a range such as "20-7e" or "a0". Returns false if the text is not hexadecimal.
 bool read_range(std::string_view text, Glyphs::Range& range) {
   std::uint32_t first = 0, last = 0;
   const char* const end = text.data() + text.size();
@@ -35,24 +36,24 @@ bool read_range(std::string_view text, Glyphs::Range& range) {
 
 Glyphs Glyphs::installed() {
   std::string lists;
-  if (const std::unique_ptr<std::FILE, ClosePipe> pipe{popen(kAskFonts, "r")}) {
+  if (const std::unique_ptr<std::FILE, ClosePipe> pipe{popen(kListFontsCommand, "r")}) {
     char buffer[1 << 14];
-    while (const std::size_t got = std::fread(buffer, 1, sizeof buffer, pipe.get())) lists.append(buffer, got);
+    while (const std::size_t size = std::fread(buffer, 1, sizeof buffer, pipe.get())) lists.append(buffer, size);
   }
   Glyphs found = listed(lists);
-  return found.ranges_.empty() ? listed(kUsual) : found;
+  return found.ranges_.empty() ? listed(kDefaultRanges) : found;
 }
 
 Glyphs Glyphs::listed(std::string_view lists) {
-  std::vector<Range> all;
+  std::vector<Range> ranges;
   while (!lists.empty()) {
     const std::size_t end = std::min(lists.find_first_of(" \n"), lists.size());
-    if (Range range; read_range(lists.substr(0, end), range)) all.push_back(range);
+    if (Range range; read_range(lists.substr(0, end), range)) ranges.push_back(range);
     lists.remove_prefix(std::min(end + 1, lists.size()));
   }
-  std::sort(all.begin(), all.end());
+  std::sort(ranges.begin(), ranges.end());
   Glyphs glyphs;
-  for (const Range& range : all) {
+  for (const Range& range : ranges) {
     if (!glyphs.ranges_.empty() && range.first <= glyphs.ranges_.back().second + 1)
       glyphs.ranges_.back().second = std::max(glyphs.ranges_.back().second, range.second);
     else
@@ -73,11 +74,11 @@ std::string Glyphs::drawable(std::string_view text) const {
   while (!text.empty()) {
     const Utf8Character next = first_character(text);
     const std::size_t bytes = std::max<std::size_t>(next.bytes, 1);
-    // Those from U+FE00 on only choose between forms of the character before.
-    const bool selects = next.code >= 0xFE00 && next.code <= 0xFE0F;
+    // A variation selector only modifies the previous character, so it gets no box.
+    const bool is_selector = next.code >= 0xFE00 && next.code <= 0xFE0F;
     if (next.bytes > 0 && (next.code < 0x80 || has(next.code)))
       drawn += text.substr(0, bytes);
-    else if (!selects)
+    else if (!is_selector)
       drawn += kBox;
     text.remove_prefix(bytes);
   }

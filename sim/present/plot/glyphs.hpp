@@ -1,4 +1,5 @@
-// Which characters pictures can show. gnuplot draws one that no font has as digits of giant size, over everything.
+// The set of characters that a PNG plot can show. gnuplot draws a character that no font has as huge digits that cover
+// the plot.
 #pragma once
 
 #include <string>
@@ -12,19 +13,19 @@ class Glyphs {
  public:
   using Range = std::pair<char32_t, char32_t>;  // first and last
 
-  /// Of the fonts on this machine, as fontconfig lists them; without fontconfig what DejaVu Sans has of Europe's
-  /// scripts.
+  /// Returns the characters of the installed fonts, as fontconfig lists them. Without fontconfig, returns the European
+  /// characters of DejaVu Sans.
   static Glyphs installed();
-  /// Of fontconfig's lists: "20-7e a0 2010-2027", a line for each font.
+  /// Parses the output of fontconfig, which has a line such as "20-7e a0 2010-2027" for each font.
   static Glyphs listed(std::string_view lists);
 
-  /// The same text; what no font has is a small box.
+  /// Returns the text with a small box in place of each character that no font has.
   std::string drawable(std::string_view text) const;
 
  private:
   bool has(char32_t character) const;
 
-  std::vector<Range> ranges_;  // in order, apart from each other
+  std::vector<Range> ranges_;  // sorted and disjoint
 };
 
 }  // namespace kafkasim::sim

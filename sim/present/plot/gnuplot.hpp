@@ -1,18 +1,18 @@
-// gnuplot as a process. It is given a script of ours and columns; nothing that a user wrote is ever part of a command.
+// Runs gnuplot as a child process with a shipped script and data files. Text from the user is never part of a command.
 #pragma once
 
 #include <filesystem>
 #include <string>
 
 #include "sim/present/plot/glyphs.hpp"
-#include "sim/present/plot/sheet.hpp"
+#include "sim/present/plot/layout.hpp"
 
 namespace kafkasim::sim {
 
-/// Draws into `file` ("svg" or "png" by `format`) with SCRIPTS/NAME.gp, by way of the empty folder `work`. Throws
-/// OutputError when there is no gnuplot, or no whole picture in the end. `glyphs`: of pixels; an SVG is drawn by
-/// whoever looks at it.
-void draw(const Picture& picture, const std::string& format, const Glyphs& glyphs, const std::filesystem::path& scripts,
+/// Draws the plot into `file` with the script `scripts`/NAME.gp. `format` is "svg" or "png", and `work` is an empty
+/// folder for temporary files. `glyphs` applies only to PNG, because the viewer renders the text of an SVG. Throws
+/// OutputError if gnuplot is missing or writes no complete image.
+void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, const std::filesystem::path& scripts,
           const std::filesystem::path& work, const std::filesystem::path& file);
 
 }  // namespace kafkasim::sim

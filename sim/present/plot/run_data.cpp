@@ -18,18 +18,19 @@ Csv read_csv(const fs::path& file) {
   return fs::is_regular_file(file, error) ? parse_csv(read_file(file)) : Csv{};
 }
 
-// "checkout-1" is the file of checkout/1, and "checkout+1" where a producer has the first name.
-std::string producer_of(const std::string& word, const Csv& throughput) {
-  std::string plain = word;
+// Maps a file name to its producer. The file of checkout/1 is "checkout-1", or "checkout+1" if another producer is
+// called checkout-1.
+std::string producer_of(const std::string& stem, const Csv& throughput) {
+  std::string plain = stem;
   std::replace(plain.begin(), plain.end(), '+', '-');
   for (const std::string& column : throughput.names) {
     std::string name = column.substr(0, column.find(' '));
-    if (name == word) return name;
+    if (name == stem) return name;
     std::string file = name;
     std::replace(file.begin(), file.end(), '/', '-');
     if (file == plain) return name;
   }
-  return word;
+  return stem;
 }
 
 std::vector<LatencyCurve::Point> read_points(const fs::path& file) {
@@ -44,21 +45,22 @@ std::vector<LatencyCurve::Point> read_points(const fs::path& file) {
 }
 
 std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& throughput) {
-  std::vector<LatencyCurve> all;
-  std::error_code none;
-  for (const auto& entry : fs::directory_iterator{folder, none}) {
+  std::vector<LatencyCurve> distributions;
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator{folder, ignored}) {
     const std::string name = entry.path().stem().string();
     const std::size_t dot = name.find('.');
     if (entry.path().extension() != ".hgrm" || dot == std::string::npos) continue;
     const bool end_to_end = name.starts_with("end_to_end");
-    const std::string who = name.substr(dot + 1);
-    LatencyCurve one{end_to_end ? who : producer_of(who, throughput), end_to_end, read_points(entry.path())};
-    if (!one.points.empty()) all.push_back(std::move(one));
+    const std::string client = name.substr(dot + 1);
+    LatencyCurve distribution{end_to_end ? client : producer_of(client, throughput), end_to_end,
+                              read_points(entry.path())};
+    if (!distribution.points.empty()) distributions.push_back(std::move(distribution));
   }
-  std::sort(all.begin(), all.end(), [](const LatencyCurve& a, const LatencyCurve& b) {
-    return std::pair{a.end_to_end, a.who} < std::pair{b.end_to_end, b.who};
+  std::sort(distributions.begin(), distributions.end(), [](const LatencyCurve& a, const LatencyCurve& b) {
+    return std::pair{a.end_to_end, a.client} < std::pair{b.end_to_end, b.client};
   });
-  return all;
+  return distributions;
 }
 
 }  // namespace
@@ -68,7 +70,7 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   RunData run;
   run.folder = folder;
   const JsonValue document = read_json(from / "result.json");
-  run.told = static_cast<bool>(document["scenario"]);
+  run.has_result = static_cast<bool>(document["scenario"]);
   run.scenario = document["scenario"].string();
   run.variant = document["variant"].string();
   run.version = document["version"].string();

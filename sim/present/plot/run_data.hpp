@@ -1,4 +1,4 @@
-// A run's folder as pictures need it: read once, whichever release wrote it.
+// Reads the data for the plots from the folder of a run. The folder may come from any release.
 #pragma once
 
 #include <filesystem>
@@ -14,25 +14,25 @@ namespace kafkasim::sim {
 struct LatencyCurve {
   struct Point {
     double rank = 0;     // 1 / (1 - percentile)
-    double seconds = 0;  // so long at most
+    double seconds = 0;  // the latency at this percentile
   };
-  std::string who;
-  bool end_to_end = false;  // else from the hand-over to the acknowledgement
+  std::string client;
+  bool end_to_end = false;  // false: produce latency, from send() to the acknowledgement
   std::vector<Point> points;
 };
 
 struct RunData {
   std::string scenario, variant;  // names
-  std::string version;            // of the program that wrote it; "" = before they said
-  std::string folder;             // relative to what is plotted; "" = itself
-  bool told = true;               // its result.json, if it has one, can be read
-  double last = 0;                // seconds
+  std::string version;            // of the program that wrote the result; empty for releases that did not record it
+  std::string folder;             // relative to the plotted directory; empty for that directory itself
+  bool has_result = true;         // result.json exists and names a scenario
+  double last = 0;                // time of the last sample, in seconds
   std::vector<Mark> marks;
   Csv lag, throughput, latency, availability, split, pauses;
   std::vector<LatencyCurve> distributions;
 };
 
-/// Throws OutputError when it cannot be read.
+/// Reads the run in `folder` below `directory`. Throws OutputError if it cannot be read or has no time series.
 RunData read_run(const std::filesystem::path& directory, const std::string& folder);
 
 }  // namespace kafkasim::sim

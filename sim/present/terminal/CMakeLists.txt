@@ -1,5 +1,5 @@
-# Formats the summary of a run for the terminal.
+# Formats the summary of a run, and the suggested commands, for the terminal.
 kafkasim_module(terminal PCH facts
   DEPENDS result
-  SOURCES shell_text.cpp command_text.cpp figure_rows.cpp shown_rows.cpp verdict_owners.cpp verdict_story.cpp verdict_table.cpp
-    verdict_text.cpp)
+  SOURCES command_text.cpp metric_rows.cpp shell_text.cpp shown_rows.cpp summary_assignment.cpp summary_story.cpp
+    summary_table.cpp summary_text.cpp)

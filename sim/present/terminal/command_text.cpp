@@ -7,7 +7,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// As a shell reads them: 'a b', $'a\'b' and \' hold together.
+// Splits a command into words as a shell does. Quoted and escaped parts ('a b', $'a\'b', \') stay in one word.
 std::vector<std::string> shell_words(const std::string& command) {
   std::vector<std::string> words;
   std::string word;
@@ -29,7 +29,7 @@ std::vector<std::string> shell_words(const std::string& command) {
   return words;
 }
 
-// "--seed 7" stays together.
+// Joins each option with its value, so that "--seed 7" is not wrapped.
 std::vector<std::string> with_values(const std::vector<std::string>& words) {
   std::vector<std::string> parts;
   bool value = false;

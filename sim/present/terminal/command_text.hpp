@@ -1,4 +1,4 @@
-// Commands to copy, on rows that fit.
+// Wraps suggested commands to the width of the terminal, so that they can still be pasted into a shell.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +10,8 @@
 namespace kafkasim::sim {
 
 struct SuggestedCommand {
-  std::string command;  // or several, separated by semicolons
-  Message remark{};     // what it does
+  std::string command;  // one command, or several separated by semicolons
+  Message remark{};     // describes the command
 };
 
 /// Breaks a command into rows of at most `columns`, as far as its words allow. The rows can be pasted into a shell:

@@ -9,7 +9,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// A word that holds what a terminal would obey, in the form that shells have for it: $'a\x1bb'.
+// Quotes a word that contains control characters in the ANSI-C form: $'a\x1bb'.
 std::string escaped_word(std::string_view word) {
   constexpr std::string_view kHexDigits = "0123456789abcdef";
   std::string text = "$'";
@@ -34,7 +34,7 @@ std::string shell_word(const std::string& word) {
   return text + "'";
 }
 
-std::string set_words(const std::vector<std::string>& sets) {
+std::string set_options(const std::vector<std::string>& sets) {
   std::string text;
   for (const std::string& set : sets)
     if (!is_unmodelled_key(set.substr(0, set.find('=')))) text += " --set " + shell_word(redacted_set(set));
@@ -42,7 +42,7 @@ std::string set_words(const std::vector<std::string>& sets) {
 }
 
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
-  return "kafkasim run " + shell_word(file) + " --seed " + std::to_string(seed) + set_words(sets);
+  return "kafkasim run " + shell_word(file) + " --seed " + std::to_string(seed) + set_options(sets);
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// Commands to copy: words as a shell takes them.
+// Quotes arguments and builds command lines that a user can paste into a shell.
 #pragma once
 
 #include <cstdint>
@@ -7,12 +7,12 @@
 
 namespace kafkasim::sim {
 
-/// The word itself, quoted where a shell would see more in it.
+/// Returns the word, quoted if it contains characters that are special to a shell.
 std::string shell_word(const std::string& word);
-/// " --set PATH=VALUE" for each: without settings that are not modelled, as they change nothing and their values are
-/// nobody's business.
-std::string set_words(const std::vector<std::string>& sets);
-/// The command that does one run again.
+/// Returns " --set PATH=VALUE" for each override. Omits the settings that are not modelled, because they have no effect
+/// and their values may be confidential.
+std::string set_options(const std::vector<std::string>& sets);
+/// Returns the command that repeats one run.
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets);
 
 }  // namespace kafkasim::sim

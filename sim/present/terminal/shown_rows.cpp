@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// From 100 on, the digits behind the point say nothing.
+// A fraction of 100 or more is rounded to a whole number.
 std::string shown_cell(const ShownValue& shown) {
   const Value& value = shown.measured;
   const char* const unit = value.is_number() ? unit_suffix(shown.dimension) : "";
@@ -31,10 +31,10 @@ bool is_metric_of(const ShownValue& shown, std::initializer_list<std::string_vie
 
 }  // namespace
 
-std::vector<FigureRow> shown_rows(const std::vector<Result>& variants) {
-  std::vector<FigureRow> rows;
+std::vector<MetricRow> shown_rows(const std::vector<Result>& variants) {
+  std::vector<MetricRow> rows;
   for (std::size_t i = 0; i < variants.front().shown.size(); ++i) {
-    FigureRow row{{}, {"summary.row.shown", {{"label", variants.front().shown[i].label}}}, {}, 100};
+    MetricRow row{{}, {"summary.row.shown", {{"label", variants.front().shown[i].label}}}, {}, 100};
     for (const Result& result : variants)
       row.cells.push_back(i < result.shown.size() ? shown_cell(result.shown[i]) : "-");
     rows.push_back(std::move(row));

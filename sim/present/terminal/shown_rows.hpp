@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/present/terminal/figure_rows.hpp"
+#include "sim/present/terminal/metric_rows.hpp"
 
 namespace kafkasim::sim {
 
-std::vector<FigureRow> shown_rows(const std::vector<Result>& variants);
+std::vector<MetricRow> shown_rows(const std::vector<Result>& variants);
 
 /// The index of the shown row that a built-in row would repeat. That row asks for one of `metrics`, for `client` or for
 /// all clients, and has the same value in every variant.

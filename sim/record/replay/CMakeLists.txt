@@ -1,5 +1,6 @@
 # Records the data from which the HTML report replays a run (page.json).
 kafkasim_module(replay PCH world
   DEPENDS result
-  SOURCES beside.cpp closeups.cpp curve.cpp groups.cpp held.cpp logs.cpp machines.cpp promises.cpp recorder.cpp run.cpp
-    settings.cpp switches.cpp write.cpp)
+  SOURCES ack_tracker.cpp curve.cpp editable_settings.cpp group_tracker.cpp host_tracker.cpp json_helpers.cpp
+    log_tracker.cpp open_transaction_tracker.cpp page_recorder.cpp queue_tracker.cpp result_sections.cpp
+    sequence_diagrams.cpp settings.cpp)

@@ -6,12 +6,12 @@
 namespace kafkasim::sim::page {
 namespace {
 
-constexpr std::int64_t kEdge = 10'000;       // ns: how steep a step after a rest is drawn
-constexpr std::size_t kMostPoints = 16'384;  // a long run is thinned on the way
-constexpr std::int64_t kFinest = 10'000;     // parts of the greatest value
-constexpr int kMostRests = 400;              // of one length
+constexpr std::int64_t kStepWidth = 10'000;         // nanoseconds that the step at the end of a plateau takes
+constexpr std::size_t kMaxPoints = 16'384;          // a curve that reaches this size is compressed during the run
+constexpr std::int64_t kToleranceDivisor = 10'000;  // the first tolerance is the maximum value divided by this
+constexpr int kPlateausPerLength = 400;             // after this many plateaus, the minimum length doubles
 
-// Seen from each point that is kept, all left-out ones lie in a door that swings no further than the tolerance.
+// Swinging door compression: drops each point that is within `tolerance` of the line between the points that are kept.
 std::vector<Curve::Point> swing_door(const std::vector<Curve::Point>& points, std::int64_t tolerance) {
   constexpr double kOpen = std::numeric_limits<double>::infinity();
   std::vector<Curve::Point> kept{points.front()};
@@ -38,37 +38,37 @@ std::vector<Curve::Point> swing_door(const std::vector<Curve::Point>& points, st
 
 }  // namespace
 
-void Curve::hold(std::vector<Point>& points, std::int64_t until) {
+void Curve::add_plateau(std::vector<Point>& points, std::int64_t until) {
   points.back().exact = true;
   points.push_back({until, points.back().value, true});
 }
 
 void Curve::add(Instant at, std::int64_t value) {
   const std::int64_t now = nanoseconds(at);
-  most_ = std::max(most_, value);
+  max_ = std::max(max_, value);
   if (!points_.empty()) {
     if (points_.back().value == value) return;
     if (now <= points_.back().at) {
       points_.back().value = value;
       return;
     }
-    if (now - points_.back().at > rest_) {
-      hold(points_, now - kEdge);
-      if (++rests_ % kMostRests == 0) rest_ *= 2;
+    if (now - points_.back().at > min_plateau_) {
+      add_plateau(points_, now - kStepWidth);
+      if (++plateaus_ % kPlateausPerLength == 0) min_plateau_ *= 2;
     }
   }
   points_.push_back({now, value});
-  if (points_.size() < kMostPoints) return;
+  if (points_.size() < kMaxPoints) return;
   do {
-    tolerance_ = std::max(2 * tolerance_, most_ / kFinest + 1);
+    tolerance_ = std::max(2 * tolerance_, max_ / kToleranceDivisor + 1);
     points_ = swing_door(points_, tolerance_);
-  } while (points_.size() > kMostPoints / 2 && tolerance_ < most_);
+  } while (points_.size() > kMaxPoints / 2 && tolerance_ < max_);
 }
 
-std::vector<Curve::Point> Curve::thinned(std::int64_t tolerance, Instant end) const {
+std::vector<Curve::Point> Curve::compressed(std::int64_t tolerance, Instant end) const {
   if (points_.empty()) return {};
   std::vector<Point> points = points_;
-  if (points.back().at < nanoseconds(end)) hold(points, nanoseconds(end));
+  if (points.back().at < nanoseconds(end)) add_plateau(points, nanoseconds(end));
   return swing_door(points, tolerance);
 }
 

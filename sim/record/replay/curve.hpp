@@ -1,4 +1,5 @@
-// A value over time in few points: read between them by linear interpolation it stays close to the truth.
+// A value over time, compressed to few points. Linear interpolation between the points stays close to the recorded
+// values.
 #pragma once
 
 #include <algorithm>
@@ -14,27 +15,29 @@ class Curve {
   struct Point {
     std::int64_t at = 0;  // ns
     std::int64_t value = 0;
-    bool exact = false;  // an end of a rest: kept whatever the tolerance
+    bool exact = false;  // an end of a plateau, which is kept at any tolerance
   };
 
-  /// Where the value rests for longer than `rest`, both ends of that piece are exact: there a reader compares figures.
-  /// Faster steps become a slope. A value that rests again and again is told less closely: only longer rests count.
-  explicit Curve(Duration rest) : rest_{std::max<std::int64_t>(rest.count(), 100'000)} {}
+  /// A plateau is a period longer than `min_plateau` in which the value is constant. Both of its ends are exact,
+  /// because users compare numbers there. Faster steps become a slope. `min_plateau` grows if a curve has many
+  /// plateaus.
+  explicit Curve(Duration min_plateau) : min_plateau_{std::max<std::int64_t>(min_plateau.count(), 100'000)} {}
 
   void add(Instant at, std::int64_t value);
   bool empty() const { return points_.empty(); }
   std::int64_t last() const { return points_.empty() ? 0 : points_.back().value; }
-  std::int64_t most() const { return most_; }
-  /// The fewest points, the last one at `end`, that no step is further away from than `tolerance`.
-  std::vector<Point> thinned(std::int64_t tolerance, Instant end) const;
+  std::int64_t max() const { return max_; }
+  /// Returns few points that deviate from the recorded ones by at most `tolerance`. The last value is extended to
+  /// `end`.
+  std::vector<Point> compressed(std::int64_t tolerance, Instant end) const;
 
  private:
-  static void hold(std::vector<Point>& points, std::int64_t until);
+  static void add_plateau(std::vector<Point>& points, std::int64_t until);
 
-  std::int64_t rest_;
-  int rests_ = 0;
-  std::int64_t most_ = 0;
-  std::int64_t tolerance_ = 0;  // of the points so far
+  std::int64_t min_plateau_;
+  int plateaus_ = 0;
+  std::int64_t max_ = 0;
+  std::int64_t tolerance_ = 0;  // of the compression applied so far
   std::vector<Point> points_;
 };
 

@@ -4,8 +4,8 @@
 #include <set>
 
 #include "sim/common/text/number_format.hpp"
-#include "sim/record/replay/switches.hpp"
-#include "sim/record/replay/write.hpp"
+#include "sim/record/replay/editable_settings.hpp"
+#include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/verbs/verbs.hpp"
@@ -17,7 +17,7 @@ void write_values(JsonWriter& json, const SettingValues& values) {
   for (const auto& [name, value] : values) write_text(json, name, value);
 }
 
-std::string pace_text(const RateSpec& rate) {
+std::string rate_label(const RateSpec& rate) {
   if (rate.kind == RateSpec::Kind::none) return "none";
   if (rate.kind == RateSpec::Kind::max) return "unlimited";
   if (rate.kind == RateSpec::Kind::await) return "synchronous";
@@ -26,20 +26,20 @@ std::string pace_text(const RateSpec& rate) {
 }
 
 std::string key_text(const KeySpec& key) {
-  std::string many = grouped(key.keys) + " keys";
+  std::string keys = grouped(key.keys) + " keys";
   switch (key.kind) {
     case KeySpec::Kind::none:
       return "none";
     case KeySpec::Kind::constant:
       return "always " + key.constant;
     case KeySpec::Kind::sequence:
-      return many + ", round-robin";
+      return keys + ", round-robin";
     case KeySpec::Kind::uniform:
-      return many;
+      return keys;
     case KeySpec::Kind::zipf:
-      return many + ", Zipf distribution";
+      return keys + ", Zipf distribution";
     case KeySpec::Kind::hot:
-      return many + ", one hot key";
+      return keys + ", one hot key";
   }
   return "";
 }
@@ -51,21 +51,21 @@ std::string range_text(const DurationRange& range) {
   return short_duration(range.low) + (range.high == range.low ? "" : ".." + short_duration(range.high));
 }
 
-// Enough to tell whether two runs were struck alike.
-std::string blow_text(const Entry& entry) {
+// Describes a timeline entry in enough detail to show whether two runs had the same faults.
+std::string timeline_entry_text(const Entry& entry) {
   std::string text{row_of(entry.verb).name};
   for (const Target& target : entry.targets) text += " " + target.text;
   if (entry.when.kind == When::Kind::at) text += " at " + range_text(entry.when.at);
   if (entry.when.kind == When::Kind::condition) text += " when " + entry.when.condition;
   if (entry.lasts) text += " for " + range_text(*entry.lasts);
-  for (const SettingText& one : entry.differing) text += " " + one.name + "=" + one.text;
+  for (const SettingText& setting : entry.differing) text += " " + setting.name + "=" + setting.text;
   return text;
 }
 
 void write_clients(JsonWriter& json, const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers) {
     json.key(producer.name).begin_object();
-    write_text(json, "rate", pace_text(producer.rate));
+    write_text(json, "rate", rate_label(producer.rate));
     write_text(json, "key", key_text(producer.key));
     write_values(json, setting_values(producer.config));
     json.end_object();
@@ -102,7 +102,7 @@ void write_settings(JsonWriter& json, const World& world) {
   }
   json.end_object();
   json.key("values").begin_object();
-  // A client may be called like a topic: those have the last word.
+  // A client and a topic may have the same name. The topic is omitted in that case.
   std::set<std::string> taken{"cluster"};
   for (const ProducerSpec& producer : scenario.producers) taken.insert(producer.name);
   for (const GroupSpec& group : scenario.consumers) taken.insert(group.name);
@@ -125,9 +125,9 @@ void write_settings(JsonWriter& json, const World& world) {
   json.end_object();
   json.key("timeline").begin_array();
   for (const Entry& entry : scenario.timeline)
-    if (!only_looks(entry.verb) && entry.verb != Verb::wait) json.string(blow_text(entry));
+    if (!only_looks(entry.verb) && entry.verb != Verb::wait) json.string(timeline_entry_text(entry));
   json.end_array();
-  write_switches(json, scenario);
+  write_editable_settings(json, scenario);
   json.end_object();
 }
 

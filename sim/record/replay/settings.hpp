@@ -1,4 +1,4 @@
-// What a run was set up with, as far as it is modelled: whoever compares two runs sees what differs.
+// Writes the modelled settings of a run to page.json, so that the report can show how two runs differ.
 #pragma once
 
 namespace kafkasim::sim {
@@ -8,7 +8,7 @@ class JsonWriter;
 
 namespace kafkasim::sim::page {
 
-/// Key `settings`.
+/// Writes the key `settings`.
 void write_settings(JsonWriter& json, const World& world);
 
 }  // namespace kafkasim::sim::page

@@ -24,7 +24,6 @@
 namespace kafkasim::sim {
 
 class Simulation;
-class JsonWriter;
 
 template <class Figures>
 using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
@@ -249,9 +248,5 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
 
 /// Places of the answers to a question that all variants bear out which have a say in it: of a good question one.
 std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question);
-
-/// The document of one run; of several, an array of them.
-void write(JsonWriter& json, const Result& result);
-std::string result_document(const std::vector<Result>& results);
 
 }  // namespace kafkasim::sim

@@ -6,6 +6,7 @@
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"

@@ -10,7 +10,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/present/terminal/verdict_text.hpp"
+#include "sim/present/terminal/summary_text.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/commands/whatif/entries.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 

@@ -118,7 +118,7 @@ TEST_CASE("what stays of an earlier result is named, and so is a result of someb
   publish("result.json=1 lag.png=1 lag.svg=1");
   desk.put("lag.png=mine");
   ResultDirectory slow{desk.home()};
-  CHECK(slow.taken({"lag.png", "lag.svg", "new.svg"}) == std::vector<std::string>{"lag.png"});
+  CHECK(slow.conflicts({"lag.png", "lag.svg", "new.svg"}) == std::vector<std::string>{"lag.png"});
   write(slow, "result.json=2");
   slow.publish();
   CHECK(slow.kept() == std::vector<std::string>{"lag.png"});
@@ -156,7 +156,7 @@ TEST_CASE("what stands in the way is refused before the run, and named", "[repor
     }
     desk.put(row.change);
     const std::string before = desk.state();
-    const std::string message = refusal([&] { ResultDirectory{desk.home()}.claim({row.wanted}); });
+    const std::string message = refusal([&] { ResultDirectory{desk.home()}.check_conflicts({row.wanted}); });
     if (*row.taken == '\0')
       CHECK(message.empty());
     else
@@ -199,7 +199,7 @@ TEST_CASE("what a run reads stays its user's", "[report][disk]") {
   }
   for (const char* next : {"scenario/x.yaml=1 a=2", "a=3"}) {
     ResultDirectory directory{desk.home()};
-    directory.reads({desk.home() / "scenario/x.yaml"});
+    directory.set_inputs({desk.home() / "scenario/x.yaml"});
     write(directory, next);
     directory.publish();
   }
@@ -266,11 +266,11 @@ TEST_CASE("results of the first release are known, and put aside instead of remo
   write_file(desk.home() / "result.json", kOldResult);
   {
     ResultDirectory directory{desk.home()};
-    CHECK(directory.holds_result());
-    directory.claim({"lag.svg"});
+    CHECK(directory.has_result());
+    directory.check_conflicts({"lag.svg"});
     write(directory, "lag.svg=new");
     directory.add();
-    CHECK(directory.set_aside() == desk.home() / "earlier-1");
+    CHECK(directory.legacy_folder() == desk.home() / "earlier-1");
   }
   CHECK(read_file(desk.home() / "earlier-1/lag.svg") == "old");
   CHECK(read_file(desk.home() / "series/lag.csv") == "old");

@@ -5,7 +5,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/present/page/page_file.hpp"
 #include "sim/record/replay/curve.hpp"
-#include "sim/record/replay/write.hpp"
+#include "sim/record/replay/json_helpers.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -63,7 +63,7 @@ TEST_CASE("a curve stays close to every step with few points", "[page]") {
     steps.emplace_back(at, value += i < 20'000 ? 2 : 4);
     curve.add(at, value);
   }
-  const auto points = curve.thinned(20, steps.back().first);
+  const auto points = curve.compressed(20, steps.back().first);
   CHECK(points.size() < 40);
   double furthest = 0;
   for (const auto& [at, wanted] : steps)
@@ -144,7 +144,7 @@ TEST_CASE("a run of an hour tells exactly where logs stood still while a broker 
     follower.add(kStart + 1s * second, value);
     if (second < 600 || second > 630) leader.add(kStart + 1s * second, value);
   }
-  const auto of_leader = leader.thinned(60, kStart + 1h), of_follower = follower.thinned(60, kStart + 1h);
+  const auto of_leader = leader.compressed(60, kStart + 1h), of_follower = follower.compressed(60, kStart + 1h);
   for (const std::int64_t second : {601, 604, 607})
     CHECK(read(of_leader, second * 1'000'000'000) == read(of_follower, second * 1'000'000'000));
 }

@@ -28,9 +28,9 @@ TEST_CASE("axes have round numbers with units", "[plot]") {
 
 TEST_CASE("texts are measured and cut at characters", "[plot]") {
   CHECK(text_width("il") < text_width("mw"));
-  CHECK(fitted("short", 10) == "short");
-  CHECK(fitted("a rather long heading", 8) == "a rather long...");
-  CHECK(fitted("漢字漢字漢字", 4) == "漢字漢...");
+  CHECK(elide_end("short", 10) == "short");
+  CHECK(elide_end("a rather long heading", 8) == "a rather long...");
+  CHECK(elide_end("漢字漢字漢字", 4) == "漢字漢...");
 }
 
 TEST_CASE("labels of marks stand apart, and five hundred of them are no trouble", "[plot]") {
@@ -39,7 +39,7 @@ TEST_CASE("labels of marks stand apart, and five hundred of them are no trouble"
   const MarkLabels placed = place_labels(marks, 500, 80, 5);
   CHECK(placed.rows == 5);
   CHECK(placed.labels.size() >= 15);
-  CHECK(placed.labels.size() + placed.without == marks.size());
+  CHECK(placed.labels.size() + placed.unlabelled == marks.size());
   const double length = text_width("broker 1 crashes");
   for (std::size_t i = 0; i < placed.labels.size(); ++i)
     for (std::size_t j = 0; j < i; ++j) {

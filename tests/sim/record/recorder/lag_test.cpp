@@ -1,5 +1,6 @@
 // The lag figures of the result document.
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 

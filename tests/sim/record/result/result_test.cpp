@@ -1,4 +1,5 @@
 #include "sim/common/util/version.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"
 

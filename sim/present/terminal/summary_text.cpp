@@ -1,0 +1,439 @@
+#include "sim/present/terminal/summary_text.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <map>
+
+#include "core/base/stable_order.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/metric_rows.hpp"
+#include "sim/present/terminal/style.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::string heading(const Result& first, const TextOptions& options) {
+  const Style style{options.coloured};
+  const std::string right = say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", first.kafka}});
+  std::string text;
+  const std::vector<std::string> title = wrap(first.scenario, options.columns);
+  for (const std::string& line : title) text += (text.empty() ? "" : "\n") + style(Colour::bold, line);
+  // Beside a title that leaves room for it, else below.
+  const std::size_t used = title.empty() ? 0 : width(title.back());
+  const bool beside = title.size() < 2 && used + 2 + width(right) <= options.columns;
+  if (!beside) text += '\n';
+  text += std::string(options.columns - (beside ? used : 0) - std::min(options.columns, width(right)), ' ') +
+          style(Colour::dim, right) + "\n";
+  for (const std::string* told : {&first.question, &first.about})
+    for (const std::string& line : wrap(*told, options.columns - 2)) text += "  " + line + "\n";
+  return text;
+}
+
+// Who is who: names alone say little to those who have not read the file.
+std::string traits_text(const std::vector<Result>& variants, const TextOptions& options) {
+  constexpr std::size_t kMost = 12, kWidestName = 24;
+  std::vector<Trait> all;
+  for (const Result& result : variants)
+    for (const Trait& trait : result.traits)
+      if (!result.variant.empty() && trait.of == result.variant) all.push_back(trait);
+  for (const Trait& trait : variants.front().traits)  // of clients
+    if (variants.front().variant.empty() || trait.of != variants.front().variant) all.push_back(trait);
+  all.resize(std::min(all.size(), kMost));
+  std::size_t left = 0;
+  for (const Trait& trait : all) left = std::max(left, std::min(width(trait.of), kWidestName));
+  std::string text;
+  for (const Trait& trait : all) {
+    const std::vector<std::string> lines = wrap(trait.text, options.columns - left - 5);
+    for (std::size_t i = 0; i < lines.size(); ++i)
+      text += "  " +
+              Style{options.coloured}(Colour::cyan, pad_right(i == 0 ? cut_short(trait.of, kWidestName) : "", left)) +
+              "   " + lines[i] + "\n";
+  }
+  return text;
+}
+
+// The same line in several variants stands once, with the values side by side.
+struct Line {
+  int number = 0;  // in the file
+  std::vector<const ExpectationResult*> by_variant;
+};
+
+std::vector<std::pair<std::string, Line>> lines_of(const std::vector<Result>& variants) {
+  std::vector<std::pair<std::string, Line>> lines;
+  for (std::size_t v = 0; v < variants.size(); ++v) {
+    std::map<std::string, int> seen;
+    for (const ExpectationResult& one : variants[v].expectations) {
+      const std::string key = one.place + "\n" + one.text + "\n" + std::to_string(seen[one.place + one.text]++);
+      auto at = std::find_if(lines.begin(), lines.end(), [&](const auto& line) { return line.first == key; });
+      if (at == lines.end())
+        at = lines.insert(lines.end(),
+                          {key, {one.line, std::vector<const ExpectationResult*>(variants.size(), nullptr)}});
+      at->second.by_variant[v] = &one;
+    }
+  }
+  stable_order(lines, [](const auto& a, const auto& b) { return a.second.number < b.second.number; });
+  return lines;
+}
+
+constexpr std::size_t kMargin = 8;  // "  FAIL  "
+
+std::string expectations(const std::vector<Result>& variants, const TextOptions& options) {
+  const Style style{options.coloured};
+  const auto lines = lines_of(variants);
+  std::size_t left = 0;
+  const std::size_t most = options.columns > 60 ? options.columns - 36 : 24;
+  const auto shown = [&](const Line& line) {
+    const ExpectationResult* first = nullptr;
+    std::string which;
+    std::size_t present = 0;
+    for (std::size_t v = 0; v < variants.size(); ++v)
+      if (line.by_variant[v] != nullptr) {
+        if (first == nullptr) first = line.by_variant[v];
+        which += (which.empty() ? "" : ", ") + variants[v].variant;
+        ++present;
+      }
+    return (present < variants.size() ? which + ": " : "") + first->text;
+  };
+  for (const auto& [key, line] : lines)
+    if (const std::size_t columns = width(shown(line)); columns <= most) left = std::max(left, columns);
+  std::string text;
+  for (const auto& [key, line] : lines) {
+    bool holds = true;
+    std::vector<std::string> values;
+    std::string place;
+    for (const ExpectationResult* one : line.by_variant) {
+      if (one == nullptr) continue;
+      holds = holds && one->holds;
+      values.push_back(one->value);
+      place = one->place;
+    }
+    // Equal values of all variants stand once.
+    if (std::all_of(values.begin(), values.end(), [&](const std::string& value) { return value == values.front(); }))
+      values.resize(1);
+    text += "  " + (holds ? style(Colour::green, "ok  ") : style(Colour::red, "FAIL")) + "  ";
+    if (holds) place.clear();
+    const std::size_t behind = holds ? 0 : 3 + width(place);
+    std::size_t wanted = 3 * (values.size() - 1);
+    for (const std::string& value : values) wanted += width(value);
+    const std::string label = shown(line);
+    // Values that have no room beside the line stand below it.
+    const bool beside = width(label) <= left && kMargin + left + 4 + wanted + behind <= options.columns;
+    const std::size_t indent = beside ? kMargin + left + 4 : kMargin + 2;
+    if (beside) {
+      text += pad_right(label, left) + "    ";
+    } else {
+      for (const std::string& part : wrap(label, options.columns - kMargin))
+        text += part + "\n" + std::string(kMargin, ' ');
+      text += "  ";
+    }
+    const std::size_t room =
+        std::max<std::size_t>(options.columns > indent + behind ? options.columns - indent - behind : 0, 12);
+    std::size_t used = 0;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      const std::string value = cut_short(values[i], room);
+      const bool next_line = i > 0 && used + 3 + width(value) > room;
+      if (i > 0) text += style(Colour::dim, next_line ? " |" : " | ");
+      if (next_line) text += "\n" + std::string(indent, ' ');
+      used = (next_line || i == 0 ? 0 : used + 3) + width(value);
+      text += style(holds ? Colour::plain : Colour::red, value);
+    }
+    if (!place.empty()) text += style(Colour::dim, "   " + place);
+    text += '\n';
+  }
+  return text;
+}
+
+std::string pending(const std::vector<Result>& variants, const TextOptions& options) {
+  const Style style{options.coloured};
+  std::string text;
+  for (const Result& result : variants) {
+    if (result.pending.empty()) continue;
+    constexpr std::size_t kShown = 3;
+    std::vector<std::string> work = result.pending;
+    work.resize(std::min(kShown, work.size()));
+    Message line{result.cut_off ? "summary.pending-under-load" : "summary.pending",
+                 {{"variant", variants.size() > 1 ? result.variant : ""}, {"work", std::move(work)}}};
+    if (result.pending.size() > kShown) line.set({"more", result.pending.size() - kShown});
+    for (const std::string& part : wrap(line.text(), options.columns - 2))
+      text += "  " + style(Colour::yellow, part) + "\n";
+  }
+  return text;
+}
+
+std::string closing(const std::vector<Result>& variants, const TextOptions& options) {
+  const Style style{options.coloured};
+  std::size_t held = 0, failed = 0;
+  for (const auto& [key, line] : lines_of(variants)) {
+    const bool holds = std::all_of(line.by_variant.begin(), line.by_variant.end(),
+                                   [](const ExpectationResult* one) { return one == nullptr || one->holds; });
+    ++(holds ? held : failed);
+  }
+  const std::string verdict = say(held + failed == 0 ? "summary.checks.none"
+                                  : failed == 0      ? "summary.checks.passed"
+                                                     : "summary.checks.failed",
+                                  {{"failed", failed}, {"count", held + failed}});
+  std::string prints, text;
+  std::uint64_t events = 0;
+  Duration simulated{};
+  for (const Result& result : variants) {
+    prints += (prints.empty() ? "" : " ") + result.fingerprint.substr(0, 8);
+    events += result.events;
+    simulated = std::max(simulated, result.simulated);
+  }
+  Message totals{"summary.totals",
+                 {{"count", variants.size()}, {"list", prints}, {"time", simulated}, {"events", events}}};
+  if (variants.size() > 1) totals.set({"runs", variants.size()});
+  const std::string run = totals.text();
+  text = "  " + style(failed == 0 ? Colour::green : Colour::red, verdict);
+  if (2 + width(verdict) + 3 + width(run) <= options.columns)
+    text += "   " + style(Colour::dim, run) + "\n";
+  else
+    for (std::size_t i = 0; const std::string& part : wrap(run, options.columns - 2))
+      text += (i++ == 0 ? "\n  " : "  ") + style(Colour::dim, part) + "\n";
+  return text + commands_text({"summary.next"}, options.next, options);
+}
+
+// Least, median and most; of words and lists the one that comes most often.
+std::vector<std::string> over_seeds(std::vector<Value> values, Dimension dimension) {
+  const auto text = [dimension](const Value& value) {
+    const std::string shown = to_text(value);
+    return printable_line(is_count(shown) ? grouped(std::stoll(shown)) : shown) +
+           (value.is_number() ? unit_suffix(dimension) : "");
+  };
+  if (std::all_of(values.begin(), values.end(), [](const Value& value) { return value.is_number(); })) {
+    bool comparable = false;
+    std::sort(values.begin(), values.end(),
+              [&comparable](const Value& a, const Value& b) { return less(a, b, comparable); });
+    return {text(values.front()), text(values[(values.size() - 1) / 2]), text(values.back())};
+  }
+  std::map<std::string, std::size_t> often;
+  for (const Value& value : values) ++often[text(value)];
+  const auto most =
+      std::max_element(often.begin(), often.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  if (often.size() == 1) return {most->first};
+  return {say("summary.seeds.most-common", {{"value", most->first}, {"count", most->second}, {"runs", values.size()}})};
+}
+
+// Least, median and most of the figures that matter, over all seeds; those that are always 0 are left out. Then what
+// the scenario asks for.
+std::string spread(const std::vector<Result>& results, const TextOptions& options) {
+  struct Figure {
+    const char* label;
+    std::int64_t (*of)(const Result&);
+    std::string (*shown)(std::int64_t);
+  };
+  static constexpr auto time = [](std::int64_t ns) { return short_duration(Duration{ns}); };
+  // While one partition was silent others were not.
+  const bool in_part =
+      std::any_of(results.begin(), results.end(), [](const Result& at) { return at.total.gap > at.total.silence; });
+  const Figure figures[] = {
+      {"summary.row.failed", [](const Result& at) { return at.total.failed; }, grouped},
+      {"summary.row.lost", [](const Result& at) { return at.total.lost; }, grouped},
+      {"summary.row.duplicated", [](const Result& at) { return at.total.duplicated; }, grouped},
+      {"summary.row.reordered", [](const Result& at) { return at.total.reordered; }, grouped},
+      {in_part ? "summary.row.partition-gap" : "summary.row.gap",
+       [](const Result& at) -> std::int64_t { return at.total.gap.count(); }, time},
+      {"summary.row.max-lag",
+       [](const Result& at) {
+         std::int64_t most = -1;  // no group has a committed offset
+         for (const auto& [name, lag] : at.lag)
+           if (has_lag(lag)) most = std::max(most, lag.max);
+         return most;
+       },
+       [](std::int64_t lag) { return lag < 0 ? "-" : grouped(lag); }},
+  };
+  struct Row {
+    std::string label;
+    std::vector<std::string> cells;  // least, median, most; of what has no order one alone
+  };
+  std::vector<Row> rows;
+  for (const Figure& figure : figures) {
+    std::vector<std::int64_t> values;
+    for (const Result& result : results) values.push_back(figure.of(result));
+    std::sort(values.begin(), values.end());
+    if (values.back() <= 0) continue;
+    rows.push_back({say(figure.label), {}});
+    for (const std::int64_t value : {values.front(), values[(values.size() - 1) / 2], values.back()})
+      rows.back().cells.push_back(figure.shown(value));
+  }
+  for (std::size_t i = 0; i < results.front().shown.size(); ++i) {
+    std::vector<Value> values;
+    for (const Result& result : results) values.push_back(result.shown[i].measured);
+    const ShownValue& shown = results.front().shown[i];
+    rows.push_back({printable_line(shown.label), over_seeds(std::move(values), shown.dimension)});
+  }
+  // How near the expectations come to their limits.
+  for (const ExpectationResult& line : results.front().expectations) {
+    std::vector<Value> values;
+    for (const Result& result : results)
+      if (const auto found =
+              std::find_if(result.expectations.begin(), result.expectations.end(),
+                           [&](const auto& one) { return one.line == line.line && one.text == line.text; });
+          found != result.expectations.end() && found->measured.is_number())
+        values.push_back(found->measured);
+    const auto is_zero = [](const Value& value) { return value.number == 0; };
+    if (values.size() == results.size() && !std::all_of(values.begin(), values.end(), is_zero))
+      rows.push_back({printable_line(line.text), over_seeds(std::move(values), line.dimension)});
+  }
+  constexpr std::size_t kCell = 12;
+  const std::size_t room = options.columns - 2 - 3 * kCell;
+  std::size_t left = std::min<std::size_t>(36, room);
+  for (const Row& row : rows) left = std::max(left, std::min(width(row.label), room));
+  std::string text = "  " + pad_right("", left);
+  for (const char* column : {"summary.seeds.min", "summary.seeds.median", "summary.seeds.max"})
+    text += pad_left(say(column), kCell);
+  text += '\n';
+  for (const Row& row : rows) {
+    // The values follow the last row of the label.
+    const std::vector<std::string> lines = wrap(row.label, left);
+    for (std::size_t i = 0; i + 1 < lines.size(); ++i) text += "  " + lines[i] + "\n";
+    text += "  " + pad_right(lines.empty() ? "" : lines.back(), left);
+    for (const std::string& cell : row.cells) text += pad_left(cell, row.cells.size() > 1 ? kCell : 3 * kCell);
+    text += '\n';
+  }
+  return text;
+}
+
+void one_line(std::string& text) {
+  std::replace(text.begin(), text.end(), '\n', ' ');
+  text = printable(text);
+}
+
+void one_line(Message& message) {
+  std::vector<MessageArgument> arguments = message.arguments();
+  for (MessageArgument& argument : arguments) {
+    for (std::string& name : argument.names) one_line(name);
+    for (Message& part : argument.messages) one_line(part);
+    message.set(std::move(argument));
+  }
+}
+
+// A scenario's texts are somebody's: none of them may steer the terminal.
+Result shown_safely(Result result) {
+  const auto safe = [](std::initializer_list<std::string*> texts) {
+    for (std::string* text : texts) *text = printable(*text);
+  };
+  safe({&result.scenario, &result.question, &result.about, &result.variant});
+  result.file = printable_line(result.file);
+  for (ExpectationResult& one : result.expectations) {
+    if (one.measured.is_number()) one.value += unit_suffix(one.dimension);
+    one_line(one.text);
+    one_line(one.value);
+    safe({&one.place});
+  }
+  for (ShownValue& one : result.shown) {
+    one_line(one.label);
+    one_line(one.value);
+  }
+  for (StoryLine& one : result.story) {
+    one_line(one.message);
+    one_line(one.reason);
+  }
+  for (Trait& one : result.traits) {
+    one_line(one.of);
+    one_line(one.text);
+  }
+  for (std::string& one : result.pending) one_line(one);
+  return result;
+}
+
+std::string paragraph(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
+
+}  // namespace
+
+std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
+                          const TextOptions& options) {
+  std::string text, before = label.text() + " ";
+  const std::size_t indent = width(before);
+  for (const SuggestedCommand& command : commands)
+    for (const std::string& row : command_rows(command, options.columns - 2 - indent)) {
+      text += "  " + Style{options.coloured}(Colour::dim, before + row) + "\n";
+      before.assign(indent, ' ');
+    }
+  return text;
+}
+
+std::string finding_paragraph(const Finding& finding, std::size_t indent, std::size_t columns) {
+  std::string text;
+  const auto add = [&](const std::string& words, std::size_t margin) {
+    for (const std::string& line : wrap(printable(words), columns - margin))
+      text += std::string(margin, ' ') + line + "\n";
+  };
+  add(finding.symptom.text(), indent);
+  if (const Message reason = finding.why.reason()) add("(" + reason.text() + ")", indent + 2);
+  return text;
+}
+
+std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
+  std::vector<Result> variants;
+  for (const Result& result : results) variants.push_back(shown_safely(result));
+  return heading(variants.front(), options) + paragraph(traits_text(variants, options)) +
+         paragraph(story_text(variants, options)) + paragraph(table_text(variants, options)) +
+         paragraph(assignment_table_text(variants, options)) + paragraph(expectations(variants, options)) +
+         pending(variants, options) + closing(variants, options);
+}
+
+std::string quiet_text(const Result& raw, const TextOptions& options) {
+  const Result result = shown_safely(raw);
+  const Style style{options.coloured};
+  std::string text = (result.holds() ? style(Colour::green, "ok  ") : style(Colour::red, "FAIL")) + "  " + result.file +
+                     (result.variant.empty() ? "" : " [" + result.variant + "]") + "  " +
+                     say("summary.seed", {{"seed", std::to_string(result.seed)}}) + "  " +
+                     result.fingerprint.substr(0, 8) + "\n";
+  for (const ExpectationResult& one : result.expectations)
+    if (!one.holds) text += "      " + one.place + ": " + one.text + "   " + style(Colour::red, one.value) + "\n";
+  return text;
+}
+
+namespace {
+
+// Each expectation that fails for some seed, as it does for the first such seed, and for how many more.
+std::string failures_text(const std::vector<Result>& results, const TextOptions& options) {
+  std::map<std::pair<int, std::string>, std::size_t> failing;  // in how many runs
+  for (const Result& result : results)
+    for (const ExpectationResult& one : result.expectations) failing[{one.line, one.text}] += one.holds ? 0 : 1;
+  std::string text;
+  for (const Result& all : results) {
+    if (all.holds()) continue;
+    Result result = all;
+    std::erase_if(result.expectations, [&failing](ExpectationResult& one) {
+      const std::size_t runs = one.holds ? 0 : std::exchange(failing[{one.line, one.text}], 0);
+      if (runs > 1) one.place = say("summary.seeds.also-failed", {{"place", one.place}, {"count", runs - 1}});
+      return runs == 0;
+    });
+    if (result.expectations.empty()) continue;
+    const Message seed{text.empty() ? "summary.seeds.first-failure" : "summary.seed",
+                       {{"seed", std::to_string(result.seed)}}};
+    text += "  " + seed.text() + "\n" + expectations({shown_safely(std::move(result))}, options);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string seeds_text(const std::vector<Result>& results, const TextOptions& options) {
+  const Style style{options.coloured};
+  std::size_t failed = 0;
+  for (const Result& result : results) failed += result.holds() ? 0 : 1;
+  std::string text = style(Colour::bold, printable(results.front().scenario)) +
+                     (results.front().variant.empty() ? "" : " [" + results.front().variant + "]") + "\n";
+  text += spread(results, options);
+  const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
+  if (failed == 0) {
+    const bool any = !results.front().expectations.empty();
+    return text + "  " +
+           style(any ? Colour::green : Colour::plain,
+                 say(any ? "summary.seeds.passed" : "summary.seeds.no-checks", {{"seeds", seeds}})) +
+           "\n";
+  }
+  std::string list;
+  std::size_t listed = 0;
+  for (const Result& result : results)
+    if (!result.holds() && width(list) < 48) list += (listed++ == 0 ? "" : ", ") + std::to_string(result.seed);
+  Message which{"summary.seeds.failed", {{"seeds", seeds}, {"count", failed}, {"list", list}}};
+  if (listed < failed) which.set({"more", failed - listed});
+  for (const std::string& row : wrap(which.text(), options.columns - 2)) text += "  " + style(Colour::red, row) + "\n";
+  return text + failures_text(results, options);
+}
+
+}  // namespace kafkasim::sim

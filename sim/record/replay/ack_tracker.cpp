@@ -1,0 +1,335 @@
+#include "sim/record/replay/ack_tracker.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "core/base/stable_order.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/log_tracker.hpp"
+#include "sim/record/result/finding.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+// A batch that is replicated this soon after its ack does not count as unreplicated.
+constexpr Duration kReplicationGrace = 50ms;
+constexpr std::size_t kMaxRanges = 3000;       // for each producer
+constexpr std::size_t kPruneThreshold = 4096;  // batches
+
+void accumulate_changes(Curve& curve, const std::map<std::int64_t, std::int64_t>& changes, Duration step) {
+  std::int64_t total = 0;
+  curve.add(kStart, 0);
+  for (const auto& [at, change] : changes) curve.add(kStart + step * at, total += change);
+}
+
+// The time at which the analysis dates the loss of an acknowledged batch.
+Instant loss_time(const std::vector<Finding>& findings, const std::string& producer, const Payload& batch) {
+  for (const Finding& finding : findings) {
+    if (finding.kind != SymptomKind::lost || !matches_client(producer, finding.client)) continue;
+    const auto& partitions = finding.partitions;
+    if (finding.from <= batch.done && batch.done <= finding.to &&
+        std::find(partitions.begin(), partitions.end(), batch.partition) != partitions.end())
+      return std::max(batch.done, finding.stamp.at);
+  }
+  return batch.done;
+}
+
+}  // namespace
+
+AckTracker::AckTracker(const World& world, Duration min_plateau, Duration step)
+    : min_plateau_{min_plateau}, step_{step} {
+  for (const Host& host : world.hosts)
+    if (host.role == Role::producer)
+      producers_.emplace(host.index, Producer{.placements = {},
+                                              .acknowledged = Curve{min_plateau},
+                                              .unreplicated = Curve{min_plateau},
+                                              .lost = Curve{min_plateau}});
+}
+
+AckTracker::Producer* AckTracker::find(PayloadId batch) {
+  const auto node = client_hosts_.find(batch.client);
+  return node == client_hosts_.end() ? nullptr : &producers_.at(node->second);
+}
+
+void AckTracker::count_sent(Producer& producer, const RecordRun& run) const {
+  const auto bucket = [&](Instant at) {
+    return static_cast<std::size_t>(std::max<std::int64_t>(0, nanoseconds(at)) / step_.count());
+  };
+  const std::size_t last = bucket(run.timestamp(run.count - 1));
+  if (producer.sent_in_step.size() <= last) producer.sent_in_step.resize(last + 1, 0);
+  if (bucket(run.handed_over) == last)
+    producer.sent_in_step[last] += run.count;
+  else
+    for (std::int32_t i = 0; i < run.count; ++i) ++producer.sent_in_step[bucket(run.timestamp(i))];
+}
+
+void AckTracker::sample(const World& world, Instant at) {
+  const auto steps = static_cast<std::size_t>(nanoseconds(at) / step_.count());
+  for (auto& [host, producer] : producers_)
+    if (producer.sent_total.size() < steps)
+      producer.sent_total.resize(steps, world.history.producer(host)->counts.sent);
+}
+
+void AckTracker::on(const World& world, HostIndex host, const BatchClosed& note) {
+  Producer& producer = producers_.at(host);
+  // Prune before the new batch is added. The history does not have that batch yet, so pruning would drop it.
+  if (producer.placements.size() > 2 * producer.size_after_prune + kPruneThreshold) prune(world, producer);
+  client_hosts_[note.payload.client] = host;
+  producer.placements.append(note.payload);
+  for (const RecordRun& run : note.runs) count_sent(producer, run);
+}
+
+void AckTracker::on(const World& /*world*/, HostIndex host, const RecordsRejected& note) {
+  count_sent(producers_.at(host), note.run);
+}
+
+// Drops the batches that the history has dropped. These batches are stored on every replica, in order.
+void AckTracker::prune(const World& world, Producer& producer) const {
+  std::vector<PayloadId> dropped;
+  producer.placements.each([&](PayloadId id, const Placement&) {
+    if (world.history.payload(id) == nullptr) dropped.push_back(id);
+  });
+  for (const PayloadId id : dropped) producer.placements.erase(id);
+  producer.size_after_prune = producer.placements.size();
+}
+
+void AckTracker::on(const World& world, HostIndex host, const BatchAcked& note, LogTracker& logs) {
+  const Payload* payload = world.history.payload(note.payload);
+  if (payload == nullptr) return;
+  Producer& producer = producers_.at(host);
+  producer.acknowledged.add(world.now(), producer.acknowledged.last() + payload->records);
+  const Placement* placement = producer.placements.find(note.payload);
+  LogTracker::Partition* log = logs.find(note.partition);
+  if (placement == nullptr || !placement->leader || log == nullptr) return;
+  if (LogTracker::Replica* replica = log->replica(*placement->leader))
+    replica->acknowledged.add(world.now(),
+                              std::max(replica->acknowledged.last(), placement->offset + payload->records));
+}
+
+void AckTracker::on(const World& world, HostIndex host, const LogAppended& note, LogTracker& logs) {
+  LogTracker::Partition* log = logs.find(note.partition);
+  if (log == nullptr) return;
+  if (note.payload.client >= 0) {
+    Producer* producer = find(note.payload);
+    const Payload* payload = world.history.payload(note.payload);
+    Placement* placement = producer == nullptr ? nullptr : producer->placements.find(note.payload);
+    if (placement == nullptr || payload == nullptr) return;
+    *placement = {host, note.from.value(), world.now(), log->replicas.size() > 1 ? kNever : world.now()};
+    std::int64_t offset = note.from.value();
+    for (const RecordRun& run : payload->runs) {
+      add_range(*producer, note.partition, run, offset);
+      offset += run.count;
+    }
+    if (payload->state == Payload::State::acked)  // with acks=0 the acknowledgement precedes the append
+      if (LogTracker::Replica* replica = log->replica(host)) replica->acknowledged.add(world.now(), offset);
+    if (log->replicas.size() > 1) unreplicated_[{host, note.partition}].emplace_back(note.to.value(), note.payload);
+    return;
+  }
+  const LogTracker::Replica* follower = log->replica(host);
+  const auto waiting = follower == nullptr || follower->source == host
+                           ? unreplicated_.end()
+                           : unreplicated_.find({follower->source, note.partition});
+  if (waiting == unreplicated_.end()) return;
+  for (; !waiting->second.empty() && waiting->second.front().first <= note.to.value(); waiting->second.pop_front()) {
+    const PayloadId id = waiting->second.front().second;
+    Producer* producer = find(id);
+    Placement* placement = producer == nullptr ? nullptr : producer->placements.find(id);
+    if (placement == nullptr || placement->replicated != kNever) continue;
+    placement->replicated = world.now();
+    const Payload* payload = world.history.payload(id);
+    if (payload == nullptr || payload->state != Payload::State::acked ||
+        placement->replicated - payload->done < kReplicationGrace)
+      continue;
+    add_change(producer->unreplicated_changes, payload->done, payload->records);
+    add_change(producer->unreplicated_changes, placement->replicated, -payload->records);
+  }
+}
+
+void AckTracker::on(HostIndex host, const LogTruncated& note) {
+  const auto waiting = unreplicated_.find({host, note.partition});
+  if (waiting == unreplicated_.end()) return;
+  while (!waiting->second.empty() && waiting->second.back().first > note.to.value()) waiting->second.pop_back();
+}
+
+void AckTracker::add_range(Producer& producer, TopicPartition tp, const RecordRun& run, std::int64_t offset) const {
+  if (producer.too_many) return;
+  if (const auto latest = producer.last_range.find(tp); latest != producer.last_range.end()) {
+    RecordRange& last = producer.ranges[latest->second];
+    if (last.end == run.first && last.offset + last.end - last.first == offset) {
+      last.end += run.count;
+      return;
+    }
+  }
+  producer.last_range[tp] = producer.ranges.size();
+  producer.ranges.push_back({run.first, run.first + run.count, tp, offset});
+  producer.too_many = producer.ranges.size() > kMaxRanges;
+  if (producer.too_many) producer.ranges.clear();
+}
+
+void AckTracker::add_change(std::map<std::int64_t, std::int64_t>& changes, Instant at, std::int64_t count) const {
+  changes[nanoseconds(at) / step_.count()] += count;
+}
+
+// --- after the run ---
+
+void AckTracker::finish(const View& view, const Verdict& verdict, const LogTracker& logs,
+                        const std::vector<Finding>& findings) {
+  for (auto& [host, producer] : producers_) {
+    find_lost(view, host, verdict, findings);
+    accumulate_changes(producer.unreplicated, producer.unreplicated_changes, step_);
+    accumulate_changes(producer.lost, producer.lost_changes, step_);
+  }
+  find_misplaced(view, logs);
+}
+
+void AckTracker::find_lost(const View& view, HostIndex host, const Verdict& verdict,
+                           const std::vector<Finding>& findings) {
+  const ProducerHistory* history = view.history().producer(host);
+  const auto checked = verdict.producers.find(host);
+  if (history == nullptr || checked == verdict.producers.end()) return;
+  Producer& producer = producers_.at(host);
+  std::vector<LostRecords> pieces;
+  history->payloads.each([&](PayloadId id, const Payload& payload) {
+    const Placement* placement = producer.placements.find(id);
+    if (payload.state != Payload::State::acked || placement == nullptr) return;
+    std::int64_t lost = 0;
+    for (const RecordRun& run : payload.runs)
+      lost += checked->second.lost_records.count(run.first, run.first + run.count);
+    const Instant lost_at = lost > 0 ? loss_time(findings, view.host(host).name, payload) : kNever;
+    if (placement->leader && placement->replicated == kNever) {  // the batch was never replicated
+      add_change(producer.unreplicated_changes, payload.done, payload.records);
+      if (lost_at != kNever) add_change(producer.unreplicated_changes, lost_at, -payload.records);
+    }
+    if (lost == 0) return;
+    add_change(producer.lost_changes, lost_at, lost);
+    pieces.push_back({host, payload.partition, placement->leader, placement->offset, lost, payload.runs.front().first,
+                      payload.done, payload.done, lost_at});
+  });
+  stable_order(pieces, [](const LostRecords& a, const LostRecords& b) {
+    return std::tuple{a.tp, a.leader, a.from} < std::tuple{b.tp, b.leader, b.from};
+  });
+  for (const LostRecords& piece : pieces) {
+    LostRecords* last = lost_.empty() ? nullptr : &lost_.back();
+    if (last != nullptr && last->host == host && last->tp == piece.tp && last->leader == piece.leader &&
+        (!piece.leader || last->from + last->records == piece.from)) {
+      last->records += piece.records;
+      last->first = std::min(last->first, piece.first);
+      last->since = std::min(last->since, piece.since);
+      last->until = std::max(last->until, piece.until);
+      last->lost_at = std::max(last->lost_at, piece.lost_at);
+    } else {
+      lost_.push_back(piece);
+    }
+  }
+}
+
+// Searches the leaders' final logs for duplicates, and for records that follow a later record of the same producer.
+void AckTracker::find_misplaced(const View& view, const LogTracker& logs) {
+  for (const auto& [tp, registration] : view.metadata().partitions) {
+    if (logs.find(tp) == nullptr) continue;
+    const core::Partition* leader = view.leader_replica(tp);
+    if (leader == nullptr) continue;
+    std::map<HostIndex, std::pair<std::int64_t, IntervalSet>> seen;
+    for (const Batch& batch : leader->log().batches()) {
+      const Payload* payload = view.history().payload(batch.payload);
+      Producer* producer = payload == nullptr ? nullptr : find(batch.payload);
+      if (producer == nullptr) continue;
+      const HostIndex host = client_hosts_.at(batch.payload.client);
+      auto& [latest, records] = seen[host];
+      for (const RecordRun& run : payload->runs) {
+        const std::int64_t end = run.first + run.count;
+        const std::int64_t duplicates = records.insert(run.first, end);
+        const std::int64_t reordered = std::max<std::int64_t>(0, std::min(latest, end) - run.first);
+        latest = std::max(latest, end);
+        if (duplicates == 0 && reordered == 0) continue;
+        const Placement* placement = producer->placements.find(batch.payload);
+        const Instant at = placement == nullptr || placement->stored == kNever ? payload->closed : placement->stored;
+        const MisplacedRecords misplaced{
+            host,      tp, duplicates > 0, batch.base_offset.value(), duplicates > 0 ? duplicates : reordered,
+            run.first, at};
+        MisplacedRecords* last = misplaced_.empty() ? nullptr : &misplaced_.back();
+        if (last != nullptr && last->host == host && last->tp == tp && last->duplicated == misplaced.duplicated &&
+            misplaced.at - last->at < 1s)
+          last->records += misplaced.records;
+        else
+          misplaced_.push_back(misplaced);
+      }
+    }
+  }
+}
+
+void AckTracker::write(JsonWriter& json, HostIndex host, const Resolution& resolution) const {
+  const Producer& producer = producers_.at(host);
+  Curve sent{min_plateau_};
+  std::int64_t closed = 0, total = 0;
+  sent.add(kStart, 0);
+  for (std::size_t i = 0; i < std::max(producer.sent_in_step.size(), producer.sent_total.size()); ++i) {
+    if (i < producer.sent_in_step.size()) closed += producer.sent_in_step[i];
+    total = std::max({total, closed, i < producer.sent_total.size() ? producer.sent_total[i] : 0});
+    sent.add(std::min(resolution.end, kStart + step_ * (static_cast<std::int64_t>(i) + 1)), total);
+  }
+  const std::int64_t tolerance = resolution.tolerance(std::max<std::int64_t>(total, 1));
+  write_curve(json.key("handed"), sent, tolerance, resolution.end);
+  write_curve(json.key("acknowledged"), producer.acknowledged, tolerance, resolution.end);
+  write_curve(json.key("alone"), producer.unreplicated, tolerance, resolution.end);
+  write_curve(json.key("lost"), producer.lost, 0, resolution.end);
+}
+
+void AckTracker::write_record_outcomes(JsonWriter& json, const World& world) const {
+  const Catalogue& names = *world.plan->names;
+  const auto broker = [&](const std::optional<HostIndex>& leader) {
+    json.key("broker");
+    if (leader)
+      json.integer(world.hosts[*leader].node.value());
+    else
+      json.null();
+  };
+  json.key("lost").begin_array();
+  for (const LostRecords& lost : lost_) {
+    json.begin_object();
+    write_text(json, "who", world.hosts[lost.host].name);
+    write_text(json, "partition", names.name(lost.tp));
+    broker(lost.leader);
+    write_count(json, "from", lost.from);
+    write_count(json, "records", lost.records);
+    write_count(json, "first", lost.first);
+    write_time(json, "since", lost.since);
+    write_time(json, "until", lost.until);
+    write_time(json, "gone", lost.lost_at);
+    json.end_object();
+  }
+  json.end_array();
+  json.key("strays").begin_array();
+  for (const MisplacedRecords& misplaced : misplaced_) {
+    json.begin_object();
+    write_text(json, "who", world.hosts[misplaced.host].name);
+    write_text(json, "partition", names.name(misplaced.tp));
+    write_text(json, "kind", misplaced.duplicated ? "stored twice" : "out of order");
+    write_count(json, "from", misplaced.from);
+    write_count(json, "records", misplaced.records);
+    write_count(json, "first", misplaced.first);
+    write_time(json, "t", misplaced.at);
+    json.end_object();
+  }
+  json.end_array();
+  json.key("places").begin_object();
+  for (const auto& [host, producer] : producers_) {
+    if (producer.ranges.empty()) continue;
+    json.key(world.hosts[host].name).begin_array();
+    for (const RecordRange& range : producer.ranges) {
+      json.begin_array();
+      json.integer(range.first);
+      json.integer(range.end);
+      json.string(names.name(range.tp));
+      json.integer(range.offset);
+      json.end_array();
+    }
+    json.end_array();
+  }
+  json.end_object();
+}
+
+}  // namespace kafkasim::sim::page

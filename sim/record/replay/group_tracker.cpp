@@ -1,0 +1,178 @@
+#include "sim/record/replay/group_tracker.hpp"
+
+#include <algorithm>
+
+#include "core/base/stable_order.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/log_tracker.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+constexpr std::size_t kMaxGroupChanges = 2000;  // limit of the states, the assignments and the joins of one group
+
+constexpr const char* kStates[] = {"empty", "joining", "sharing out", "working", "dead"};
+
+// Writes the longest pauses. A pause lasts from a partition losing its owner until the new owner has caught up.
+void write_pauses(JsonWriter& json, const World& world, const std::string& group) {
+  constexpr std::size_t kMaxPauses = 200;
+  const GroupHistory* history = world.history.group(group);
+  std::vector<PauseSplit> splits = history == nullptr ? std::vector<PauseSplit>{} : pause_splits(*history, world.now());
+  stable_order(splits, [](const PauseSplit& a, const PauseSplit& b) { return a.end - a.begin > b.end - b.begin; });
+  if (splits.size() > kMaxPauses) splits.resize(kMaxPauses);
+  json.key("pauses").begin_array();
+  for (const PauseSplit& split : splits) {
+    json.begin_array();
+    write_time(json, split.begin);
+    write_time(json, split.end);
+    json.string(world.plan->names->name(split.partition));
+    if (split.member)
+      json.string(world.hosts[*split.member].name);
+    else
+      json.null();
+    json.begin_array();
+    for (const Duration part : split.parts) write_time(json, kStart + part);
+    json.end_array();
+    json.end_array();
+  }
+  json.end_array();
+}
+
+void write_curves(JsonWriter& json, std::string_view key, const std::map<TopicPartition, Curve>& curves,
+                  const Catalogue& names, const LogTracker& logs, const Resolution& resolution) {
+  json.key(key).begin_object();
+  for (const auto& [tp, curve] : curves) {
+    const LogTracker::Partition* log = logs.find(tp);
+    if (log != nullptr)
+      write_curve(json.key(names.name(tp)), curve, resolution.tolerance(log->max_offset()), resolution.end);
+  }
+  json.end_object();
+}
+
+}  // namespace
+
+GroupTracker::GroupTracker(const World& world, Duration min_plateau)
+    : min_plateau_{min_plateau}, group_of_(world.hosts.size()) {
+  for (const GroupSpec& spec : world.scenario().consumers)
+    groups_.push_back({.name = spec.name, .manual = !spec.assign.empty()});
+  for (const ConsumerDriver& driver : world.consumers) group_of_[driver.host] = driver.group;
+}
+
+GroupTracker::Group* GroupTracker::find_group(HostIndex member) {
+  const auto group = group_of_.at(member);
+  return group ? &groups_[*group] : nullptr;
+}
+
+void GroupTracker::update(const World& world, HostIndex host, Instant at) {
+  Group* group = host < group_of_.size() ? find_group(host) : nullptr;
+  if (group == nullptr) return;
+  const GroupHistory* history = world.history.group(group->name);
+  if (history == nullptr) return;
+  for (const auto& [tp, position] : history->standing)
+    group->positions.try_emplace(tp, min_plateau_).first->second.add(at, position.next);
+}
+
+void GroupTracker::joined(HostIndex member, Instant at) {
+  Group* group = find_group(member);
+  if (group == nullptr || group->joins.size() >= kMaxGroupChanges) return;
+  group->joins.emplace_back(at, member);
+}
+
+void GroupTracker::on(const World& world, const GroupStateChanged& note) {
+  const std::string& name = world.plan->names->group(note.group);
+  for (Group& group : groups_)
+    if (group.name == name && group.states.size() < kMaxGroupChanges)
+      group.states.push_back({world.now(), note.state, note.generation.value(), note.members});
+}
+
+void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssigned& note) {
+  Group* group = find_group(member);
+  if (group == nullptr || group->owners.size() >= kMaxGroupChanges) return;
+  std::vector<TopicPartition> owned = note.partitions;
+  if (!note.kept.empty()) {
+    owned.insert(owned.end(), note.kept.begin(), note.kept.end());
+    std::sort(owned.begin(), owned.end());
+  }
+  group->owners.push_back({world.now(), member, std::move(owned)});
+}
+
+void GroupTracker::on(const World& world, HostIndex member, const PartitionsRevoked& note) {
+  Group* group = find_group(member);
+  if (group == nullptr || group->owners.size() >= kMaxGroupChanges) return;
+  std::vector<TopicPartition> remaining;
+  for (const Assignment& assignment : group->owners)
+    if (assignment.member == member) remaining = assignment.partitions;
+  std::erase_if(remaining, [&note](TopicPartition tp) {
+    return std::find(note.partitions.begin(), note.partitions.end(), tp) != note.partitions.end();
+  });
+  group->owners.push_back({world.now(), member, std::move(remaining)});
+}
+
+// A manual assignment causes no PartitionsAssigned note, so the first position in a partition marks the ownership.
+void GroupTracker::on(const World& world, HostIndex member, const PositionSet& note) {
+  Group* group = find_group(member);
+  if (group == nullptr || !group->manual) return;
+  std::vector<TopicPartition> owned;
+  for (const Assignment& assignment : group->owners)
+    if (assignment.member == member) owned = assignment.partitions;
+  if (std::find(owned.begin(), owned.end(), note.partition) != owned.end()) return;
+  owned.push_back(note.partition);
+  group->owners.push_back({world.now(), member, std::move(owned)});
+}
+
+void GroupTracker::on(const World& world, HostIndex member, const OffsetsCommitted& note) {
+  Group* group = find_group(member);
+  if (group == nullptr) return;
+  for (const auto& [tp, offset] : note.offsets)
+    group->commits.try_emplace(tp, min_plateau_).first->second.add(world.now(), offset.value());
+}
+
+void GroupTracker::write(JsonWriter& json, const World& world, const Group& group) const {
+  json.key("states").begin_array();
+  for (const State& state : group.states) {
+    json.begin_array();
+    write_time(json, state.at);
+    json.string(kStates[static_cast<std::size_t>(state.state)]);
+    json.integer(state.generation);
+    json.integer(state.members);
+    json.end_array();
+  }
+  json.end_array();
+  json.key("owners").begin_array();
+  for (const Assignment& assignment : group.owners) {
+    json.begin_array();
+    write_time(json, assignment.at);
+    json.string(world.hosts[assignment.member].name);
+    json.begin_array();
+    for (const TopicPartition tp : assignment.partitions) json.string(world.plan->names->name(tp));
+    json.end_array();
+    json.end_array();
+  }
+  json.end_array();
+  json.key("joins").begin_array();
+  for (const auto& [at, member] : group.joins) {
+    json.begin_array();
+    write_time(json, at);
+    json.string(world.hosts[member].name);
+    json.end_array();
+  }
+  json.end_array();
+}
+
+void GroupTracker::write(JsonWriter& json, const World& world, const LogTracker& logs,
+                         const Resolution& resolution) const {
+  json.key("groups").begin_object();
+  for (const Group& group : groups_) {
+    json.key(group.name).begin_object();
+    write(json, world, group);
+    write_pauses(json, world, group.name);
+    write_curves(json, "position", group.positions, *world.plan->names, logs, resolution);
+    write_curves(json, "committed", group.commits, *world.plan->names, logs, resolution);
+    json.end_object();
+  }
+  json.end_object();
+}
+
+}  // namespace kafkasim::sim::page

@@ -1,0 +1,72 @@
+// Records each consumer group over time: its state, the assignment, the positions, the committed offsets, and the times
+// at which members joined.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/protocol/notes.hpp"
+#include "sim/record/replay/curve.hpp"
+#include "sim/run/kernel/event.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+struct World;
+class JsonWriter;
+}  // namespace kafkasim::sim
+
+namespace kafkasim::sim::page {
+
+class LogTracker;
+struct Resolution;
+
+class GroupTracker {
+ public:
+  GroupTracker(const World& world, Duration min_plateau);
+
+  /// Samples the positions of the group of `host`, if it is a consumer. Call it after an event that reached this host.
+  void update(const World& world, HostIndex host, Instant at);
+  /// Records that the coordinator has handled a JoinGroup request of this member.
+  void joined(HostIndex member, Instant at);
+  void on(const World& world, const GroupStateChanged& note);
+  void on(const World& world, HostIndex member, const PartitionsAssigned& note);
+  void on(const World& world, HostIndex member, const PartitionsRevoked& note);
+  void on(const World& world, HostIndex member, const PositionSet& note);
+  void on(const World& world, HostIndex member, const OffsetsCommitted& note);
+
+  /// Writes the key `groups`.
+  void write(JsonWriter& json, const World& world, const LogTracker& logs, const Resolution& resolution) const;
+
+ private:
+  struct State {
+    Instant at{};
+    GroupStateChanged::State state = GroupStateChanged::State::empty;
+    std::int32_t generation = 0, members = 0;
+  };
+  /// The partitions that a member owns from `at` on.
+  struct Assignment {
+    Instant at{};
+    HostIndex member = 0;
+    std::vector<TopicPartition> partitions;
+  };
+  struct Group {
+    std::string name;
+    bool manual = false;  // the partitions are assigned manually with assign()
+    std::vector<State> states{};
+    std::vector<Assignment> owners{};
+    std::vector<std::pair<Instant, HostIndex>> joins{};  // the time and the sender of each JoinGroup request
+    std::map<TopicPartition, Curve> positions{}, commits{};
+  };
+  Group* find_group(HostIndex member);
+  void write(JsonWriter& json, const World& world, const Group& group) const;
+
+  Duration min_plateau_;
+  std::vector<Group> groups_;
+  std::vector<std::optional<std::size_t>> group_of_;  // by host
+};
+
+}  // namespace kafkasim::sim::page

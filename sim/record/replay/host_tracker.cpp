@@ -1,0 +1,188 @@
+#include "sim/record/replay/host_tracker.hpp"
+
+#include <algorithm>
+
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+constexpr std::string_view kStopping = "stopping", kStopped = "stopped", kNotStarted = "not started";
+
+bool is_server(const Host& host) { return host.role == Role::broker || host.role == Role::controller; }
+
+std::string_view state_of_process(const Host& host, std::string_view before) {
+  if (!host.powered) return "without power";
+  if (host.state == ProcessState::down) {
+    if (before.empty() || before == kNotStarted) return kNotStarted;
+    return before == kStopping || before == kStopped ? kStopped : "crashed";
+  }
+  if (host.state == ProcessState::starting) return "starting";
+  if (host.frozen) return "frozen";
+  if (host.state == ProcessState::stopping || host.stop_begun) return kStopping;
+  const core::Broker* broker = host.broker();
+  return broker != nullptr && !broker->accepts_clients() ? "starting" : "running";
+}
+
+// Returns the state of a host whose process is running: the name of an active fault, or "running".
+std::string_view impairment_of(const World& world, const Host& host) {
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
+    const EntryState& state = world.timeline.entries[i];
+    if (!state.active || std::find(state.hosts.begin(), state.hosts.end(), host.index) == state.hosts.end()) continue;
+    switch (world.scenario().timeline[i].verb) {
+      case Verb::slow:
+        return "slow";
+      case Verb::slow_disk:
+        return "slow disk";
+      case Verb::fill_disk:
+        return "full disk";
+      case Verb::fail_disk:
+        return "failed disk";
+      case Verb::degrade:
+        return "bad link";
+      case Verb::clock:
+        return "wrong clock";
+      case Verb::isolate:
+      case Verb::cut:
+      case Verb::partition:
+        if (!state.cuts.empty()) return "partly cut off";
+        break;
+      default:
+        break;
+    }
+  }
+  return "running";
+}
+
+bool is_isolated(const World& world, const Host& host) {
+  const Topology& topology = world.network.topology();
+  return std::all_of(world.hosts.begin(), world.hosts.end(), [&](const Host& other) {
+    return !is_server(other) || other.index == host.index || !topology.reachable(host.index, other.index) ||
+           !topology.reachable(other.index, host.index);
+  });
+}
+
+}  // namespace
+
+HostTracker::HostTracker(const World& world)
+    : hosts_(world.hosts.size()), activations_(world.scenario().timeline.size()) {
+  const BrokerConfig& broker = world.scenario().cluster.config;
+  for (const Host& host : world.hosts)
+    if (host.role == Role::broker) {
+      HostRecord& record = hosts_[host.index];
+      record.session_timeout = broker.broker_session_timeout;
+      record.max_interval = broker.broker_heartbeat_interval * 5 / 4;
+      record.last_heartbeat = kStart;
+    }
+  for (const ConsumerDriver& driver : world.consumers) {
+    if (!world.scenario().consumers[driver.group].assign.empty()) continue;  // a manual assignment has no session
+    hosts_[driver.host].session_timeout = driver.member.config.session_timeout;
+    hosts_[driver.host].max_interval = driver.member.config.heartbeat_interval * 4 / 3;
+  }
+  update(world, kStart);
+}
+
+void HostTracker::on_heartbeat(HostIndex host, Instant at) {
+  HostRecord& record = hosts_[host];
+  if (record.last_heartbeat != kNever && record.max_interval > Duration{} &&
+      at - record.last_heartbeat > record.max_interval)
+    record.heartbeat_gaps.emplace_back(record.last_heartbeat, at);
+  record.last_heartbeat = at;
+}
+
+void HostTracker::update(const World& world, Instant at) {
+  bool any_cut = false;
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
+    const EntryState& state = world.timeline.entries[i];
+    any_cut = any_cut || !state.cuts.empty();
+    const bool open = !activations_[i].empty() && activations_[i].back().to == kNever;
+    if (state.active && !open) activations_[i].push_back({at, kNever, state.hosts});
+    if (!state.active && open) activations_[i].back().to = at;
+    if (state.struck != kNever && row_of(world.scenario().timeline[i].verb).fault) fault_free_ = false;
+  }
+  for (const Host& host : world.hosts) {
+    auto& states = hosts_[host.index].states;
+    std::string_view state = state_of_process(host, states.empty() ? "" : states.back().second);
+    if (state == "running") state = any_cut && is_isolated(world, host) ? "cut off" : impairment_of(world, host);
+    if (states.empty() || states.back().second != state) states.emplace_back(at, state);
+  }
+  BlockedLinks links;
+  if (any_cut)
+    for (const Host& from : world.hosts)
+      for (const Host& to : world.hosts)
+        if ((is_server(from) || is_server(to)) && !world.network.topology().reachable(from.index, to.index))
+          links.emplace_back(from.index, to.index);
+  if (blocked_links_.empty() ? !links.empty() : blocked_links_.back().second != links)
+    blocked_links_.emplace_back(at, std::move(links));
+}
+
+void HostTracker::write(JsonWriter& json, const World& world, Instant end) const {
+  json.key("machines").begin_object();
+  for (const Host& host : world.hosts) {
+    if (host.role == Role::admin) continue;
+    json.key(host.name).begin_array();
+    for (const auto& [at, state] : hosts_[host.index].states) {
+      json.begin_array();
+      write_time(json, at);
+      json.string(state);
+      json.end_array();
+    }
+    json.end_array();
+  }
+  json.end_object();
+
+  json.key("silences").begin_object();
+  for (const Host& host : world.hosts) {
+    const HostRecord& record = hosts_[host.index];
+    const bool ends_in_gap = record.last_heartbeat != kNever && record.max_interval > Duration{} &&
+                             end - record.last_heartbeat > record.max_interval;
+    if (record.heartbeat_gaps.empty() && !ends_in_gap) continue;
+    json.key(host.name).begin_array();
+    const auto write_gap = [&](Instant from, Instant to) {
+      json.begin_array();
+      write_time(json, from);
+      write_time(json, to);
+      json.end_array();
+    };
+    for (const auto& [from, to] : record.heartbeat_gaps) write_gap(from, to);
+    if (ends_in_gap) write_gap(record.last_heartbeat, kNever);
+    json.end_array();
+  }
+  json.end_object();
+
+  json.key("patience").begin_object();
+  for (const Host& host : world.hosts)
+    if (hosts_[host.index].session_timeout > Duration{})
+      json.key(host.name).raw(seconds(hosts_[host.index].session_timeout));
+  json.end_object();
+
+  json.key("fenced").begin_array();
+  for (const Fencing& fencing : fencings_) {
+    json.begin_array();
+    write_time(json, fencing.at);
+    json.integer(fencing.broker.value());
+    json.boolean(fencing.fenced);
+    json.end_array();
+  }
+  json.end_array();
+
+  json.key("cuts").begin_array();
+  for (const auto& [at, links] : blocked_links_) {
+    json.begin_array();
+    write_time(json, at);
+    json.begin_array();
+    for (const auto& [from, to] : links) {
+      json.begin_array();
+      json.string(world.hosts[from].name);
+      json.string(world.hosts[to].name);
+      json.end_array();
+    }
+    json.end_array();
+    json.end_array();
+  }
+  json.end_array();
+}
+
+}  // namespace kafkasim::sim::page

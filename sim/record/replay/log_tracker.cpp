@@ -1,0 +1,300 @@
+#include "sim/record/replay/log_tracker.hpp"
+
+#include <algorithm>
+
+#include "core/base/stable_order.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+constexpr std::size_t kMaxPartitions = 100;
+
+std::int64_t log_end(const View& view, TopicPartition tp, HostIndex host, std::int64_t fallback) {
+  const core::Log* log = view.log(tp, view.host(host).node);
+  return log == nullptr ? fallback : log->log_end().value();
+}
+
+std::vector<BrokerId> sorted_by_id(std::vector<BrokerId> brokers) {
+  std::sort(brokers.begin(), brokers.end());
+  return brokers;
+}
+
+template <class Steps, class Write>
+void write_steps(JsonWriter& json, const Steps& steps, Write&& write) {
+  json.begin_array();
+  for (const auto& step : steps) {
+    json.begin_array();
+    write(step);
+    json.end_array();
+  }
+  json.end_array();
+}
+
+}  // namespace
+
+LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) {
+  for (Replica& candidate : replicas)
+    if (candidate.host == host) return &candidate;
+  return nullptr;
+}
+const LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) const {
+  return const_cast<Partition*>(this)->replica(host);
+}
+
+std::int64_t LogTracker::Partition::max_offset() const {
+  std::int64_t highest = 1;
+  for (const Replica& existing : replicas) highest = std::max(highest, existing.end.max());
+  return highest;
+}
+
+void LogTracker::Partition::set_replicas(const World& world, const std::vector<BrokerId>& brokers,
+                                         Duration min_plateau) {
+  for (Replica& existing : replicas) {
+    const bool stays = std::find(brokers.begin(), brokers.end(), world.hosts[existing.host].node) != brokers.end();
+    if (!stays && !existing.moved) existing.end.add(world.now(), 0);
+    existing.moved = !stays;
+  }
+  for (const BrokerId broker : brokers) {
+    const Host* host = View{world}.broker_host(broker);
+    if (host == nullptr || replica(host->index) != nullptr) continue;
+    const auto next = std::find_if(replicas.begin(), replicas.end(),
+                                   [&](const Replica& existing) { return world.hosts[existing.host].node > broker; });
+    replicas.insert(next, Replica{.host = host->index, .end = Curve{min_plateau}, .acknowledged = Curve{min_plateau}});
+  }
+}
+
+LogTracker::LogTracker(const World& world, Duration min_plateau) : min_plateau_{min_plateau} {
+  const View view{world};
+  for (const TopicId topic : view.topics_of_interest()) topics_.insert(topic);
+  for (const auto& [tp, registration] : view.metadata().partitions) {
+    if (!topics_.contains(tp.topic)) continue;
+    Partition& partition = add(world, tp, registration, kStart);
+    for (Replica& replica : partition.replicas) {
+      replica.end.add(kStart, log_end(view, tp, replica.host, 0));
+      partition.beliefs[replica.host].emplace_back(kStart, registration.leader);
+      if (const Host* leader = view.broker_host(registration.leader)) replica.source = leader->index;
+    }
+    const core::Partition* leader = view.leader_replica(tp);
+    partition.high_watermark.add(kStart, leader == nullptr ? 0 : leader->high_watermark().value());
+  }
+}
+
+LogTracker::Partition& LogTracker::add(const World& world, TopicPartition tp, const PartitionRegistration& registration,
+                                       Instant at) {
+  Partition partition{.tp = tp, .high_watermark = Curve{min_plateau_}};
+  const std::vector<BrokerId> brokers = sorted_by_id(registration.replicas);
+  partition.set_replicas(world, brokers, min_plateau_);
+  partition.registrations.push_back({at, registration.leader, registration.leader_epoch, registration.isr, brokers});
+  return partitions_.emplace(tp, std::move(partition)).first->second;
+}
+
+LogTracker::Partition* LogTracker::find(TopicPartition tp) {
+  const auto found = partitions_.find(tp);
+  return found == partitions_.end() ? nullptr : &found->second;
+}
+
+void LogTracker::update(const World& world, Instant at) {
+  const View view{world};
+  for (auto& [tp, partition] : partitions_)
+    for (Replica& replica : partition.replicas) {
+      const std::int64_t previous = replica.end.last(), current = log_end(view, tp, replica.host, previous);
+      if (current < previous) {
+        partition.truncations.push_back({at, replica.host, current, previous, true});
+        replica.end.add(at, current);
+      }
+      const core::Broker* broker = world.hosts[replica.host].broker();
+      const bool offline = broker != nullptr && broker->disk().offline(tp);
+      if (offline != replica.offline) replica.offline_changes.emplace_back(at, offline);
+      replica.offline = offline;
+    }
+}
+
+void LogTracker::on(const World& world, HostIndex host, const LogAppended& note) {
+  Partition* partition = find(note.partition);
+  Replica* replica = partition == nullptr ? nullptr : partition->replica(host);
+  if (replica == nullptr || replica->moved) return;
+  if (note.from.value() < replica->end.last())
+    partition->truncations.push_back({world.now(), host, note.from.value(), replica->end.last(), true});
+  replica->end.add(world.now(), note.to.value());
+}
+
+void LogTracker::on(const World& world, HostIndex host, const LogTruncated& note) {
+  Partition* partition = find(note.partition);
+  Replica* replica = partition == nullptr ? nullptr : partition->replica(host);
+  if (replica == nullptr || note.to >= note.from) return;
+  replica->end.add(world.now(), note.to.value());
+  partition->truncations.push_back({world.now(), host, note.to.value(), note.from.value(), false});
+}
+
+// Only the registered leader counts. The followers learn the high watermark later.
+bool LogTracker::on(const World& world, HostIndex host, const HighWatermarkMoved& note) {
+  Partition* partition = find(note.partition);
+  if (partition == nullptr || partition->registrations.back().leader != world.hosts[host].node) return false;
+  partition->high_watermark.add(world.now(), note.to.value());
+  return true;
+}
+
+void LogTracker::on(const World& world, HostIndex /*host*/, const SegmentsDeleted& note) {
+  Partition* partition = find(note.partition);
+  if (partition != nullptr && note.leader) partition->log_starts.emplace_back(world.now(), note.log_start.value());
+}
+
+void LogTracker::on(const World& world, HostIndex host, const LogCompacted& note) {
+  Partition* partition = find(note.partition);
+  Replica* replica = partition == nullptr ? nullptr : partition->replica(host);
+  if (replica == nullptr) return;
+  CompactionProgress progress{world.now(), note.upto.value(), 0};
+  if (!replica->compacted.empty()) {
+    progress.upto = std::max(progress.upto, replica->compacted.back().upto);
+    progress.records = replica->compacted.back().records;
+    if (replica->compacted.back().at == progress.at) replica->compacted.pop_back();
+  }
+  for (const CompactedRecords& batch : note.records)
+    for (const OffsetRun& run : batch.records) progress.records += run.count;
+  replica->compacted.push_back(progress);
+}
+
+void LogTracker::on(const World& world, HostIndex /*host*/, const PartitionChanged& note) {
+  if (!topics_.contains(note.partition.topic)) return;
+  Partition* partition = find(note.partition);
+  if (partition == nullptr) {
+    partition = &add(world, note.partition, note.after, kStart);
+    partition->registrations.front() = {};  // the partition did not exist before
+  }
+  const std::vector<BrokerId> brokers = sorted_by_id(note.after.replicas);
+  partition->set_replicas(world, brokers, min_plateau_);
+  partition->registrations.push_back(
+      {world.now(), note.after.leader, note.after.leader_epoch, note.after.isr, brokers});
+}
+
+void LogTracker::on(const World& world, HostIndex host, const BecameLeader& note) {
+  Partition* partition = find(note.partition);
+  if (partition == nullptr) return;
+  partition->beliefs[host].emplace_back(world.now(), world.hosts[host].node);
+  if (Replica* replica = partition->replica(host)) replica->source = host;
+}
+
+void LogTracker::on(const World& world, HostIndex host, const BecameFollower& note) {
+  Partition* partition = find(note.partition);
+  if (partition == nullptr) return;
+  partition->beliefs[host].emplace_back(world.now(), note.leader);
+  const Host* leader = View{world}.broker_host(note.leader);
+  if (Replica* replica = partition->replica(host); replica != nullptr && leader != nullptr)
+    replica->source = leader->index;
+}
+
+void LogTracker::on(const World& world, HostIndex host, const LeaderLearned& note) {
+  const Role role = world.hosts[host].role;
+  if (role != Role::producer && role != Role::consumer) return;
+  if (Partition* partition = find(note.partition)) partition->beliefs[host].emplace_back(world.now(), note.leader);
+}
+
+std::set<TopicPartition> LogTracker::most_eventful() const {
+  std::vector<std::pair<std::size_t, TopicPartition>> ranks;
+  for (const auto& [tp, partition] : partitions_)
+    ranks.emplace_back(10 * partition.truncations.size() + partition.registrations.size(), tp);
+  stable_order(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
+  std::set<TopicPartition> chosen;
+  for (std::size_t i = 0; i < std::min(ranks.size(), kMaxPartitions); ++i) chosen.insert(ranks[i].second);
+  return chosen;
+}
+
+void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution) const {
+  const std::set<TopicPartition> chosen = most_eventful();
+  write_count(json, "left_out", std::ssize(partitions_) - std::ssize(chosen));
+  json.key("partitions").begin_object();
+  for (const TopicPartition tp : chosen) {
+    json.key(world.plan->names->name(tp)).begin_object();
+    write(json, world, resolution, partitions_.at(tp));
+    json.end_object();
+  }
+  json.end_object();
+}
+
+void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution,
+                       const Partition& partition) const {
+  const auto id = [&](HostIndex host) { return world.hosts[host].node.value(); };
+  const std::int64_t tolerance = resolution.tolerance(partition.max_offset());
+  write_count(json, "most", partition.max_offset());
+  json.key("replicas").begin_array();
+  for (const Replica& replica : partition.replicas) json.integer(id(replica.host));
+  json.end_array();
+  json.key("registration");
+  write_steps(json, partition.registrations, [&](const Registration& registration) {
+    write_time(json, registration.at);
+    json.integer(registration.leader.value());
+    json.integer(registration.epoch.value());
+    json.begin_array();
+    for (const BrokerId broker : registration.isr) json.integer(broker.value());
+    json.end_array();
+    // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
+    if (registration.replicas.empty() || registration.replicas.size() == partition.replicas.size()) return;
+    json.begin_array();
+    for (const BrokerId broker : registration.replicas) json.integer(broker.value());
+    json.end_array();
+  });
+  json.key("beliefs").begin_object();
+  for (const auto& [host, beliefs] : partition.beliefs) {
+    json.key(world.hosts[host].name);
+    write_steps(json, beliefs, [&](const auto& belief) {
+      write_time(json, belief.first);
+      json.integer(belief.second.value());
+    });
+  }
+  json.end_object();
+  for (const auto& [key, curve] :
+       {std::pair{"end", &Replica::end}, std::pair{"acknowledged", &Replica::acknowledged}}) {
+    json.key(key).begin_object();
+    for (const Replica& replica : partition.replicas) {
+      json.key(std::to_string(id(replica.host)));
+      write_curve(json, replica.*curve, tolerance, resolution.end);
+    }
+    json.end_object();
+  }
+  write_curve(json.key("visible"), partition.high_watermark, tolerance, resolution.end);
+  json.key("cuts").begin_array();
+  for (const Truncation& truncation : partition.truncations) {
+    json.begin_object();
+    write_time(json, "t", truncation.at);
+    write_count(json, "broker", id(truncation.host));
+    write_count(json, "from", truncation.from);
+    write_count(json, "to", truncation.to);
+    json.key("lost").boolean(truncation.lost);
+    json.end_object();
+  }
+  json.end_array();
+  json.key("starts");
+  write_steps(json, partition.log_starts, [&](const auto& start) {
+    write_time(json, start.first);
+    json.integer(start.second);
+  });
+  if (std::any_of(partition.replicas.begin(), partition.replicas.end(),
+                  [](const Replica& replica) { return !replica.compacted.empty(); })) {
+    json.key("compacted").begin_object();
+    for (const Replica& replica : partition.replicas) {
+      if (replica.compacted.empty()) continue;
+      json.key(std::to_string(id(replica.host)));
+      write_steps(json, replica.compacted, [&](const CompactionProgress& progress) {
+        write_time(json, progress.at);
+        json.integer(progress.upto);
+        json.integer(progress.records);
+      });
+    }
+    json.end_object();
+  }
+  json.key("offline").begin_object();
+  for (const Replica& replica : partition.replicas) {
+    if (replica.offline_changes.empty()) continue;
+    json.key(std::to_string(id(replica.host)));
+    write_steps(json, replica.offline_changes, [&](const auto& change) {
+      write_time(json, change.first);
+      json.boolean(change.second);
+    });
+  }
+  json.end_object();
+}
+
+}  // namespace kafkasim::sim::page

@@ -1,0 +1,105 @@
+// Records each partition over time: the logs of its replicas, the leader and ISR that the controller has registered,
+// and the leader that each broker and client believes in.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/protocol/notes.hpp"
+#include "sim/record/replay/curve.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+struct World;
+class JsonWriter;
+}  // namespace kafkasim::sim
+
+namespace kafkasim::sim::page {
+
+struct Resolution;
+
+/// A log became shorter, either by truncation or because the broker lost data that was not flushed to disk.
+struct Truncation {
+  Instant at{};
+  HostIndex host = 0;
+  std::int64_t from = 0, to = 0;  // the removed offsets; `to` is exclusive
+  bool lost = false;              // caused by a power loss or a lost disk
+};
+
+/// The progress of the log cleaner at a given time.
+struct CompactionProgress {
+  Instant at{};
+  std::int64_t upto = 0;     // end offset of the compacted part
+  std::int64_t records = 0;  // removed so far
+};
+
+class LogTracker {
+ public:
+  struct Replica {
+    HostIndex host = 0;
+    Curve end, acknowledged;
+    HostIndex source = 0;  // the broker that this replica fetches from; its own host if it is the leader
+    bool offline = false;
+    std::vector<std::pair<Instant, bool>> offline_changes{};
+    bool moved = false;  // a reassignment has moved the partition off this broker
+    std::vector<CompactionProgress> compacted{};
+  };
+  struct Registration {
+    Instant at{};
+    BrokerId leader;
+    LeaderEpoch epoch;
+    std::vector<BrokerId> isr;
+    std::vector<BrokerId> replicas;  // sorted by broker id
+  };
+  struct Partition {
+    TopicPartition tp;
+    std::vector<Replica> replicas{};  // current and former replicas, sorted by broker id
+    Curve high_watermark;
+    std::vector<Registration> registrations{};
+    std::map<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
+    std::vector<Truncation> truncations{};
+    std::vector<std::pair<Instant, std::int64_t>> log_starts{};  // the log start offset after each deletion of segments
+
+    Replica* replica(HostIndex host);
+    const Replica* replica(HostIndex host) const;
+    /// The highest log end offset that a replica ever had, and at least 1.
+    std::int64_t max_offset() const;
+    /// Adds the replicas that are new in `brokers`, and marks those that are missing from it as moved.
+    void set_replicas(const World& world, const std::vector<BrokerId>& brokers, Duration min_plateau);
+  };
+
+  LogTracker(const World& world, Duration min_plateau);
+
+  /// Detects lost data and offline log directories. Call it after an event that may have changed a host.
+  void update(const World& world, Instant at);
+  void on(const World& world, HostIndex host, const LogAppended& note);
+  void on(const World& world, HostIndex host, const LogTruncated& note);
+  /// Returns whether the note came from the registered leader. Other notes are ignored.
+  bool on(const World& world, HostIndex host, const HighWatermarkMoved& note);
+  void on(const World& world, HostIndex host, const SegmentsDeleted& note);
+  void on(const World& world, HostIndex host, const LogCompacted& note);
+  void on(const World& world, HostIndex host, const PartitionChanged& note);
+  void on(const World& world, HostIndex host, const BecameLeader& note);
+  void on(const World& world, HostIndex host, const BecameFollower& note);
+  void on(const World& world, HostIndex host, const LeaderLearned& note);
+
+  /// Returns null if the partition is not tracked.
+  Partition* find(TopicPartition tp);
+  const Partition* find(TopicPartition tp) const { return const_cast<LogTracker*>(this)->find(tp); }
+  /// Writes the key `partitions`, and `left_out`: the number of partitions that were omitted as the least eventful.
+  void write(JsonWriter& json, const World& world, const Resolution& resolution) const;
+
+ private:
+  Partition& add(const World& world, TopicPartition tp, const PartitionRegistration& registration, Instant at);
+  void write(JsonWriter& json, const World& world, const Resolution& resolution, const Partition& partition) const;
+  std::set<TopicPartition> most_eventful() const;
+
+  Duration min_plateau_;
+  std::set<TopicId> topics_;
+  std::map<TopicPartition, Partition> partitions_;
+};
+
+}  // namespace kafkasim::sim::page

@@ -1,0 +1,198 @@
+#include "sim/record/replay/page_recorder.hpp"
+
+#include <algorithm>
+
+#include "sim/record/recorder/series.hpp"
+#include "sim/record/replay/ack_tracker.hpp"
+#include "sim/record/replay/group_tracker.hpp"
+#include "sim/record/replay/host_tracker.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/log_tracker.hpp"
+#include "sim/record/replay/open_transaction_tracker.hpp"
+#include "sim/record/replay/queue_tracker.hpp"
+#include "sim/record/replay/result_sections.hpp"
+#include "sim/record/replay/sequence_diagrams.hpp"
+#include "sim/record/replay/settings.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxBytes = 400'000;  // for one run, so that a report with six runs is small enough to share
+
+// The limit of 2 s makes a broker outage of a few seconds a plateau of the curves, even in a run of an hour.
+Duration min_plateau_of(const World& world) {
+  return std::min<Duration>(world.scenario().duration.value_or(40s) / 400, 2s);
+}
+Duration step_of(const World& world) { return sampling_interval(world.scenario().duration.value_or(40s)) / 10; }
+
+}  // namespace
+
+struct PageRecorder::Trackers {
+  explicit Trackers(const World& world)
+      : hosts{world},
+        logs{world, min_plateau_of(world)},
+        acks{world, min_plateau_of(world), step_of(world)},
+        groups{world, min_plateau_of(world)},
+        queues{world, min_plateau_of(world)},
+        diagrams{world} {}
+
+  // Samples the state that the previous event changed.
+  void update(const World& world) {
+    if ((world.touched & (domain::hosts | domain::timeline)) != 0 || host_changed) {
+      hosts.update(world, at);
+      logs.update(world, at);
+    }
+    if ((world.touched & domain::consumers) != 0) groups.update(world, target, at);
+    if ((world.touched & (domain::producers | domain::consumers)) != 0) queues.update(world, at);
+    transactions.update(world, at);
+    host_changed = false;
+  }
+
+  page::HostTracker hosts;
+  page::LogTracker logs;
+  page::AckTracker acks;
+  page::GroupTracker groups;
+  page::OpenTransactionTracker transactions;
+  page::QueueTracker queues;
+  page::SequenceDiagrams diagrams;
+
+  // The event that is being executed.
+  Instant at{};
+  HostIndex target = 0;
+  bool host_changed = false;  // a note reported a change of a host that World::touched does not show
+};
+
+PageRecorder::PageRecorder(const World& world) : trackers_{std::make_unique<Trackers>(world)} {}
+PageRecorder::~PageRecorder() = default;
+
+bool PageRecorder::watches(std::size_t kind) const {
+  constexpr std::size_t kKinds[] = {
+      kNoteKind<BatchClosed>,      kNoteKind<BatchSent>,          kNoteKind<BatchAcked>,
+      kNoteKind<RecordsRejected>,  kNoteKind<ConnectionLost>,     kNoteKind<LeaderLearned>,
+      kNoteKind<PositionSet>,      kNoteKind<PartitionsAssigned>, kNoteKind<PartitionsRevoked>,
+      kNoteKind<OffsetsCommitted>, kNoteKind<BecameLeader>,       kNoteKind<BecameFollower>,
+      kNoteKind<LogAppended>,      kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
+      kNoteKind<SegmentsDeleted>,  kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
+      kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
+      kNoteKind<LogCompacted>};
+  return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
+}
+
+void PageRecorder::executing(const World& world, std::uint64_t number, const Event& event) {
+  Trackers& trackers = *trackers_;
+  trackers.update(world);
+  trackers.acks.sample(world, event.at);
+  trackers.diagrams.executing(world, number, event, trackers.hosts.fault_free());
+  trackers.at = event.at;
+  trackers.target = event.target;
+  if (event.kind == event_kind::packet) {
+    const Envelope& envelope = world.network.envelopes().at(event.payload);
+    trackers.target = world.network.connection(envelope.connection).client;
+  }
+  if (event.kind != event_kind::served) return;
+  const Envelope& envelope = world.network.envelopes().at(event.payload);
+  const auto* request = std::get_if<Request>(&envelope.body);
+  if (request == nullptr) return;
+  const HostIndex sender = world.network.connection(envelope.connection).client;
+  const bool joins = std::holds_alternative<JoinGroupRequest>(*request);
+  if (joins) trackers.groups.joined(sender, event.at);
+  if (joins || std::holds_alternative<BrokerHeartbeatRequest>(*request) ||
+      std::holds_alternative<HeartbeatRequest>(*request) || std::holds_alternative<SyncGroupRequest>(*request) ||
+      std::holds_alternative<OffsetCommitRequest>(*request))
+    trackers.hosts.on_heartbeat(sender, event.at);
+}
+
+void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
+  Trackers& trackers = *trackers_;
+  if (const auto* appended = std::get_if<LogAppended>(&note)) {
+    trackers.logs.on(world, host, *appended);
+    trackers.acks.on(world, host, *appended, trackers.logs);
+  } else if (const auto* moved = std::get_if<HighWatermarkMoved>(&note)) {
+    if (trackers.logs.on(world, host, *moved)) trackers.transactions.on(*moved);
+  } else if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+    return trackers.acks.on(world, host, *closed);
+  } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+    trackers.acks.on(world, host, *acked, trackers.logs);
+  } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
+    return trackers.acks.on(world, host, *rejected);
+  } else if (const auto* truncated = std::get_if<LogTruncated>(&note)) {
+    trackers.logs.on(world, host, *truncated);
+    trackers.acks.on(host, *truncated);
+  } else if (const auto* deleted = std::get_if<SegmentsDeleted>(&note)) {
+    return trackers.logs.on(world, host, *deleted);
+  } else if (const auto* compacted = std::get_if<LogCompacted>(&note)) {
+    return trackers.logs.on(world, host, *compacted);
+  } else if (const auto* change = std::get_if<PartitionChanged>(&note)) {
+    trackers.logs.on(world, host, *change);
+  } else if (const auto* leads = std::get_if<BecameLeader>(&note)) {
+    trackers.logs.on(world, host, *leads);
+  } else if (const auto* follows = std::get_if<BecameFollower>(&note)) {
+    trackers.logs.on(world, host, *follows);
+  } else if (const auto* learned = std::get_if<LeaderLearned>(&note)) {
+    trackers.logs.on(world, host, *learned);
+  } else if (const auto* fencing = std::get_if<BrokerFencing>(&note)) {
+    trackers.hosts.on_fencing(fencing->broker, fencing->fenced, world.now());
+    trackers.host_changed = true;
+  } else if (const auto* state = std::get_if<GroupStateChanged>(&note)) {
+    trackers.groups.on(world, *state);
+  } else if (const auto* assigned = std::get_if<PartitionsAssigned>(&note)) {
+    trackers.groups.on(world, host, *assigned);
+  } else if (const auto* revoked = std::get_if<PartitionsRevoked>(&note)) {
+    trackers.groups.on(world, host, *revoked);
+  } else if (const auto* position = std::get_if<PositionSet>(&note)) {
+    return trackers.groups.on(world, host, *position);
+  } else if (const auto* committed = std::get_if<OffsetsCommitted>(&note)) {
+    return trackers.groups.on(world, host, *committed);
+  } else if (std::holds_alternative<BrokerStateChanged>(note) || std::holds_alternative<LogDirFailed>(note)) {
+    trackers.host_changed = true;
+  }
+  trackers.diagrams.noted(world, host, note);
+}
+
+std::string PageRecorder::finish(const World& world, const Verdict& verdict, const Result& result,
+                                 const std::vector<std::pair<std::string, std::string>>& series,
+                                 const std::pair<std::string, std::string>& explanations,
+                                 const std::vector<Finding>& findings) {
+  Trackers& trackers = *trackers_;
+  trackers.update(world);
+  trackers.acks.sample(world, world.now() + step_of(world));
+  trackers.acks.finish(View{world}, verdict, trackers.logs, findings);
+  std::string text;
+  // Halves the resolution of the curves until the data is small enough.
+  for (page::Resolution resolution{.end = world.now()}; resolution.divisor >= 50; resolution.divisor /= 2) {
+    JsonWriter json{JsonWriter::Style::one_line};
+    json.begin_object();
+    page::write_run(json, result, world.scenario());
+    page::write_story(json, result, trackers.diagrams, world);
+    json.key("causes").raw(explanations.first);
+    json.key("findings").raw(explanations.second);
+    page::write_faults(json, View{world}, trackers.hosts);
+    page::write_settings(json, world);
+    trackers.hosts.write(json, world, world.now());
+    trackers.logs.write(json, world, resolution);
+    json.key("producers").begin_object();
+    for (const Host& host : world.hosts) {
+      if (host.role != Role::producer) continue;
+      json.key(host.name).begin_object();
+      page::write_producer_metrics(json, result, host.name);
+      trackers.acks.write(json, host.index, resolution);
+      json.end_object();
+    }
+    json.end_object();
+    trackers.acks.write_record_outcomes(json, world);
+    trackers.groups.write(json, world, trackers.logs, resolution);
+    trackers.transactions.write(json, world, trackers.logs, resolution.end);
+    trackers.queues.write(json, resolution);
+    page::write_series(json, world.scenario(), series);
+    trackers.diagrams.write(json, world);
+    json.end_object();
+    text = json.take();
+    if (text.size() <= kMaxBytes) break;
+  }
+  return text + "\n";
+}
+
+}  // namespace kafkasim::sim
