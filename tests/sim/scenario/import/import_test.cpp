@@ -173,8 +173,8 @@ TEST_CASE("Spring's names, units and profiles", "[import]") {
   };
   for (const Profile& row : profiles) {
     INFO(row.expression);
-    CHECK(profile_holds(row.expression, "default") == row.default_holds);
-    CHECK(profile_holds(row.expression, "prod") == row.prod_holds);
+    CHECK(profile_matches(row.expression, "default") == row.default_holds);
+    CHECK(profile_matches(row.expression, "prod") == row.prod_holds);
   }
   CHECK(profiles_in("prod & !eu,test") == std::vector<std::string>{"prod", "eu", "test"});
 }
