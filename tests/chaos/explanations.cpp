@@ -6,7 +6,7 @@
 #include <set>
 
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/whatif/entries.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
@@ -103,7 +103,7 @@ class Properties {
         const Finding& finding = result.findings.at(index);
         require("story", finding.explanation.cause == result.findings.at(line.findings.front()).explanation.cause,
                 "one line has several causes: " + described(finding));
-        require("story", sim::named_harm(result, finding.kind, 0, finding.client).has_value(),
+        require("story", sim::named_symptom(result, finding.kind, 0, finding.client).has_value(),
                 "why denies " + described(finding));
       }
   }
@@ -112,8 +112,8 @@ class Properties {
   void the_story_knows_why(const Result& result) {
     for (const std::string& client : sim::clients_of(result))
       for (std::size_t kind = 0; kind < sim::kSymptomKinds; ++kind) {
-        const auto complaint = sim::named_harm(result, static_cast<SymptomKind>(kind), 0, client);
-        const Finding* finding = complaint ? sim::select(result, *complaint).finding : nullptr;
+        const auto symptom = sim::named_symptom(result, static_cast<SymptomKind>(kind), 0, client);
+        const Finding* finding = symptom ? sim::select(result, *symptom).finding : nullptr;
         if (finding == nullptr || finding->weight == 0) continue;
         const auto shows_it = [&](const sim::StoryLine& line) {
           if (line.findings.empty()) return false;
@@ -135,7 +135,7 @@ class Properties {
       if (!finding.entries.empty() && blamed.size() < kMostReruns) blamed.insert(finding.entries);
     for (const std::set<std::size_t>& entries : blamed) {
       auto changed = std::make_shared<sim::Scenario>(scenario);
-      for (const std::size_t entry : entries) sim::be_quiet(changed->timeline.at(entry));
+      for (const std::size_t entry : entries) sim::disable_entry(changed->timeline.at(entry));
       const std::optional<Result> rerun = analyzed(changed);
       for (const Finding& finding : result.findings)
         if (rerun && finding.entries == entries)

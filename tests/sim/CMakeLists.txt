@@ -12,7 +12,7 @@ kafkasim_unit_tests(sim
     commands/cli/explore_test.cpp commands/cli/output_errors_test.cpp commands/cli/progress_test.cpp
     commands/cli/state_test.cpp commands/cli/stopping_test.cpp commands/cli/usability_test.cpp
     commands/explore/exploration_test.cpp commands/search/search_test.cpp commands/state/described_group_test.cpp
-    commands/whatif/shared_beginning_test.cpp common/util/parallel_test.cpp present/plot/axis_test.cpp
+    commands/whatif/prefix_snapshot_test.cpp common/util/parallel_test.cpp present/plot/axis_test.cpp
     present/plot/columns_test.cpp scenario/import/import_test.cpp
   SOURCES common/util/trace_file_test.cpp run/disk/disk_queue_test.cpp run/kernel/chooser_test.cpp
     run/kernel/default_tables_test.cpp run/kernel/distribution_test.cpp run/kernel/event_queue_test.cpp

@@ -170,7 +170,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
       "wrote there before are replaced.");
   add(run, "--report", "FILE", options.report, "Write the HTML report to this file.")->excludes("--seeds");
-  run.add_flag("--what-if,--cures", options.cures, kWhatIf)->needs("--report");
+  run.add_flag("--what-if,--cures", options.remedies, kWhatIf)->needs("--report");
   add_jobs(run, options.jobs);
   run.add_flag("--stats", options.stats, "Print the events, CPU time and memory of each run on standard error.")
       ->excludes("--seeds");
@@ -253,7 +253,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   command("report").add_option("DIR", arguments.report.directory, kResultDirectory)->required();
   command("report").add_flag("--live", arguments.report.live,
                              "Include the simulator, so that you can change and rerun the scenario in the browser.");
-  command("report").add_flag("--what-if,--cures", arguments.report.cures, kWhatIf);
+  command("report").add_flag("--what-if,--cures", arguments.report.remedies, kWhatIf);
   command("compare").add_option("DIR1", arguments.left, kResultDirectory)->required();
   command("compare").add_option("DIR2", arguments.right, "Another result directory.")->required();
   for (const char* name : {"run", "why", "state", "explore", "report", "drill"}) add_limits(command(name), arguments);

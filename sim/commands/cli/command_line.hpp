@@ -50,7 +50,7 @@ struct RunOptions {
   std::string figures;  // "all": not only those that differ or matter
   std::string out;      // directory; "" = none
   std::string report;   // file of the page; "" = none
-  bool cures = false;   // ... with what would have saved each loss
+  bool remedies = false;   // ... with what would have saved each loss
   std::string log = "error";
   EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
 };
@@ -118,7 +118,7 @@ int plot_command(const std::string& directory, const Terminal& terminal);
 struct ReportOptions {
   std::string directory;
   bool live = false;   // with the engine, so that its scenario can be changed and run there
-  bool cures = false;  // with what would have saved each loss
+  bool remedies = false;  // with what would have saved each loss
 };
 /// The page of a result directory.
 int report_command(const ReportOptions& options, const Terminal& terminal);

@@ -32,18 +32,18 @@
 namespace kafkasim::sim {
 namespace {
 
-// A scenario that asks something.
-struct Drilled {
-  std::string file;     // as it is read
-  std::string named;    // as `kafkasim run` takes it
+// A scenario whose questions the drill asks.
+struct DrillScenario {
+  std::string file;  // the path that is read
+  std::string run_name;  // the argument for `kafkasim run`
   std::string chapter;  // the heading in the list of questions
   std::vector<ScenarioPtr> variants;
   std::string text{};
 };
 
-// One of its questions.
-struct Drawn {
-  const Drilled* scenario = nullptr;
+// One question of a scenario.
+struct QuestionRef {
+  const DrillScenario* scenario = nullptr;
   std::size_t number = 0;
 };
 
@@ -75,29 +75,29 @@ class Drill {
 
   int run() {
     if (!load()) return exit_code::usage;
-    const std::size_t all = questions_.size();
-    if (options_.from > all)
-      throw OutputError{say("drill.from-too-large", {{"from", std::to_string(options_.from)}, {"count", all}})};
+    const std::size_t total = questions_.size();
+    if (options_.from > total)
+      throw OutputError{say("drill.from-too-large", {{"from", std::to_string(options_.from)}, {"count", total}})};
     if (options_.list) return list();
     std::size_t next = options_.from;
-    for (bool goes_on = true; goes_on && next <= all; next += goes_on ? 1 : 0) {
-      terminal_.out << text_.paragraph(say("drill.number", {{"number", next}, {"count", all}}), 0, Colour::dim);
-      goes_on = ask(*questions_[next - 1].scenario, questions_[next - 1].number);
+    for (bool proceed = true; proceed && next <= total; next += proceed ? 1 : 0) {
+      terminal_.out << text_.paragraph(say("drill.number", {{"number", next}, {"count", total}}), 0, Colour::dim);
+      proceed = ask(*questions_[next - 1].scenario, questions_[next - 1].number);
     }
-    terminal_.out << text_.summary(asked_, wrong_);
+    terminal_.out << text_.summary(asked_, missed_);
     stop_if_interrupted();
-    if (next > 1 && next <= all) terminal_.out << text_.to_copy(go_on(next), 0);
-    return wrong_.empty() ? exit_code::holds : exit_code::fails;
+    if (next > 1 && next <= total) terminal_.out << text_.to_copy(resume_command(next), 0);
+    return missed_.empty() ? exit_code::holds : exit_code::fails;
   }
 
  private:
-  // Files by their names, or lessons by words.
+  // Loads the files that the words name, or else the lessons that match them. Returns false if there is no question.
   bool load() {
     std::error_code error;
-    const bool named = !options_.words.empty() &&
+    const bool are_files = !options_.words.empty() &&
                        std::all_of(options_.words.begin(), options_.words.end(),
                                    [&](const auto& word) { return std::filesystem::is_regular_file(word, error); });
-    if (named)
+    if (are_files)
       for (const std::string& file : options_.words) scenarios_.push_back({file, file, "", {}});
     else
       for (const Lesson& lesson : search_lessons(shipped_lessons(), options_.words))
@@ -106,7 +106,7 @@ class Drill {
                               options_.words.empty() ? lesson.chapter : lesson.file.name,
                               {}});
     std::vector<std::string> files;
-    for (const Drilled& one : scenarios_) files.push_back(one.file);
+    for (const DrillScenario& scenario : scenarios_) files.push_back(scenario.file);
     bool failed = false;
     std::vector<std::string> texts;
     std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed, &texts);
@@ -115,13 +115,13 @@ class Drill {
       scenarios_[i].variants = std::move(loaded[i]);
       scenarios_[i].text = std::move(texts[i]);
     }
-    for (const Drilled& one : scenarios_)
-      for (std::size_t i = 0; i < one.variants.front()->ask.size(); ++i) questions_.push_back({&one, i});
-    if (questions_.empty()) terminal_.err << say(named ? "drill.no-questions" : "drill.no-lesson") << "\n";
+    for (const DrillScenario& scenario : scenarios_)
+      for (std::size_t i = 0; i < scenario.variants.front()->ask.size(); ++i) questions_.push_back({&scenario, i});
+    if (questions_.empty()) terminal_.err << say(are_files ? "drill.no-questions" : "drill.no-lesson") << "\n";
     return !questions_.empty();
   }
 
-  SuggestedCommand go_on(std::size_t from) const {
+  SuggestedCommand resume_command(std::size_t from) const {
     std::string command = "kafkasim drill --from " + std::to_string(from);
     if (options_.seed) command += " --seed " + std::to_string(*options_.seed);
     for (const std::string& word : options_.words) command += " " + shell_word(word);
@@ -140,7 +140,7 @@ class Drill {
   }
 
   // Returns false if the user quits.
-  bool ask(const Drilled& scenario, std::size_t number) {
+  bool ask(const DrillScenario& scenario, std::size_t number) {
     DrillQuestion question;
     question.number = number;
     question.source = scenario.text;
@@ -153,19 +153,19 @@ class Drill {
     const std::optional<std::size_t> given =
         reply.kind == Reply::Kind::answer ? std::optional{reply.answer} : std::nullopt;
     const std::string seed = options_.seed ? " --seed " + std::to_string(*options_.seed) : "";
-    const SuggestedCommand command{"kafkasim run " + shell_word(scenario.named) + seed, {"drill.next.run"}};
+    const SuggestedCommand command{"kafkasim run " + shell_word(scenario.run_name) + seed, {"drill.next.run"}};
     terminal_.out << text_.outcome(question, given, command) << std::flush;
-    keep(question, given, command);
+    record_answer(question, given, command);
     return true;
   }
 
-  void keep(const DrillQuestion& question, std::optional<std::size_t> given, const SuggestedCommand& command) {
+  void record_answer(const DrillQuestion& question, std::optional<std::size_t> given, const SuggestedCommand& command) {
     const std::vector<std::size_t> right = question.right();
     if (right.size() != 1) return;  // the question does not count
     ++asked_;
     if (given == right.front()) return;
     const AskedResult& asked = question.asked();
-    wrong_.push_back({asked.question, given ? asked.answers[*given].text : "", asked.answers[right.front()].text,
+    missed_.push_back({asked.question, given ? asked.answers[*given].text : "", asked.answers[right.front()].text,
                       asked.overlooked, command});
   }
 
@@ -174,26 +174,26 @@ class Drill {
     std::vector<std::optional<Result>> runs(question.variants.size());
     std::size_t done = 0;
     Progress progress{terminal_};
-    OrderedWork pieces;
-    pieces.work = [&](std::size_t i) {
+    OrderedWork tasks;
+    tasks.work = [&](std::size_t i) {
       RunWatch watch;
       watch.log_level = "off";
       watch.go_on = [](std::uint64_t, Instant) { return !interrupted(); };
       runs[i] = run_recorded(question.variants[i], watch);
     };
-    pieces.done = [&](std::size_t i) {
+    tasks.done = [&](std::size_t i) {
       ++done;
       return runs[i].has_value();
     };
-    pieces.waiting = [&] {
+    tasks.waiting = [&] {
       progress.show_runs(done, runs.size(), 0);
       return !interrupted();
     };
     const ProgressLine line{progress};
-    if (!run_ordered(runs.size(), all_cores(), pieces)) return false;
-    for (std::optional<Result>& one : runs) question.results.push_back(std::move(*one));
+    if (!run_ordered(runs.size(), all_cores(), tasks)) return false;
+    for (std::optional<Result>& result : runs) question.results.push_back(std::move(*result));
     std::vector<std::vector<StoryLine>*> stories;
-    for (Result& one : question.results) stories.push_back(&one.story);
+    for (Result& result : question.results) stories.push_back(&result.story);
     if (stories.size() > 1) merge_variant_stories(std::move(stories));
     return true;
   }
@@ -221,10 +221,10 @@ class Drill {
   const DrillOptions& options_;
   const Terminal& terminal_;
   DrillText text_;
-  std::vector<Drilled> scenarios_;
-  std::vector<Drawn> questions_;  // in the order in which they are asked
+  std::vector<DrillScenario> scenarios_;
+  std::vector<QuestionRef> questions_;  // in the order in which they are asked
   std::size_t asked_ = 0;
-  std::vector<MissedQuestion> wrong_;
+  std::vector<MissedQuestion> missed_;
 };
 
 }  // namespace
@@ -232,8 +232,8 @@ class Drill {
 int drill_command(const DrillOptions& options, const Terminal& terminal) {
   try {
     return Drill{options, terminal}.run();
-  } catch (const InvariantViolation& broken) {
-    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+  } catch (const InvariantViolation& violation) {
+    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
     return exit_code::broken;
   }
 }

@@ -2,35 +2,37 @@
 
 #include <algorithm>
 
-#include "sim/commands/cli/situation.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/commands/cli/drill_setup.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMostStory = 10;  // lines before the question
-constexpr std::size_t kClock = 10;
+constexpr std::size_t kMostDrillEvents = 10;  // the most events to show before the question
+constexpr std::size_t kDrillClockWidth = 10;
 
-// It waits in the scenario: nothing is done to the cluster.
+// Whether the timeline entry with this id only waits, and does nothing to the cluster.
 bool is_wait(const Scenario& scenario, const std::string& id) {
   return std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
                      [&](const Entry& entry) { return entry.verb == Verb::wait && entry.id == id; });
 }
 
-// What is done up to then, and how the cluster answers. Not what that came to: it would be half the answer.
+// The actions up to `until` and the cluster's reactions. Lines with findings are omitted, as they would give away the
+// answer.
 std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& question) {
   std::vector<const StoryLine*> lines;
   const std::string& last = question.variants.front()->ask[question.number].until;
-  bool told = false;  // what that entry is about: others of the same instant come after it
+  // whether the line of the `until` entry has been seen; later lines of the same time are omitted
+  bool reached = false;
   for (const StoryLine& line : question.results.front().story) {
-    if (told && line.at == until) break;
-    told = told || (line.at == until && line.entry == last);
+    if (reached && line.at == until) break;
+    reached = reached || (line.at == until && line.entry == last);
     if (!line.findings.empty() || (question.results.size() > 1 && line.variants.size() != question.results.size()))
       continue;
-    const bool act = line.kind == StoryKind::fault || (line.kind == StoryKind::action && line.cause == 0 &&
+    const bool is_action = line.kind == StoryKind::fault || (line.kind == StoryKind::action && line.cause == 0 &&
                                                        !is_wait(*question.variants.front(), line.entry));
-    const bool answer = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.minor;
-    if ((act && line.at <= until) || (answer && line.at < until && !lines.empty())) lines.push_back(&line);
+    const bool is_reaction = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.minor;
+    if ((is_action && line.at <= until) || (is_reaction && line.at < until && !lines.empty())) lines.push_back(&line);
   }
   return lines;
 }
@@ -38,17 +40,17 @@ std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& qu
 }  // namespace
 
 std::string DrillText::paragraph(const std::string& text, std::size_t indent, Colour colour) const {
-  std::string all;
+  std::string rows;
   for (const std::string& line : wrap(printable(text), columns_ - indent))
-    all += std::string(indent, ' ') + style_(colour, line) + "\n";
-  return all;
+    rows += std::string(indent, ' ') + style_(colour, line) + "\n";
+  return rows;
 }
 
 std::string DrillText::to_copy(const SuggestedCommand& suggestion, std::size_t indent) const {
-  std::string all;
+  std::string rows;
   for (const std::string& row : command_rows({printable(suggestion.command), suggestion.remark}, columns_ - indent))
-    all += std::string(indent, ' ') + style_(Colour::dim, row) + "\n";
-  return all;
+    rows += std::string(indent, ' ') + style_(Colour::dim, row) + "\n";
+  return rows;
 }
 
 std::string DrillText::item(std::size_t number, const std::string& text) const {
@@ -61,21 +63,21 @@ std::string DrillText::item(std::size_t number, const std::string& text) const {
 std::string DrillText::story(const DrillQuestion& question) const {
   if (!question.asked().until) return "";
   const std::vector<const StoryLine*> lines = lines_until(*question.asked().until, question);
-  const std::size_t left_out = lines.size() > kMostStory ? lines.size() - kMostStory : 0;
+  const std::size_t left_out = lines.size() > kMostDrillEvents ? lines.size() - kMostDrillEvents : 0;
   std::string text;
   for (std::size_t i = left_out; i < lines.size(); ++i) {
     const StoryLine& line = *lines[i];
-    const std::string told = line.message.text() + (line.reason ? " (" + line.reason.text() + ")" : "");
-    const std::string body = paragraph(told, kClock + 4);
-    text += "  " + style_(Colour::dim, pad_left(clock_text(line.at), kClock)) +
-            (body.size() > kClock + 2 ? body.substr(kClock + 2) : "\n");
+    const std::string event_text = line.message.text() + (line.reason ? " (" + line.reason.text() + ")" : "");
+    const std::string body = paragraph(event_text, kDrillClockWidth + 4);
+    text += "  " + style_(Colour::dim, pad_left(clock_text(line.at), kDrillClockWidth)) +
+            (body.size() > kDrillClockWidth + 2 ? body.substr(kDrillClockWidth + 2) : "\n");
   }
   return text.empty() ? "" : text + "\n";
 }
 
 std::string DrillText::question(const DrillQuestion& question) const {
   std::string text;
-  for (const std::string& line : situation(question.variants, question.number, question.source))
+  for (const std::string& line : setup_lines(question.variants, question.number, question.source))
     text += paragraph(line, 2, Colour::dim);
   if (question.results.size() > 1)
     for (const Result& result : question.results)
@@ -104,7 +106,7 @@ std::string DrillText::outcome(const DrillQuestion& question, std::optional<std:
   const AskedResult& asked = question.asked();
   const std::vector<std::size_t> right = question.right();
   std::string text;
-  if (right.size() != 1) {  // another seed than those it was tried with
+  if (right.size() != 1) {  // this can happen with a seed other than those that the question was tested with
     text = paragraph(say("drill.ambiguous"), 2, Colour::yellow);
     for (std::size_t i = 0; i < asked.answers.size(); ++i) text += figures(question, i);
     return text + "\n";
@@ -121,12 +123,12 @@ std::string DrillText::outcome(const DrillQuestion& question, std::optional<std:
   return text + to_copy(command, 2) + "\n";
 }
 
-std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuestion>& wrong) const {
+std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const {
   if (asked == 0) return "";
-  const Message score{wrong.empty() ? "drill.score" : "drill.review",
-                      {{"correct", asked - wrong.size()}, {"count", asked}}};
-  std::string text = paragraph(score.text(), 0, wrong.empty() ? Colour::green : Colour::bold);
-  for (const MissedQuestion& missed : wrong) {
+  const Message score{missed_questions.empty() ? "drill.score" : "drill.review",
+                      {{"correct", asked - missed_questions.size()}, {"count", asked}}};
+  std::string text = paragraph(score.text(), 0, missed_questions.empty() ? Colour::green : Colour::bold);
+  for (const MissedQuestion& missed : missed_questions) {
     text += "\n" + paragraph(missed.question, 2, Colour::bold);
     if (!missed.given.empty()) text += paragraph(say("drill.review.given", {{"answer", missed.given}}), 4, Colour::red);
     text += paragraph(say("drill.review.correct", {{"answer", missed.right}}), 4, Colour::green);

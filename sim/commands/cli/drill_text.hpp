@@ -1,4 +1,4 @@
-// What `kafkasim drill` says, question by question.
+// Formats the questions, answers and score of `kafkasim drill`.
 #pragma once
 
 #include <cstddef>
@@ -15,10 +15,10 @@ namespace kafkasim::sim {
 
 /// A question with the runs that decide it.
 struct DrillQuestion {
-  std::vector<ScenarioPtr> variants;  // those that have a say in it
+  std::vector<ScenarioPtr> variants;  // the variants that the question concerns
   std::string source;                 // the text of the scenario file
-  std::vector<Result> results;        // theirs
-  std::size_t number = 0;             // among the questions of the scenario
+  std::vector<Result> results;  // one for each variant
+  std::size_t number = 0;  // the index among the scenario's questions
   const AskedResult& asked() const { return results.front().asked[number]; }
   std::vector<std::size_t> right() const { return right_answers(results, number); }
 };
@@ -38,12 +38,12 @@ class DrillText {
   /// The correct answer, the metrics that decide it and the explanation. `given` is empty for a skipped question.
   std::string outcome(const DrillQuestion& question, std::optional<std::size_t> given,
                       const SuggestedCommand& command) const;
-  std::string summary(std::size_t asked, const std::vector<MissedQuestion>& wrong) const;
-  /// Broken at blanks, each line indented; whatever a terminal would obey is shown instead.
+  std::string summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const;
+  /// Wraps and indents a text, and escapes its control characters.
   std::string paragraph(const std::string& text, std::size_t indent, Colour colour = Colour::plain) const;
-  /// A command on rows that can be pasted into a shell.
+  /// Formats a command so that it can be pasted into a shell.
   std::string to_copy(const SuggestedCommand& suggestion, std::size_t indent) const;
-  /// A paragraph behind its number.
+  /// A paragraph with a number in front of it.
   std::string item(std::size_t number, const std::string& text) const;
 
  private:

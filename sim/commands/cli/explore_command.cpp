@@ -1,4 +1,4 @@
-// `kafkasim explore`: where a crash makes a pipeline lose or repeat work, and a scenario file of each such crash.
+// `kafkasim explore`: finds the crashes that make a worker lose or repeat records, and writes a scenario file for each.
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
@@ -9,7 +9,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/cli/kept_run.hpp"
+#include "sim/commands/cli/saved_run.hpp"
 #include "sim/commands/cli/load.hpp"
 #include "sim/commands/cli/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
@@ -31,9 +31,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Duration kLasts = 5s;  // a crash
+constexpr Duration kDowntime = 5s;  // of a crashed process
 
-// Pipelines, and groups that are none.
+// The names of all pipelines, and of the groups that are not part of a pipeline.
 std::vector<std::string> workers_of(const std::vector<ScenarioPtr>& variants) {
   std::set<std::string> names;
   for (const ScenarioPtr& scenario : variants)
@@ -44,11 +44,11 @@ std::vector<std::string> workers_of(const std::vector<ScenarioPtr>& variants) {
 }
 
 // "at-least-once.07-broker-2.yaml"
-std::string file_name(const Exploration& found, std::size_t number, std::size_t of, const TriedCrash& crash) {
-  const std::string digits = std::to_string(number), last = std::to_string(of);
+std::string file_name(const Exploration& found, std::size_t number, std::size_t total, const CrashResult& crash) {
+  const std::string digits = std::to_string(number), last = std::to_string(total);
   std::string name = found.variant.empty() ? "" : found.variant + ".";
   name += std::string(std::max<std::size_t>(2, last.size()) - std::min<std::size_t>(2, digits.size()), '0');
-  name += digits + "-" + found.path.parties[crash.point.party].target + ".yaml";
+  name += digits + "-" + found.path.participants[crash.point.participant].target + ".yaml";
   std::replace_if(
       name.begin(), name.end(), [](char c) { return c == ' ' || c == '/'; }, '-');
   return name;
@@ -61,44 +61,44 @@ class Explorer {
 
   int run() {
     bool failed = false;
-    const std::vector<ScenarioPtr> variants = chosen(failed);
+    const std::vector<ScenarioPtr> variants = load_variants(failed);
     if (failed) return exit_code::usage;
     if (!options_.out.empty()) {
-      spare_what_is_there();
+      check_output_directory();
       directory_.emplace(options_.out);
     }
     for (const ScenarioPtr& scenario : variants)
-      if (!explore_one(*scenario)) stop_if_interrupted();
+      if (!explore_variant(*scenario)) stop_if_interrupted();
     if (directory_) {
       directory_->check_conflicts(names_);
       directory_->publish();
     }
-    tell();
+    print_results();
     const bool harmful =
-        std::any_of(found_.begin(), found_.end(), [](const Exploration& one) { return one.harmful() > 0; });
+        std::any_of(explorations_.begin(), explorations_.end(), [](const Exploration& exploration) { return exploration.harmful() > 0; });
     return harmful ? exit_code::fails : exit_code::holds;
   }
 
  private:
-  // Files that explore wrote there before are replaced; the scenario that it reads, and what `run` left, are not.
-  void spare_what_is_there() const {
+  // The command replaces files that it wrote earlier. It refuses to replace its input or the results of `run`.
+  void check_output_directory() const {
     const fs::path out{options_.out};
     const FileList known = FileList::read(out);
     for (const auto& [path, hash] : known.files)
       if (fs::path{path}.filename() == "result.json")
         throw OutputError{say("explore.out-has-results", {{"directory", options_.out}})};
     std::error_code error;
-    const fs::path way = fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
-    if (known.files.contains(way.generic_string()))
+    const fs::path relative = fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
+    if (known.files.contains(relative.generic_string()))
       throw OutputError{say("explore.out-has-input", {{"directory", options_.out}})};
   }
 
-  std::vector<ScenarioPtr> chosen(bool& failed) {
+  std::vector<ScenarioPtr> load_variants(bool& failed) {
     RunOptions run;
     run.files = {scenario_file(options_.file)};
     run.sets = options_.sets;
     run.seed = options_.seed;
-    run = with_kept_runs(std::move(run), terminal_);
+    run = with_saved_run(std::move(run), terminal_);
     if (run.files.size() > 1) throw OutputError{say("explore.several-scenarios", {{"directory", options_.file}})};
     if (run.seeds && !run.seed) run.seed = run.seeds->first;
     std::vector<std::string> texts;
@@ -117,15 +117,15 @@ class Explorer {
     return variants;
   }
 
-  // False: interrupted.
-  bool explore_one(const Scenario& scenario) {
-    ExplorePlan plan{file_, options_.crash, kLasts, options_.jobs == 0 ? all_cores() : options_.jobs, {}};
+  // Returns false after an interrupt.
+  bool explore_variant(const Scenario& scenario) {
+    ExplorePlan plan{file_, options_.crash, kDowntime, options_.jobs == 0 ? all_cores() : options_.jobs, {}};
     plan.file.variant = scenario.variant;
     plan.file.seed = scenario.seed;
     plan.file.each_record = std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
-                                        [&](const GroupSpec& one) { return one.name == options_.crash; });
-    plan.go_on = [this](std::size_t done, std::size_t of) {
-      progress_.show_runs(done, of, 0);
+                                        [&](const GroupSpec& group) { return group.name == options_.crash; });
+    plan.go_on = [this](std::size_t done, std::size_t total) {
+      progress_.show_runs(done, total, 0);
       return !interrupted();
     };
     const ProgressLine line{progress_};
@@ -133,66 +133,67 @@ class Explorer {
     std::optional<Exploration> found = explore(plan, problem);
     if (!problem.empty()) throw OutputError{problem};
     if (!found) return false;
-    keep(*found, StruckScenario{plan.file});
-    found_.push_back(std::move(*found));
+    save_crash_scenarios(*found, CrashScenario{plan.file});
+    explorations_.push_back(std::move(*found));
     return true;
   }
 
-  void keep(const Exploration& found, const StruckScenario& file) {
+  void save_crash_scenarios(const Exploration& found, const CrashScenario& file) {
     std::vector<std::string>& texts = texts_.emplace_back();
     std::vector<std::string>& names = files_.emplace_back();
-    for (const TriedCrash& crash : found.crashes) {
+    for (const CrashResult& crash : found.crashes) {
       if (!crash.harmful) continue;
       texts.push_back(found.scenario_text(file, crash));
       if (!directory_) continue;
       names.push_back(file_name(found, names.size() + 1, found.harmful(), crash));
-      std::vector<std::string> none;
-      std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), none);
+      std::vector<std::string> no_sets;
+      std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), no_sets);
       files.front().name = names.back();
-      for (const SavedFile& one : files) write(one);
+      for (const SavedFile& kept : files) write(kept);
     }
   }
 
   void write(const SavedFile& file) {
-    if (std::find(names_.begin(), names_.end(), file.name) != names_.end()) return;  // data of all of them
+    // All scenarios share the same data files.
+    if (std::find(names_.begin(), names_.end(), file.name) != names_.end()) return;
     const fs::path place = directory_->path() / file.name;
     fs::create_directories(place.parent_path());
     write_file(place, file.copy_of.empty() ? file.text : read_file(file.copy_of));
     names_.push_back(file.name);
   }
 
-  void tell() {
+  void print_results() {
     if (options_.json) {
-      terminal_.out << exploration_json(found_, texts_);
+      terminal_.out << exploration_json(explorations_, texts_);
       return;
     }
-    const Exploration& first = found_.front();
+    const Exploration& first = explorations_.front();
     terminal_.out << Style{terminal_.out_colours}(Colour::bold, printable(first.scenario)) << "\n"
                   << "  " << say("explore.question", {{"worker", options_.crash}, {"seed", std::to_string(first.seed)}})
                   << "\n";
-    for (std::size_t i = 0; i < found_.size(); ++i)
+    for (std::size_t i = 0; i < explorations_.size(); ++i)
       terminal_.out << "\n"
-                    << exploration_text(found_[i], files_[i], static_cast<std::size_t>(terminal_.columns),
+                    << exploration_text(explorations_[i], files_[i], static_cast<std::size_t>(terminal_.columns),
                                         terminal_.out_colours);
-    next();
+    suggest_next_command();
   }
 
-  std::string same_runs() const {
+  std::string run_arguments() const {
     std::string words = set_options(options_.sets);
     if (!options_.variant.empty()) words += " --variant " + shell_word(options_.variant);
     if (options_.seed) words += " --seed " + std::to_string(*options_.seed);
     return words;
   }
 
-  void next() {
-    const auto harmed = std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
+  void suggest_next_command() {
+    const auto with_files = std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
     SuggestedCommand suggestion;
-    if (harmed != files_.end())
-      suggestion = {"kafkasim run " + shell_word((fs::path{options_.out} / harmed->front()).string()),
+    if (with_files != files_.end())
+      suggestion = {"kafkasim run " + shell_word((fs::path{options_.out} / with_files->front()).string()),
                     {"explore.next.run"}};
-    else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& all) { return !all.empty(); }))
+    else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& texts) { return !texts.empty(); }))
       suggestion = {
-          "kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + same_runs() + " --out DIR",
+          "kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + run_arguments() + " --out DIR",
           {"explore.next.out"}};
     else
       return;
@@ -206,10 +207,10 @@ class Explorer {
   Progress progress_;
   ExploredFile file_;
   std::optional<ResultDirectory> directory_;
-  std::vector<std::string> names_;               // of all files in it
-  std::vector<Exploration> found_;               // by variant
-  std::vector<std::vector<std::string>> texts_;  // scenarios of the harmful crashes of each
-  std::vector<std::vector<std::string>> files_;  // ... and their names
+  std::vector<std::string> names_;  // all files written to the directory
+  std::vector<Exploration> explorations_;               // by variant
+  std::vector<std::vector<std::string>> texts_;  // by variant: the scenario of each harmful crash
+  std::vector<std::vector<std::string>> files_;  // by variant: the file names of those scenarios
 };
 
 }  // namespace
@@ -217,8 +218,8 @@ class Explorer {
 int explore_command(const ExploreOptions& options, const Terminal& terminal) {
   try {
     return Explorer{options, terminal}.run();
-  } catch (const InvariantViolation& broken) {
-    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+  } catch (const InvariantViolation& violation) {
+    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
     return exit_code::broken;
   }
 }

@@ -1,4 +1,4 @@
-// A real cluster's files as a scenario.
+// `kafkasim import`: makes a scenario from the configuration files of a real cluster.
 #include <filesystem>
 #include <map>
 #include <ostream>
@@ -12,24 +12,24 @@
 namespace kafkasim::sim {
 namespace {
 
-// What may change a result has a line of its own; the rest is summed up.
+// Lists the omitted settings. A setting that may affect the result gets its own line, and the others are grouped.
 void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   std::set<std::string> places;
-  for (const auto& [what, entry] : found.omissions) places.insert(entry.places.begin(), entry.places.end());
+  for (const auto& [key, entry] : found.omissions) places.insert(entry.places.begin(), entry.places.end());
   std::string matters;
   std::map<OmissionKind, std::string> others;
-  for (const auto& [what, entry] : found.omissions) {
-    const auto& [written, why] = what;
+  for (const auto& [key, entry] : found.omissions) {
+    const auto& [written, reason] = key;
     if (entry.kind != OmissionKind::may_affect_result) {
       std::string& names = others[entry.kind];
       names += (names.empty() ? "" : ", ") + printable_line(written);
       continue;
     }
-    std::string where;
+    std::string locations;
     if (places.size() > 1)
-      for (const std::string& place : entry.places) where += (where.empty() ? " (" : ", ") + printable_line(place);
-    matters += "  " + printable_line(written) + where + (where.empty() ? "" : ")") +
-               (why.empty() ? "" : ": " + printable_line(why)) + "\n";
+      for (const std::string& place : entry.places) locations += (locations.empty() ? " (" : ", ") + printable_line(place);
+    matters += "  " + printable_line(written) + locations + (locations.empty() ? "" : ")") +
+               (reason.empty() ? "" : ": " + printable_line(reason)) + "\n";
   }
   if (!matters.empty()) terminal.err << "omitted settings that may affect the result:\n" << matters;
   if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";

@@ -4,31 +4,31 @@
 #include <system_error>
 #include <utility>
 
-#include "sim/commands/cli/kept_run.hpp"
+#include "sim/commands/cli/saved_run.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/common/util/output_error.hpp"
 
 namespace kafkasim::sim {
 
-std::optional<InspectedRuns> load_inspected(const WhyOptions& why, const Terminal& terminal) {
+std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal) {
   RunOptions options;
-  options.files = {scenario_file(why.file)};
-  options.sets = why.sets;
-  options.seed = why.seed;
+  options.files = {scenario_file(arguments.file)};
+  options.sets = arguments.sets;
+  options.seed = arguments.seed;
   std::error_code error;
-  const std::filesystem::path home{options.files.front()};
-  if (std::filesystem::exists(home / "result.json", error) && !std::filesystem::exists(home / "run.json", error))
-    throw OutputError{why.file + ": the directory does not contain the scenario; pass the scenario file"};
-  options = with_kept_runs(std::move(options), terminal);
+  const std::filesystem::path input{options.files.front()};
+  if (std::filesystem::exists(input / "result.json", error) && !std::filesystem::exists(input / "run.json", error))
+    throw OutputError{arguments.file + ": the directory does not contain the scenario; pass the scenario file"};
+  options = with_saved_run(std::move(options), terminal);
   if (options.files.size() > 1)
-    throw OutputError{why.file + ": contains several scenarios; name one of them: " + options.files.front()};
+    throw OutputError{arguments.file + ": contains several scenarios; name one of them: " + options.files.front()};
   if (options.seeds && !options.seed) options.seed = options.seeds->first;
   bool failed = false;
   std::vector<std::vector<ScenarioPtr>> files =
       load_files(options.files, {options.sets, options.seed}, terminal, failed);
   if (failed) return std::nullopt;
   std::vector<ScenarioPtr> variants = std::move(files.front());
-  keep_variants(variants, why.variant.empty() ? options.variants : std::vector{why.variant});
+  keep_variants(variants, arguments.variant.empty() ? options.variants : std::vector{arguments.variant});
   return InspectedRuns{std::move(options), std::move(variants)};
 }
 

@@ -15,6 +15,6 @@ struct InspectedRuns {
 };
 
 /// Returns nothing after it has reported errors in the scenario. Throws OutputError if the input is not one scenario.
-std::optional<InspectedRuns> load_inspected(const WhyOptions& why, const Terminal& terminal);
+std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal);
 
 }  // namespace kafkasim::sim

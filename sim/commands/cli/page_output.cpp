@@ -18,9 +18,9 @@ PageOutput::PageOutput(fs::path file) : file_{std::move(file)} {
   const fs::path folder = file_.has_parent_path() ? file_.parent_path() : fs::path{"."};
   if (!fs::is_directory(folder, error)) throw OutputError{folder.string() + ": there is no such directory"};
   if (!fs::is_regular_file(file_, error) || fs::file_size(file_, error) == 0) return;
-  std::ifstream there{file_, std::ios::binary};
+  std::ifstream existing{file_, std::ios::binary};
   std::string head(400, '\0');
-  there.read(head.data(), static_cast<std::streamsize>(head.size()));
+  existing.read(head.data(), static_cast<std::streamsize>(head.size()));
   if (!is_page(head))
     throw OutputError{file_.string() + ": already exists and is not a kafkasim report; choose another file name"};
 }
@@ -28,13 +28,13 @@ PageOutput::PageOutput(fs::path file) : file_{std::move(file)} {
 void PageOutput::write(const std::string& html) const {
   std::error_code error;
   if (fs::exists(file_, error) && !fs::is_regular_file(file_, error)) return write_file(file_, html);  // a pipe
-  const fs::path place = fs::is_symlink(file_, error) ? fs::canonical(file_) : file_;
-  const fs::path fresh = place.parent_path() / ("." + place.filename().string() + ".new");
+  const fs::path target = fs::is_symlink(file_, error) ? fs::canonical(file_) : file_;
+  const fs::path temporary = target.parent_path() / ("." + target.filename().string() + ".new");
   try {
-    write_file(fresh, html);
-    fs::rename(fresh, place);
+    write_file(temporary, html);
+    fs::rename(temporary, target);
   } catch (...) {
-    fs::remove(fresh, error);
+    fs::remove(temporary, error);
     throw;
   }
 }

@@ -1,4 +1,4 @@
-// The page that `run --report` writes, and what a kept result says for its page.
+// The file of the HTML report that `run --report` writes, and the scenario sources that the report shows.
 #pragma once
 
 #include <filesystem>
@@ -10,10 +10,10 @@
 
 namespace kafkasim::sim {
 
-/// A file that stands there whole or not at all. Only an earlier page gives way to it.
+/// Writes the report atomically. It overwrites an existing file only if that file is empty or an earlier report.
 class PageOutput {
  public:
-  /// Refuses before anything is run what could not end well (OutputError).
+  /// Throws OutputError if the report cannot be written there, so that the command fails before it runs anything.
   explicit PageOutput(std::filesystem::path file);
   void write(const std::string& html) const;
 
@@ -21,7 +21,7 @@ class PageOutput {
   std::filesystem::path file_;
 };
 
-/// The scenarios of a run as a page shows them, without private values. `texts`: of options.files, as they were read.
+/// The scenarios of a run without their private values. `texts` has the content of each of `options.files`.
 std::vector<PageSource> page_sources(const RunOptions& options, const std::vector<std::string>& texts);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// The page of a result directory, from what its runs have kept for it.
+// `kafkasim report`: writes the HTML report of a result directory from the data that its runs saved.
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
@@ -8,8 +8,8 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
-#include "sim/commands/why/page_cures.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/commands/why/page_remedies.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -29,8 +29,8 @@ namespace fs = std::filesystem;
 constexpr const char* kPageFile = "report.html";
 constexpr std::uint64_t kPageFormat = 1;
 
-// Whoever reads the file later must find in it what this program wrote.
-JsonValue checked(const fs::path& file, const std::string& directory) {
+// Reads the report data of one run. Throws OutputError if the file is missing, damaged or in another format.
+JsonValue read_page_data(const fs::path& file, const std::string& directory) {
   std::error_code error;
   if (!fs::is_regular_file(file, error))
     throw OutputError{directory +
@@ -44,7 +44,7 @@ JsonValue checked(const fs::path& file, const std::string& directory) {
   return data;
 }
 
-// Files that a kept scenario reads stand beside it.
+// Adds the data files that a saved scenario reads. They are stored next to it.
 void add_data(const fs::path& directory, const std::string& name, const std::string& text, PageEngine& engine) {
   std::vector<std::string> sets = engine.sets;
   const std::vector<SavedFile> files = files_to_save((directory / name).string(), text, sets);
@@ -52,7 +52,7 @@ void add_data(const fs::path& directory, const std::string& name, const std::str
     if (!file.copy_of.empty()) engine.data.push_back({file.name, read_file(file.copy_of)});
 }
 
-// The scenarios that were kept beside the runs, and the command that runs them again.
+// Adds the saved scenarios, and the command that repeats the runs.
 void add_sources(const fs::path& directory, const std::string& seed, PageContents& contents) {
   std::error_code error;
   const JsonValue run = read_json(directory / "run.json");
@@ -68,12 +68,12 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
   if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings());
 }
 
-// What single changes would have saved in a run, whose scenario is run again for each.
-std::string cures_of(const fs::path& directory, const std::string& run, const JsonValue& data,
+// Finds the remedies for one run, by rerunning its scenario with each candidate change.
+std::string remedies_of(const fs::path& directory, const std::string& run, const JsonValue& data,
                      const Terminal& terminal) {
-  const JsonValue kept = read_json(directory / "run.json");
-  const std::vector<std::string> names = kept["files"].strings();
-  std::string chosen;  // of several the one after which the run is called
+  const JsonValue saved = read_json(directory / "run.json");
+  const std::vector<std::string> names = saved["files"].strings();
+  std::string chosen;  // with several scenarios, the one that the run's folder is named after
   for (const std::string& name : names) {
     const std::string stem = fs::path{name}.stem().string();
     if (names.size() == 1 || (run.starts_with(stem) && stem.size() > fs::path{chosen}.stem().string().size()))
@@ -81,9 +81,9 @@ std::string cures_of(const fs::path& directory, const std::string& run, const Js
   }
   if (chosen.empty())
     throw OutputError{directory.string() + ": does not contain its scenario, so no fixes can be tried"};
-  TrialPlan plan;
+  WhatIfPlan plan;
   plan.file = (directory / chosen).string();
-  plan.sets = kept["set"].strings();
+  plan.sets = saved["set"].strings();
   plan.variant = data["variant"].string();
   const std::string seed = data["seed"].string();
   std::from_chars(seed.data(), seed.data() + seed.size(), plan.seed);
@@ -93,14 +93,14 @@ std::string cures_of(const fs::path& directory, const std::string& run, const Js
   const std::vector<std::vector<ScenarioPtr>> files = load_files({plan.file}, {plan.sets, plan.seed}, terminal, failed);
   if (!failed)
     for (const ScenarioPtr& scenario : files.front())
-      if (scenario->variant == plan.variant) return page_cures(scenario, plan);
+      if (scenario->variant == plan.variant) return page_remedies(scenario, plan);
   return "";
 }
 
 }  // namespace
 
 int report_command(const ReportOptions& options, const Terminal& terminal) {
-  const auto& [directory, live, tries] = options;
+  const auto& [directory, live, what_if] = options;
   const std::vector<std::string> runs =
       fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};
   if (runs.empty())
@@ -111,9 +111,9 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   std::string title, seed;
   for (std::size_t i = 0; i < std::min(runs.size(), kMaxPageRuns); ++i) {
     const fs::path file = fs::path{directory} / runs[i] / kPageData;
-    const JsonValue data = checked(file, directory);
+    const JsonValue data = read_page_data(file, directory);
     if (i == 0) title = data["scenario"].string(), seed = data["seed"].string();
-    contents.runs.push_back({runs[i], read_file(file), tries ? cures_of(directory, runs[i], data, terminal) : ""});
+    contents.runs.push_back({runs[i], read_file(file), what_if ? remedies_of(directory, runs[i], data, terminal) : ""});
     stop_if_interrupted();
   }
   add_sources(directory, seed, contents);

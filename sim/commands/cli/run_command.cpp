@@ -16,10 +16,10 @@
 #include "sim/commands/cli/run_output.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/whatif/complaint.hpp"
+#include "sim/commands/whatif/symptom.hpp"
 #include "sim/commands/why/page_causes.hpp"
-#include "sim/commands/why/page_cures.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/commands/why/page_remedies.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
@@ -110,15 +110,15 @@ class Runner {
   }
 
   // What single changes would have saved.
-  std::string cures(const ScenarioPtr& scenario) const {
-    TrialPlan plan;
+  std::string remedies(const ScenarioPtr& scenario) const {
+    WhatIfPlan plan;
     plan.file = scenario->file;
     plan.sets = options_.sets;
     plan.variant = scenario->variant;
     plan.seed = scenario->seed;
     plan.jobs = all_cores();
     plan.go_on = [] { return !interrupted(); };
-    return page_cures(scenario, plan);
+    return page_remedies(scenario, plan);
   }
 
   // What tells a run from the others of the page.
@@ -149,11 +149,11 @@ class Runner {
   static std::optional<std::string> what_to_ask(const std::vector<Result>& results) {
     for (const Result& result : results)
       for (std::size_t i = 0; i < result.expectations.size(); ++i)
-        if (!result.expectations[i].holds && !about(result, i).unrelated)
+        if (!result.expectations[i].holds && !expectation_symptom(result, i).unrelated)
           return " " + std::to_string(i + 1) +
                  (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
     const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
-      const std::optional<Complaint> found = worst(result, "");
+      const std::optional<Symptom> found = worst_symptom(result, "");
       return found && found->kind != SymptomKind::passed;
     });
     return harmed ? std::optional{std::string{}} : std::nullopt;
@@ -264,7 +264,7 @@ class Runner {
       terminal_.err << runs[i].log.str();
       if (!runs[i].result) return false;
       if (i < pages) {
-        pages_.push_back({label(*all[i]), std::move(runs[i].page), options_.cures ? cures(all[i]) : ""});
+        pages_.push_back({label(*all[i]), std::move(runs[i].page), options_.remedies ? remedies(all[i]) : ""});
         if (interrupted()) return false;
       }
       results.push_back(std::move(*runs[i].result));
@@ -417,7 +417,7 @@ int run_command(const RunOptions& options, const Terminal& terminal) {
   try {
     RunOptions named = options;
     for (std::string& file : named.files) file = scenario_file(file);
-    const RunOptions all = with_kept_runs(std::move(named), terminal);
+    const RunOptions all = with_saved_run(std::move(named), terminal);
     return Runner{all, terminal}.run();
   } catch (const InvariantViolation& broken) {
     terminal.err << "kafkasim: internal error: " << broken.what() << "\n";

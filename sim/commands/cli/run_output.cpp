@@ -13,9 +13,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kLongestName = 150;  // bytes; file systems take 255
+constexpr std::size_t kLongestName = 150;  // in bytes; file systems allow 255
 
-// The name of a scenario file as that of a folder.
+// Makes a safe folder name from the name of a scenario file.
 std::string folder_word(const std::string& file) {
   std::string word = fs::path{file}.stem().string();
   for (char& c : word)
@@ -34,9 +34,9 @@ RunOutput::RunOutput(const RunOptions& options, const std::vector<std::vector<Sc
                      const std::vector<std::string>& texts)
     : options_{options}, directory_{options.out} {
   choose_names(files);
-  kept_ = keep_scenarios(options, texts, directory_.path());
-  directory_.set_inputs(kept_.inputs);
-  std::vector<std::string> wanted = kept_.written;
+  saved_ = save_scenarios(options, texts, directory_.path());
+  directory_.set_inputs(saved_.inputs);
+  std::vector<std::string> wanted = saved_.written;
   wanted.insert(wanted.end(), {"result.json", "run.json"});
   for (const auto& variants : files)
     for (const ScenarioPtr& scenario : variants) {
@@ -73,27 +73,27 @@ std::string RunOutput::name(const Scenario* scenario, std::optional<std::uint64_
 
 std::string RunOutput::publish(const std::vector<Result>& results) {
   write_file(directory_.path() / "result.json", result_document(results));
-  keep_run(options_, kept_, finished_, directory_.path());
+  save_run(options_, saved_, finished_, directory_.path());
   directory_.publish();
-  std::string said;
+  std::string notices;
   const auto notify = [&](Message notice) {
-    said += (said.empty() ? "" : "\n") + notice.set({"directory", options_.out}).text();
+    notices += (notices.empty() ? "" : "\n") + notice.set({"directory", options_.out}).text();
   };
   if (!directory_.legacy_folder().empty()) notify({"run.out.moved", {{"target", directory_.legacy_folder().string()}}});
   if (directory_.replaced_another()) notify({"run.out.replaced"});
   for (const std::string& file : directory_.kept()) notify({"run.out.kept-file", {{"file", file}}});
-  return said;
+  return notices;
 }
 
 std::string RunOutput::publish_finished(const std::vector<Result>& results) {
   if (directory_.has_result()) return say("run.stopped.earlier-results", {{"directory", options_.out}});
   if (finished_.empty()) return say("run.stopped.none-finished");
-  std::set<std::string> whole{finished_.begin(), finished_.end()};
-  whole.insert("scenario");
+  std::set<std::string> complete{finished_.begin(), finished_.end()};
+  complete.insert("scenario");
   std::vector<fs::path> unfinished;
   for (const auto& entry : fs::directory_iterator{directory_.path()})
-    if (!whole.contains(entry.path().filename().string())) unfinished.push_back(entry.path());
-  for (const fs::path& one : unfinished) fs::remove_all(one);
+    if (!complete.contains(entry.path().filename().string())) unfinished.push_back(entry.path());
+  for (const fs::path& path : unfinished) fs::remove_all(path);
   publish(results);
   return say("run.stopped.saved", {{"count", finished_.size()}, {"directory", options_.out}});
 }

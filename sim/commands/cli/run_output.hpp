@@ -1,4 +1,4 @@
-// The directory of `run --out` while runs go on: who writes where, what is kept at the end.
+// Manages the directory of `run --out`. It assigns a folder to each run, and publishes the results at the end.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/kept_run.hpp"
+#include "sim/commands/cli/saved_run.hpp"
 #include "sim/commands/cli/load.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/record/result/result.hpp"
@@ -18,22 +18,23 @@ namespace kafkasim::sim {
 
 class RunOutput {
  public:
-  /// Refuses what cannot end well before anything is run (OutputError).
+  /// Throws OutputError if the results cannot be written there, so that the command fails before it runs anything.
   RunOutput(const RunOptions& options, const std::vector<std::vector<ScenarioPtr>>& files,
             const std::vector<std::string>& texts);
 
-  /// Folder of a run below the directory: "", "acks-1", "crash.acks-1.seed-7": what tells it from the others.
+  /// The folder name of a run, such as "", "acks-1" or "crash.acks-1.seed-7". It has only the parts in which runs
+  /// differ.
   std::string name(const Scenario* scenario, std::optional<std::uint64_t> seed) const;
-  /// Makes it, where it is not in anybody's way.
+  /// Creates the folder in a temporary location, and returns its path.
   std::filesystem::path folder(const std::string& name) const { return directory_.folder(name); }
   void finished(const std::string& name) { finished_.push_back(name); }
 
-  /// Everything is done. Returns what the user should know; "" = nothing.
+  /// Publishes the results of all runs. Returns notices for the user, or "" if there are none.
   std::string publish(const std::vector<Result>& results);
-  /// Of an interrupted command: finished runs are kept unless an earlier result would have to go for them. Returns what
-  /// became of them.
+  /// Publishes the finished runs of an interrupted command, unless they would replace an earlier result. Returns a
+  /// notice that says what happened to them.
   std::string publish_finished(const std::vector<Result>& results);
-  /// A message that names files by the places they were meant for.
+  /// Replaces the temporary paths in a message with the final ones.
   std::string in_place(const std::string& message) const { return directory_.with_final_paths(message); }
 
  private:
@@ -41,8 +42,8 @@ class RunOutput {
 
   const RunOptions& options_;
   ResultDirectory directory_;
-  KeptRun kept_;
-  std::map<const Scenario*, std::string> names_;  // for look-ups only: the order means nothing
+  SavedRun saved_;
+  std::map<const Scenario*, std::string> names_;  // only for lookups, because the order of pointers is arbitrary
   std::vector<std::string> finished_;
 };
 

@@ -35,7 +35,7 @@ int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Insta
 }
 
 // The analysis needs the whole run. If that run stops at a limit, the state is still shown, without findings.
-std::vector<Finding> findings_in_force(const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
+std::vector<Finding> findings_at(const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   try {
     std::vector<Finding> findings = run_recorded(scenario, RunWatch{})->findings;
     std::erase_if(findings,
@@ -54,7 +54,7 @@ std::vector<Finding> findings_in_force(const ScenarioPtr& scenario, Instant at, 
 int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   std::optional<Beliefs> beliefs = beliefs_at(scenario, at);
   if (!beliefs) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
-  beliefs->findings = findings_in_force(scenario, at, terminal);
+  beliefs->findings = findings_at(scenario, at, terminal);
   if (options.json) {
     terminal.out << beliefs_json(*beliefs);
     return exit_code::holds;
@@ -79,8 +79,8 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
   try {
     const auto show = options.group.empty() ? show_state : describe_group;
     return show(options, runs->variants.front(), kStart + at.value, terminal);
-  } catch (const InvariantViolation& broken) {
-    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+  } catch (const InvariantViolation& violation) {
+    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
     return exit_code::broken;
   }
 }

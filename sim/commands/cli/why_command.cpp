@@ -1,4 +1,4 @@
-// `kafkasim why`: the cause of what went wrong.
+// `kafkasim why`: explains the cause of a problem, and searches for remedies.
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -15,10 +15,10 @@
 #include "sim/commands/cli/load.hpp"
 #include "sim/commands/cli/progress.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/commands/whatif/entries.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/why/answer.hpp"
-#include "sim/commands/why/cures.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -30,41 +30,42 @@
 namespace kafkasim::sim {
 namespace {
 
-class Inquiry {
+// Runs the variants, chooses the variant and the symptom to explain, and assembles the answer.
+class WhyCommand {
  public:
-  Inquiry(const WhyOptions& options, InspectedRuns asked, const Terminal& terminal)
-      : options_{options}, asked_{std::move(asked)}, of_{options.of}, progress_{terminal} {}
+  WhyCommand(const WhyOptions& options, InspectedRuns runs, const Terminal& terminal)
+      : options_{options}, runs_{std::move(runs)}, client_{options.of}, progress_{terminal} {}
 
-  // Nothing when nothing bad happened; throws OutputError for a subject that does not fit.
+  // Returns nothing if the run has no such problem. Throws OutputError for an invalid subject.
   std::optional<Answer> answer() {
-    const ReadSubject subject = read_subject(options_.subject);
+    const ParsedSubject subject = read_subject(options_.subject);
     if (!subject.problem.empty()) throw OutputError{subject.problem};
     const ProgressLine line{progress_};
     if (!run_all()) return std::nullopt;
     check_client();
-    if (!subject.asked.record.empty()) return of_record(subject.asked.record);
-    const std::size_t chosen = choose(subject.asked);
+    if (!subject.asked.record.empty()) return explain_record(subject.asked.record);
+    const std::size_t chosen = choose_variant(subject.asked);
     if (chosen == results_.size()) return std::nullopt;
-    scenario_ = asked_.variants[chosen];
-    return of_harm(results_[chosen], *complaint(subject.asked, results_[chosen]));
+    scenario_ = runs_.variants[chosen];
+    return explain_symptom(results_[chosen], *symptom_in(subject.asked, results_[chosen]));
   }
 
-  /// What to say if there is no answer.
-  std::string nothing() const {
+  /// The text to print if there is no answer.
+  std::string no_answer_text() const {
     std::vector<std::string> failed;
     for (const Result& result : results_)
       for (std::size_t i = 0; i < result.expectations.size(); ++i)
         if (const std::string number = std::to_string(i + 1);
             !result.expectations[i].holds && std::find(failed.begin(), failed.end(), number) == failed.end())
           failed.push_back(number);
-    const AskedFor asked = read_subject(options_.subject).asked;
+    const WhySubject asked = read_subject(options_.subject).asked;
     const Message others =
         failed.empty() ? Message{} : Message{"why.failed-checks", {{"checks", failed}, {"first", failed.front()}}};
     return say(asked.expectation > 0 ? "why.check-passes"
                : asked.kind          ? "why.no-such-harm"
                                      : "why.no-problem",
                {{"subject", options_.subject},
-                {"of", of_},
+                {"of", client_},
                 {"unmeasured", asked.kind == SymptomKind::reordered ? Message{"why.order-unmeasured"} : Message{}},
                 {"others", others}});
   }
@@ -72,23 +73,23 @@ class Inquiry {
  private:
   bool run_all() {
     constexpr std::size_t kFewVariants = 4;
-    results_.resize(asked_.variants.size());
-    const auto work = [&](std::size_t i) { results_[i] = *run_recorded(asked_.variants[i], {}); };
+    results_.resize(runs_.variants.size());
+    const auto work = [&](std::size_t i) { results_[i] = *run_recorded(runs_.variants[i], {}); };
     // Three variants on two cores finish sooner if all three start at once.
     const bool at_once = options_.jobs == 0 && jobs() > 1 && results_.size() <= kFewVariants;
     return run_ordered(results_.size(), at_once ? results_.size() : jobs(),
                        {work, [](std::size_t) { return true; }, go_on()});
   }
 
-  // --of names somebody; of a group's member it is the group that suffered.
+  // Validates `--of`. The name of a group member is replaced with the name of its group.
   void check_client() {
-    if (of_.empty()) return;
+    if (client_.empty()) return;
     const std::vector<std::string> known = clients_of(results_.front());
-    const std::string plain = of_.substr(0, of_.find('/'));
+    const std::string plain = client_.substr(0, client_.find('/'));
     if (std::find(known.begin(), known.end(), plain) == known.end())
-      throw OutputError{"there is no producer or group '" + of_ + "'" + hint(of_, known)};
+      throw OutputError{"there is no producer or group '" + client_ + "'" + hint(client_, known)};
     for (const auto& [group, figures] : results_.front().delivery)
-      if (group == plain) of_ = plain;
+      if (group == plain) client_ = plain;
   }
 
   std::size_t jobs() const { return options_.jobs == 0 ? all_cores() : options_.jobs; }
@@ -99,115 +100,115 @@ class Inquiry {
     };
   }
 
-  std::optional<Complaint> complaint(const AskedFor& asked, const Result& result) const {
+  std::optional<Symptom> symptom_in(const WhySubject& asked, const Result& result) const {
     if (asked.expectation > result.expectations.size())
       throw OutputError{say(result.expectations.empty() ? "why.no-checks" : "why.no-such-check",
                             {{"count", result.expectations.size()}})};
     if (asked.expectation > 0) {
       if (result.expectations[asked.expectation - 1].holds) return std::nullopt;
-      Complaint found = about(result, asked.expectation - 1);
-      if (!of_.empty()) found.of = of_;
+      Symptom found = expectation_symptom(result, asked.expectation - 1);
+      if (!client_.empty()) found.of = client_;
       return found;
     }
-    return asked.kind ? named_harm(result, *asked.kind, asked.number, of_) : worst(result, of_);
+    return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : worst_symptom(result, client_);
   }
 
-  // The variant that suffered most; results_.size(): none did.
-  std::size_t choose(const AskedFor& asked) {
+  // The index of the most affected variant, or results_.size() if no variant is affected.
+  std::size_t choose_variant(const WhySubject& asked) {
     std::size_t chosen = results_.size();
-    std::tuple<bool, int, std::int64_t> most{};
+    std::tuple<bool, int, std::int64_t> best_rank{};
     for (std::size_t i = 0; i < results_.size(); ++i) {
-      const std::optional<Complaint> found = complaint(asked, results_[i]);
+      const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
-      const std::tuple one{found->expectation.has_value(), -static_cast<int>(found->kind), amount(results_[i], *found)};
-      if (chosen == results_.size() || one > most) {
+      const std::tuple rank{found->expectation.has_value(), -static_cast<int>(found->kind), amount(results_[i], *found)};
+      if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
-        most = one;
+        best_rank = rank;
       }
     }
     return chosen;
   }
 
-  Answer of_harm(const Result& before, const Complaint& asked) {
+  Answer explain_symptom(const Result& before, const Symptom& asked) {
     Answer answer = explain(before, asked);
-    const Complaint& complaint = answer.complaint;
+    const Symptom& symptom = answer.symptom;
     Finding& finding = answer.finding;
-    if (complaint.number > 0 && !finding.symptom)
+    if (symptom.number > 0 && !finding.symptom)
       throw OutputError{say("why.no-such-wait",
-                            {{"harm", sim::name(complaint.kind)}, {"number", complaint.number}, {"of", complaint.of}})};
-    if (options_.subject.empty() && (!complaint.expectation || !finding.symptom))
-      answer.besides = besides(before, complaint);
+                            {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.of}})};
+    if (options_.subject.empty() && (!symptom.expectation || !finding.symptom))
+      answer.other_symptoms = other_symptoms(before, symptom);
     if (record_)
-      follow(*record_, answer);
+      trace_record(*record_, answer);
     else if (finding.example >= 0)
-      follow({finding.client, finding.example}, answer);
-    // Reruns need something to measure, and nobody wants to prevent what an expectation asks for.
-    if (complaint.too_little || (!complaint.expectation && amount(before, complaint) == 0)) return answer;
-    answer.others = spared_variants(before, complaint);
-    const TrialPlan plan = plan_of(answer, before);
-    if (plan.shortened) answer.shortened_to = plan.further;
-    Cures cures = find_cures(plan, before, complaint, *scenario_, finding);
-    answer.trials = std::move(cures.trials);
-    answer.needed = std::move(cures.needed);
-    if (!plan.shortened && severity_of(complaint.kind) != SymptomSeverity::delay && finding.to != kNever &&
+      trace_record({finding.client, finding.example}, answer);
+    // What-if runs need an amount to measure. They also must not prevent something that an expectation asks for.
+    if (symptom.expects_more || (!symptom.expectation && amount(before, symptom) == 0)) return answer;
+    answer.unaffected_variants = unaffected_variants(before, symptom);
+    const WhatIfPlan plan = plan_of(answer, before);
+    if (plan.shortened) answer.shortened_to = plan.extra_seeds;
+    Remedies remedies = find_remedies(plan, before, symptom, *scenario_, finding);
+    answer.remedies = std::move(remedies.remedies);
+    answer.needed = std::move(remedies.needed);
+    if (!plan.shortened && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
         !answer.needed.empty())
-      answer.danger = danger_window(plan, before, complaint, answer.needed, std::max(finding.to, finding.stamp.at));
+      answer.fault_window = find_fault_window(plan, before, symptom, answer.needed, std::max(finding.to, finding.stamp.at));
     return answer;
   }
 
-  // "ten-seconds (transaction.timeout.ms=10000)"
-  std::vector<std::string> spared_variants(const Result& before, const Complaint& complaint) const {
-    std::vector<std::string> all;
+  // The variants without the symptom, each like "ten-seconds (transaction.timeout.ms=10000)".
+  std::vector<std::string> unaffected_variants(const Result& before, const Symptom& symptom) const {
+    std::vector<std::string> variants;
     for (const Result& other : results_) {
-      if (other.variant == before.variant || complaint.number > 0) continue;
-      const ExpectationResult* const expected = expectation_of(other, complaint);
+      if (other.variant == before.variant || symptom.number > 0) continue;
+      const ExpectationResult* const expected = expectation_of(other, symptom);
       if (expected != nullptr ? !expected->holds
-                              : !spared(complaint, amount(before, complaint), amount(other, complaint)))
+                              : !is_reduced_enough(symptom, amount(before, symptom), amount(other, symptom)))
         continue;
       std::string text = other.variant;
       for (const Trait& trait : other.traits)
         if (trait.of == other.variant && !trait.text.empty()) text += " (" + trait.text + ")";
-      all.push_back(std::move(text));
+      variants.push_back(std::move(text));
     }
-    return all;
+    return variants;
   }
 
-  TrialPlan plan_of(const Answer& answer, const Result& before) {
-    TrialPlan plan{.file = asked_.options.files.front(),
-                   .sets = asked_.options.sets,
+  WhatIfPlan plan_of(const Answer& answer, const Result& before) {
+    WhatIfPlan plan{.file = runs_.options.files.front(),
+                   .sets = runs_.options.sets,
                    .variant = answer.variant,
                    .seed = answer.seed,
                    .jobs = jobs(),
                    .go_on = go_on(),
-                   .further_range = options_.seed_range};
+                   .extra_seed_range = options_.seed_range};
     if (options_.seeds)
-      plan.further = *options_.seeds;
+      plan.extra_seeds = *options_.seeds;
     else if (!options_.json)  // scripts rely on all fields
-      shorten(plan, before.events);
+      shorten_search(plan, before.events);
     return plan;
   }
 
-  void name(Answer& answer) const {
+  void set_run_identity(Answer& answer) const {
     answer.scenario = scenario_->name;
     answer.variant = scenario_->variant;
     answer.seed = scenario_->seed;
   }
 
-  void follow(const RecordName& record, Answer& answer) const {
-    Journey journey{record};
+  void trace_record(const RecordName& record, Answer& answer) const {
+    RecordTracer tracer{record};
     Simulation simulation{scenario_};
-    simulation.observe(&journey);
+    simulation.observe(&tracer);
     simulation.run();
     answer.record = record.text();
-    answer.place = journey.place();
-    answer.journey = journey.steps();
+    answer.place = tracer.place();
+    answer.record_events = tracer.steps();
   }
 
-  // Its way; where it was lost, why. Of several variants the first that lost it.
-  Answer of_record(const std::string& text) {
-    std::optional<std::size_t> first;  // variant that has it
-    for (std::size_t i = 0; i < asked_.variants.size(); ++i) {
-      scenario_ = asked_.variants[i];
+  // Traces a record. If a variant loses it, the answer explains the loss in the first such variant.
+  Answer explain_record(const std::string& text) {
+    std::optional<std::size_t> first;  // the first variant that has the record
+    for (std::size_t i = 0; i < runs_.variants.size(); ++i) {
+      scenario_ = runs_.variants[i];
       const std::optional<RecordName> record = record_named(text);
       if (!record) continue;
       if (!first) {
@@ -216,24 +217,24 @@ class Inquiry {
       }
       if (!was_lost(*record)) continue;
       record_ = record;
-      Answer answer = of_harm(results_[i], {SymptomKind::lost, record->producer});
+      Answer answer = explain_symptom(results_[i], {SymptomKind::lost, record->producer});
       answer.headline = {"why.record-lost", {{"record", record->text()}}};
       return answer;
     }
     if (!first) throw OutputError{say("why.no-record-at", {{"place", text}})};
-    scenario_ = asked_.variants[*first];
+    scenario_ = runs_.variants[*first];
     Answer answer;
-    name(answer);
-    follow(*record_, answer);
-    if (answer.journey.empty()) throw OutputError{say("why.no-such-record", {{"record", record_->text()}})};
-    answer.complaint.of = record_->producer;
+    set_run_identity(answer);
+    trace_record(*record_, answer);
+    if (answer.record_events.empty()) throw OutputError{say("why.no-such-record", {{"record", record_->text()}})};
+    answer.symptom.of = record_->producer;
     answer.headline = {"why.record-history", {{"record", record_->text()}}};
     return answer;
   }
 
-  // Nothing when no record ever lay at that offset.
+  // Resolves "checkout#4711" or "orders-0@42". Returns nothing if no record was ever stored at that offset.
   std::optional<RecordName> record_named(const std::string& text) const {
-    if (std::optional<RecordName> record = read_record(text)) return record;
+    if (std::optional<RecordName> record = parse_record_name(text)) return record;
     const std::size_t at = text.rfind('@');
     if (at == std::string::npos) throw OutputError{say("why.bad-record", {{"text", text}})};
     const Read<std::int64_t> offset = read_integer(std::string_view{text}.substr(at + 1));
@@ -255,11 +256,11 @@ class Inquiry {
   }
 
   const WhyOptions& options_;
-  InspectedRuns asked_;
-  std::string of_;               // whose harm; "" = whoever suffered most
+  InspectedRuns runs_;
+  std::string client_;  // empty for the most affected client
   std::vector<Result> results_;  // by variant
   ScenarioPtr scenario_;
-  std::optional<RecordName> record_;  // that is asked about
+  std::optional<RecordName> record_;  // set if the subject is a record
   Progress progress_;
 };
 
@@ -267,19 +268,19 @@ class Inquiry {
 
 int why_command(const WhyOptions& options, const Terminal& terminal) {
   try {
-    std::optional<InspectedRuns> asked = load_inspected(options, terminal);
-    if (!asked) return exit_code::usage;
-    Inquiry inquiry{options, std::move(*asked), terminal};
-    const std::optional<Answer> answer = inquiry.answer();
+    std::optional<InspectedRuns> runs = load_inspected(options, terminal);
+    if (!runs) return exit_code::usage;
+    WhyCommand command{options, std::move(*runs), terminal};
+    const std::optional<Answer> answer = command.answer();
     stop_if_interrupted();
     if (!answer)
-      terminal.out << (options.json ? "{\n  \"harm\": null\n}\n" : inquiry.nothing() + "\n");
+      terminal.out << (options.json ? "{\n  \"harm\": null\n}\n" : command.no_answer_text() + "\n");
     else
       terminal.out << (options.json ? answer_json(*answer)
                                     : answer_text(*answer, static_cast<std::size_t>(terminal.columns)));
     return exit_code::holds;
-  } catch (const InvariantViolation& broken) {
-    terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
+  } catch (const InvariantViolation& violation) {
+    terminal.err << "kafkasim: internal error: " << violation.what() << "\n";
     return exit_code::broken;
   }
 }

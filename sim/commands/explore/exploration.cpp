@@ -15,77 +15,77 @@
 namespace kafkasim::sim {
 namespace {
 
-// Crashes that go out from one run up to the round. Each piece has its own: copies of a run share what does not change,
-// and so belong to one thread.
-constexpr std::size_t kTogether = 12;
-// When the crash comes in the run that is left half way: never.
-constexpr Duration kNotInTime = std::chrono::hours{24 * 365 * 100};
+// The crash points that one task tries. A task simulates the prefix once and copies it for each point. Tasks cannot
+// share a prefix, because copies of a simulation share data and must stay in one thread.
+constexpr std::size_t kPointsPerTask = 12;
+// The time of the crash in the shared prefix, which no run reaches.
+constexpr Duration kAfterAnyRun = std::chrono::hours{24 * 365 * 100};
 
-// The scenario with a crash of each party; its instant is set for each point.
-std::vector<std::shared_ptr<const Scenario>> struck(const StruckScenario& file, const WorkPath& path, Duration lasts) {
-  std::vector<std::shared_ptr<const Scenario>> all;
-  for (const Party& party : path.parties) all.push_back(file.with({party.target, path.begins - kStart, lasts}));
-  return all;
+// One scenario for each participant, in which it crashes. The time of the crash is set later for each point.
+std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario& file, const CrashPoints& path, Duration downtime) {
+  std::vector<std::shared_ptr<const Scenario>> scenarios;
+  for (const RoundParticipant& participant : path.participants) scenarios.push_back(file.with({participant.target, path.begins - kStart, downtime}));
+  return scenarios;
 }
 
-std::shared_ptr<const Scenario> at(const Scenario& scenario, Duration instant) {
+std::shared_ptr<const Scenario> with_crash_at(const Scenario& scenario, Duration instant) {
   auto moved = std::make_shared<Scenario>(scenario);
   moved->timeline.back().when.at = {instant, instant};
   return moved;
 }
 
-// The names under which scenario files ask for the same.
-constexpr const char* kAgain = "processed_again";
-constexpr const char* kNeverDone = "never_processed";
+// The names of the metrics in scenario files.
+constexpr const char* kReprocessedMetric = "processed_again";
+constexpr const char* kUnprocessedMetric = "never_processed";
 
-Effects effects_of(Simulation& run, const std::string& worker) {
+ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
   run.run();
   Verdict verdict;
   judge_effects(run.view(), verdict);
-  if (const auto of = verdict.pipelines.find(worker); of != verdict.pipelines.end())
-    return {of->second.twice.total(), of->second.missing.total()};
+  if (const auto it = verdict.pipelines.find(worker); it != verdict.pipelines.end())
+    return {it->second.twice.total(), it->second.missing.total()};
   Subject subject;
   subject.group = worker;
   const auto measured = [&](const char* name) {
     return find_names(name).front()->evaluate({run.view(), subject, &verdict}).number;
   };
-  return {measured(kAgain), measured(kNeverDone)};
+  return {measured(kReprocessedMetric), measured(kUnprocessedMetric)};
 }
 
-TriedCrash tried(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
+CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
                  const Exploration& found) {
-  run.strike(at(*crash, point.at - kStart), crash->timeline.size() - 1);
-  const Effects effects = effects_of(run, found.worker);
-  return {point, effects, effects.twice > found.calm.twice || effects.missing > found.calm.missing};
+  run.strike(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
+  const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
+  return {point, outcome, outcome.twice > found.baseline.twice || outcome.missing > found.baseline.missing};
 }
 
-// True: all were tried.
-bool try_all(const ExplorePlan& plan, const StruckScenario& file, Exploration& found) {
+// Returns false after an interrupt.
+bool try_all(const ExplorePlan& plan, const CrashScenario& file, Exploration& found) {
   const std::vector<CrashPoint>& points = found.path.points;
-  const auto scenarios = struck(file, found.path, plan.lasts);
-  const std::shared_ptr<const Scenario> waiting = at(*scenarios.front(), kNotInTime);
+  const auto scenarios = crash_scenarios(file, found.path, plan.downtime);
+  const std::shared_ptr<const Scenario> prefix = with_crash_at(*scenarios.front(), kAfterAnyRun);
   found.crashes.resize(points.size());
   std::size_t done = 0;
-  OrderedWork pieces;
-  pieces.work = [&](std::size_t piece) {
-    Simulation run{waiting};
+  OrderedWork tasks;
+  tasks.work = [&](std::size_t task) {
+    Simulation run{prefix};
     run.leave_out_latency_parts();
-    const std::size_t end = std::min(points.size(), (piece + 1) * kTogether);
-    for (std::size_t i = piece * kTogether; i < end; ++i) {
+    const std::size_t end = std::min(points.size(), (task + 1) * kPointsPerTask);
+    for (std::size_t i = task * kPointsPerTask; i < end; ++i) {
       while (run.events() < points[i].event && run.step()) {
       }
-      found.crashes[i] = tried(run, scenarios[points[i].party], points[i], found);
+      found.crashes[i] = try_crash(run, scenarios[points[i].participant], points[i], found);
     }
   };
-  pieces.waiting = [&] { return !plan.go_on || plan.go_on(done, points.size()); };
-  pieces.done = [&](std::size_t piece) {
-    done = std::min(points.size(), (piece + 1) * kTogether);
-    return pieces.waiting();
+  tasks.waiting = [&] { return !plan.go_on || plan.go_on(done, points.size()); };
+  tasks.done = [&](std::size_t task) {
+    done = std::min(points.size(), (task + 1) * kPointsPerTask);
+    return tasks.waiting();
   };
-  return run_ordered((points.size() + kTogether - 1) / kTogether, plan.jobs, pieces);
+  return run_ordered((points.size() + kPointsPerTask - 1) / kPointsPerTask, plan.jobs, tasks);
 }
 
-// Prefers a finding that blames the crash, because the run may have the same harm without it.
+// Prefers a finding that blames the crash, because the run may have the same symptom without it.
 std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& scenario, const std::string& worker,
                                         SymptomKind kind) {
   const std::optional<Result> result = run_recorded(scenario, RunWatch{});
@@ -98,12 +98,12 @@ std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& s
   return best;
 }
 
-void add_example(const StruckScenario& file, SymptomKind kind, std::int64_t Effects::*count, Exploration& found) {
+void add_example(const CrashScenario& file, SymptomKind kind, std::int64_t ProcessingOutcome::*count, Exploration& found) {
   const auto worst = std::max_element(
       found.crashes.begin(), found.crashes.end(),
-      [count](const TriedCrash& a, const TriedCrash& b) { return a.effects.*count < b.effects.*count; });
-  if (worst == found.crashes.end() || worst->effects.*count <= found.calm.*count) return;
-  const OneCrash crash{found.path.parties[worst->point.party].target, worst->point.at - kStart, found.lasts};
+      [count](const CrashResult& a, const CrashResult& b) { return a.outcome.*count < b.outcome.*count; });
+  if (worst == found.crashes.end() || worst->outcome.*count <= found.baseline.*count) return;
+  const CrashSpec crash{found.path.participants[worst->point.participant].target, worst->point.at - kStart, found.downtime};
   found.examples.push_back({kind, static_cast<std::size_t>(worst - found.crashes.begin()),
                             finding_of_crash(file.with(crash), found.worker, kind)});
 }
@@ -112,39 +112,39 @@ void add_example(const StruckScenario& file, SymptomKind kind, std::int64_t Effe
 
 std::size_t Exploration::harmful() const {
   return static_cast<std::size_t>(
-      std::count_if(crashes.begin(), crashes.end(), [](const TriedCrash& one) { return one.harmful; }));
+      std::count_if(crashes.begin(), crashes.end(), [](const CrashResult& crash) { return crash.harmful; }));
 }
 
-std::string Exploration::scenario_text(const StruckScenario& file, const TriedCrash& crash) const {
-  const std::string& target = path.parties[crash.point.party].target;
-  const auto expected = [](const std::string& what, std::int64_t many) { return what + " == " + std::to_string(many); };
-  const std::string twice = commits ? kAgain + ("(" + worker + ")") : "effects(" + worker + ", twice)";
-  const std::string missing = commits ? kNeverDone + ("(" + worker + ")") : "effects(" + worker + ", missing)";
-  return file.text({target, crash.point.at - kStart, lasts},
+std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
+  const std::string& target = path.participants[crash.point.participant].target;
+  const auto expected = [](const std::string& metric, std::int64_t count) { return metric + " == " + std::to_string(count); };
+  const std::string twice = commits ? kReprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", twice)";
+  const std::string missing = commits ? kUnprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", missing)";
+  return file.text({target, crash.point.at - kStart, downtime},
                    say("explore.crash", {{"process", target}, {"phase", phase(crash.point.phase)}}),
-                   {expected(twice, crash.effects.twice), expected(missing, crash.effects.missing)});
+                   {expected(twice, crash.outcome.twice), expected(missing, crash.outcome.missing)});
 }
 
 std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem) {
-  const StruckScenario file{plan.file};
-  const std::shared_ptr<const Scenario> calm = file.calm();
-  const std::optional<WorkRound> round = typical_round(calm, plan.worker);
+  const CrashScenario file{plan.file};
+  const std::shared_ptr<const Scenario> without_crash = file.without_crash();
+  const std::optional<WorkRound> round = typical_round(without_crash, plan.worker);
   if (!round) {
     problem = say("explore.no-round", {{"worker", plan.worker}});
     return std::nullopt;
   }
   Exploration found;
-  found.scenario = calm->name;
+  found.scenario = without_crash->name;
   found.variant = plan.file.variant;
   found.seed = plan.file.seed;
   found.worker = plan.worker;
   found.records = round->records();
-  found.lasts = plan.lasts;
-  found.left_out = file.left_out();
-  found.path = path_of(calm, *round);
-  Simulation names{calm};
-  const MemberSpec& member = names.view().consumer_driver(round->member)->member;
-  found.promise = member.pipeline;
+  found.downtime = plan.downtime;
+  found.faults_removed = file.faults_removed();
+  found.path = find_crash_points(without_crash, *round);
+  Simulation baseline_run{without_crash};
+  const MemberSpec& member = baseline_run.view().consumer_driver(round->member)->member;
+  found.pipeline = member.pipeline;
   found.deduplicate = member.deduplicate;
   if (!member.pipeline.on())
     found.commits =
@@ -152,11 +152,11 @@ std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem
   for (const auto& [tp, range] : round->inputs)
     found.inputs.push_back(
         {"explore.input",
-         {{"partition", names.view().names().name(tp)}, {"first", range.first}, {"last", range.second - 1}}});
-  found.calm = effects_of(names, plan.worker);
+         {{"partition", baseline_run.view().names().name(tp)}, {"first", range.first}, {"last", range.second - 1}}});
+  found.baseline = run_to_outcome(baseline_run, plan.worker);
   if (!try_all(plan, file, found)) return std::nullopt;
-  add_example(file, SymptomKind::duplicated, &Effects::twice, found);
-  add_example(file, SymptomKind::skipped, &Effects::missing, found);
+  add_example(file, SymptomKind::duplicated, &ProcessingOutcome::twice, found);
+  add_example(file, SymptomKind::skipped, &ProcessingOutcome::missing, found);
   return found;
 }
 

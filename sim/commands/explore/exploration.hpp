@@ -1,5 +1,5 @@
-// Is each record done exactly once, wherever a crash comes? A run is left at every event of one round of work, and goes
-// on with one machine crashed there.
+// Tests whether each record is processed exactly once, wherever a crash occurs. The simulation is copied at every event
+// of one round of work, and each copy continues with one machine crashed.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/commands/explore/struck_scenario.hpp"
-#include "sim/commands/explore/work_path.hpp"
+#include "sim/commands/explore/crash_scenario.hpp"
+#include "sim/commands/explore/crash_points.hpp"
 #include "sim/record/result/finding.hpp"
 
 namespace kafkasim::sim {
@@ -19,61 +19,63 @@ namespace kafkasim::sim {
 struct ExplorePlan {
   ExploredFile file;
   std::string worker;                                           // a pipeline, or a consumer group
-  Duration lasts{};                                             // a crashed process is started again after it
+  Duration downtime{};  // a crashed process restarts after this time
   std::size_t jobs = 1;                                         // threads; the outcome is the same for any number
-  std::function<bool(std::size_t done, std::size_t of)> go_on;  // in the calling thread; false: stop
+  /// Reports progress in the caller's thread. Returns false to stop.
+  std::function<bool(std::size_t done, std::size_t total)> go_on;
 };
 
-/// What became of the input by the end of a run.
-struct Effects {
-  std::int64_t twice = 0;    // records that were done more than once
-  std::int64_t missing = 0;  // ... and that never will be
+/// The input records that were not processed exactly once by the end of a run.
+struct ProcessingOutcome {
+  std::int64_t twice = 0;  // records that were processed more than once
+  std::int64_t missing = 0;  // records that will never be processed
 };
 
-struct TriedCrash {
+struct CrashResult {
   CrashPoint point;
-  Effects effects;
-  bool harmful = false;  // there is more of it than without any crash
+  ProcessingOutcome outcome;
+  bool harmful = false;  // the outcome is worse than without a crash
 };
 
 /// The crash with the most records of one harmful outcome, and what the analysis finds in its run.
 struct ExampleCrash {
-  SymptomKind kind = SymptomKind::duplicated;  // or skipped
-  std::size_t crash = 0;                       // in Exploration::crashes
-  std::optional<Finding> finding;              // none: the analysis has no finding of this kind for the worker
+  SymptomKind kind = SymptomKind::duplicated;  // duplicated or skipped
+  std::size_t crash = 0;  // an index into Exploration::crashes
+  std::optional<Finding> finding;              // unset if the analysis has no finding of this kind for the worker
 };
 
+/// The result of exploring one variant.
 struct Exploration {
   std::string scenario;
   std::string variant;
   std::uint64_t seed = 1;
   std::string worker;
-  PipelineSpec promise;                 // of a pipeline
-  std::optional<CommitMode> commits{};  // of a group that writes nothing
+  PipelineSpec pipeline;  // used only if the worker is a pipeline
+  std::optional<CommitMode> commits{};  // set only if the worker is a consumer group
   Deduplicate deduplicate = Deduplicate::none;
   std::vector<Message> inputs;  // of the round: "offsets 10 to 19 of orders-0"
   std::int64_t records = 0;
-  Duration lasts{};
-  bool left_out = false;  // faults of the file's own timeline
-  Effects calm;           // without any crash
-  WorkPath path;
-  std::vector<TriedCrash> crashes;  // in order of time
+  Duration downtime{};
+  bool faults_removed = false;  // whether faults were removed from the scenario's timeline
+  ProcessingOutcome baseline;  // the outcome without a crash
+  CrashPoints path;
+  std::vector<CrashResult> crashes;  // in order of time
   std::vector<ExampleCrash> examples;
 
   std::size_t harmful() const;
-  Message phase(WorkPhase which) const { return phase_message(which, !commits); }
-  /// A file in which this crash happens, and its outcome is expected.
-  std::string scenario_text(const StruckScenario& file, const TriedCrash& crash) const;
+  Message phase(WorkPhase work_phase) const { return phase_message(work_phase, !commits); }
+  /// The text of a scenario file that reproduces this crash and expects its outcome.
+  std::string scenario_text(const CrashScenario& file, const CrashResult& crash) const;
 };
 
-/// None: it was stopped, or the pipeline finished no round of work (then `problem` says so).
+/// Returns nothing after an interrupt, or if the worker finished no round of work. In that case, `problem` is set.
 std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem);
 
-/// For people: what each machine's crash does in each phase of the work, then the points that do harm. `files`: names
-/// of their scenario files, one for each harmful crash; empty: there are none.
+/// Formats a table of the outcomes by phase and machine, and then the harmful crash points. `files` has the name of the
+/// scenario file for each harmful crash, or is empty if no files were written.
 std::string exploration_text(const Exploration& found, const std::vector<std::string>& files, std::size_t columns,
                              bool coloured);
-/// `scenarios`: a text for each harmful crash.
+/// For each exploration, `scenarios` has the scenario text of each harmful crash.
 std::string exploration_json(const std::vector<Exploration>& found,
                              const std::vector<std::vector<std::string>>& scenarios);
 

@@ -11,6 +11,7 @@
 namespace kafkasim::sim {
 namespace {
 
+// The smallest and largest number of affected records over several crashes.
 struct Range {
   std::int64_t least = 0, most = 0;
   std::size_t crashes = 0;
@@ -27,15 +28,15 @@ struct Range {
   }
 };
 
-// What crashes of one machine did in one phase.
+// The outcomes of one machine's crashes in one phase.
 struct Cell {
   std::size_t tried = 0;
   Range twice, missing;
 
-  void add(const TriedCrash& crash) {
+  void add(const CrashResult& crash) {
     ++tried;
-    if (crash.harmful && crash.effects.twice > 0) twice.add(crash.effects.twice);
-    if (crash.harmful && crash.effects.missing > 0) missing.add(crash.effects.missing);
+    if (crash.harmful && crash.outcome.twice > 0) twice.add(crash.outcome.twice);
+    if (crash.harmful && crash.outcome.missing > 0) missing.add(crash.outcome.missing);
   }
   std::string text(bool pipeline) const {
     if (tried == 0) return "";
@@ -51,7 +52,7 @@ struct Cell {
 Message mode_of(const Exploration& found) {
   static constexpr const char* kPipelines[] = {"explore.mode.at-least-once", "explore.mode.at-most-once",
                                                "explore.mode.transactional"};
-  if (!found.commits) return {kPipelines[static_cast<std::size_t>(found.promise.mode)]};
+  if (!found.commits) return {kPipelines[static_cast<std::size_t>(found.pipeline.mode)]};
   if (found.deduplicate == Deduplicate::offset) return {"explore.mode.stored-offsets"};
   if (found.deduplicate == Deduplicate::id) return {"explore.mode.stored-ids"};
   switch (*found.commits) {
@@ -66,14 +67,14 @@ Message mode_of(const Exploration& found) {
   }
 }
 
-std::vector<Message> outcome_of(const Effects& effects, bool pipeline) {
+std::vector<Message> outcome_of(const ProcessingOutcome& outcome, bool pipeline) {
   std::vector<Message> counts;
-  if (effects.twice > 0)
+  if (outcome.twice > 0)
     counts.push_back(
-        {pipeline ? "explore.outcome.duplicated" : "explore.outcome.reprocessed", {{"count", effects.twice}}});
-  if (effects.missing > 0)
+        {pipeline ? "explore.outcome.duplicated" : "explore.outcome.reprocessed", {{"count", outcome.twice}}});
+  if (outcome.missing > 0)
     counts.push_back(
-        {pipeline ? "explore.outcome.missing" : "explore.outcome.unprocessed", {{"count", effects.missing}}});
+        {pipeline ? "explore.outcome.missing" : "explore.outcome.unprocessed", {{"count", outcome.missing}}});
   return counts;
 }
 
@@ -107,32 +108,32 @@ class Writer {
     std::string method = say("explore.method", {{"inputs", found_.inputs},
                                                 {"begin", clock_text(found_.path.begins)},
                                                 {"end", clock_text(found_.path.ends)},
-                                                {"downtime", found_.lasts}});
-    if (found_.left_out) method += " " + say("explore.faults-removed");
-    if (const std::vector<Message> baseline = outcome_of(found_.calm, pipeline()); !baseline.empty())
+                                                {"downtime", found_.downtime}});
+    if (found_.faults_removed) method += " " + say("explore.faults-removed");
+    if (const std::vector<Message> baseline = outcome_of(found_.baseline, pipeline()); !baseline.empty())
       method += " " + say("explore.baseline", {{"outcome", baseline}});
     paragraph(method);
     text_ += "\n";
   }
 
-  // Rows: phases in the order in which the work goes through them.
+  // The table has a row for each phase, in the order of the work, and a column for each machine.
   void table() {
     std::map<WorkPhase, std::vector<Cell>> rows;
-    const std::vector<Party>& parties = found_.path.parties;
-    for (const TriedCrash& crash : found_.crashes) {
-      auto& row = rows.try_emplace(crash.point.phase, parties.size()).first->second;
-      row[crash.point.party].add(crash);
+    const std::vector<RoundParticipant>& participants = found_.path.participants;
+    for (const CrashResult& crash : found_.crashes) {
+      auto& row = rows.try_emplace(crash.point.phase, participants.size()).first->second;
+      row[crash.point.participant].add(crash);
     }
     const std::string corner = say("explore.table-corner");
     std::size_t left = width(corner);
     for (const auto& [phase, row] : rows) left = std::max(left, width(found_.phase(phase).text()));
     std::vector<std::size_t> widths;
-    for (std::size_t i = 0; i < parties.size(); ++i) {
-      widths.push_back(width(parties[i].target));
+    for (std::size_t i = 0; i < participants.size(); ++i) {
+      widths.push_back(width(participants[i].target));
       for (const auto& [phase, row] : rows) widths.back() = std::max(widths.back(), row[i].text(pipeline()).size());
     }
     text_ += "  " + pad_left(corner, left);
-    for (std::size_t i = 0; i < parties.size(); ++i) text_ += "   " + pad_right(parties[i].target, widths[i]);
+    for (std::size_t i = 0; i < participants.size(); ++i) text_ += "   " + pad_right(participants[i].target, widths[i]);
     end_line();
     for (const auto& [phase, row] : rows) {
       text_ += "  " + pad_right(found_.phase(phase).text(), left);
@@ -143,8 +144,8 @@ class Writer {
       end_line();
     }
     text_ += "\n";
-    for (const Party& party : parties)
-      if (!party.parts.empty()) paragraph(say("explore.roles", {{"process", party.target}, {"roles", party.parts}}));
+    for (const RoundParticipant& participant : participants)
+      if (!participant.roles.empty()) paragraph(say("explore.roles", {{"process", participant.target}, {"roles", participant.roles}}));
   }
 
   void end_line() {
@@ -152,21 +153,21 @@ class Writer {
     text_ += "\n";
   }
 
-  // Neighbours with the same outcome share a line.
+  // Consecutive crash points with the same outcome share a line.
   void points() {
     text_ += "\n";
     std::size_t file = 0;
-    std::map<std::pair<WorkPhase, std::size_t>, std::vector<std::pair<const TriedCrash*, std::size_t>>> groups;
-    for (const TriedCrash& crash : found_.crashes)
-      if (crash.harmful) groups[{crash.point.phase, crash.point.party}].emplace_back(&crash, file++);
+    std::map<std::pair<WorkPhase, std::size_t>, std::vector<std::pair<const CrashResult*, std::size_t>>> groups;
+    for (const CrashResult& crash : found_.crashes)
+      if (crash.harmful) groups[{crash.point.phase, crash.point.participant}].emplace_back(&crash, file++);
     for (const auto& [group, crashes] : groups) {
-      const std::string& process = found_.path.parties[group.second].target;
+      const std::string& process = found_.path.participants[group.second].target;
       text_ += "  " + say("explore.crash", {{"process", process}, {"phase", found_.phase(group.first)}}) + "\n";
       for (std::size_t i = 0; i < crashes.size();) {
         std::size_t end = i + 1;
-        const TriedCrash& first = *crashes[i].first;
-        while (end < crashes.size() && crashes[end].first->effects.twice == first.effects.twice &&
-               crashes[end].first->effects.missing == first.effects.missing)
+        const CrashResult& first = *crashes[i].first;
+        while (end < crashes.size() && crashes[end].first->outcome.twice == first.outcome.twice &&
+               crashes[end].first->outcome.missing == first.outcome.missing)
           ++end;
         line(first, end - i, crashes[i].second, crashes[end - 1].second);
         i = end;
@@ -178,14 +179,14 @@ class Writer {
     const CrashPoint& point = found_.crashes[example.crash].point;
     text_ += "\n";
     paragraph(say(example.finding ? "explore.example" : "explore.example-unexplained",
-                  {{"process", found_.path.parties[point.party].target}, {"time", seconds_text(point.at - kStart)}}));
+                  {{"process", found_.path.participants[point.participant].target}, {"time", seconds_text(point.at - kStart)}}));
     if (example.finding) text_ += finding_paragraph(*example.finding, 4, columns_);
   }
 
-  void line(const TriedCrash& crash, std::size_t count, std::size_t first_file, std::size_t last_file) {
+  void line(const CrashResult& crash, std::size_t count, std::size_t first_file, std::size_t last_file) {
     Message point{
         "explore.point",
-        {{"time", seconds_text(crash.point.at - kStart)}, {"outcome", outcome_of(crash.effects, pipeline())}}};
+        {{"time", seconds_text(crash.point.at - kStart)}, {"outcome", outcome_of(crash.outcome, pipeline())}}};
     if (count > 1) point.set({"count", count});
     text_ += "    " + point.text();
     if (!files_.empty())

@@ -12,23 +12,23 @@ namespace {
 
 using Step = ConsumerDriver::Step;
 
-constexpr std::size_t kEnough = 10;  // rounds to choose from
+constexpr std::size_t kCandidateRounds = 10;  // the number of rounds to choose from
 
-/// What one instance does, seen after each event.
-class InstanceWatch {
+/// Detects the rounds of one application instance from its state after each event.
+class RoundDetector {
  public:
-  /// `one_by_one`: it looks at its records one by one, as a pipeline does.
-  InstanceWatch(HostIndex member, HostIndex sender, bool one_by_one)
+  /// `one_by_one` is true if the application processes single records, as a pipeline does, and not whole batches.
+  RoundDetector(HostIndex member, HostIndex sender, bool one_by_one)
       : member_{member}, sender_{sender}, one_by_one_{one_by_one} {}
 
-  void look(const View& view, std::uint64_t event, std::vector<WorkRound>& rounds) {
+  void update(const View& view, std::uint64_t event, std::vector<WorkRound>& rounds) {
     const ConsumerDriver& driver = *view.consumer_driver(member_);
     if (driver.member.pipeline.transactional())
-      look_at_transaction(driver, *view.producer_driver(sender_), event, rounds);
+      update_by_transaction(driver, *view.producer_driver(sender_), event, rounds);
     else if (one_by_one_)
-      look_at_polls(driver, event, rounds);
+      update_by_record(driver, event, rounds);
     else
-      look_at_loop(driver, event, rounds);
+      update_by_batch(driver, event, rounds);
   }
 
  private:
@@ -39,8 +39,8 @@ class InstanceWatch {
     round_.reset();
   }
 
-  // A round goes from one poll() that has returned records to the next.
-  void look_at_polls(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
+  // A round lasts from one poll() that returns records to the next.
+  void update_by_record(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
     WorkRound fresh{.member = member_, .sender = sender_, .inputs = {}, .begins = event};
     for (const auto& [tp, records] : driver.work.open) {
       const auto [known, first] = read_.try_emplace(tp, records.committed);
@@ -52,14 +52,14 @@ class InstanceWatch {
     if (!fresh.inputs.empty()) round_ = std::move(fresh);
   }
 
-  // The same of a loop that works through whole batches.
-  void look_at_loop(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
+  // Like update_by_record(), for an application that processes whole batches.
+  void update_by_batch(const ConsumerDriver& driver, std::uint64_t event, std::vector<WorkRound>& rounds) {
     WorkRound fresh{.member = member_, .sender = sender_, .inputs = {}, .begins = event};
-    for (const PolledRecords& one : driver.to_process) {
-      const std::int64_t first = one.first.value(), last = first + one.count;
-      std::int64_t& known = read_.try_emplace(one.partition, first).first->second;
+    for (const PolledRecords& polled : driver.to_process) {
+      const std::int64_t first = polled.first.value(), last = first + polled.count;
+      std::int64_t& known = read_.try_emplace(polled.partition, first).first->second;
       if (last <= known) continue;
-      const auto range = fresh.inputs.try_emplace(one.partition, std::max(first, known), last).first;
+      const auto range = fresh.inputs.try_emplace(polled.partition, std::max(first, known), last).first;
       range->second.second = known = last;
     }
     const bool waits = driver.to_process.empty() && driver.step != Step::processing && driver.step != Step::committing;
@@ -67,24 +67,24 @@ class InstanceWatch {
     if (!fresh.inputs.empty()) round_ = std::move(fresh);
   }
 
-  // Several transactions may follow one poll(), and one may hold what several have returned.
-  void look_at_transaction(const ConsumerDriver& driver, const ProducerDriver& sender, std::uint64_t event,
+  // A round is one transaction. Several transactions may follow one poll(), and one may span several.
+  void update_by_transaction(const ConsumerDriver& driver, const ProducerDriver& sender, std::uint64_t event,
                            std::vector<WorkRound>& rounds) {
     const bool open = driver.work.pipeline.open;
-    if (!open_ && in_hand_ == 0 && driver.work.in_hand > 0) ready_ = event;
+    if (!open_ && unprocessed_ == 0 && driver.work.in_hand > 0) ready_ = event;
     if (!open_ && open) round_ = WorkRound{.member = member_, .sender = sender_, .inputs = {}, .begins = ready_};
     if (!open_ && open) first_output_ = outputs_;
     if (open_ && !open && round_) {
-      for (auto one = sender.sent_on.lower_bound(first_output_); one != sender.sent_on.end(); ++one) {
-        const std::int64_t offset = one->second.offset.value();
-        const auto [range, fresh] = round_->inputs.try_emplace(one->second.partition, offset, offset + 1);
+      for (auto it = sender.sent_on.lower_bound(first_output_); it != sender.sent_on.end(); ++it) {
+        const std::int64_t offset = it->second.offset.value();
+        const auto [range, fresh] = round_->inputs.try_emplace(it->second.partition, offset, offset + 1);
         range->second = {std::min(range->second.first, offset), std::max(range->second.second, offset + 1)};
       }
       end(event, rounds);
       ready_ = event;
     }
     open_ = open;
-    in_hand_ = driver.work.in_hand;
+    unprocessed_ = driver.work.in_hand;
     outputs_ = sender.next_index;
   }
 
@@ -92,28 +92,28 @@ class InstanceWatch {
   HostIndex sender_;
   bool one_by_one_;
   std::optional<WorkRound> round_;
-  std::map<TopicPartition, std::int64_t> read_;  // behind what poll() has returned so far
-  // As they were after the event before:
+  std::map<TopicPartition, std::int64_t> read_;  // the offset after the last record that poll() has returned
+  // The state after the previous event.
   bool open_ = false;
-  std::int64_t in_hand_ = 0;
+  std::int64_t unprocessed_ = 0;
   std::int64_t outputs_ = 0;
 
-  std::uint64_t ready_ = 0;        // event since which records could be worked through
-  std::int64_t first_output_ = 0;  // of the open transaction
+  std::uint64_t ready_ = 0;  // the event since which unprocessed records are available
+  std::int64_t first_output_ = 0;  // the index of the first output record of the open transaction
 };
 
 }  // namespace
 
 std::int64_t WorkRound::records() const {
-  std::int64_t all = 0;
-  for (const auto& [tp, range] : inputs) all += range.second - range.first;
-  return all;
+  std::int64_t total = 0;
+  for (const auto& [tp, range] : inputs) total += range.second - range.first;
+  return total;
 }
 
 std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& scenario, const std::string& worker) {
   Simulation simulation{scenario};
   simulation.leave_out_latency_parts();
-  std::vector<InstanceWatch> instances;
+  std::vector<RoundDetector> instances;
   for (const ConsumerDriver& driver : simulation.world().consumers) {
     const GroupSpec& group = scenario->consumers[driver.group];
     const bool pipeline = driver.member.pipeline.on();
@@ -122,11 +122,12 @@ std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& sc
   }
   std::vector<WorkRound> rounds;
   std::uint64_t traffic_events = 0;
-  while (rounds.size() < kEnough && simulation.step()) {
+  while (rounds.size() < kCandidateRounds && simulation.step()) {
     if (simulation.world().phase == Phase::traffic) traffic_events = simulation.events();
-    for (InstanceWatch& one : instances) one.look(simulation.view(), simulation.events(), rounds);
+    for (RoundDetector& instance : instances) instance.update(simulation.view(), simulation.events(), rounds);
   }
-  std::erase_if(rounds, [&](const WorkRound& round) { return round.begins > traffic_events; });  // no fault fires then
+  // No fault can fire after the traffic has ended.
+  std::erase_if(rounds, [&](const WorkRound& round) { return round.begins > traffic_events; });
   if (rounds.empty()) return std::nullopt;
   const auto first = rounds.begin() + (rounds.size() > 1 ? 1 : 0);
   return *std::max_element(first, rounds.end(),

@@ -1,4 +1,4 @@
-// One round of the work of a pipeline, or of a consumer group, found by watching a run in which nothing breaks.
+// Finds one round of the work of a pipeline or a consumer group, by observing a run without faults.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +16,18 @@ namespace kafkasim::sim {
 
 /// The records of one transaction, or of one poll() and its commit.
 struct WorkRound {
-  HostIndex member = 0;  // who does it: a member of the group, with a producer in its process
-  HostIndex sender = 0;  // the member itself when it writes nothing
-  std::map<TopicPartition, std::pair<std::int64_t, std::int64_t>> inputs;  // first offset, and the one behind the last
-  std::uint64_t begins = 0;  // event with which the instance has the first record in hand
-  std::uint64_t over = 0;    // event with which it has turned to others
+  HostIndex member = 0;  // the group member that does the work
+  HostIndex sender = 0;  // the producer in the member's process, or the member itself if it has none
+  /// The first offset and the exclusive end offset of the input in each partition.
+  std::map<TopicPartition, std::pair<std::int64_t, std::int64_t>> inputs;
+  std::uint64_t begins = 0;  // the event at which the instance has the first record to process
+  std::uint64_t over = 0;  // the event at which the instance moves on to other records
   std::int64_t records() const;
 };
 
-/// Not the first one, while clients still get to know the cluster, if there are others; of the next few that with the
-/// most records. None: it finished no round. `worker`: a pipeline, or a group.
+/// Chooses the round with the most records among the first few. It skips the very first round if there are others,
+/// because the clients still fetch metadata then. `worker` names a pipeline or a group. Returns nothing if the worker
+/// finished no round.
 std::optional<WorkRound> typical_round(const std::shared_ptr<const Scenario>& scenario, const std::string& worker);
 
 }  // namespace kafkasim::sim

@@ -97,21 +97,21 @@ void LessonSearch::read_synonyms(std::string_view text) {
 std::vector<LessonSearch::Term> LessonSearch::terms_of(const std::vector<std::string>& words) const {
   const Phrase stems = stems_of(words);
   std::vector<Term> terms;
-  for (auto at = stems.begin(); at != stems.end(); ++at) {
-    terms.push_back({*at, 1});
-    if (at + 1 != stems.end()) terms.push_back({*at + " " + *(at + 1), kPairWeight});
-    const auto candidates = synonyms_.find(*at);
+  for (auto it = stems.begin(); it != stems.end(); ++it) {
+    terms.push_back({*it, 1});
+    if (it + 1 != stems.end()) terms.push_back({*it + " " + *(it + 1), kPairWeight});
+    const auto candidates = synonyms_.find(*it);
     if (candidates == synonyms_.end()) continue;
     for (const Synonym& synonym : candidates->second) {
       const bool matches =
-          std::mismatch(synonym.stems.begin(), synonym.stems.end(), at, stems.end()).first == synonym.stems.end();
+          std::mismatch(synonym.stems.begin(), synonym.stems.end(), it, stems.end()).first == synonym.stems.end();
       if (matches && terms.back().text != synonym.term) terms.push_back({synonym.term, kSynonymWeight});
     }
   }
   return terms;
 }
 
-// What an unknown word probably means: a similar word, the start of a word, or words without their separators.
+// Guesses the meaning of an unknown word: a similar word, the start of a word, or words without their separators.
 std::vector<std::string> LessonSearch::corrected(const std::string& word) const {
   const std::string stem = word_stem(word);
   if (word.size() < 4 || is_stop_word(word) || frequencies_.contains(stem) || synonyms_.contains(stem)) return {word};

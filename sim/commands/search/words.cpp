@@ -17,7 +17,7 @@ struct SuffixRule {
   std::string_view replacement;
 };
 
-// Of each table, the first rule that matches applies.
+// In each table, the first rule that matches applies.
 constexpr SuffixRule kPlurals[] = {{"sses", "ss"}, {"ies", "y"}, {"ss", "ss"}, {"us", "us"}, {"s", ""}};
 constexpr SuffixRule kEndings[] = {{"ational", "ate"}, {"ation", "ate"}, {"ctional", "ct"}, {"ction", "ct"},
                                    {"ssion", "ss"},    {"ility", "le"},  {"ency", "ent"},   {"ence", "ent"},

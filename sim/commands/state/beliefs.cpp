@@ -42,7 +42,7 @@ Message process_condition(const View& view, const Host& host) {
 }
 
 // Empty unless the last stable offset is below the high watermark.
-Message held_back(const View& view, TopicPartition tp) {
+Message open_transactions(const View& view, TopicPartition tp) {
   const core::Partition* leader = view.leader_replica(tp);
   if (leader == nullptr || leader->last_stable_offset() >= leader->high_watermark()) return {};
   const core::Log& log = leader->log();
@@ -67,7 +67,7 @@ Message leader_condition(const View& view, TopicPartition tp, BrokerId leader) {
   return view.leader_replica(tp) == nullptr ? Message{"state.leader.unaware"} : Message{};
 }
 
-// By the application, with pause().
+// Whether the application has paused the partition with pause().
 bool is_paused(const core::Consumer& consumer, TopicPartition tp) {
   bool paused = false;
   consumer.each_field([&](const char*, const auto& member) {
@@ -77,7 +77,7 @@ bool is_paused(const core::Consumer& consumer, TopicPartition tp) {
   return paused;
 }
 
-// The group has not put it out, nor given the partition to somebody else since.
+// Whether the consumer is still a member of its group and still the partition's owner.
 bool owns(const View& view, const Host& host, const core::Consumer& consumer, TopicPartition tp) {
   const core::GroupCoordinator* coordinator = view.coordinator(consumer.group());
   const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(consumer.group());
@@ -85,42 +85,42 @@ bool owns(const View& view, const Host& host, const core::Consumer& consumer, To
   return owner_of(view, host.name.substr(0, host.name.find('/')), tp) == &consumer;
 }
 
-// Remembers what clients learn of leaders, and looks around when the first event after the instant is due.
-class Onlooker : public EventObserver {
+// Tracks which leader each client knows, and captures the state just before the first event after the given time.
+class BeliefObserver : public EventObserver {
  public:
-  explicit Onlooker(Instant at) : at_{at} {}
+  explicit BeliefObserver(Instant at) : at_{at} {}
 
   void executing(const World& world, std::uint64_t, const Event& event) override {
-    if (event.at > at_ && !seen_) look(View{world, at_});
+    if (event.at > at_ && !beliefs_) capture(View{world, at_});
   }
-  void noted(const World&, HostIndex who, const Note& note) override {
-    if (const auto* learned = std::get_if<LeaderLearned>(&note)) leaders_[{who, learned->partition}] = learned->leader;
+  void noted(const World&, HostIndex host_index, const Note& note) override {
+    if (const auto* learned = std::get_if<LeaderLearned>(&note)) leaders_[{host_index, learned->partition}] = learned->leader;
   }
-  const std::optional<Beliefs>& seen() const { return seen_; }
+  const std::optional<Beliefs>& beliefs() const { return beliefs_; }
 
  private:
-  void look(const View& view) {
-    Beliefs all{at_, {}, {}};
+  void capture(const View& view) {
+    Beliefs state{at_, {}, {}};
     for (const Host& host : view.hosts())
       if (Message condition = process_condition(view, host); condition && host.role != Role::admin)
-        all.away.push_back(std::move(condition));
+        state.impaired.push_back(std::move(condition));
     for (const TopicId topic : view.topics_of_interest())
-      for (const TopicPartition tp : view.partitions(topic)) all.partitions.push_back(partition(view, tp));
-    for (std::size_t i = 0; i < view.queues().servers.size(); ++i) all.partitions.push_back(queue(view, i));
-    seen_ = std::move(all);
+      for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));
+    for (std::size_t i = 0; i < view.queues().servers.size(); ++i) state.partitions.push_back(queue(view, i));
+    beliefs_ = std::move(state);
   }
 
   // A queue or a service has no partitions. Its consumers have the messages that they are processing.
   static PartitionBeliefs queue(const View& view, std::size_t server) {
-    const QueueRoom& room = view.queues();
+    const QueueRoom& systems = view.queues();
     const QueueSpec& spec = view.scenario().queues[server];
     PartitionBeliefs state{spec.name, {"state.queue.service"}, {}};
     if (spec.kind != QueueKind::service)
-      state.truth = {"state.queue.holds", {{"count", queues::messages_in(room.servers[server], view.now())}}};
-    if (const auto* sqs = std::get_if<queue::SqsQueue>(&room.servers[server].store))
+      state.truth = {"state.queue.holds", {{"count", queues::messages_in(systems.servers[server], view.now())}}};
+    if (const auto* sqs = std::get_if<queue::SqsQueue>(&systems.servers[server].store))
       state.truth.set({"hidden", sqs->hidden(view.now())});
-    for (const QueueWorker& worker : room.workers) {
-      if (room.groups[worker.group].server != server) continue;
+    for (const QueueWorker& worker : systems.workers) {
+      if (systems.groups[worker.group].server != server) continue;
       const Host& host = view.host(worker.host);
       state.beliefs.push_back(
           {host.name, process_label(host), {"state.queue.unprocessed", {{"count", worker.hands.size()}}}});
@@ -129,24 +129,24 @@ class Onlooker : public EventObserver {
   }
 
   PartitionBeliefs partition(const View& view, TopicPartition tp) const {
-    const PartitionRegistration& known = *view.metadata().partition(tp);
-    PartitionBeliefs one{view.names().name(tp), truth(view, tp, known), {}};
-    for (const BrokerId id : known.replicas) broker(view, tp, id, known, one);
+    const PartitionRegistration& registration = *view.metadata().partition(tp);
+    PartitionBeliefs state{view.names().name(tp), truth(view, tp, registration), {}};
+    for (const BrokerId id : registration.replicas) broker(view, tp, id, registration, state);
     for (const Host& host : view.hosts())
-      if (host.role == Role::producer || host.role == Role::consumer) client(view, tp, host, known, one);
-    return one;
+      if (host.role == Role::producer || host.role == Role::consumer) client(view, tp, host, registration, state);
+    return state;
   }
 
-  static Message truth(const View& view, TopicPartition tp, const PartitionRegistration& known) {
+  static Message truth(const View& view, TopicPartition tp, const PartitionRegistration& registration) {
     std::vector<std::string> isr;
-    for (const BrokerId id : known.isr) isr.push_back(std::to_string(id.value()));
+    for (const BrokerId id : registration.isr) isr.push_back(std::to_string(id.value()));
     if (isr.empty()) isr.push_back(say("state.partition.empty-isr"));
-    const Message metadata{known.leader.known() ? "state.partition.online" : "state.partition.offline",
-                           {{"leader", known.leader.value()}, {"epoch", known.leader_epoch.value()}, {"isr", isr}}};
-    return clauses({metadata, leader_condition(view, tp, known.leader), held_back(view, tp)});
+    const Message metadata{registration.leader.known() ? "state.partition.online" : "state.partition.offline",
+                           {{"leader", registration.leader.value()}, {"epoch", registration.leader_epoch.value()}, {"isr", isr}}};
+    return clauses({metadata, leader_condition(view, tp, registration.leader), open_transactions(view, tp)});
   }
 
-  static void broker(const View& view, TopicPartition tp, BrokerId id, const PartitionRegistration& known,
+  static void broker(const View& view, TopicPartition tp, BrokerId id, const PartitionRegistration& registration,
                      PartitionBeliefs& out) {
     const core::Partition* replica = view.replica(tp, id);
     const core::Log* log = view.log(tp, id);
@@ -154,48 +154,48 @@ class Onlooker : public EventObserver {
     Belief belief{label.text(), label, {"state.replica.missing"}};
     if (replica != nullptr) {
       const bool leads = replica->is_leader();
-      belief.says = {leads                       ? "state.replica.leader"
+      belief.description = {leads                       ? "state.replica.leader"
                      : replica->leader().known() ? "state.replica.follower"
                                                  : "state.replica.leaderless",
                      {{"epoch", replica->leader_epoch().value()},
                       {"leader", replica->leader().value()},
                       {"end", replica->log().log_end().value()},
                       {"watermark", replica->high_watermark().value()}}};
-      if (leads ? known.leader != id || replica->leader_epoch() != known.leader_epoch
-                : replica->leader() != known.leader)
-        belief.wrong = {"state.wrong.metadata"};
+      if (leads ? registration.leader != id || replica->leader_epoch() != registration.leader_epoch
+                : replica->leader() != registration.leader)
+        belief.stale_reason = {"state.wrong.metadata"};
     } else if (log != nullptr) {
-      belief.says = {"state.replica.offline", {{"end", log->log_end().value()}}};
+      belief.description = {"state.replica.offline", {{"end", log->log_end().value()}}};
     }
     out.beliefs.push_back(std::move(belief));
   }
 
-  void client(const View& view, TopicPartition tp, const Host& host, const PartitionRegistration& known,
+  void client(const View& view, TopicPartition tp, const Host& host, const PartitionRegistration& registration,
               PartitionBeliefs& out) const {
     const auto learned = leaders_.find({host.index, tp});
     if (!host.up() || learned == leaders_.end()) return;
     const BrokerId leader = learned->second;
     Belief belief{host.name, process_label(host), {}};
-    if (leader != known.leader) belief.wrong = {"state.wrong.metadata"};
-    std::vector<Message> says{
+    if (leader != registration.leader) belief.stale_reason = {"state.wrong.metadata"};
+    std::vector<Message> parts{
         Message{leader.known() ? "state.client.leader" : "state.client.no-leader", {{"leader", leader.value()}}}};
     if (const ProducerDriver* driver = view.producer_driver(host.index)) {
       if (std::find(driver->topics.begin(), driver->topics.end(), tp.topic) == driver->topics.end()) return;
     } else if (const core::Consumer* consumer = host.consumer()) {
       const auto& owned = consumer->assignment();
       if (std::find(owned.begin(), owned.end(), tp) == owned.end()) return;
-      if (consumer->subscribed() && !owns(view, host, *consumer, tp)) belief.wrong = {"state.wrong.ownership"};
+      if (consumer->subscribed() && !owns(view, host, *consumer, tp)) belief.stale_reason = {"state.wrong.ownership"};
       if (const Offset position = consumer->position(tp); position.known())
-        says.push_back({"state.client.position", {{"offset", position.value()}}});
-      if (is_paused(*consumer, tp)) says.emplace_back("state.client.paused");
+        parts.push_back({"state.client.position", {{"offset", position.value()}}});
+      if (is_paused(*consumer, tp)) parts.emplace_back("state.client.paused");
     }
-    belief.says = clauses(std::move(says));
+    belief.description = clauses(std::move(parts));
     out.beliefs.push_back(std::move(belief));
   }
 
   Instant at_;
   std::map<std::pair<HostIndex, TopicPartition>, BrokerId> leaders_;
-  std::optional<Beliefs> seen_;
+  std::optional<Beliefs> beliefs_;
 };
 
 }  // namespace
@@ -214,17 +214,17 @@ bool is_cut_off(const View& view, const Host& host) {
 
 std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Instant at) {
   Simulation simulation{std::move(scenario)};
-  Onlooker onlooker{at};
-  simulation.observe(&onlooker);
-  while (!onlooker.seen() && simulation.step()) {
+  BeliefObserver observer{at};
+  simulation.observe(&observer);
+  while (!observer.beliefs() && simulation.step()) {
   }
   simulation.observe(nullptr);
-  return onlooker.seen();
+  return observer.beliefs();
 }
 
 std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
   std::string text;
-  for (const std::string& line : wrap(clauses(beliefs.away).text(), columns - 2)) text += "  " + line + "\n";
+  for (const std::string& line : wrap(clauses(beliefs.impaired).text(), columns - 2)) text += "  " + line + "\n";
   std::size_t widest = 0;
   for (const PartitionBeliefs& partition : beliefs.partitions)
     for (const Belief& belief : partition.beliefs) widest = std::max(widest, width(belief.label.text()));
@@ -233,8 +233,8 @@ std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
     for (const std::string& line : wrap(partition.partition + ": " + partition.truth.text(), columns - 2))
       text += "  " + line + "\n";
     for (const Belief& belief : partition.beliefs)
-      text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.says.text() +
-              (belief.wrong ? "   <- " + belief.wrong.text() : "") + "\n";
+      text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.description.text() +
+              (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "") + "\n";
   }
   if (!beliefs.findings.empty()) text += "\n  " + say("state.findings") + "\n";
   for (const Finding& finding : beliefs.findings) text += finding_paragraph(finding, 4, columns);
@@ -246,7 +246,7 @@ std::string beliefs_json(const Beliefs& beliefs) {
   json.begin_object();
   json.key("at_s").raw(seconds_text(beliefs.at - kStart));
   json.key("away").begin_array(true);
-  for (const Message& condition : beliefs.away) json.string(condition.text());
+  for (const Message& condition : beliefs.impaired) json.string(condition.text());
   json.end_array();
   json.key("partitions").begin_array();
   for (const PartitionBeliefs& partition : beliefs.partitions) {
@@ -256,9 +256,9 @@ std::string beliefs_json(const Beliefs& beliefs) {
     json.key("beliefs").begin_array();
     for (const Belief& belief : partition.beliefs) {
       json.begin_object(true);
-      json.key("who").string(belief.who);
-      json.key("says").string(belief.says.text());
-      json.key("wrong").boolean(static_cast<bool>(belief.wrong));
+      json.key("who").string(belief.name);
+      json.key("says").string(belief.description.text());
+      json.key("wrong").boolean(static_cast<bool>(belief.stale_reason));
       json.end_object();
     }
     json.end_array();

@@ -1,4 +1,4 @@
-// Truth beside what each participant believes, at one instant of a run.
+// The actual state of a run at one time, next to what each broker and client believes.
 #pragma once
 
 #include <map>
@@ -16,12 +16,14 @@
 
 namespace kafkasim::sim {
 
+/// The view that one broker or client has of a partition.
 struct Belief {
-  std::string who;  // "broker 2", "checkout", "billing/1"
-  Message label;    // the same with its kind: "producer checkout"
-  Message says;
-  Message wrong{};  // why the belief is out of date; empty if it is correct
+  std::string name;  // "broker 2", "checkout", "billing/1"
+  Message label;  // the name with its kind: "producer checkout"
+  Message description;
+  Message stale_reason{};  // why the belief is out of date; empty if it is correct
 };
+/// The actual state of a partition or queue, and the views of it.
 struct PartitionBeliefs {
   std::string partition;
   Message truth;  // the controller's metadata, and whether the leader serves requests
@@ -29,17 +31,17 @@ struct PartitionBeliefs {
 };
 struct Beliefs {
   Instant at{};
-  std::vector<Message> away;  // processes that are down, frozen, isolated or fenced
+  std::vector<Message> impaired;  // processes that are down, frozen, isolated or fenced
   std::vector<PartitionBeliefs> partitions;
-  std::vector<Finding> findings{};  // in force at that time; the caller takes them from a whole run
+  std::vector<Finding> findings{};  // the findings that apply at this time; the caller takes them from a complete run
 };
 
 class View;
 struct Host;
-/// It reaches no broker but itself, and no controller.
+/// Whether a network partition separates the host from all other brokers and controllers.
 bool is_cut_off(const View& view, const Host& host);
 
-/// Runs the scenario until then. Nothing when it is over before.
+/// Runs the scenario up to `at`. Returns nothing if the run ends earlier.
 std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Instant at);
 
 std::string beliefs_text(const Beliefs& beliefs, std::size_t columns);

@@ -1,4 +1,5 @@
-// A group at one instant, as `kafka-consumer-groups --describe` shows it, and what Burrow says of it.
+// A consumer group at one time, as `kafka-consumer-groups --describe` shows it, with the status that Burrow would
+// report.
 #pragma once
 
 #include <cstdint>
@@ -15,34 +16,34 @@ namespace kafkasim::sim {
 struct DescribedPartition {
   std::string topic;
   std::int32_t partition = 0;
-  std::optional<std::int64_t> committed, log_end;  // none: no commit; no leader that could be asked
-  std::string member, host, client;                // "" = nobody owns it
-  std::string burrow;
-  /// None when one of the two is.
+  std::optional<std::int64_t> committed, log_end;  // unset without a commit, and without a leader
+  std::string member, host, client;  // empty if the partition has no owner
+  std::string burrow;  // Burrow's status
+  /// Returns nothing if one of the two offsets is unknown.
   std::optional<std::int64_t> lag() const;
 };
 
 struct DescribedMember {
-  std::string id, instance, host, client;  // instance "" = a dynamic member
+  std::string id, instance, host, client;  // `instance` is empty for a dynamic member
   std::vector<std::string> partitions;
 };
 
 struct DescribedGroup {
   Instant at{};
   std::string name;
-  std::string remark;       // what the tool says beside its tables; "" = nothing
-  std::string state;        // "" = its coordinator cannot be asked, or knows of no such group
-  std::string assignor;     // "" = none chosen
+  std::string remark;  // the warning or error that Kafka's tool prints, if any
+  std::string state;  // empty if the coordinator is unreachable or does not know the group
+  std::string assignor;  // empty unless the group is stable
   std::string coordinator;  // "broker 2"
-  std::string burrow;       // "" = it has committed nothing
+  std::string burrow;  // Burrow's status; empty if the group has committed nothing
   std::vector<DescribedPartition> partitions;
   std::vector<DescribedMember> members;
 };
 
-/// Runs the scenario until then. Nothing when it is over before.
+/// Runs the scenario up to `at`. Returns nothing if the run ends earlier.
 std::optional<DescribedGroup> group_at(std::shared_ptr<const Scenario> scenario, Instant at, const std::string& group);
 
-/// The tool's tables of offsets, members and state, in its columns.
+/// The tables of offsets, members and state, in the layout of Kafka's tool.
 std::string described_text(const DescribedGroup& group);
 std::string described_json(const DescribedGroup& group);
 

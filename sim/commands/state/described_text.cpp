@@ -1,4 +1,4 @@
-// The tables of `kafka-consumer-groups --describe` (M-1, M-2), and the same as a document.
+// Formats a group as the tables of `kafka-consumer-groups --describe` (M-1, M-2), or as JSON.
 #include <algorithm>
 #include <cstddef>
 #include <utility>
@@ -12,15 +12,15 @@ namespace {
 
 struct Heading {
   std::string text;
-  std::size_t least = 15;  // columns, as the tool leaves them
+  std::size_t min_width = 15;  // as in Kafka's tool
 };
 using Cells = std::vector<std::string>;
 
-// Nothing stands behind the last column.
+// The last column has no padding.
 std::string tool_table(const std::vector<Heading>& headings, const std::vector<Cells>& rows) {
   std::vector<std::size_t> columns;
   for (std::size_t i = 0; i < headings.size(); ++i) {
-    columns.push_back(std::max(headings[i].least, width(headings[i].text)));
+    columns.push_back(std::max(headings[i].min_width, width(headings[i].text)));
     for (const Cells& row : rows) columns[i] = std::max(columns[i], width(row[i]));
   }
   const auto line = [&](const auto& cell) {
@@ -39,10 +39,10 @@ std::string or_missing(const std::optional<std::int64_t>& number) { return numbe
 
 std::string offsets_table(const DescribedGroup& group) {
   std::vector<Cells> rows;
-  for (const DescribedPartition& one : group.partitions)
-    rows.push_back({group.name, one.topic, std::to_string(one.partition), or_missing(one.committed),
-                    or_missing(one.log_end), or_missing(one.lag()), or_missing(one.member), or_missing(one.host),
-                    or_missing(one.client)});
+  for (const DescribedPartition& partition : group.partitions)
+    rows.push_back({group.name, partition.topic, std::to_string(partition.partition), or_missing(partition.committed),
+                    or_missing(partition.log_end), or_missing(partition.lag()), or_missing(partition.member), or_missing(partition.host),
+                    or_missing(partition.client)});
   return tool_table({{"GROUP"},
                      {"TOPIC"},
                      {"PARTITION", 10},
@@ -57,13 +57,13 @@ std::string offsets_table(const DescribedGroup& group) {
 
 std::string members_table(const DescribedGroup& group) {
   const bool any_static = std::any_of(group.members.begin(), group.members.end(),
-                                      [](const DescribedMember& one) { return !one.instance.empty(); });
+                                      [](const DescribedMember& member) { return !member.instance.empty(); });
   std::vector<Heading> headings{{"GROUP"}, {"CONSUMER-ID"}, {"HOST"}, {"CLIENT-ID"}, {"#PARTITIONS"}};
   if (any_static) headings.insert(headings.begin() + 2, Heading{"GROUP-INSTANCE-ID", 17});
   std::vector<Cells> rows;
-  for (const DescribedMember& one : group.members) {
-    Cells cells{group.name, one.id, one.host, one.client, std::to_string(one.partitions.size())};
-    if (any_static) cells.insert(cells.begin() + 2, one.instance);
+  for (const DescribedMember& member : group.members) {
+    Cells cells{group.name, member.id, member.host, member.client, std::to_string(member.partitions.size())};
+    if (any_static) cells.insert(cells.begin() + 2, member.instance);
     rows.push_back(std::move(cells));
   }
   return tool_table(headings, rows);
@@ -78,11 +78,11 @@ std::string state_table(const DescribedGroup& group) {
 // "Burrow: ERR (orders-1 STALL)"
 std::string burrow_line(const DescribedGroup& group) {
   if (group.burrow.empty()) return "";
-  std::string worse;
-  for (const DescribedPartition& one : group.partitions)
-    if (one.burrow != "OK" && !one.burrow.empty())
-      worse += (worse.empty() ? "" : ", ") + one.topic + "-" + std::to_string(one.partition) + " " + one.burrow;
-  return "\nBurrow: " + group.burrow + (worse.empty() ? "" : " (" + worse + ")") + "\n";
+  std::string not_ok;
+  for (const DescribedPartition& partition : group.partitions)
+    if (partition.burrow != "OK" && !partition.burrow.empty())
+      not_ok += (not_ok.empty() ? "" : ", ") + partition.topic + "-" + std::to_string(partition.partition) + " " + partition.burrow;
+  return "\nBurrow: " + group.burrow + (not_ok.empty() ? "" : " (" + not_ok + ")") + "\n";
 }
 
 void write_word(JsonWriter& json, std::string_view key, const std::string& word) {
@@ -122,29 +122,29 @@ std::string described_json(const DescribedGroup& group) {
   write_word(json, "remark", group.remark);
   write_word(json, "burrow", group.burrow);
   json.key("partitions").begin_array();
-  for (const DescribedPartition& one : group.partitions) {
+  for (const DescribedPartition& partition : group.partitions) {
     json.begin_object(true);
-    json.key("topic").string(one.topic);
-    json.key("partition").integer(one.partition);
-    write_number(json, "committed", one.committed);
-    write_number(json, "log_end", one.log_end);
-    write_number(json, "lag", one.lag());
-    write_word(json, "member", one.member);
-    write_word(json, "host", one.host);
-    write_word(json, "client", one.client);
-    write_word(json, "burrow", one.burrow);
+    json.key("topic").string(partition.topic);
+    json.key("partition").integer(partition.partition);
+    write_number(json, "committed", partition.committed);
+    write_number(json, "log_end", partition.log_end);
+    write_number(json, "lag", partition.lag());
+    write_word(json, "member", partition.member);
+    write_word(json, "host", partition.host);
+    write_word(json, "client", partition.client);
+    write_word(json, "burrow", partition.burrow);
     json.end_object();
   }
   json.end_array();
   json.key("members").begin_array();
-  for (const DescribedMember& one : group.members) {
+  for (const DescribedMember& member : group.members) {
     json.begin_object(true);
-    json.key("member").string(one.id);
-    write_word(json, "instance", one.instance);
-    json.key("host").string(one.host);
-    json.key("client").string(one.client);
+    json.key("member").string(member.id);
+    write_word(json, "instance", member.instance);
+    json.key("host").string(member.host);
+    json.key("client").string(member.client);
     json.key("partitions").begin_array(true);
-    for (const std::string& partition : one.partitions) json.string(partition);
+    for (const std::string& partition : member.partitions) json.string(partition);
     json.end_array();
     json.end_object();
   }

@@ -6,7 +6,7 @@ endif()
 set(live ${CMAKE_BINARY_DIR}/live)
 
 add_executable(kafkasim)
-kafkasim_sources(kafkasim PCH world SOURCES engine.cpp left_out.cpp ../cli/load.cpp ALONE xxhash.cpp)
+kafkasim_sources(kafkasim PCH world SOURCES engine.cpp stubs.cpp ../cli/load.cpp ALONE xxhash.cpp)
 target_link_libraries(kafkasim PRIVATE kafkasim_search kafkasim_why nlohmann_json::nlohmann_json)
 target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
   -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=4MB -sEXPORTED_FUNCTIONS=_malloc,_free

@@ -1,8 +1,8 @@
-// The engine as functions of a web page. One order (JSON) goes in; what `kafkasim` says of it comes out.
-//   {"file": "a.yaml", "text": "...", "data": [{"file", "text"}], "seed": "7", "sets": ["PATH=VALUE"], "variant": "",
-//    "run": true}
-// `data`: files that the scenario reads. `variant`: that one alone, if there is one. `run`: false looks for mistakes
-// only.
+// The simulator as functions that a web page calls. A request is JSON, and the response has the output of `kafkasim`.
+// {"file": "a.yaml", "text": "...", "data": [{"file", "text"}], "seed": "7", "sets": ["PATH=VALUE"], "variant": "",
+// "run": true}
+// `data` has the files that the scenario reads. If `variant` names a variant, only that one runs. If `run` is false,
+// the scenario is only checked for errors.
 // A search has the form {"query": "...", "lessons": [{"folder", "file", "text"}], "synonyms": "..."}. Only the first
 // search needs the last two. Its findings are {"hits": [INDEX]}.
 #include <emscripten.h>
@@ -29,25 +29,25 @@
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 
-// Seconds of simulated time: a page shows them while it waits.
-EM_JS(void, tell_progress, (double seconds), {
+// Reports the simulated time in seconds. The page shows it while it waits.
+EM_JS(void, report_progress, (double seconds), {
   if (Module.progress) Module.progress(seconds);
 });
 
 namespace {
 
 using namespace kafkasim::sim;
-using Order = nlohmann::json;
+using Json = nlohmann::json;
 
-constexpr std::size_t kColumns = 160;  // as `check` has them in a pipe
+constexpr std::size_t kColumns = 160;  // the width that `check` uses in a pipe
 
-struct Answer {
+struct EngineOutput {
   std::string findings;  // {"text", "places": [{"error", "file", "line", "column", "message"}]}
   std::string document;  // as `run --json`
   std::string page;      // as sim/present/page/README.md describes it
-} answer;
+} output;
 
-std::string text_of(const Order& order, const char* key) { return order.value(key, std::string{}); }
+std::string text_of(const Json& request, const char* key) { return request.value(key, std::string{}); }
 
 std::string findings_json(const std::vector<Diagnostic>& findings, const std::string& text) {
   JsonWriter json{JsonWriter::Style::one_line};
@@ -68,9 +68,9 @@ std::string findings_json(const std::vector<Diagnostic>& findings, const std::st
   return json.take();
 }
 
-void put_files(const Order& order) {
-  write_file(text_of(order, "file"), text_of(order, "text"));
-  for (const Order& data : order.value("data", Order::array())) {
+void write_input_files(const Json& request) {
+  write_file(text_of(request, "file"), text_of(request, "text"));
+  for (const Json& data : request.value("data", Json::array())) {
     const std::filesystem::path file = text_of(data, "file");
     if (file.has_parent_path()) std::filesystem::create_directories(file.parent_path());
     write_file(file, text_of(data, "text"));
@@ -78,17 +78,17 @@ void put_files(const Order& order) {
 }
 
 int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, PageContents page) {
-  const bool alone =
-      std::any_of(scenarios.begin(), scenarios.end(), [&](const auto& one) { return one->variant == variant; });
+  const bool has_variant =
+      std::any_of(scenarios.begin(), scenarios.end(), [&](const auto& scenario) { return scenario->variant == variant; });
   std::vector<Result> results;
   for (const ScenarioPtr& scenario : scenarios) {
-    if (alone && !variant.empty() && scenario->variant != variant) continue;
+    if (has_variant && !variant.empty() && scenario->variant != variant) continue;
     std::string data;
     RunWatch watch;
     if (results.size() < kMaxPageRuns) watch.page = &data;
     watch.causes = page_causes;
     watch.go_on = [](std::uint64_t, kafkasim::Instant now) {
-      tell_progress(static_cast<double>(kafkasim::nanoseconds(now)) / 1e9);
+      report_progress(static_cast<double>(kafkasim::nanoseconds(now)) / 1e9);
       return true;
     };
     results.push_back(*run_recorded(scenario, watch));
@@ -97,58 +97,59 @@ int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, P
   std::vector<std::vector<StoryLine>*> stories;
   for (Result& result : results) stories.push_back(&result.story);
   merge_variant_stories(std::move(stories));
-  answer.document = result_document(results);
-  answer.page = page_document(page);
-  const bool hold = std::all_of(results.begin(), results.end(), [](const Result& result) { return result.holds(); });
-  return hold ? exit_code::holds : exit_code::fails;
+  output.document = result_document(results);
+  output.page = page_document(page);
+  const bool all_hold = std::all_of(results.begin(), results.end(), [](const Result& result) { return result.holds(); });
+  return all_hold ? exit_code::holds : exit_code::fails;
 }
 
-int search(const Order& order) {
+int search(const Json& request) {
   static std::optional<LessonSearch> index;
-  if (order.contains("lessons")) {
+  if (request.contains("lessons")) {
     std::vector<LessonFile> lessons;
-    for (const Order& lesson : order["lessons"])
+    for (const Json& lesson : request["lessons"])
       lessons.push_back({text_of(lesson, "folder"), std::filesystem::path{text_of(lesson, "file")}.stem().string(),
                          text_of(lesson, "text")});
-    index.emplace(lessons, text_of(order, "synonyms"));
+    index.emplace(lessons, text_of(request, "synonyms"));
   }
-  answer.findings = Order{{"hits", index.value().find(text_of(order, "query"))}}.dump();
+  output.findings = Json{{"hits", index.value().find(text_of(request, "query"))}}.dump();
   return exit_code::holds;
 }
 
-int obey(const Order& order) {
-  if (order.contains("query")) return search(order);
-  put_files(order);
-  const std::string file = text_of(order, "file"), seed = text_of(order, "seed");
-  LoadOptions options{order.value("sets", std::vector<std::string>{}), std::nullopt};
+int handle(const Json& request) {
+  if (request.contains("query")) return search(request);
+  write_input_files(request);
+  const std::string file = text_of(request, "file"), seed = text_of(request, "seed");
+  LoadOptions options{request.value("sets", std::vector<std::string>{}), std::nullopt};
   if (!seed.empty()) options.seed = std::stoull(seed);
   const LoadedFiles loaded = read_files({file}, options);
-  answer.findings = findings_json(loaded.findings, render_within(loaded.findings, false, kColumns));
+  output.findings = findings_json(loaded.findings, render_within(loaded.findings, false, kColumns));
   if (loaded.scenarios.empty()) return exit_code::usage;
-  if (!order.value("run", true)) return exit_code::holds;
+  if (!request.value("run", true)) return exit_code::holds;
   const std::vector<ScenarioPtr>& scenarios = loaded.scenarios.front();
   PageContents page;
   page.sources.push_back({file, loaded.texts.front()});
   page.command = replay_command(file, scenarios.front()->seed, options.sets);
-  return run(scenarios, text_of(order, "variant"), std::move(page));
+  return run(scenarios, text_of(request, "variant"), std::move(page));
 }
 
 }  // namespace
 
 extern "C" {
 
-/// The exit status of `kafkasim` for the same.
-EMSCRIPTEN_KEEPALIVE int kafkasim_obey(const char* order) {
-  answer = {};
+/// Handles one request. Returns the exit status that `kafkasim` would have. The three functions below return the
+/// output.
+EMSCRIPTEN_KEEPALIVE int kafkasim_obey(const char* request) {
+  output = {};
   try {
-    return obey(Order::parse(order));
-  } catch (const std::exception& broken) {
-    answer.findings = findings_json({}, std::string{"kafkasim: internal error: "} + broken.what() + "\n");
+    return handle(Json::parse(request));
+  } catch (const std::exception& error) {
+    output.findings = findings_json({}, std::string{"kafkasim: internal error: "} + error.what() + "\n");
     return exit_code::broken;
   }
 }
 
-EMSCRIPTEN_KEEPALIVE const char* kafkasim_findings() { return answer.findings.c_str(); }
-EMSCRIPTEN_KEEPALIVE const char* kafkasim_document() { return answer.document.c_str(); }
-EMSCRIPTEN_KEEPALIVE const char* kafkasim_page() { return answer.page.c_str(); }
+EMSCRIPTEN_KEEPALIVE const char* kafkasim_findings() { return output.findings.c_str(); }
+EMSCRIPTEN_KEEPALIVE const char* kafkasim_document() { return output.document.c_str(); }
+EMSCRIPTEN_KEEPALIVE const char* kafkasim_page() { return output.page.c_str(); }
 }

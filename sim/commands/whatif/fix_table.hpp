@@ -25,7 +25,7 @@ namespace kafkasim::sim {
 struct FixRow {
   std::array<Cause, 10> causes;
   std::string_view set;
-  std::string_view gives_up{};  // a message id
+  std::string_view tradeoff{};  // the id of the message that names the guarantee that the change weakens
 };
 
 std::span<const FixRow> fix_rows();

@@ -1,4 +1,4 @@
 # The command `why`: it explains one finding, and reports which fixes prevent it.
 kafkasim_module(why PCH world
   DEPENDS runner whatif terminal
-  SOURCES answer.cpp answer_json.cpp answer_text.cpp cures.cpp journey.cpp page_causes.cpp page_cures.cpp)
+  SOURCES answer.cpp answer_json.cpp answer_text.cpp remedy_search.cpp record_tracer.cpp page_causes.cpp page_remedies.cpp)

@@ -23,14 +23,15 @@ std::string client_name(const Result& result, const std::string& client) {
   return say(among(result.records) || among(result.senders) ? "name.producer" : "name.topic", {{"name", client}});
 }
 
-// The finding speaks for the whole harm only if it has the whole amount.
-Message headline_of(const Result& result, const Complaint& complaint, const Finding* finding, std::int64_t amount) {
+// The finding's own text is the headline only if the finding covers the whole amount of the symptom.
+Message headline_of(const Result& result, const Symptom& symptom, const Finding* finding, std::int64_t amount) {
   if (finding != nullptr && (is_time(finding->kind) || finding->kind == SymptomKind::lag || finding->amount == amount))
     return finding->symptom;
-  return {"total." + std::string{complaint.kind == SymptomKind::passed ? "passed" : name(complaint.kind)},
-          {{"of", client_name(result, complaint.of)}, {"amount", amount_message(complaint.kind, amount)}}};
+  return {"total." + std::string{symptom.kind == SymptomKind::passed ? "passed" : name(symptom.kind)},
+          {{"of", client_name(result, symptom.of)}, {"amount", amount_message(symptom.kind, amount)}}};
 }
 
+// Keeps the most important of `lines`, in the order of the story.
 std::vector<std::size_t> heaviest(const std::vector<StoryLine>& story, std::vector<std::size_t> lines) {
   stable_order(lines, [&](std::size_t a, std::size_t b) { return story[a].weight > story[b].weight; });
   lines.resize(std::min(lines.size(), kMostLines));
@@ -47,84 +48,84 @@ std::vector<std::size_t> main_events(const std::vector<StoryLine>& story) {
 
 }  // namespace
 
-std::array<std::string, 2> Answer::says() const {
+std::array<std::string, 2> Answer::cause_paragraphs() const {
   std::string reasons;
   for (const Message& reason : finding.explanation.reasons) reasons += (reasons.empty() ? "" : " ") + reason.sentence();
   if (finding.explanation.cause != Cause::unknown) return {reasons, rule_of(finding.explanation.cause).sentence()};
-  if (!journey.empty() && !finding.symptom) return {};
-  const Message unknown{complaint.too_little && !finding.symptom ? "why.less-than-expected"
+  if (!record_events.empty() && !finding.symptom) return {};
+  const Message unknown{symptom.expects_more && !finding.symptom ? "why.less-than-expected"
                         : reasons.empty()                        ? "why.unknown"
                                                                  : "why.unknown-beyond"};
   return reasons.empty() ? std::array<std::string, 2>{unknown.sentence(), ""} : std::array{reasons, unknown.sentence()};
 }
 
-std::vector<std::size_t> way_to(const Result& result, const Finding& finding) {
-  const auto own = static_cast<std::size_t>(&finding - result.findings.data());
+std::vector<std::size_t> evidence_lines(const Result& result, const Finding& finding) {
+  const auto finding_index = static_cast<std::size_t>(&finding - result.findings.data());
   std::vector<std::size_t> lines;
   for (std::size_t i = 0; i < result.story.size(); ++i) {
     const StoryLine& line = result.story[i];
     const auto evidence = finding.explanation.evidence.lower_bound(line.event);
     const bool proves =
         line.findings.empty() && evidence != finding.explanation.evidence.end() && covers_event(line, *evidence);
-    if (proves || std::find(line.findings.begin(), line.findings.end(), own) != line.findings.end()) lines.push_back(i);
+    if (proves || std::find(line.findings.begin(), line.findings.end(), finding_index) != line.findings.end()) lines.push_back(i);
   }
   return heaviest(result.story, std::move(lines));
 }
 
-Answer explain(const Result& result, Complaint complaint) {
+Answer explain(const Result& result, Symptom symptom) {
   Answer answer;
   answer.scenario = result.scenario;
   answer.variant = result.variant;
   answer.seed = result.seed;
-  const Selection selection = select(result, complaint);
+  const Selection selection = select(result, symptom);
   const Finding* finding = selection.finding;
-  answer.amount = amount(result, complaint);
+  answer.amount = amount(result, symptom);
   if (finding != nullptr) {
     answer.finding = *finding;
     answer.share = selection.share;
-    answer.of_all = selection.of_all;
-    if (is_time(complaint.kind) || complaint.kind == SymptomKind::lag) answer.amount = finding->amount;
-    if (answer.amount == 0) answer.amount = selection.of_all;
-    // Reruns are judged by the wait that is meant, because a group always has another one when it starts.
+    answer.total_affected = selection.total_affected;
+    if (is_time(symptom.kind) || symptom.kind == SymptomKind::lag) answer.amount = finding->amount;
+    if (answer.amount == 0) answer.amount = selection.total_affected;
+    // What-if runs measure only this one wait, because a group always has another wait when it starts.
     const bool of_group = std::any_of(result.delivery.begin(), result.delivery.end(),
-                                      [&](const auto& group) { return group.first == complaint.of; });
+                                      [&](const auto& group) { return group.first == symptom.of; });
     const bool one_wait =
-        complaint.number > 0 || (of_group && complaint.kind == SymptomKind::outage && !complaint.expectation);
+        symptom.number > 0 || (of_group && symptom.kind == SymptomKind::outage && !symptom.expectation);
     if (one_wait && finding->number > 0) {
-      complaint.partition = finding->partition_names.front();
-      complaint.from = finding->from;
-      complaint.to = finding->to;
+      symptom.partition = finding->partition_names.front();
+      symptom.from = finding->from;
+      symptom.to = finding->to;
     }
   }
-  answer.headline = headline_of(result, complaint, finding, answer.amount);
-  if (const ExpectationResult* expected = expectation_of(result, complaint))
+  answer.headline = headline_of(result, symptom, finding, answer.amount);
+  if (const ExpectationResult* expected = expectation_of(result, symptom))
     answer.headline = {"why.check-failed",
                        {{"check", expected->text},
                         {"value", is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value}}};
   const bool known = finding != nullptr && finding->explanation.cause != Cause::unknown;
-  for (const std::size_t line : known ? way_to(result, *finding) : main_events(result.story)) {
+  for (const std::size_t line : known ? evidence_lines(result, *finding) : main_events(result.story)) {
     StoryLine& shown = answer.story.emplace_back(result.story[line]);
     if (!known) continue;
     shown.repeats = 0;
-    if (!shown.findings.empty()) shown.reason = {};  // it stands above
+    if (!shown.findings.empty()) shown.reason = {};  // the answer prints the reason above the events
   }
-  answer.complaint = std::move(complaint);
+  answer.symptom = std::move(symptom);
   return answer;
 }
 
-std::vector<std::pair<SymptomKind, Message>> besides(const Result& result, const Complaint& complaint) {
+std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result, const Symptom& symptom) {
   constexpr std::size_t kMost = 3;
   constexpr Duration kLong = 5s;
   std::vector<std::pair<SymptomKind, Message>> others;
-  const Finding* own = select(result, complaint).finding;
+  const Finding* selected = select(result, symptom).finding;
   for (const SymptomKind kind : {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
                                  SymptomKind::duplicated, SymptomKind::outage, SymptomKind::pause}) {
-    const Complaint other{kind, sufferer(result, kind)};
-    if (kind == complaint.kind || other.of.empty() || others.size() == kMost) continue;
+    const Symptom other{kind, most_affected_client(result, kind)};
+    if (kind == symptom.kind || other.of.empty() || others.size() == kMost) continue;
     const Finding* finding = select(result, other).finding;
     // A wait with the same cause is the same problem.
     if (is_time(kind) && (finding == nullptr || finding->weight == 0 ||
-                          (own != nullptr && own->explanation.cause == finding->explanation.cause)))
+                          (selected != nullptr && selected->explanation.cause == finding->explanation.cause)))
       continue;
     if (const std::int64_t total = amount(result, other); total > (is_time(kind) ? kLong.count() : 0))
       others.emplace_back(kind, headline_of(result, other, finding, total));

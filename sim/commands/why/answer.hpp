@@ -1,51 +1,51 @@
-// Everything that `kafkasim why` says, as data.
+// The answer of `kafkasim why` as data, and its text and JSON forms.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/commands/whatif/complaint.hpp"
-#include "sim/commands/whatif/danger.hpp"
-#include "sim/commands/whatif/trials.hpp"
-#include "sim/commands/why/journey.hpp"
+#include "sim/commands/whatif/symptom.hpp"
+#include "sim/commands/whatif/fault_window.hpp"
+#include "sim/commands/whatif/remedy.hpp"
+#include "sim/commands/why/record_tracer.hpp"
 
 namespace kafkasim::sim {
 
 struct Answer {
   std::string scenario, variant;
   std::uint64_t seed = 1;
-  Complaint complaint;
+  Symptom symptom;
   std::int64_t amount = 0;
   Message headline;
-  Finding finding;                     // without a symptom if there is none
-  std::int64_t share = 0, of_all = 0;  // see Selection
-  std::vector<StoryLine> story;        // the events that led to it, or the main events if the cause is unknown
-  std::string record, place;           // the record whose journey is shown
-  std::vector<Leg> journey;
-  std::vector<Trial> trials;
-  std::vector<std::string> needed;  // timeline entries without which it does not happen
-  std::optional<Danger> danger;
-  std::size_t shortened_to = 0;  // further seeds of a shortened search; 0: the search was complete
-  std::vector<std::pair<SymptomKind, Message>> besides;  // other harms, if the user named none
-  std::vector<std::string> others;                       // variants that do not have the harm
+  Finding finding;  // its `symptom` message is empty if there is no finding
+  std::int64_t share = 0, total_affected = 0;  // see Selection
+  std::vector<StoryLine> story;  // the events that led to the symptom, or the main events if the cause is unknown
+  std::string record, place;  // the traced record, and its partition and offset
+  std::vector<RecordEvent> record_events;
+  std::vector<Remedy> remedies;
+  std::vector<std::string> needed;  // timeline entries without which the symptom does not occur
+  std::optional<FaultWindow> fault_window;
+  std::size_t shortened_to = 0;  // the extra seeds of a shortened search; 0 if the search was complete
+  std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject
+  std::vector<std::string> unaffected_variants;  // variants that do not have the symptom
 
   /// The reasons, and the rule behind them, as two paragraphs.
-  std::array<std::string, 2> says() const;
+  std::array<std::string, 2> cause_paragraphs() const;
 };
 
 /// The part of an answer that needs no further run.
-Answer explain(const Result& result, Complaint complaint);
+Answer explain(const Result& result, Symptom symptom);
 
-/// Other harms of a run, the most serious first.
-std::vector<std::pair<SymptomKind, Message>> besides(const Result& result, const Complaint& complaint);
+/// The other symptoms of a run with their headlines, the most serious first.
+std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result, const Symptom& symptom);
 
-/// The places of the story's lines that show a finding and its evidence.
-std::vector<std::size_t> way_to(const Result& result, const Finding& finding);
+/// The indices of the story lines that show a finding and its evidence.
+std::vector<std::size_t> evidence_lines(const Result& result, const Finding& finding);
 
-/// Empty for a change that the scenario does not accept.
-Message outcome_message(const Trial& trial, SymptomKind kind);
-Message danger_message(const Danger& danger);
+/// Describes the outcome and the costs of a remedy. Empty if the scenario is invalid with the change.
+Message outcome_message(const Remedy& remedy, SymptomKind kind);
+Message fault_window_message(const FaultWindow& fault_window);
 
 std::string answer_text(const Answer& answer, std::size_t columns);
 std::string answer_json(const Answer& answer);

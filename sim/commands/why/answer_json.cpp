@@ -16,31 +16,31 @@ void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int6
     json.key(key).integer(amount);
 }
 
-void write_price(JsonWriter& json, const char* key, const Price& price) {
+void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
   json.key(key).begin_object(true);
-  json.key("produce_p99_s").raw(seconds_text(price.latency));
-  json.key("longest_silence_s").raw(seconds_text(price.silence));
+  json.key("produce_p99_s").raw(seconds_text(cost.latency));
+  json.key("longest_silence_s").raw(seconds_text(cost.longest_outage));
   json.end_object();
 }
 
-void write(JsonWriter& json, const Trial& trial, SymptomKind kind) {
+void write(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.begin_object();
-  json.key("set").string(trial.change.set);
-  json.key("outcome").string(kOutcomes[static_cast<std::size_t>(trial.outcome)]);
-  if (trial.outcome < Trial::Outcome::refused) write_amount(json, "left", kind, trial.left);
-  write_message(json, "message", outcome_message(trial, kind));
-  if (!trial.found.empty()) json.key("found").string(trial.found);
-  if (trial.outcome == Trial::Outcome::other_harm) {
-    json.key("instead").string(name(trial.instead));
-    write_amount(json, "more", trial.instead, trial.more);
+  json.key("set").string(remedy.change.set);
+  json.key("outcome").string(kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
+  if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
+  write_message(json, "message", outcome_message(remedy, kind));
+  if (!remedy.expectation_value.empty()) json.key("found").string(remedy.expectation_value);
+  if (remedy.outcome == Remedy::Outcome::other_harm) {
+    json.key("instead").string(name(remedy.other_kind));
+    write_amount(json, "more", remedy.other_kind, remedy.other_amount);
   }
-  if (trial.outcome <= Trial::Outcome::sometimes) {
-    json.key("further_seeds").integer(static_cast<std::int64_t>(trial.seeds));
-    json.key("saved").integer(static_cast<std::int64_t>(trial.saved));
-    if (trial.change.usual) json.key("kafkas_default").boolean(true);
-    if (!trial.change.gives_up.empty()) json.key("gives_up").string(say(trial.change.gives_up));
-    write_price(json, "before", trial.before);
-    write_price(json, "after", trial.after);
+  if (remedy.outcome <= Remedy::Outcome::sometimes) {
+    json.key("further_seeds").integer(static_cast<std::int64_t>(remedy.seeds_tested));
+    json.key("saved").integer(static_cast<std::int64_t>(remedy.seeds_prevented));
+    if (remedy.change.restores_default) json.key("kafkas_default").boolean(true);
+    if (!remedy.change.tradeoff.empty()) json.key("gives_up").string(say(remedy.change.tradeoff));
+    write_cost(json, "before", remedy.before);
+    write_cost(json, "after", remedy.after);
   }
   json.end_object();
 }
@@ -53,12 +53,12 @@ std::string answer_json(const Answer& answer) {
   json.key("scenario").string(answer.scenario);
   json.key("variant").string(answer.variant);
   json.key("seed").raw(std::to_string(answer.seed));
-  json.key("harm").string(name(answer.complaint.kind));
-  json.key("of").string(answer.complaint.of);
-  write_amount(json, "amount", answer.complaint.kind, answer.amount);
+  json.key("harm").string(name(answer.symptom.kind));
+  json.key("of").string(answer.symptom.of);
+  write_amount(json, "amount", answer.symptom.kind, answer.amount);
   json.key("cause").string(id_of(answer.finding.explanation.cause));
   json.key("says").begin_array();
-  for (const std::string& one : answer.says()) json.string(one);
+  for (const std::string& paragraph : answer.cause_paragraphs()) json.string(paragraph);
   json.end_array();
   write_message(json, "headline", answer.headline);
   write_message(json, "rule", rule_of(answer.finding.explanation.cause));
@@ -69,7 +69,7 @@ std::string answer_json(const Answer& answer) {
     json.null();
   json.key("confirmed").boolean(answer.finding.explanation.cause != Cause::unknown);
   json.key("needs").begin_array(true);
-  for (const std::string& one : answer.needed) json.string(one);
+  for (const std::string& entry : answer.needed) json.string(entry);
   json.end_array();
   json.key("explains").integer(answer.share);
   json.key("story").begin_array();
@@ -86,7 +86,7 @@ std::string answer_json(const Answer& answer) {
   json.end_array();
   json.key("record").string(answer.record);
   json.key("journey").begin_array();
-  for (const Leg& step : answer.journey) {
+  for (const RecordEvent& step : answer.record_events) {
     json.begin_object(true);
     json.key("at_s").raw(seconds_text(step.at - kStart));
     json.key("text").string(step.message.text());
@@ -96,21 +96,21 @@ std::string answer_json(const Answer& answer) {
   }
   json.end_array();
   json.key("changes").begin_array();
-  for (const Trial& trial : answer.trials) write(json, trial, answer.complaint.kind);
+  for (const Remedy& remedy : answer.remedies) write(json, remedy, answer.symptom.kind);
   json.end_array();
-  if (answer.danger) {
+  if (answer.fault_window) {
     json.key("danger").begin_object();
-    json.key("fault").string(answer.danger->fault);
-    json.key("struck_s").raw(seconds_text(answer.danger->struck - kStart));
-    json.key("from_s").raw(seconds_text(answer.danger->from - kStart));
-    json.key("to_s").raw(seconds_text(answer.danger->to - kStart));
+    json.key("fault").string(answer.fault_window->fault);
+    json.key("struck_s").raw(seconds_text(answer.fault_window->original_time - kStart));
+    json.key("from_s").raw(seconds_text(answer.fault_window->from - kStart));
+    json.key("to_s").raw(seconds_text(answer.fault_window->to - kStart));
     json.end_object();
   }
   json.key("spared_variants").begin_array(true);
-  for (const std::string& one : answer.others) json.string(one);
+  for (const std::string& variant : answer.unaffected_variants) json.string(variant);
   json.end_array();
   json.key("besides").begin_array();
-  for (const auto& [kind, text] : answer.besides) {
+  for (const auto& [kind, text] : answer.other_symptoms) {
     json.begin_object(true);
     json.key("harm").string(name(kind));
     json.key("says").string(text.text());

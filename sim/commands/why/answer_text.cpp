@@ -1,4 +1,4 @@
-// The answer on the terminal.
+// Formats the answer of `kafkasim why` for the terminal.
 #include <algorithm>
 
 #include "core/base/stable_order.hpp"
@@ -8,7 +8,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kClock = 10;
+constexpr std::size_t kClockWidth = 10;
 
 std::string paragraph(const std::string& text, std::size_t indent, std::size_t columns) {
   std::string out;
@@ -16,76 +16,76 @@ std::string paragraph(const std::string& text, std::size_t indent, std::size_t c
   return out;
 }
 
-// A time, and what happened then.
-std::string moment(Instant at, const std::string& text, std::size_t columns) {
+// A paragraph with the time in its left margin.
+std::string timed_line(Instant at, const std::string& text, std::size_t columns) {
   std::string out;
-  const std::string clock = pad_left(clock_text(at), kClock);
-  for (const std::string& line : wrap(text, columns - kClock - 4))
-    out += "  " + (out.empty() ? clock : std::string(kClock, ' ')) + "  " + line + "\n";
+  const std::string clock = pad_left(clock_text(at), kClockWidth);
+  for (const std::string& line : wrap(text, columns - kClockWidth - 4))
+    out += "  " + (out.empty() ? clock : std::string(kClockWidth, ' ')) + "  " + line + "\n";
   return out;
 }
 
-Message outcome_of(const Trial& trial, SymptomKind kind) {
-  const Message left = amount_message(kind, trial.left);
-  const bool gone = trial.left == 0 || !trial.found.empty();
-  const Message effect{gone ? (trial.found.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces", {{"left", left}}};
+Message outcome_of(const Remedy& remedy, SymptomKind kind) {
+  const Message left = amount_message(kind, remedy.remaining);
+  const bool gone = remedy.remaining == 0 || !remedy.expectation_value.empty();
+  const Message effect{gone ? (remedy.expectation_value.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces", {{"left", left}}};
   const MessageArgument value =
-      trial.found.empty() ? MessageArgument{"value", left} : MessageArgument{"value", trial.found};
-  switch (trial.outcome) {
-    case Trial::Outcome::saved:
-      return trial.seeds == trial.wanted ? effect
-                                         : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", trial.seeds}}};
-    case Trial::Outcome::sometimes:
-      return {trial.seeds > 0     ? "fix.some-seeds"
-              : trial.wanted == 0 ? "fix.one-seed"
+      remedy.expectation_value.empty() ? MessageArgument{"value", left} : MessageArgument{"value", remedy.expectation_value};
+  switch (remedy.outcome) {
+    case Remedy::Outcome::prevents:
+      return remedy.seeds_tested == remedy.seeds_wanted ? effect
+                                         : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
+    case Remedy::Outcome::sometimes:
+      return {remedy.seeds_tested > 0     ? "fix.some-seeds"
+              : remedy.seeds_wanted == 0 ? "fix.one-seed"
                                   : "fix.only-seed",
-              {{"effect", effect}, {"saved", trial.saved}, {"seeds", trial.seeds}}};
-    case Trial::Outcome::no_help:
-      return {trial.eases ? "fix.eases" : "fix.no-help", {value}};
-    case Trial::Outcome::other_harm:
-      return {"fix.other-harm", {{"harm", name(trial.instead)}, {"amount", amount_message(trial.instead, trial.more)}}};
-    case Trial::Outcome::postponed:
-      return {trial.window > Duration{} ? "fix.postponed" : "fix.still-pending",
-              {{"window", trial.window}, {"left", left}}};
-    case Trial::Outcome::unfinished:
+              {{"effect", effect}, {"saved", remedy.seeds_prevented}, {"seeds", remedy.seeds_tested}}};
+    case Remedy::Outcome::no_help:
+      return {remedy.mostly_reduced ? "fix.eases" : "fix.no-help", {value}};
+    case Remedy::Outcome::other_harm:
+      return {"fix.other-harm", {{"harm", name(remedy.other_kind)}, {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
+    case Remedy::Outcome::postponed:
+      return {remedy.extended_duration > Duration{} ? "fix.postponed" : "fix.still-pending",
+              {{"window", remedy.extended_duration}, {"left", left}}};
+    case Remedy::Outcome::unfinished:
       return {"fix.unfinished"};
-    case Trial::Outcome::no_test:
+    case Remedy::Outcome::inconclusive:
       return {"fix.no-test"};
-    case Trial::Outcome::in_force:
+    case Remedy::Outcome::already_set:
       return {"fix.in-force"};
-    case Trial::Outcome::refused:
+    case Remedy::Outcome::rejected:
       break;
   }
   return {};
 }
 
-// What a change costs, if that is more than a little.
-std::vector<Message> costs_of(const Trial& trial) {
+// The noticeable costs of a change.
+std::vector<Message> costs_of(const Remedy& remedy) {
   std::vector<Message> costs;
-  if (trial.change.usual) costs.emplace_back("fix.default");
-  if (trial.outcome > Trial::Outcome::sometimes) return costs;
+  if (remedy.change.restores_default) costs.emplace_back("fix.default");
+  if (remedy.outcome > Remedy::Outcome::sometimes) return costs;
   const auto add = [&](std::string_view id, Duration before, Duration after) {
     if (std::max(before, after) > 20ms && std::max(before, after) > std::min(before, after) * 5 / 4)
       costs.push_back({id, {{"before", before}, {"after", after}}});
   };
-  add("fix.latency", trial.before.latency, trial.after.latency);
-  add("fix.outage", trial.before.silence, trial.after.silence);
-  if (trial.window > Duration{}) costs.push_back({"fix.window", {{"window", trial.window}}});
-  if (!trial.change.gives_up.empty()) costs.emplace_back(trial.change.gives_up);
+  add("fix.latency", remedy.before.latency, remedy.after.latency);
+  add("fix.outage", remedy.before.longest_outage, remedy.after.longest_outage);
+  if (remedy.extended_duration > Duration{}) costs.push_back({"fix.window", {{"window", remedy.extended_duration}}});
+  if (!remedy.change.tradeoff.empty()) costs.emplace_back(remedy.change.tradeoff);
   return costs;
 }
 
-std::string trials_text(const Answer& answer, std::size_t columns) {
-  std::vector<const Trial*> shown;
-  for (const Trial& trial : answer.trials)
-    if (trial.outcome != Trial::Outcome::refused) shown.push_back(&trial);
+std::string remedies_text(const Answer& answer, std::size_t columns) {
+  std::vector<const Remedy*> shown;
+  for (const Remedy& remedy : answer.remedies)
+    if (remedy.outcome != Remedy::Outcome::rejected) shown.push_back(&remedy);
   if (shown.empty()) return "";
-  stable_order(shown, [](const Trial* a, const Trial* b) { return a->outcome < b->outcome; });
+  stable_order(shown, [](const Remedy* a, const Remedy* b) { return a->outcome < b->outcome; });
   std::string text =
-      "\n  " + say(shown.front()->outcome <= Trial::Outcome::sometimes ? "why.fixes" : "why.no-fix") + "\n";
-  for (const Trial* trial : shown)
-    text += "    " + trial->change.set + "\n" +
-            paragraph(outcome_message(*trial, answer.complaint.kind).text(), 6, columns);
+      "\n  " + say(shown.front()->outcome <= Remedy::Outcome::sometimes ? "why.fixes" : "why.no-fix") + "\n";
+  for (const Remedy* remedy : shown)
+    text += "    " + remedy->change.set + "\n" +
+            paragraph(outcome_message(*remedy, answer.symptom.kind).text(), 6, columns);
   return text;
 }
 
@@ -95,14 +95,14 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
     text += sentences.empty() ? "" : paragraph(sentences, 2, columns);
   };
   const Finding& finding = answer.finding;
-  const auto [reasons, rule] = answer.says();
+  const auto [reasons, rule] = answer.cause_paragraphs();
   add((finding.symptom && !(finding.symptom == answer.headline) ? finding.symptom.sentence() + " " : "") + reasons);
   add(rule);
-  if (finding.kind == SymptomKind::failed && answer.of_all > answer.amount)
-    add(say("why.stored-anyway", {{"count", answer.of_all - answer.amount}}));
+  if (finding.kind == SymptomKind::failed && answer.total_affected > answer.amount)
+    add(say("why.stored-anyway", {{"count", answer.total_affected - answer.amount}}));
   if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));
-  if (answer.share > 0 && answer.share < answer.of_all)
-    add(say("why.share", {{"share", answer.share}, {"all", answer.of_all}}));
+  if (answer.share > 0 && answer.share < answer.total_affected)
+    add(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
   std::vector<std::string> needed = answer.needed;
   std::sort(needed.begin(), needed.end());
   needed.erase(std::unique(needed.begin(), needed.end()), needed.end());
@@ -112,20 +112,20 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
 
 }  // namespace
 
-Message outcome_message(const Trial& trial, SymptomKind kind) {
-  const Message outcome = outcome_of(trial, kind);
-  const std::vector<Message> costs = costs_of(trial);
+Message outcome_message(const Remedy& remedy, SymptomKind kind) {
+  const Message outcome = outcome_of(remedy, kind);
+  const std::vector<Message> costs = costs_of(remedy);
   return !outcome || costs.empty() ? outcome : Message{"fix.with-costs", {{"outcome", outcome}, {"costs", costs}}};
 }
 
-Message danger_message(const Danger& danger) {
+Message fault_window_message(const FaultWindow& fault_window) {
   return {
-      danger.always ? "why.danger" : "why.danger-sometimes",
-      {{"fault", danger.fault},
-       {"from", danger.from},
-       {"to", danger.to},
-       {"at", danger.struck},
-       {"limit", (danger.earlier && danger.from > kStart) || danger.later ? Message{"why.danger-limit"} : Message{}}}};
+      fault_window.always ? "why.danger" : "why.danger-sometimes",
+      {{"fault", fault_window.fault},
+       {"from", fault_window.from},
+       {"to", fault_window.to},
+       {"at", fault_window.original_time},
+       {"limit", (fault_window.open_start && fault_window.from > kStart) || fault_window.open_end ? Message{"why.danger-limit"} : Message{}}}};
 }
 
 std::string answer_text(const Answer& answer, std::size_t columns) {
@@ -137,17 +137,17 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
   if (!answer.story.empty())
     text += "\n  " + say(answer.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
   for (const StoryLine& line : answer.story)
-    text += moment(line.at, line.text() + (line.reason ? "  (" + line.reason.text() + ")" : ""), columns);
-  if (!answer.journey.empty())
+    text += timed_line(line.at, line.text() + (line.reason ? "  (" + line.reason.text() + ")" : ""), columns);
+  if (!answer.record_events.empty())
     text += "\n  " + say("why.record", {{"record", answer.record}, {"place", answer.place}}) + "\n";
-  for (const Leg& step : answer.journey) text += moment(step.at, step.message.text(), columns);
-  text += trials_text(answer, columns);
+  for (const RecordEvent& step : answer.record_events) text += timed_line(step.at, step.message.text(), columns);
+  text += remedies_text(answer, columns);
   std::vector<Message> notes;
-  if (answer.danger) notes.push_back(danger_message(*answer.danger));
+  if (answer.fault_window) notes.push_back(fault_window_message(*answer.fault_window));
   if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
-  for (const auto& [kind, headline] : answer.besides)
+  for (const auto& [kind, headline] : answer.other_symptoms)
     notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});
-  if (!answer.others.empty()) notes.push_back({"why.other-variants", {{"variants", answer.others}}});
+  if (!answer.unaffected_variants.empty()) notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
   if (!notes.empty()) text += "\n";
   for (const Message& note : notes) text += paragraph(note.text(), 2, columns);
   return text;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/commands/whatif/changes.hpp"
+#include "sim/commands/whatif/config_change.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
@@ -12,7 +12,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// The story's lines that show findings with the same harm, client and cause.
+// The story lines that show findings with the same kind of symptom, client and cause.
 std::vector<std::size_t> lines_like(const Result& result, const Finding& finding) {
   const auto alike = [&](std::size_t index) {
     const Finding& other = result.findings[index];
@@ -25,39 +25,39 @@ std::vector<std::size_t> lines_like(const Result& result, const Finding& finding
   return lines;
 }
 
-void write_cause(JsonWriter& json, const Scenario& scenario, const Result& result, const Complaint& complaint) {
+void write_cause(JsonWriter& json, const Scenario& scenario, const Result& result, const Symptom& symptom) {
   constexpr std::size_t kMostTries = 4;
   const std::vector<std::size_t> shown = page::shown_story_lines(result.story);
   const auto places = [&](const char* key, const std::vector<std::size_t>& lines) {
     json.key(key).begin_array();
     for (const std::size_t line : lines)
-      if (const auto at = std::lower_bound(shown.begin(), shown.end(), line); at != shown.end() && *at == line)
-        json.integer(at - shown.begin());
+      if (const auto it = std::lower_bound(shown.begin(), shown.end(), line); it != shown.end() && *it == line)
+        json.integer(it - shown.begin());
     json.end_array();
   };
-  const Answer answer = explain(result, complaint);
-  const Finding& finding = *select(result, complaint).finding;
+  const Answer answer = explain(result, symptom);
+  const Finding& finding = *select(result, symptom).finding;
   json.begin_object();
-  page::write_text(json, "harm", name(complaint.kind));
-  page::write_text(json, "of", complaint.of);
+  page::write_text(json, "harm", name(symptom.kind));
+  page::write_text(json, "of", symptom.of);
   page::write_text(json, "cause", id_of(finding.explanation.cause));
-  const std::string subject{name(complaint.kind == SymptomKind::passed ? SymptomKind::skipped : complaint.kind)};
-  page::write_text(json, "subject", complaint.number > 0 ? subject + ":" + std::to_string(complaint.number) : subject);
+  const std::string subject{name(symptom.kind == SymptomKind::passed ? SymptomKind::skipped : symptom.kind)};
+  page::write_text(json, "subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
   page::write_text(json, "headline", answer.headline.text());
-  json.key("amount").raw(is_time(complaint.kind) ? page::seconds(answer.amount) : std::to_string(answer.amount));
-  json.key("timed").boolean(is_time(complaint.kind));
+  json.key("amount").raw(is_time(symptom.kind) ? page::seconds(answer.amount) : std::to_string(answer.amount));
+  json.key("timed").boolean(is_time(symptom.kind));
   json.key("says").begin_array();
-  for (const std::string& paragraph : answer.says())
+  for (const std::string& paragraph : answer.cause_paragraphs())
     if (!paragraph.empty()) json.string(paragraph);
   json.end_array();
   page::write_count(json, "explains", answer.share);
-  page::write_count(json, "of_all", answer.of_all);
+  page::write_count(json, "of_all", answer.total_affected);
   page::write_time(json, "from", finding.from);
   page::write_time(json, "to", finding.to);
-  places("way", way_to(result, finding));
+  places("way", evidence_lines(result, finding));
   places("lines", lines_like(result, finding));
   json.key("tries").begin_array();
-  const std::vector<Change> changes = changes_for(finding, complaint, scenario);
+  const std::vector<ConfigChange> changes = candidate_changes(finding, symptom, scenario);
   for (std::size_t i = 0; i < std::min(changes.size(), kMostTries); ++i) json.string(changes[i].set);
   json.end_array();
   json.end_object();
@@ -65,17 +65,17 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
 
 }  // namespace
 
-std::vector<Complaint> reported_harms(const Result& result) {
+std::vector<Symptom> reported_symptoms(const Result& result) {
   constexpr std::size_t kMost = 16;
-  std::vector<Complaint> complaints;
-  const auto add = [&](const Complaint& complaint) {
-    const Finding* finding = select(result, complaint).finding;
-    const auto same = [&](const Complaint& known) {
-      return known.kind == complaint.kind && known.of == complaint.of &&
+  std::vector<Symptom> symptoms;
+  const auto add = [&](const Symptom& symptom) {
+    const Finding* finding = select(result, symptom).finding;
+    const auto same = [&](const Symptom& known) {
+      return known.kind == symptom.kind && known.of == symptom.of &&
              select(result, known).finding->explanation.cause == finding->explanation.cause;
     };
-    if (finding != nullptr && complaints.size() < kMost && std::none_of(complaints.begin(), complaints.end(), same))
-      complaints.push_back(complaint);
+    if (finding != nullptr && symptoms.size() < kMost && std::none_of(symptoms.begin(), symptoms.end(), same))
+      symptoms.push_back(symptom);
   };
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
@@ -86,8 +86,8 @@ std::vector<Complaint> reported_harms(const Result& result) {
         return finding.kind == kind && matches_client(finding.client, client) &&
                finding.weight > (kind == SymptomKind::removed ? 60 : 0);
       };
-      const bool told = std::any_of(result.findings.begin(), result.findings.end(), notable);
-      if (routine ? told : amount(result, kind, client) > 0 || (told && kind == SymptomKind::reordered))
+      const bool in_story = std::any_of(result.findings.begin(), result.findings.end(), notable);
+      if (routine ? in_story : amount(result, kind, client) > 0 || (in_story && kind == SymptomKind::reordered))
         add({kind, client});
     }
   }
@@ -96,13 +96,13 @@ std::vector<Complaint> reported_harms(const Result& result) {
     if (!line.findings.empty() && !line.minor)
       if (const Finding& finding = result.findings[line.findings.front()]; finding.number > 0)
         add({finding.kind, finding.client.substr(0, finding.client.find('/')), finding.number});
-  return complaints;
+  return symptoms;
 }
 
 std::pair<std::string, std::string> page_causes(const Scenario& scenario, const Result& result) {
   JsonWriter causes{JsonWriter::Style::one_line}, findings{JsonWriter::Style::one_line};
   causes.begin_array();
-  for (const Complaint& complaint : reported_harms(result)) write_cause(causes, scenario, result, complaint);
+  for (const Symptom& symptom : reported_symptoms(result)) write_cause(causes, scenario, result, symptom);
   causes.end_array();
   findings.begin_array();
   for (const std::size_t i : page::shown_findings(result)) write_finding(findings, result.findings[i]);

@@ -5,12 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/commands/whatif/complaint.hpp"
+#include "sim/commands/whatif/symptom.hpp"
 
 namespace kafkasim::sim {
 
-/// One complaint for each harm and client that the report explains.
-std::vector<Complaint> reported_harms(const Result& result);
+/// The symptoms that the report explains: one for each kind, client and cause.
+std::vector<Symptom> reported_symptoms(const Result& result);
 
 /// The keys `causes` and `findings` of the report's data (sim/present/page/README.md), for RunWatch::causes.
 std::pair<std::string, std::string> page_causes(const Scenario& scenario, const Result& result);

@@ -16,13 +16,13 @@ namespace kafkasim::sim::causes_test {
 
 Result analyzed(const std::string& scenario) { return *run_recorded(testing::load_text(scenario).at(0), {}); }
 
-std::optional<Complaint> complaint_about(const Result& result, const std::string& subject, const std::string& client) {
-  if (subject == "worst") return worst(result, "");
-  const ReadSubject read = read_subject(subject);
+std::optional<Symptom> symptom_about(const Result& result, const std::string& subject, const std::string& client) {
+  if (subject == "worst") return worst_symptom(result, "");
+  const ParsedSubject read = read_subject(subject);
   REQUIRE(read.problem == "");
-  if (read.asked.expectation > 0) return about(result, read.asked.expectation - 1);
+  if (read.asked.expectation > 0) return expectation_symptom(result, read.asked.expectation - 1);
   REQUIRE(read.asked.kind);
-  return named_harm(result, *read.asked.kind, read.asked.number, client);
+  return named_symptom(result, *read.asked.kind, read.asked.number, client);
 }
 
 // The head of causes.txt describes the format.
@@ -33,10 +33,10 @@ void check_case(const test::Case& row) {
   std::istringstream{row.title} >> subject >> client >> cause;
   std::string json = result_document({result}), text;
   if (subject != "run") {
-    const std::optional<Complaint> complaint = complaint_about(result, subject, client);
-    CHECK((complaint ? complaint->of : "nobody") == client);
-    if (!complaint) return;
-    const Answer answer = explain(result, *complaint);
+    const std::optional<Symptom> symptom = symptom_about(result, subject, client);
+    CHECK((symptom ? symptom->of : "nobody") == client);
+    if (!symptom) return;
+    const Answer answer = explain(result, *symptom);
     json = answer_json(answer);
     text = answer_text(answer, 120);
     INFO(text);
@@ -55,7 +55,7 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
 TEST_CASE("an expectation that asks for more harm than occurred is told apart", "[why][analysis]") {
   struct Row {
     const char* expected;
-    bool too_little;
+    bool expects_more;
   };
   const Row rows[] = {{"gap(p) > 20s", true},           {"gap(p) < 2s", false},
                       {"acked(p) > 5000", false},       {"lost(p) >= 5", true},
@@ -72,13 +72,13 @@ TEST_CASE("an expectation that asks for more harm than occurred is told apart", 
   for (std::size_t i = 0; i < std::size(rows); ++i) {
     INFO(rows[i].expected);
     CHECK_FALSE(result.expectations[i].holds);
-    const Complaint complaint = about(result, i);
-    CHECK(complaint.too_little == rows[i].too_little);
-    CHECK(explain(result, complaint).headline.id() == "why.check-failed");
+    const Symptom symptom = expectation_symptom(result, i);
+    CHECK(symptom.expects_more == rows[i].expects_more);
+    CHECK(explain(result, symptom).headline.id() == "why.check-failed");
   }
-  const std::optional<Complaint> gravest = worst(result, "");
+  const std::optional<Symptom> gravest = worst_symptom(result, "");
   REQUIRE(gravest);
-  CHECK_FALSE(gravest->too_little);
+  CHECK_FALSE(gravest->expects_more);
 }
 
 }  // namespace kafkasim::sim::causes_test

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/commands/whatif/trials.hpp"
+#include "sim/commands/whatif/remedy.hpp"
 #include "sim/common/util/files.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scratch.hpp"
@@ -53,11 +53,11 @@ TEST_CASE("why and explore end where a trial changes the course of a script", "[
 }
 
 TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
-  for (const auto& [events, further] : {std::pair{200'000U, 4U}, {200'001U, 2U}, {400'000U, 2U}, {400'001U, 1U}}) {
-    TrialPlan plan;
-    shorten(plan, events);
-    CHECK(plan.further == further);
-    CHECK(plan.shortened == (further < 4));
+  for (const auto& [events, extra_seeds] : {std::pair{200'000U, 4U}, {200'001U, 2U}, {400'000U, 2U}, {400'001U, 1U}}) {
+    WhatIfPlan plan;
+    shorten_search(plan, events);
+    CHECK(plan.extra_seeds == extra_seeds);
+    CHECK(plan.shortened == (extra_seeds < 4));
   }
 }
 

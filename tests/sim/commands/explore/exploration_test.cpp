@@ -70,19 +70,19 @@ TEST_CASE("a promise says which way a crash goes wrong, and transactions have no
   for (const Exploration* one : {&once, &most, &both}) {
     CAPTURE(one->variant);
     CHECK(one->records == 5);
-    CHECK(one->left_out);
+    CHECK(one->faults_removed);
     CHECK(one->crashes.size() > 50);
-    CHECK(one->path.parties.size() == 4);
-    CHECK(one->path.parties.front().target == "biller");
+    CHECK(one->path.participants.size() == 4);
+    CHECK(one->path.participants.front().target == "biller");
   }
-  const auto any = [](const Exploration& found, std::int64_t Effects::*count) {
+  const auto any = [](const Exploration& found, std::int64_t ProcessingOutcome::*count) {
     return std::any_of(found.crashes.begin(), found.crashes.end(),
-                       [&](const auto& one) { return one.effects.*count > 0; });
+                       [&](const auto& one) { return one.outcome.*count > 0; });
   };
-  CHECK(any(once, &Effects::twice));
-  CHECK_FALSE(any(once, &Effects::missing));
-  CHECK(any(most, &Effects::missing));
-  CHECK_FALSE(any(most, &Effects::twice));
+  CHECK(any(once, &ProcessingOutcome::twice));
+  CHECK_FALSE(any(once, &ProcessingOutcome::missing));
+  CHECK(any(most, &ProcessingOutcome::missing));
+  CHECK_FALSE(any(most, &ProcessingOutcome::twice));
   CHECK(both.harmful() == 0);
   CHECK(both.examples.empty());
   for (const auto& [found, kind] :
@@ -97,23 +97,23 @@ TEST_CASE("a promise says which way a crash goes wrong, and transactions have no
 }
 
 TEST_CASE("output that is sent without its offsets is sent again, all of it", "[explore]") {
-  for (const TriedCrash& crash : explored("at-least-once").crashes) {
-    if (crash.point.party != 0) continue;
+  for (const CrashResult& crash : explored("at-least-once").crashes) {
+    if (crash.point.participant != 0) continue;
     CAPTURE(crash.point.event, phase_message(crash.point.phase, true).id());
-    if (crash.point.phase == WorkPhase::in_hand) CHECK(crash.effects.twice == 0);
-    if (crash.point.phase == WorkPhase::all_sent) CHECK(crash.effects.twice == 5);
-    if (crash.point.phase == WorkPhase::both_sent) CHECK(crash.effects.twice == 0);
+    if (crash.point.phase == WorkPhase::in_hand) CHECK(crash.outcome.twice == 0);
+    if (crash.point.phase == WorkPhase::all_sent) CHECK(crash.outcome.twice == 5);
+    if (crash.point.phase == WorkPhase::both_sent) CHECK(crash.outcome.twice == 0);
   }
 }
 
 TEST_CASE("a scenario file of a crash shows what the fork has shown", "[explore]") {
   for (const char* variant : {"at-least-once", "at-most-once", "transactional"}) {
     const Exploration found = explored(variant);
-    const StruckScenario file{plan_for(variant, 1).file};
+    const CrashScenario file{plan_for(variant, 1).file};
     for (std::size_t i = 0; i < found.crashes.size(); i += 7) {
-      const TriedCrash& crash = found.crashes[i];
-      CAPTURE(variant, crash.point.event, found.path.parties[crash.point.party].target);
-      CHECK(effects_of(found.scenario_text(file, crash)) == std::pair{crash.effects.twice, crash.effects.missing});
+      const CrashResult& crash = found.crashes[i];
+      CAPTURE(variant, crash.point.event, found.path.participants[crash.point.participant].target);
+      CHECK(effects_of(found.scenario_text(file, crash)) == std::pair{crash.outcome.twice, crash.outcome.missing});
     }
   }
 }
@@ -143,10 +143,10 @@ variants:
     REQUIRE(found);
     CHECK(found->records == 5);
     std::int64_t twice = 0, missing = 0;
-    for (const TriedCrash& crash : found->crashes) {
-      twice = std::max(twice, crash.effects.twice);
-      missing = std::max(missing, crash.effects.missing);
-      const StruckScenario file{plan.file};
+    for (const CrashResult& crash : found->crashes) {
+      twice = std::max(twice, crash.outcome.twice);
+      missing = std::max(missing, crash.outcome.missing);
+      const CrashScenario file{plan.file};
       if (!crash.harmful) continue;
       Loaded loaded = load_scenario("found.yaml", found->scenario_text(file, crash));
       REQUIRE(loaded.scenarios.size() == 1);

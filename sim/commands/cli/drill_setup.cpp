@@ -1,0 +1,240 @@
+#include "sim/commands/cli/drill_setup.hpp"
+
+#include <algorithm>
+#include <set>
+#include <type_traits>
+#include <utility>
+
+#include "sim/common/text/message.hpp"
+#include "sim/record/recorder/labels.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The description of the cluster, a topic, a queue or a client.
+struct SetupItem {
+  const char* title;  // a message id
+  std::string name;
+  std::vector<Message> facts{};
+  std::vector<std::string> destinations{};  // the topics and queues that it uses
+  bool reads = false;  // whether it is a consumer; a consumer makes all of its topics relevant
+};
+
+Message setting_fact(const std::string& name, const std::string& value) {
+  return {"drill.setup.setting", {{"name", name}, {"value", value}}};
+}
+
+// Settings that differ from their default, and defaults that matter: acks, and those that the file mentions anywhere.
+template <class Config>
+void add_settings(const Config& config, std::string_view source, std::vector<Message>& facts) {
+  static const SettingValues kDefaults = setting_values(Config{});
+  const auto is_mentioned = [source](const std::string& name) {
+    // A mention of request.timeout.ms or min.insync.replicas means the client's or the topic's setting.
+    if (std::is_same_v<Config, BrokerConfig> && other_section(Section::broker, name)) return false;
+    for (std::size_t at = source.find(name); at != std::string_view::npos; at = source.find(name, at + 1))
+      if (at == 0 || source[at - 1] != '.') return true;
+    return false;
+  };
+  for (const auto& setting : setting_values(config))
+    if (std::find(kDefaults.begin(), kDefaults.end(), setting) == kDefaults.end() || setting.first == "acks" ||
+        is_mentioned(setting.first))
+      facts.push_back(setting_fact(setting.first, setting.second));
+}
+
+SetupItem brokers_of(const Scenario& scenario, std::string_view source) {
+  SetupItem cluster{"drill.setup.cluster", "", {{"drill.setup.brokers", {{"brokers", scenario.cluster.brokers}}}}};
+  std::set<std::string> racks;
+  for (const auto& [broker, rack] : scenario.cluster.racks) racks.insert(rack);
+  if (!racks.empty()) cluster.facts.front().set({"racks", racks.size()});
+  add_settings(scenario.cluster.config, source, cluster.facts);
+  return cluster;
+}
+
+SetupItem topic_of(const TopicSpec& spec, std::string_view source) {
+  const auto replicas = spec.assignment.empty() ? spec.replication_factor : std::ssize(spec.assignment.front());
+  const auto partitions = spec.assignment.empty() ? spec.partitions : std::ssize(spec.assignment);
+  SetupItem topic{"drill.setup.topic", spec.name};
+  topic.facts.push_back({"drill.setup.partitions", {{"partitions", partitions}, {"replicas", replicas}}});
+  if (spec.preload)
+    topic.facts.push_back({"drill.setup.preload", {{"records", spec.preload->records}, {"partitions", partitions}}});
+  add_settings(spec.config, source, topic.facts);
+  return topic;
+}
+
+Message writes_fact(const std::vector<std::string>& targets, const RateSpec& rate) {
+  return {"drill.setup.writes", {{"targets", targets}, {"rate", rate_text(rate)}}};
+}
+
+SetupItem producer_of(const ProducerSpec& spec, std::string_view source) {
+  SetupItem producer{"drill.setup.producer", spec.name, {writes_fact(spec.topics, spec.rate)}};
+  if (spec.key.kind != KeySpec::Kind::none) producer.facts.emplace_back("drill.setup.keys");
+  if (!spec.transactional_id.empty()) producer.facts.push_back(setting_fact("transactional.id", spec.transactional_id));
+  add_settings(spec.config, source, producer.facts);
+  return producer;
+}
+
+void add_processing_time(const DistributionSpec& process, const char* id, std::vector<Message>& facts) {
+  if (process.kind == DistributionSpec::Kind::constant && process.first > 0)
+    facts.push_back({id, {{"time", Duration{process.first}}}});
+}
+
+SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::string_view source) {
+  static constexpr const char* kModes[] = {"drill.setup.at-least-once", "drill.setup.at-most-once",
+                                           "drill.setup.transactional"};
+  SetupItem pipeline{"drill.setup.pipeline", member.pipeline.name};
+  std::vector<Message>& facts = pipeline.facts;
+  facts.push_back({"drill.setup.pipeline-topics", {{"input", member.topics}, {"output", member.pipeline.to}}});
+  if (group.members.size() > 1) facts.push_back({"drill.setup.instances", {{"count", group.members.size()}}});
+  add_processing_time(member.process, "drill.setup.record-time", facts);
+  facts.emplace_back(kModes[static_cast<std::size_t>(member.pipeline.mode)]);
+  add_settings(member.config, source, facts);
+  std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
+  return pipeline;
+}
+
+SetupItem group_of(const GroupSpec& spec, std::string_view source) {
+  static constexpr const char* kCommits[] = {nullptr,
+                                             "drill.setup.commit-sync",
+                                             "drill.setup.commit-async",
+                                             "drill.setup.commit-record",
+                                             "drill.setup.commit-before",
+                                             "drill.setup.commit-none"};
+  const MemberSpec& member = spec.members.empty() ? spec.prototype : spec.members.front();
+  if (member.pipeline.on()) return pipeline_of(spec, member, source);
+  std::vector<std::string> sources = spec.topics;
+  for (const AssignedPartition& assigned : spec.assign)
+    sources.push_back(assigned.topic + "-" + std::to_string(assigned.partition));
+  SetupItem group{"drill.setup.group", spec.name};
+  std::vector<Message>& facts = group.facts;
+  facts.push_back({"drill.setup.consumers", {{"count", spec.members.size()}, {"sources", sources}}});
+  if (member.is_static) facts.emplace_back("drill.setup.static");
+  if (member.workers.threads > 0) facts.push_back({"drill.setup.threads", {{"count", member.workers.threads}}});
+  add_processing_time(member.process, "drill.setup.record-time", facts);
+  const char* const commits = kCommits[static_cast<std::size_t>(member.commit)];
+  if (commits != nullptr) facts.emplace_back(commits);
+  add_settings(member.config, source, facts);
+  if (commits != nullptr) std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
+  return group;
+}
+
+SetupItem queue_of(const QueueSpec& queue) {
+  static constexpr const char* kKinds[] = {"drill.setup.classic-queue", "drill.setup.quorum-queue", "drill.setup.sqs",
+                                           "drill.setup.redis", "drill.setup.direct-calls"};
+  return {queue.kind == QueueKind::service ? "drill.setup.service" : "drill.setup.queue",
+          queue.name,
+          {Message{kKinds[static_cast<std::size_t>(queue.kind)]}}};
+}
+
+SetupItem sender_of(const SenderSpec& sender) {
+  return {"drill.setup.producer", sender.name, {writes_fact(sender.queues, sender.rate)}};
+}
+
+SetupItem receiver_of(const QueueGroupSpec& spec) {
+  SetupItem consumer{"drill.setup.queue-consumer", spec.name};
+  consumer.facts.push_back({"drill.setup.consumers", {{"count", spec.members}, {"sources", spec.queue}}});
+  add_processing_time(spec.process, "drill.setup.message-time", consumer.facts);
+  if (spec.prefetch) consumer.facts.push_back({"drill.setup.prefetch", {{"count", *spec.prefetch}}});
+  return consumer;
+}
+
+std::vector<SetupItem> setup_items(const Scenario& scenario, std::string_view source) {
+  std::vector<SetupItem> items;
+  const auto add = [&](SetupItem item, std::vector<std::string> destinations, bool reads = false) {
+    items.push_back(std::move(item));
+    items.back().destinations = std::move(destinations);
+    items.back().reads = reads;
+  };
+  std::vector<std::string> topics;
+  for (const TopicSpec& topic : scenario.topics) topics.push_back(topic.name);
+  if (!topics.empty()) add(brokers_of(scenario, source), topics);  // a scenario without topics has only queues
+  for (const TopicSpec& topic : scenario.topics)
+    if (!topic.name.starts_with("__")) add(topic_of(topic, source), {topic.name});
+  for (const ProducerSpec& producer : scenario.producers) {
+    const std::string client = producer.name.substr(0, producer.name.find('/'));
+    if (!producer.member.empty() || items.back().name == client) continue;  // one instance represents all
+    const auto instances = std::count_if(scenario.producers.begin(), scenario.producers.end(),
+                                         [&](const ProducerSpec& other) { return other.name.starts_with(client + "/"); });
+    add(producer_of(producer, source), producer.topics);
+    items.back().name = client;
+    if (instances > 1) items.back().facts.front().set({"instances", instances});
+  }
+  for (const GroupSpec& group : scenario.consumers) {
+    std::vector<std::string> read = group.topics;
+    for (const AssignedPartition& assigned : group.assign) read.push_back(assigned.topic);
+    for (const MemberSpec& member : group.members) {
+      read.insert(read.end(), member.topics.begin(), member.topics.end());
+      for (const RetryTopic& retry : member.failure.retry_topics) read.push_back(retry.topic);
+      for (const std::string& to : {member.failure.dead_letter, member.pipeline.to})
+        if (!to.empty()) read.push_back(to);
+    }
+    add(group_of(group, source), std::move(read), true);
+  }
+  for (const QueueSpec& queue : scenario.queues) add(queue_of(queue), {queue.name});
+  for (const SenderSpec& sender : scenario.senders) add(sender_of(sender), sender.queues);
+  for (const QueueGroupSpec& group : scenario.receivers) add(receiver_of(group), {group.queue}, true);
+  return items;
+}
+
+// Collects the words of the expectations that decide a question, such as "billing", "orders-0" and "p".
+void add_words(const std::vector<ExpectLine>& lines, std::set<std::string>& words) {
+  for (const ExpectLine& line : lines) {
+    std::string word;
+    for (const char c : line.text + " ") {
+      const bool part = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+      if (part || c == '-' || c == '_' || c == '.') {
+        word += c;
+        continue;
+      }
+      const std::size_t dash = word.rfind('-');
+      if (dash != std::string::npos) words.insert(word.substr(0, dash));  // the topic of a partition
+      words.insert(std::exchange(word, {}));
+    }
+    for (const auto& alternative : line.any) add_words(alternative, words);
+  }
+}
+
+// If there are many items, keeps only those that the question concerns, such as one queue of several and its clients.
+void keep_relevant_items(const AskSpec& ask, std::vector<SetupItem>& items) {
+  constexpr std::size_t kMostItems = 9;
+  if (items.size() <= kMostItems) return;
+  std::set<std::string> words, destinations;
+  for (const AnswerSpec& answer : ask.answers) add_words(answer.lines, words);
+  for (const SetupItem& item : items)
+    if (!item.name.empty() && words.contains(item.name)) destinations.insert(item.destinations.begin(), item.destinations.end());
+  if (destinations.empty()) return;
+  const auto concerned = [&](const SetupItem& item) {
+    return std::any_of(item.destinations.begin(), item.destinations.end(),
+                       [&](const std::string& place) { return destinations.contains(place); });
+  };
+  for (std::size_t before = 0; before != destinations.size();) {
+    before = destinations.size();
+    for (const SetupItem& item : items)
+      if (item.reads && concerned(item)) destinations.insert(item.destinations.begin(), item.destinations.end());
+  }
+  std::erase_if(items, [&](const SetupItem& item) { return !concerned(item); });
+}
+
+}  // namespace
+
+std::vector<std::string> setup_lines(const std::vector<ScenarioPtr>& variants, std::size_t question,
+                                   std::string_view source) {
+  std::vector<SetupItem> items = setup_items(*variants.front(), source);
+  keep_relevant_items(variants.front()->ask[question], items);
+  for (const ScenarioPtr& variant : variants)
+    for (const SetupItem& other : setup_items(*variant, source))
+      for (SetupItem& item : items)
+        if (item.name == other.name)
+          std::erase_if(item.facts, [&](const Message& fact) {
+            return std::find(other.facts.begin(), other.facts.end(), fact) == other.facts.end();
+          });
+  std::vector<std::string> lines;
+  for (const SetupItem& item : items) {
+    std::string line = say(item.title, {{"name", item.name}});
+    for (std::size_t i = 0; i < item.facts.size(); ++i) line += (i == 0 ? ": " : ", ") + item.facts[i].text();
+    lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+}  // namespace kafkasim::sim

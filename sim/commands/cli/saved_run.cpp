@@ -1,0 +1,103 @@
+#include "sim/commands/cli/saved_run.hpp"
+
+#include <algorithm>
+#include <ostream>
+#include <utility>
+
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/json_value.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/common/util/version.hpp"
+#include "sim/scenario/reader/saved_scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kRunFile = "run.json";
+
+void write_strings(JsonWriter& json, const char* key, const std::vector<std::string>& values) {
+  json.key(key).begin_array();
+  for (const std::string& value : values) json.string(value);
+  json.end_array();
+}
+
+void take_seeds(const JsonValue& document, RunOptions& options) {
+  if (options.seed || options.seeds) return;
+  options.seed = document["seed"].unsigned_integer();
+  const std::vector<JsonValue> seeds = document["seeds"].elements();
+  if (seeds.size() != 2) return;
+  const auto first = seeds[0].unsigned_integer(), last = seeds[1].unsigned_integer();
+  if (first && last && *first <= *last) options.seeds = {*first, *last};
+}
+
+}  // namespace
+
+SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string>& texts, const fs::path& folder) {
+  SavedRun saved;
+  saved.sets = options.sets;
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    // With several scenarios, each gets its own folder, because their file names may be equal.
+    const fs::path subfolder = texts.size() > 1 ? fs::path{"scenario"} / std::to_string(i + 1) : fs::path{"scenario"};
+    std::vector<std::string> sets = options.sets;
+    const std::vector<SavedFile> files = files_to_save(options.files[i], texts[i], sets);
+    for (const SavedFile& file : files) {
+      fs::create_directories((folder / subfolder / file.name).parent_path());
+      write_file(folder / subfolder / file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of));
+      saved.written.push_back((subfolder / file.name).string());
+      saved.inputs.emplace_back(file.copy_of.empty() ? options.files[i] : file.copy_of);
+    }
+    saved.files.push_back((subfolder / files.front().name).string());
+    saved.sets = std::move(sets);
+  }
+  return saved;
+}
+
+void save_run(const RunOptions& options, const SavedRun& saved, const std::vector<std::string>& runs,
+              const fs::path& folder) {
+  JsonWriter json;
+  json.begin_object();
+  json.key("program").string(program_name());
+  write_strings(json, "files", saved.files);
+  write_strings(json, "set", saved.sets);
+  if (!options.variants.empty()) write_strings(json, "variants", options.variants);
+  if (options.seed) json.key("seed").raw(std::to_string(*options.seed));
+  if (options.seeds)
+    json.key("seeds").raw("[" + std::to_string(options.seeds->first) + ", " + std::to_string(options.seeds->second) +
+                          "]");
+  write_strings(json, "runs", runs);
+  json.end_object();
+  write_file(folder / kRunFile, json.take());
+}
+
+RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
+  std::error_code error;
+  const auto directory = std::find_if(options.files.begin(), options.files.end(),
+                                      [&](const std::string& file) { return fs::is_directory(file, error); });
+  if (directory == options.files.end()) return options;
+  const std::string from = *directory;
+  const JsonValue document = read_json(fs::path{from} / kRunFile);
+  const std::vector<std::string> names = document["files"].strings();
+  if (names.empty())
+    throw OutputError{from +
+                      ": this directory contains no saved run (kafkasim run FILE --out DIR saves one); to run the "
+                      "scenarios in it, name the files: " +
+                      from + "/*.yaml"};
+  if (options.files.size() > 1)
+    throw OutputError{from + ": a result directory cannot be rerun together with other files"};
+  options.files.clear();
+  for (const std::string& name : names) options.files.push_back((fs::path{from} / name).string());
+  std::vector<std::string> sets = document["set"].strings();
+  sets.insert(sets.end(), options.sets.begin(), options.sets.end());
+  options.sets = std::move(sets);
+  take_seeds(document, options);
+  if (options.variants.empty()) options.variants = document["variants"].strings();
+  if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
+    terminal.err << from << " was written by " << program << ", but this is " << program_name()
+                 << ", so the results may differ\n";
+  return options;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,147 @@
+#include "sim/commands/explore/crash_scenario.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "sim/common/text/message.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/reader.hpp"
+#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Top-level keys that describe the file's own runs and not the system. They are removed.
+constexpr std::string_view kRemovedKeys[] = {"about", "variants", "expect", "show", "ask", "sweep"};
+// Verbs that only wait or observe. They are useless at the end of a timeline.
+constexpr std::string_view kPassiveVerbs[] = {"wait", "expect", "note"};
+
+Node text_node(std::string text) {
+  Node node;
+  node.kind = Node::Kind::text;
+  node.text = std::move(text);
+  return node;
+}
+
+void put(Node& map, std::string key, Node value) {
+  map.kind = Node::Kind::map;
+  if (Node* known = map.find(key))
+    *known = std::move(value);
+  else
+    map.fields.push_back({std::move(key), {}, std::move(value)});
+}
+
+bool injects_fault(const Node& entry) {
+  return std::any_of(entry.fields.begin(), entry.fields.end(), [](const Field& field) {
+    const auto rows = verb_rows();
+    return std::any_of(rows.begin(), rows.end(),
+                       [&](const VerbRow& row) { return row.fault && row.name == field.key; });
+  });
+}
+
+bool is_passive(const Node& entry) {
+  return std::any_of(std::begin(kPassiveVerbs), std::end(kPassiveVerbs),
+                     [&](std::string_view verb) { return entry.find_field(verb) != nullptr; });
+}
+
+// Removes the first fault, all entries after it, and all expectations. Returns whether there was a fault.
+bool remove_faults(Node& root) {
+  Node* timeline = root.find("timeline");
+  if (timeline == nullptr) return false;
+  std::vector<Node>& entries = timeline->items;
+  const auto first = std::find_if(entries.begin(), entries.end(), injects_fault);
+  const bool has_fault = first != entries.end();
+  entries.erase(first, entries.end());
+  std::erase_if(entries, [](const Node& entry) { return entry.find_field("expect") != nullptr; });
+  while (!entries.empty() && is_passive(entries.back())) entries.pop_back();
+  if (entries.empty()) std::erase_if(root.fields, [](const Field& field) { return field.key == "timeline"; });
+  return has_fault;
+}
+
+// A time without trailing zeros, such as "5s" or "5.59702394s".
+Node time_node(Duration time) {
+  std::string text = seconds_text(time);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text_node(text + "s");
+}
+
+Node entry_of(const CrashSpec& crash) {
+  Node entry;
+  put(entry, "at", time_node(crash.at));
+  put(entry, "crash", text_node(crash.target));
+  put(entry, "for", time_node(crash.downtime));
+  return entry;
+}
+
+Node list_of(std::vector<Node> items) {
+  Node list;
+  list.kind = Node::Kind::list;
+  list.items = std::move(items);
+  return list;
+}
+
+Node add_crash(Node root, const CrashSpec& crash) {
+  if (Node* timeline = root.find("timeline"))
+    timeline->items.push_back(entry_of(crash));
+  else
+    put(root, "timeline", list_of({entry_of(crash)}));
+  return root;
+}
+
+std::string folder_of(const std::string& path) {
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? std::string{} : path.substr(0, slash);
+}
+
+}  // namespace
+
+CrashScenario::CrashScenario(const ExploredFile& file) : path_{file.path}, each_record_{file.each_record} {
+  Diagnostics ignored;  // the diagnostics were reported when the file was first loaded
+  root_ = parse_yaml(file.path, file.text, ignored);
+  expand_config_files(ignored, root_, folder_of(file.path));
+  if (const Node* variants = root_.find("variants"); variants != nullptr && !file.variant.empty()) {
+    const Node chosen = *variants->find(file.variant);
+    for (const Field& setting : chosen.fields) set_path(ignored, root_, setting.key, setting.value, setting.place);
+  }
+  for (const std::string& set : file.sets) apply_set(ignored, root_, set, folder_of(file.path));
+  std::erase_if(root_.fields, [](const Field& field) {
+    return std::find(std::begin(kRemovedKeys), std::end(kRemovedKeys), field.key) != std::end(kRemovedKeys);
+  });
+  put(root_, "seed", text_node(std::to_string(file.seed)));
+  redact_values(root_);
+  faults_removed_ = remove_faults(root_);
+  if (load_scenario(path_, yaml_text(root_)).scenarios.empty())  // the remaining entries refer to removed ones
+    std::erase_if(root_.fields, [](const Field& field) { return field.key == "timeline"; });
+}
+
+std::shared_ptr<const Scenario> CrashScenario::read(const Node& root) const {
+  Loaded loaded = load_scenario(path_, yaml_text(root));
+  for (const Diagnostic& finding : loaded.diagnostics)
+    if (finding.severity == Diagnostic::Severity::error)
+      throw OutputError{say("explore.invalid-without-faults", {{"file", path_}, {"error", finding.message}})};
+  loaded.scenarios.front().wakes_for_each_record = each_record_;
+  return std::make_shared<const Scenario>(std::move(loaded.scenarios.front()));
+}
+
+std::shared_ptr<const Scenario> CrashScenario::without_crash() const { return read(root_); }
+
+std::shared_ptr<const Scenario> CrashScenario::with(const CrashSpec& crash) const { return read(add_crash(root_, crash)); }
+
+std::string CrashScenario::text(const CrashSpec& crash, const std::string& name,
+                                 const std::vector<std::string>& expect) const {
+  Node root = add_crash(root_, crash);
+  put(root, "name", text_node(name));
+  std::vector<Node> lines;
+  for (const std::string& line : expect) lines.push_back(text_node(line));
+  put(root, "expect", list_of(std::move(lines)));
+  return yaml_text(root);
+}
+
+}  // namespace kafkasim::sim

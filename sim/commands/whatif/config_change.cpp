@@ -1,0 +1,231 @@
+#include "sim/commands/whatif/config_change.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstdint>
+#include <limits>
+#include <utility>
+
+#include "sim/commands/whatif/fix_table.hpp"
+#include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/scenario/model/scenario.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
+class Placeholders {
+ public:
+  Placeholders(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
+    for (const GroupSpec& group : scenario.consumers)
+      if (group.name == symptom.of) group_ = &group;
+    for (const ProducerSpec& producer : scenario.producers)
+      if (producer_ == nullptr && (group_ == nullptr ? matches_client(producer.name, symptom.of) : shares_topic(producer)))
+        producer_ = &producer;
+    for (const ProducerSpec& producer : scenario.producers)
+      if (finding.deciding_host == producer.name) producer_ = &producer;
+    for (const QueueGroupSpec& group : scenario.receivers)
+      if (group.name == symptom.of) receivers_ = group.name;
+    for (const QueueSpec& queue : scenario.queues)
+      if (queue.name == finding.deciding_host) queue_ = queue.name;
+    for (const QueueSpec& queue : scenario.queues)
+      if (queue.name == queue_ && queue.kind == QueueKind::sqs) visibility_timeout_ = queue.sqs.visibility_timeout;
+    producers_ = &scenario.producers;
+    topics_ = &scenario.topics;
+    std::string topic;
+    if (!finding.deciding_topic.empty())
+      topic = finding.deciding_topic;
+    else if (group_ != nullptr && !group_->topics.empty())
+      topic = group_->topics.front();
+    else if (producer_ != nullptr && !producer_->topics.empty())
+      topic = producer_->topics.front();
+    for (const TopicSpec& spec : scenario.topics)
+      if (spec.name == topic) topic_ = &spec;
+    for (const Entry& entry : scenario.timeline)
+      if (entry.verb == Verb::restart && entry.one_by_one && !entry.targets.empty() &&
+          entry.targets.front().text.find("broker") != std::string::npos)
+        rolling_restart_ = entry.id;
+    for (const Entry& entry : scenario.timeline)
+      if (entry.verb == Verb::elect && entry.unclean) unclean_election_ = entry.id;
+    brokers_ = scenario.cluster.brokers;
+    stalls_ = scenario.cluster.disk.stalls.has_value();
+    capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
+    deciding_broker_ = finding.deciding_broker.value();
+  }
+
+  std::string value(std::string_view placeholder) const {
+    if (placeholder == "p") return producer_ == nullptr ? "" : producer_->name.substr(0, producer_->name.find('/'));
+    if (placeholder == "g") return group_ == nullptr ? "" : group_->name;
+    if (placeholder == "t") return topic_ == nullptr ? "" : topic_->name;
+    if (placeholder == "pipe") return producer_ == nullptr ? "" : producer_->pipeline;
+    if (placeholder == "q") return queue_;
+    if (placeholder == "r") return receivers_;
+    if (placeholder == "10v") return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
+    if (placeholder == "loop") return producer_ == nullptr || !producer_->transaction ? "" : value("p");
+    if (placeholder == "successor") return successor();
+    if (placeholder == "roll") return rolling_restart_;
+    if (placeholder == "by hand") return unclean_election_;
+    if (placeholder == "unused") return unused_topic();
+    if (placeholder == "its id") return producer_ == nullptr ? "" : producer_->transactional_id;
+    if (placeholder == "own id") return producer_ == nullptr ? "" : producer_->transactional_id + "-of-its-own";
+    if (placeholder == "2p") return topic_ == nullptr ? "" : std::to_string(partitions() * 2);
+    if (placeholder == "all") return topic_ == nullptr ? "" : std::to_string(partitions());
+    if (placeholder == "2m") return group_ == nullptr ? "" : std::to_string(group_->members.size() * 2);
+    if (placeholder == "fit") return records_per_poll();
+    if (placeholder == "w/4") return group_ == nullptr ? "" : shorter_processing_time();
+    if (placeholder == "10r") return topic_ == nullptr ? "" : std::to_string(topic_->config.retention / 1ms * 10);
+    if (placeholder == "calm") return stalls_ ? "p99.99 1ms" : "";
+    if (placeholder == "10c") return capacity_ == 0 ? "" : std::to_string(capacity_ * 10) + "B";
+    if (placeholder == "c/4") return topic_ == nullptr || capacity_ == 0 ? "" : retention_bytes();
+    if (placeholder == "without") return assignment(true);
+    if (placeholder == "more") return assignment(false);
+    return "";
+  }
+
+ private:
+  bool shares_topic(const ProducerSpec& producer) const {
+    return std::any_of(producer.topics.begin(), producer.topics.end(), [&](const std::string& topic) {
+      return std::find(group_->topics.begin(), group_->topics.end(), topic) != group_->topics.end();
+    });
+  }
+  // The name of a producer that starts later and writes to the same topics with another transactional.id.
+  std::string successor() const {
+    for (const ProducerSpec& producer : *producers_) {
+      const bool starts_later = producer.manual_start || producer.start.low > Duration{};
+      if (producer_ != nullptr && &producer != producer_ && starts_later && !producer.transactional_id.empty() &&
+          producer.transactional_id != producer_->transactional_id && producer.topics == producer_->topics)
+        return producer.name;
+    }
+    return "";
+  }
+  // The name of a topic that has no producer, and so can serve as a dead letter topic.
+  std::string unused_topic() const {
+    for (const TopicSpec& topic : *topics_) {
+      const auto writes = [&](const ProducerSpec& producer) {
+        return std::find(producer.topics.begin(), producer.topics.end(), topic.name) != producer.topics.end();
+      };
+      if (std::none_of(producers_->begin(), producers_->end(), writes)) return topic.name;
+    }
+    return "";
+  }
+  std::size_t partitions() const {
+    return topic_->assignment.empty() ? static_cast<std::size_t>(topic_->partitions) : topic_->assignment.size();
+  }
+  std::string retention_bytes() const {
+    return std::to_string(capacity_ / 4 / static_cast<std::int64_t>(std::max<std::size_t>(1, partitions())));
+  }
+  std::string records_per_poll() const {
+    const std::int64_t work = group_ == nullptr || group_->members.empty() ? 0 : group_->members.front().process.first;
+    if (work <= 0) return "";
+    const std::int64_t half = group_->members.front().config.max_poll_interval.count() / 2;
+    return std::to_string(std::max<std::int64_t>(1, half / work));
+  }
+  std::string shorter_processing_time() const {
+    // A change of the group's processing time does not reach members that set their own.
+    const bool overridden = std::any_of(group_->members.begin(), group_->members.end(), [&](const MemberSpec& member) {
+      return member.process.first != group_->prototype.process.first;
+    });
+    const std::int64_t work = group_->members.empty() || overridden ? 0 : group_->members.front().process.first;
+    return work == 0 ? "" : std::to_string(std::max<std::int64_t>(1, work / 4 / 1000)) + "us";
+  }
+
+  // The topic's explicit replica assignment, either without the deciding broker or filled up to three replicas.
+  std::string assignment(bool remove_deciding_broker) const {
+    if (topic_ == nullptr || topic_->assignment.empty()) return "";
+    std::vector<std::vector<int>> replica_lists = topic_->assignment;
+    for (std::vector<int>& replicas : replica_lists) {
+      if (remove_deciding_broker) replicas.erase(std::remove(replicas.begin(), replicas.end(), deciding_broker_), replicas.end());
+      for (int id = 1; !remove_deciding_broker && id <= brokers_ && replicas.size() < 3; ++id)
+        if (std::find(replicas.begin(), replicas.end(), id) == replicas.end()) replicas.push_back(id);
+      if (replicas.empty()) return "";
+    }
+    return assignment_text(replica_lists);
+  }
+
+  const ProducerSpec* producer_ = nullptr;
+  const std::vector<ProducerSpec>* producers_ = nullptr;
+  const std::vector<TopicSpec>* topics_ = nullptr;
+  const GroupSpec* group_ = nullptr;
+  const TopicSpec* topic_ = nullptr;
+  std::string queue_, receivers_;
+  std::string rolling_restart_;  // the id of the entry that restarts brokers one by one
+  std::string unclean_election_;  // the id of the entry that requests an unclean election
+  Duration visibility_timeout_{};  // of the SQS queue
+  bool stalls_ = false;  // whether disks stall at random
+  std::int64_t capacity_ = 0;  // of a log directory, in bytes
+  int brokers_ = 0, deciding_broker_ = 0;
+};
+
+// Replaces the placeholders in a row's text. Returns "" if one of them has no value.
+std::string expand(std::string_view text, const Placeholders& placeholders) {
+  std::string out;
+  for (std::size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{')) {
+    const std::size_t close = text.find('}', open);
+    const std::string word = placeholders.value(text.substr(open + 1, close - open - 1));
+    if (word.empty()) return "";
+    out += std::string{text.substr(0, open)} + word;
+    text.remove_prefix(close + 1);
+  }
+  return out + std::string{text};
+}
+
+// Rewrites a path of a pipeline's producer or group to the pipeline's own key. Returns "" if there is no such key.
+std::string pipeline_path(const std::string& set, const Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers) {
+    const std::string& pipeline = group.prototype.pipeline.name;
+    if (pipeline.empty()) continue;
+    const std::string producer = "producers." + pipeline + ".", consumer = "consumers." + group.name + ".",
+                      prefix = "pipelines." + pipeline + ".";
+    for (const auto& [from, to] :
+         {std::pair{producer + "config.", prefix + "producer.config."},
+          std::pair{consumer + "config.", prefix + "consumer.config."}, std::pair{consumer + "process=", prefix + "process="},
+          std::pair{consumer + "members=", prefix + "instances="}})
+      if (set.starts_with(from)) return to + set.substr(from.size());
+    if (set.starts_with(producer) || set.starts_with(consumer)) return "";
+  }
+  return set;
+}
+
+// Whether a row applies. A row with < or > does not apply if the setting is at or beyond the row's value already.
+enum class Applicability : std::uint8_t { none, already_set, change };
+
+// Replaces the < or > of a row with =, and compares the row's value with the current one.
+Applicability resolve_comparison(std::string& set, const Scenario& scenario) {
+  const std::size_t sign = set.find_first_of("=<>");
+  if (sign == std::string::npos) return Applicability::none;
+  const char relation = std::exchange(set[sign], '=');
+  const std::string current = effective_value(set.substr(0, sign), scenario), proposed = set.substr(sign + 1);
+  if (current == proposed) return relation == '=' ? Applicability::already_set : Applicability::none;
+  std::int64_t current_number = 0, proposed_number = 0;
+  const auto parse_integer = [](const std::string& text, std::int64_t& number) {
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc{} && end == text.data() + text.size();
+  };
+  if (relation == '=' || !parse_integer(current, current_number) || !parse_integer(proposed, proposed_number)) return Applicability::change;
+  if (current_number < 0) current_number = std::numeric_limits<std::int64_t>::max();  // no limit
+  return (relation == '<') == (current_number > proposed_number) ? Applicability::change : Applicability::none;
+}
+
+}  // namespace
+
+std::vector<ConfigChange> candidate_changes(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
+  const Placeholders placeholders{finding, symptom, scenario};
+  std::vector<ConfigChange> changes;
+  for (const FixRow& row : fix_rows()) {
+    const Cause cause = finding.explanation.cause;
+    if (cause == Cause::unknown || std::find(row.causes.begin(), row.causes.end(), cause) == row.causes.end()) continue;
+    std::string set = expand(row.set, placeholders);
+    if (!follow_timeline(set, scenario)) continue;
+    if (set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3) continue;
+    const Applicability applicability = resolve_comparison(set, scenario);
+    if (applicability == Applicability::none) continue;
+    set = pipeline_path(set, scenario);
+    const bool known = std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) { return change.set == set; });
+    if (!set.empty() && !known) changes.push_back({std::move(set), row.tradeoff, applicability == Applicability::already_set});
+  }
+  return changes;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,103 @@
+#include "sim/commands/whatif/effective_settings.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/record/result/symptom_kind.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::string value_of(const SettingValues& values, std::string_view name) {
+  const auto found = std::find_if(values.begin(), values.end(), [&](const auto& setting) { return setting.first == name; });
+  return found == values.end() ? "" : found->second;
+}
+
+// The value that a timeline entry gives to a setting. The path is like "timeline.harden.set.min.insync.replicas" or
+// "timeline.deploy.config.acks".
+std::string value_in(const Entry& entry, std::string_view path) {
+  const auto below = [&](std::string_view word) {
+    const std::string prefix = "timeline." + entry.id + "." + std::string{word} + ".";
+    return path.starts_with(prefix) ? path.substr(prefix.size()) : std::string_view{};
+  };
+  if (const std::string_view name = below("set"); !name.empty())
+    return value_of(setting_values(entry.topic.config), name);
+  for (const SettingText& setting : entry.differing)
+    if (setting.name == below("config")) return setting.text;
+  return "";
+}
+
+}  // namespace
+
+std::string assignment_text(const std::vector<std::vector<int>>& partitions) {
+  std::string text;
+  for (const std::vector<int>& replicas : partitions) {
+    std::string list;
+    for (const int id : replicas) list += (list.empty() ? "" : ", ") + std::to_string(id);
+    text += (text.empty() ? "[" : ", [") + list + "]";
+  }
+  return "[" + text + "]";
+}
+
+bool follow_timeline(std::string& set, const Scenario& scenario) {
+  const std::size_t config = set.find(".config."), sign = set.find_first_of("=<>");
+  if (config == std::string::npos || config > sign) return true;
+  const std::string owner = set.substr(0, config), name = set.substr(config + 8, sign - config - 8);
+  const Entry* latest = nullptr;
+  for (const Entry& entry : scenario.timeline) {
+    const bool topic = entry.verb == Verb::alter_config && owner == "topics." + entry.topic.name &&
+                       std::find(entry.settings.begin(), entry.settings.end(), name) != entry.settings.end();
+    const bool client = std::any_of(entry.targets.begin(), entry.targets.end(),
+                                    [&](const Target& target) {
+                                      return owner == "producers." + target.name || owner == "consumers." + target.name;
+                                    }) &&
+                        std::any_of(entry.differing.begin(), entry.differing.end(),
+                                    [&](const SettingText& setting) { return setting.name == name; });
+    if (topic || client) latest = &entry;
+  }
+  if (latest == nullptr) return true;
+  if (latest->id.empty()) return false;
+  set = "timeline." + latest->id + (latest->verb == Verb::alter_config ? ".set." : ".config.") + set.substr(config + 8);
+  return true;
+}
+
+std::string effective_value(std::string_view path, const Scenario& scenario) {
+  constexpr std::array<std::string_view, 6> kCommits = {"auto", "sync", "async", "sync.record", "before", "none"};
+  for (const GroupSpec& group : scenario.consumers) {
+    const std::string prefix = "consumers." + group.name + ".";
+    if (path == prefix + "members") return std::to_string(group.members.size());
+    if (path == prefix + "commit") return std::string{kCommits.at(static_cast<std::size_t>(group.prototype.commit))};
+    if (path == prefix + "poll.every" && group.prototype.poll_every == Duration{}) return "0ms";
+    if (path == prefix + "static") return group.prototype.is_static ? "true" : "false";
+  }
+  for (const QueueGroupSpec& group : scenario.receivers)
+    if (path == "consumers." + group.name + ".confirm") return group.confirms_together ? "together" : "each";
+  for (const GroupSpec& group : scenario.consumers) {
+    constexpr std::array<std::string_view, 3> kModes = {"at_least_once", "at_most_once", "transactional"};
+    const PipelineSpec& pipeline = group.prototype.pipeline;
+    if (pipeline.on() && path == "pipelines." + pipeline.name + ".delivery")
+      return std::string{kModes.at(static_cast<std::size_t>(pipeline.mode))};
+  }
+  for (const TopicSpec& topic : scenario.topics)
+    if (path == "topics." + topic.name + ".assignment") return assignment_text(topic.assignment);
+  for (const Entry& entry : scenario.timeline)
+    if (!entry.id.empty() && path.starts_with("timeline." + entry.id + ".")) return value_in(entry, path);
+  const std::size_t config = path.find(".config.");
+  if (config == std::string_view::npos) return "";
+  const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
+  if (owner == "cluster") return value_of(setting_values(scenario.cluster.config), name);
+  const std::string_view section = owner.substr(0, owner.find('.')), client = owner.substr(owner.find('.') + 1);
+  if (section == "topics")
+    for (const TopicSpec& topic : scenario.topics)
+      if (topic.name == client) return value_of(setting_values(topic.config), name);
+  if (section == "producers")
+    for (const ProducerSpec& producer : scenario.producers)
+      if (matches_client(producer.name, client)) return value_of(setting_values(producer.config), name);
+  if (section == "consumers")
+    for (const GroupSpec& group : scenario.consumers)
+      if (group.name == client) return value_of(setting_values(group.prototype.config), name);
+  return "";
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,20 @@
+// Looks up the value that a setting has in a scenario, by the path that `--set` uses.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+/// The value at a path of `--set`. Returns "" if the path is not one that this function knows.
+std::string effective_value(std::string_view path, const Scenario& scenario);
+/// If the timeline changes the setting, redirects the path in `set` to the last entry that does so. `set` is
+/// PATH=VALUE, PATH<VALUE or PATH>VALUE. Returns false if that entry has no id, because no path can then name it.
+bool follow_timeline(std::string& set, const Scenario& scenario);
+/// A replica assignment as a scenario writes it: "[[1, 2], [2, 3]]".
+std::string assignment_text(const std::vector<std::vector<int>>& partitions);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,171 @@
+// Determines which symptom a failed expectation measures.
+#include <algorithm>
+
+#include "sim/commands/whatif/symptom.hpp"
+#include "sim/scenario/expression/expression.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The kinds of symptom that make a metric too high or too low. The first kind that occurred in the run is chosen.
+struct MetricHarms {
+  std::string_view metrics;  // names, each between two spaces
+  std::vector<SymptomKind> too_high, too_low{};
+};
+
+const std::vector<MetricHarms>& metric_harms() {
+  using enum SymptomKind;
+  static const std::vector<MetricHarms> kRows = {
+      {" lost ", {lost}},
+      {" failed lost_unacked not_taken indeterminate ", {failed, uncertain, outage}},
+      {" acked sent ", {duplicated}, {failed, uncertain, errors, outage, blocked}},
+      {" in_log log_end values ",
+       {duplicated, uncertain, retained, reordered},
+       {lost, failed, removed, reordered, outage}},
+      {" exceptions ", {failed, errors, uncertain}},
+      {" errors retries ", {errors, failed, outage}},
+      {" removed log_start ", {removed}, {retained}},
+      {" failed_in_log ", {uncertain}},
+      {" duplicated redelivered processed_again dead_lettered_again ", {duplicated}},
+      {" reordered out_of_order processed_out_of_order ", {reordered, duplicated}},
+      {" skipped never_processed given_up ", {skipped, passed}},
+      {" aborted_reads ", {aborted}},
+      {" delivered processed ", {duplicated, aborted, retained}, {skipped, passed, lost, failed, lag, outage, errors}},
+      {" committed position ", {skipped}, {lag, errors}},
+      {" high_watermark ", {}, {outage, lost}},
+      {" lag stable_lag position_lag time_lag unread in_hand ", {lag}},
+      {" gap unavailable dead offline unnoticed open_transactions under_min_isr ", {outage, pause}},
+      {" blocked ", {blocked, outage}},
+      {" latency end_to_end commit_wait ", {latency}},
+      {" rebalance_pause rebalances paused_partition_seconds generation ", {pause}},
+      {" members ", {}, {errors, pause}},
+  };
+  return kRows;
+}
+
+// The first metric of an expression that measures a symptom, and whether it is inside max().
+struct MeasuredHarm {
+  const Expression* metric = nullptr;
+  const MetricHarms* harms = nullptr;
+  bool maximum = false;
+};
+
+MeasuredHarm find_metric(const Expression& expression) {
+  if (expression.kind == Expression::Kind::name) {
+    for (const MetricHarms& row : metric_harms())
+      if (row.metrics.find(" " + expression.text + " ") != std::string_view::npos) return {&expression, &row};
+    if (expression.text == "effects") return {&expression, nullptr};
+  }
+  for (const Expression& child : expression.children)
+    if (MeasuredHarm found = find_metric(child); found.metric != nullptr) {
+      found.maximum = found.maximum || expression.text == "max";
+      return found;
+    }
+  return {};
+}
+
+// The text of a timeline's expectation has a label before the expression.
+std::optional<Line> parse_expectation(const std::string& text) {
+  ParseError error;
+  std::optional<Line> line = parse_line(text, error);
+  if (const std::size_t label = text.find(": "); !line && label != std::string::npos)
+    return parse_expectation(text.substr(label + 2));
+  return line;
+}
+
+bool is_too_low(const Comparison& comparison, const Value& measured) {
+  if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal) return true;
+  const bool bounded = comparison.op == Operator::equal || comparison.op == Operator::between;
+  return bounded && comparison.right.kind == Expression::Kind::literal &&
+         measured.number < comparison.right.value.number;
+}
+
+bool has_word(const Expression& metric, std::string_view word) {
+  return std::any_of(metric.arguments.begin(), metric.arguments.end(), [&](const Argument& argument) {
+    return !argument.words.empty() && argument.words.front() == word;
+  });
+}
+
+std::vector<SymptomKind> harms_of(const MeasuredHarm& measured, bool too_low) {
+  if (measured.harms != nullptr) return too_low ? measured.harms->too_low : measured.harms->too_high;
+  if (has_word(*measured.metric, "once")) return {SymptomKind::skipped, SymptomKind::duplicated};
+  if (too_low) return {};
+  return {has_word(*measured.metric, "missing") ? SymptomKind::skipped : SymptomKind::duplicated};
+}
+
+bool has_any(const Result& result, const std::vector<SymptomKind>& harms, const std::string& client) {
+  return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+    const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
+                        (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
+    return counts && (matches_client(finding.client, client) || finding.kind <= SymptomKind::failed) &&
+           std::find(harms.begin(), harms.end(), finding.kind) != harms.end();
+  });
+}
+
+// Of the findings that sum up a lag or a latency, the one whose amount is nearest to the measured value.
+std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom& symptom, std::int64_t measured) {
+  const Finding* nearest = nullptr;
+  const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - measured); };
+  for (const Finding& finding : result.findings) {
+    const bool kind = finding.kind == symptom.kind ||
+                      (symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
+    if (kind && finding.scope != Finding::Scope::incident && matches_client(finding.client, symptom.of) &&
+        (nearest == nullptr || distance(finding) < distance(*nearest)))
+      nearest = &finding;
+  }
+  return nearest == nullptr ? std::nullopt : std::optional{nearest->scope};
+}
+
+}  // namespace
+
+Symptom expectation_symptom(const Result& result, std::size_t expectation) {
+  const ExpectationResult& expected = result.expectations[expectation];
+  Symptom symptom{.expectation = expectation, .expected = expected.text, .unrelated = true};
+  const std::optional<Line> line = parse_expectation(expected.text);
+  const MeasuredHarm measured = line ? find_metric(line->comparison.left) : MeasuredHarm{};
+  if (measured.metric == nullptr) return symptom;
+  symptom.unrelated = false;
+
+  std::string client;
+  for (const std::string& known : clients_of(result))
+    if (!measured.metric->arguments.empty() && !measured.metric->arguments.front().words.empty() &&
+        matches_client(measured.metric->arguments.front().words.front(), known))
+      client = known;
+  bool too_low = is_too_low(line->comparison, expected.measured);
+  // If the right side is another metric, its value is not recorded. The direction then follows from the findings,
+  // provided that they all point the same way.
+  if (line->comparison.op == Operator::equal && line->comparison.right.kind != Expression::Kind::literal) {
+    too_low = has_any(result, harms_of(measured, true), client);
+    if (too_low && has_any(result, harms_of(measured, false), client))
+      return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+  }
+  std::vector<SymptomKind> harms = harms_of(measured, too_low);
+  symptom.expects_more = harms.empty();
+  if (harms.empty()) harms = harms_of(measured, false);
+  if (harms.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+
+  symptom.kind = harms.front();
+  symptom.of = client;
+  for (const SymptomKind kind : harms) {
+    // A consumer that lacks records may lack them because of their producer or their topic.
+    const bool of_others = kind == SymptomKind::retained ||
+                           (harms.size() > 3 && (kind == SymptomKind::lost || kind == SymptomKind::failed));
+    Symptom candidate{kind, kind == SymptomKind::retained ? "" : client.empty() ? most_affected_client(result, kind) : client};
+    if (of_others && select(result, candidate).finding == nullptr) candidate.of = most_affected_client(result, kind);
+    const Finding* finding = select(result, candidate).finding;
+    const bool fallback = kind != harms.front() && severity_of(kind) == SymptomSeverity::delay &&
+                          kind != SymptomKind::retained && kind != SymptomKind::errors;
+    if (finding == nullptr || (fallback && finding->weight == 0 && finding->scope != Finding::Scope::end_of_run))
+      continue;
+    symptom.kind = kind;
+    symptom.of = candidate.of.empty() ? finding->client : candidate.of;
+    break;
+  }
+  if (symptom.kind == SymptomKind::lag && measured.maximum)
+    symptom.scope = Finding::Scope::maximum;
+  else if (symptom.kind == SymptomKind::latency || (symptom.kind == SymptomKind::lag && harms.size() == 1))
+    symptom.scope = nearest_scope(result, symptom, expected.measured.number);
+  return symptom;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,99 @@
+#include "sim/commands/whatif/non_default_settings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <set>
+#include <string_view>
+
+#include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/commands/whatif/remedy.hpp"
+#include "sim/scenario/model/scenario.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Kafka's defaults for these settings give weaker guarantees, so a reset is not a useful remedy.
+constexpr std::array<std::string_view, 3> kGuaranteeSettings = {"min.insync.replicas", "isolation.level", "auto.offset.reset"};
+
+bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::string>& b) {
+  return std::find_first_of(a.begin(), a.end(), b.begin(), b.end()) != a.end();
+}
+
+class NonDefaultSettings {
+ public:
+  explicit NonDefaultSettings(const Scenario& scenario) : scenario_{scenario} {}
+
+  std::vector<ConfigChange> resets_for(const Symptom& symptom) {
+    for (const ProducerSpec& producer : scenario_.producers)
+      if (matches_client(producer.name, symptom.of)) topics_.insert(producer.topics.begin(), producer.topics.end());
+    for (const GroupSpec& group : scenario_.consumers)
+      if (group.name == symptom.of) {
+        topics_.insert(group.topics.begin(), group.topics.end());
+        const FailureSpec& failure = group.prototype.failure;
+        for (const RetryTopic& retry : failure.retry_topics) topics_.insert(retry.topic);
+        if (!failure.dead_letter.empty()) topics_.insert(failure.dead_letter);
+      }
+    const std::vector<std::string> topics{topics_.begin(), topics_.end()};
+    for (const ProducerSpec& producer : scenario_.producers)
+      if (producer.pipeline.empty() && share_a_topic(producer.topics, topics))
+        add("producers." + producer.name.substr(0, producer.name.find('/')), setting_values(producer.config),
+            setting_values(ProducerConfig{}));
+    for (const GroupSpec& group : scenario_.consumers)
+      if (group.name == symptom.of && group.prototype.pipeline.name.empty())
+        add("consumers." + group.name, setting_values(group.prototype.config), setting_values(ConsumerConfig{}));
+    for (const TopicSpec& topic : scenario_.topics)
+      if (topics_.contains(topic.name))
+        add("topics." + topic.name, setting_values(topic.config), setting_values(TopicConfig{}));
+    add("cluster", setting_values(scenario_.cluster.config), setting_values(BrokerConfig{}));
+    return std::move(changes_);
+  }
+
+ private:
+  void add(const std::string& owner, const SettingValues& values, const SettingValues& defaults) {
+    for (const auto& [name, value] : values) {
+      const auto found = std::find_if(defaults.begin(), defaults.end(),
+                                      [&, &wanted = name](const auto& setting) { return setting.first == wanted; });
+      const bool is_guarantee = std::find(kGuaranteeSettings.begin(), kGuaranteeSettings.end(), name) != kGuaranteeSettings.end();
+      if (is_guarantee || found == defaults.end() || found->second == value) continue;
+      std::string set = owner + ".config." + name + "=" + found->second;
+      if (!follow_timeline(set, scenario_)) continue;
+      const bool known = std::any_of(changes_.begin(), changes_.end(), [&](const ConfigChange& change) { return change.set == set; });
+      if (!known) changes_.push_back({std::move(set), {}, false, true});
+    }
+  }
+
+  const Scenario& scenario_;
+  std::set<std::string> topics_;
+  std::vector<ConfigChange> changes_;
+};
+
+Section section_of(std::string_view path) {
+  if (path.starts_with("producers.")) return Section::producer;
+  if (path.starts_with("consumers.")) return Section::consumer;
+  return path.starts_with("topics.") ? Section::topic : Section::broker;
+}
+
+}  // namespace
+
+std::vector<ConfigChange> resets_to_defaults(const Symptom& symptom, const Scenario& scenario) {
+  return NonDefaultSettings{scenario}.resets_for(symptom);
+}
+
+Explanation cause_of_setting(const Remedy& remedy, const Scenario& scenario) {
+  const std::string& set = remedy.change.set;
+  const std::size_t sign = set.find('='), config = set.find(".config.");
+  if (config == std::string::npos) return {};  // the change is to a timeline entry
+  const std::string path = set.substr(0, sign), name = path.substr(config + 8), owner = path.substr(0, config);
+  const std::size_t dot = owner.find('.');
+  return {.cause = Cause::setting_of_its_own,
+          .reasons = {{"reason.own-setting",
+                       {{"setting", name},
+                        {"owner", dot == std::string::npos ? owner : owner.substr(dot + 1)},
+                        {"value", effective_value(path, scenario)},
+                        {"default", set.substr(sign + 1)},
+                        {"meaning", setting_doc(section_of(path), name)}}}}};
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,65 @@
+#include "sim/commands/whatif/prefix_snapshot.hpp"
+
+#include <iterator>
+#include <utility>
+
+#include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/run/world/observers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kAfterAnyRun = std::chrono::hours{24 * 365 * 100};
+
+std::shared_ptr<const Scenario> rescheduled(const Scenario& scenario, std::size_t entry, Duration at) {
+  auto moved = std::make_shared<Scenario>(scenario);
+  moved->timeline[entry].when.at = {at, at};
+  return moved;
+}
+
+}  // namespace
+
+PrefixSnapshot::PrefixSnapshot(std::shared_ptr<const Scenario> scenario, const RunBudget& budget)
+    : scenario_{std::move(scenario)}, budget_{budget} {
+  Simulation run{scenario_};
+  run.leave_out_latency_parts();
+  LagMeter lag{run.world()};
+  snapshots_.emplace(kStart, Snapshot{std::move(run), std::move(lag)});
+}
+
+PrefixSnapshot PrefixSnapshot::waiting_for(const Scenario& scenario, std::size_t entry, const RunBudget& budget) {
+  return PrefixSnapshot{rescheduled(scenario, entry, kAfterAnyRun), budget};
+}
+
+void PrefixSnapshot::advance(Snapshot& snapshot, Instant at) {
+  ObserverList observers;
+  observers.add(snapshot.lag);
+  snapshot.run.observe(&observers);
+  while (snapshot.run.next_at() < at && snapshot.run.step()) {
+  }
+  snapshot.run.observe(nullptr);
+}
+
+PrefixSnapshot::Snapshot PrefixSnapshot::before(Instant at) {
+  const auto last = std::prev(snapshots_.upper_bound(at));
+  if (last->first == at) return last->second;
+  Snapshot snapshot = last->second;
+  advance(snapshot, at);
+  return snapshots_.emplace(at, std::move(snapshot)).first->second;
+}
+
+WhatIfRun PrefixSnapshot::without(std::size_t entry, Instant at, const Symptom& symptom) {
+  Snapshot snapshot = before(at);
+  auto changed = std::make_shared<Scenario>(*scenario_);
+  disable_entry(changed->timeline[entry]);
+  snapshot.run.change_entry(std::move(changed), entry);
+  return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
+}
+
+WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
+  Snapshot snapshot = before(at);
+  snapshot.run.strike(rescheduled(*scenario_, entry, at - kStart), entry);
+  return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
+}
+
+}  // namespace kafkasim::sim

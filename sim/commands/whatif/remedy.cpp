@@ -1,0 +1,396 @@
+#include "sim/commands/whatif/remedy.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/commands/whatif/prefix_snapshot.hpp"
+#include "sim/commands/whatif/what_if_run.hpp"
+#include "sim/common/util/parallel.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The cost for the affected producer. If `client` is not a producer, the worst values of all producers count.
+ProducerCost producer_cost(const Result& result, const std::string& client) {
+  const bool is_producer = std::any_of(result.records.begin(), result.records.end(),
+                               [&](const auto& entry) { return !client.empty() && matches_client(entry.first, client); });
+  ProducerCost cost;
+  for (const auto& [name, latency] : result.produce_latency)
+    if (!is_producer || matches_client(name, client)) cost.latency = std::max(cost.latency, latency.p99);
+  for (const auto& [name, records] : result.records)
+    if (!is_producer || matches_client(name, client)) cost.longest_outage = std::max(cost.longest_outage, records.gap);
+  return cost;
+}
+
+// The records that the scenario's own producers sent. Pipelines and the retry or dead letter producers of consumers do
+// not count, because they send less when they reprocess less. If `client` is a producer, only that producer counts,
+// because a change may end the run earlier for the others.
+std::int64_t records_sent(const Result& result, const std::string& client) {
+  std::int64_t total = 0;
+  const auto belongs_to_member = [](const std::string& name) { return name.ends_with("/sender"); };
+  const bool is_producer = std::any_of(result.records.begin(), result.records.end(), [&](const auto& entry) {
+    return !client.empty() && matches_client(entry.first, client) && !belongs_to_member(entry.first);
+  });
+  for (const auto& [name, records] : result.records)
+    if ((!is_producer || matches_client(name, client)) && !belongs_to_member(name) &&
+        std::none_of(result.effects.begin(), result.effects.end(),
+                     [&, &producer = name](const auto& pipeline) { return matches_client(producer, pipeline.first); }))
+      total += records.sent - records.resent;
+  return total;
+}
+
+std::int64_t entries_applied(const Result& result) {
+  return std::count_if(result.timeline.begin(), result.timeline.end(),
+                       [](const EntryResult& entry) { return entry.at && !entry.hosts.empty(); });
+}
+
+// The records that are stored out of order, if the symptom is reordering. The count includes duplicates. They are no
+// reordering by themselves, but a remedy must not leave any.
+std::int64_t reordered_in_log(const Result& result, const Symptom& symptom) {
+  std::int64_t total = 0;
+  for (const auto& [name, figures] : result.records)
+    if (symptom.kind == SymptomKind::reordered && matches_client(name, symptom.of)) total += figures.reordered;
+  return total;
+}
+
+// The records that no consumer has processed, including those that were polled. A remedy must not increase them.
+// Redelivered records do not count, because they may have been processed once.
+std::int64_t unprocessed(const Result& result) {
+  std::int64_t total = 0;
+  for (const auto& [name, delivery] : result.delivery) {
+    // The application has also finished with records that it sent to another topic, skipped or deduplicated.
+    const std::int64_t finished = delivery.processed + delivery.sent_on + delivery.dead_lettered -
+                                  delivery.buried_again + delivery.abandoned +
+                                  std::max<std::int64_t>(0, delivery.deduplicated - delivery.redelivered);
+    total += delivery.unread + std::max<std::int64_t>(0, delivery.delivered - delivery.redelivered - finished);
+  }
+  return total;
+}
+
+// Runs vary by chance, so an increase of up to a quarter does not count.
+bool noticeably_more(std::int64_t amount_before, std::int64_t amount_after) { return amount_after > amount_before + amount_before / 4; }
+
+// By what factor a change raises a timeout or a capacity. 0 if it raises none.
+std::int64_t growth_of(const std::string& set, const Scenario& scenario) {
+  const std::string_view path = std::string_view{set}.substr(0, set.find('='));
+  if (path == "cluster.disk.capacity") return 10;
+  if (!path.ends_with(".ms") && !path.ends_with(".buffer.memory")) return 0;
+  const std::string before = effective_value(path, scenario), after = set.substr(path.size() + 1);
+  if (!is_count(before) || !is_count(after) || std::stoll(before) <= 0) return 0;
+  return std::stoll(after) / std::stoll(before);
+}
+
+// A change may help only because a fault falls between two batches or transactions. Each further seed therefore moves
+// the whole timeline by another fraction of a second.
+void shift_timeline(Scenario& scenario, std::uint64_t step) {
+  const Duration shift = 1ms * static_cast<std::int64_t>(step % 200 * 37 % 200);
+  for (Entry& entry : scenario.timeline)
+    if (entry.when.kind == When::Kind::at) entry.when.at = {entry.when.at.low + shift, entry.when.at.high + shift};
+}
+
+// Records that the group received for the first time.
+std::int64_t received(const Result& result, const std::string& group) {
+  for (const auto& [name, delivery] : result.delivery)
+    if (name == group) return delivery.delivered - delivery.redelivered;
+  return 0;
+}
+
+// Runs the what-if runs for one symptom and evaluates their results.
+class RemedyEvaluator {
+ public:
+  RemedyEvaluator(const WhatIfPlan& plan, const Result& before, const Symptom& symptom)
+      : plan_{plan},
+        before_{before},
+        symptom_{symptom},
+        baseline_{symptom.from == kNever ? amount(before, symptom) : (symptom.to - symptom.from).count()} {}
+
+  std::vector<Remedy> run(const std::vector<ConfigChange>& changes) {
+    std::vector<RunRequest> requests;
+    for (const ConfigChange& change : changes)
+      if (!change.already_set) requests.push_back({&change.set, plan_.seed});
+    std::vector<std::optional<WhatIfRun>> first;
+    if (!results(requests, first)) return {};
+    std::vector<Remedy> remedies;
+    auto next = first.begin();
+    for (const ConfigChange& change : changes) remedies.push_back(evaluate(change, change.already_set ? std::nullopt : *next++));
+    const auto extend = [&](std::size_t i) {
+      if (remedies[i].outcome == Remedy::Outcome::prevents) run_longer(remedies[i]);
+    };
+    return for_each_parallel(remedies.size(), extend) && confirm(remedies) ? remedies : std::vector<Remedy>{};
+  }
+
+  // Removes each of `entries` in a run of its own. Returns the entries whose removal prevents the symptom.
+  std::vector<std::size_t> needed(const Scenario& scenario, const std::vector<std::size_t>& entries) const {
+    std::vector<char> prevented(entries.size());
+    const std::size_t shards = std::clamp<std::size_t>(plan_.jobs, 1, std::max<std::size_t>(1, entries.size()));
+    const auto leave_out = [&](std::size_t shard) {
+      PrefixSnapshot prefix{std::make_shared<const Scenario>(scenario), budget_for(before_)};
+      for (std::size_t i = shard; i < entries.size(); i += shards) {
+        const WhatIfRun after = prefix.without(entries[i], *before_.timeline[entries[i]].at, symptom_);
+        const bool gone = is_prevented(symptom_, baseline_, after) && !reads_nothing(after.result);
+        prevented[i] = gone && !other_harm(before_, after.result) ? 1 : 0;
+      }
+    };
+    std::vector<std::size_t> required;
+    if (!entries.empty() && for_each_parallel(shards, leave_out))
+      for (std::size_t i = 0; i < entries.size(); ++i)
+        if (prevented[i] != 0) required.push_back(entries[i]);
+    return required;
+  }
+
+ private:
+  bool for_each_parallel(std::size_t count, const std::function<void(std::size_t)>& work) const {
+    return run_ordered(count, plan_.jobs, {work, [](std::size_t) { return true; }, plan_.go_on});
+  }
+
+  // A run with one changed setting.
+  struct RunRequest {
+    const std::string* set;
+    std::uint64_t seed;
+  };
+
+  // Fills `out` in the order of `wanted`. Returns false if the user interrupted the runs.
+  bool results(const std::vector<RunRequest>& requests, std::vector<std::optional<WhatIfRun>>& out) const {
+    out.resize(requests.size());
+    return for_each_parallel(requests.size(), [&](std::size_t i) { out[i] = result(*requests[i].set, requests[i].seed); });
+  }
+
+  // Returns nothing if the scenario is invalid with the change.
+  std::optional<WhatIfRun> result(const std::string& set, std::uint64_t seed) const {
+    std::optional<Scenario> scenario = load_with_change(plan_, set, seed);
+    if (!scenario) return std::nullopt;
+    shift_timeline(*scenario, seed - plan_.seed);
+    return run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom_, budget_for(before_));
+  }
+
+  // A higher limit may only delay the symptom past the end of the run. This function repeats the run with a duration
+  // that grows by the same factor as the limit, within a budget of events.
+  void run_longer(Remedy& remedy) const {
+    constexpr std::int64_t kMaxFactor = 12, kEventBudget = 600'000;
+    const std::optional<Scenario> original = load_with_change(plan_, "", plan_.seed);
+    if (severity_of(symptom_.kind) == SymptomSeverity::delay || !original || !original->duration || baseline_ == 0) return;
+    const std::int64_t growth = growth_of(remedy.change.set, *original);
+    if (growth < 2) return;
+    const std::int64_t affordable = std::max<std::int64_t>(2, kEventBudget / static_cast<std::int64_t>(before_.events + 1));
+    const std::int64_t times = std::min({growth, kMaxFactor, affordable});
+    WhatIfPlan longer = plan_;
+    const Duration extended_duration = *original->duration * times;
+    longer.sets.push_back("duration=" + std::to_string(extended_duration / 1ms) + "ms");
+    std::optional<Scenario> scenario = load_with_change(longer, remedy.change.set, plan_.seed);
+    if (!scenario) return;
+    const WhatIfRun after =
+        run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom_, budget_for(before_));
+    if (after.unfinished) return;
+    remedy.extended_duration = extended_duration;
+    if (is_reduced_enough(symptom_, baseline_ * times, after.remaining)) return;
+    remedy.outcome = Remedy::Outcome::postponed;
+    remedy.remaining = after.remaining;
+  }
+
+  Remedy evaluate(const ConfigChange& change, const std::optional<WhatIfRun>& after) const {
+    Remedy remedy;
+    remedy.change = change;
+    remedy.before = producer_cost(before_, symptom_.of);
+    if (!after) {
+      remedy.outcome = change.already_set ? Remedy::Outcome::already_set : Remedy::Outcome::rejected;
+      return remedy;
+    }
+    if (after->unfinished) {
+      remedy.outcome = Remedy::Outcome::unfinished;
+      return remedy;
+    }
+    remedy.after = producer_cost(after->result, symptom_.of);
+    remedy.remaining = std::max(after->remaining, reordered_in_log(after->result, symptom_));
+    if (const ExpectationResult* const expected = expectation_of(after->result, symptom_))
+      remedy.expectation_value = is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
+    remedy.mostly_reduced = remedy.remaining * 2 < baseline_;
+    const bool same = after->result.fingerprint == before_.fingerprint;  // the change has no effect on this run
+    if (same || !is_gone(baseline_, *after)) return remedy;
+    remedy.outcome = Remedy::Outcome::prevents;
+    const std::int64_t sent_before = records_sent(before_, symptom_.of);
+    if (records_sent(after->result, symptom_.of) < sent_before - sent_before / 10 || entries_applied(after->result) < entries_applied(before_))
+      remedy.outcome = Remedy::Outcome::inconclusive;
+    else if (symptom_.kind == SymptomKind::failed && !after->result.cut_off &&
+             after->result.total.under_way > before_.total.under_way)
+      remedy.outcome = Remedy::Outcome::postponed;
+    else if (severity_of(symptom_.kind) == SymptomSeverity::loss &&
+             received(after->result, symptom_.of) < received(before_, symptom_.of))
+      remedy.outcome = Remedy::Outcome::postponed;
+    else if (const auto other = other_harm(before_, after->result)) {
+      remedy.outcome = Remedy::Outcome::other_harm;
+      std::tie(remedy.other_kind, remedy.other_amount) = *other;
+    }
+    return remedy;
+  }
+
+  bool is_gone(std::int64_t amount_before, const WhatIfRun& after) const {
+    if (after.unfinished || reads_nothing(after.result)) return false;
+    return is_prevented(symptom_, amount_before, after) || only_startup_wait_remains(after.result, after.remaining);
+  }
+
+  // The wait until a group first starts is not part of the outage that a remedy must prevent.
+  bool only_startup_wait_remains(const Result& after, std::int64_t remaining) const {
+    return symptom_.kind == SymptomKind::outage && symptom_.from == kNever && !symptom_.expectation &&
+           !is_startup_wait(before_, symptom_.of, Duration{baseline_}) &&
+           is_startup_wait(after, symptom_.of, Duration{remaining});
+  }
+
+  // A group that receives no records shows no waits, but that is no improvement.
+  bool reads_nothing(const Result& after) const {
+    return std::any_of(after.delivery.begin(), after.delivery.end(), [&](const auto& entry) {
+      return severity_of(symptom_.kind) == SymptomSeverity::delay && entry.first == symptom_.of &&
+             entry.second.delivered == 0;
+    });
+  }
+
+  // A symptom that the change introduced and that is at least as serious as the original one, with its amount.
+  std::optional<std::pair<SymptomKind, std::int64_t>> other_harm(const Result& before, const Result& after) const {
+    for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+      const auto kind = static_cast<SymptomKind>(i);
+      // A change that prevents reordering or duplicates is no remedy if the consumer lag grows instead.
+      const SymptomSeverity severity = severity_of(symptom_.kind);
+      if (kind == SymptomKind::lag && (severity == SymptomSeverity::duplication || severity == SymptomSeverity::reordering))
+        if (const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
+            amount_after > 2 * amount_before && amount_after > after.total.sent / 5)
+          return std::pair{kind, amount_after};
+      // If the symptom is one outage of several, the change may only have moved it.
+      const bool same = kind == symptom_.kind && symptom_.from == kNever;
+      if (severity_of(kind) > severity_of(symptom_.kind) || same || kind == SymptomKind::passed) continue;
+      const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
+      // Retention may delete records that all groups have consumed.
+      if (kind == SymptomKind::removed && !after.delivery.empty() &&
+          amount(after, SymptomKind::skipped, "") <= amount(before, SymptomKind::skipped, ""))
+        continue;
+      if (severity_of(kind) == SymptomSeverity::delay) {
+        // One kind of wait often turns into another. It counts only if it is as long as the original wait.
+        if (is_time(kind) && is_time(symptom_.kind) && amount_after > 2 * amount_before && amount_after >= baseline_) return std::pair{kind, amount_after};
+      } else if (noticeably_more(amount_before, amount_after)) {
+        return std::pair{kind, amount_after};
+      }
+    }
+    // A pause is not over if the partition has an owner again but its records are still not consumed.
+    if (const std::int64_t waits = amount(after, SymptomKind::outage, symptom_.of);
+        symptom_.kind == SymptomKind::pause && waits * 2 >= baseline_ &&
+        amount(before, SymptomKind::outage, symptom_.of) <= 2 * baseline_ &&
+        !is_startup_wait(after, symptom_.of, Duration{waits}))
+      return std::pair{SymptomKind::outage, waits};
+    // A backlog may grow a little.
+    const std::int64_t behind = unprocessed(before);
+    if (severity_of(symptom_.kind) != SymptomSeverity::loss &&
+        unprocessed(after) > behind + std::max(behind / 4, before.total.sent / 100))
+      return std::pair{SymptomKind::lag, unprocessed(after)};
+    return std::nullopt;
+  }
+
+  // Repeats each change that helped with extra seeds that also show the symptom. Returns false after an interrupt.
+  bool confirm(std::vector<Remedy>& remedies) const {
+    const auto helped = [](const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::prevents; };
+    if (std::none_of(remedies.begin(), remedies.end(), helped)) return true;
+    std::vector<std::pair<std::uint64_t, WhatIfRun>> affected_runs;
+    constexpr std::uint64_t kSeedsPerWanted = 5, kFewestSeeds = 20;
+    const auto [first, last] = plan_.extra_seed_range.value_or(
+        std::pair{plan_.seed + 1, plan_.seed + std::max<std::uint64_t>(kFewestSeeds, kSeedsPerWanted * plan_.extra_seeds)});
+    for (std::uint64_t tried = 0; affected_runs.size() < plan_.extra_seeds && tried <= last - first;) {
+      const std::size_t batch_size = std::min<std::uint64_t>(plan_.extra_seeds - affected_runs.size(), last - first - tried + 1);
+      const std::uint64_t next = first + tried;
+      std::vector<std::optional<WhatIfRun>> batch(batch_size);
+      const auto run = [&](std::size_t i) {
+        if (next + i != plan_.seed) batch[i] = result("", next + i);
+      };
+      if (!for_each_parallel(batch_size, run)) return false;
+      for (std::size_t i = 0; i < batch_size; ++i)
+        if (batch[i] && occurs(*batch[i])) affected_runs.emplace_back(next + i, std::move(*batch[i]));
+      tried += batch_size;
+    }
+    std::vector<std::pair<Remedy*, std::size_t>> pairs;
+    std::vector<RunRequest> requests;
+    for (Remedy& remedy : remedies)
+      for (std::size_t i = 0; helped(remedy) && i < affected_runs.size(); ++i) {
+        pairs.emplace_back(&remedy, i);
+        requests.push_back({&remedy.change.set, affected_runs[i].first});
+      }
+    std::vector<std::optional<WhatIfRun>> after;
+    if (!results(requests, after)) return false;
+    for (std::size_t i = 0; i < pairs.size(); ++i) {
+      Remedy& remedy = *pairs[i].first;
+      const WhatIfRun& before = affected_runs[pairs[i].second].second;
+      ++remedy.seeds_tested;
+      if (!after[i]) continue;
+      if (is_gone(before.remaining, *after[i]) && !other_harm(before.result, after[i]->result)) ++remedy.seeds_prevented;
+    }
+    // A change that helps with only some seeds may have helped by chance.
+    for (Remedy& remedy : remedies) {
+      if (!helped(remedy)) continue;
+      remedy.seeds_wanted = plan_.extra_seeds;
+      if (remedy.seeds_prevented < remedy.seeds_tested || remedy.seeds_tested == 0) remedy.outcome = Remedy::Outcome::sometimes;
+    }
+    return true;
+  }
+
+  bool occurs(const WhatIfRun& run) const {
+    if (run.unfinished) return false;
+    const ExpectationResult* const expected = expectation_of(run.result, symptom_);
+    return expected == nullptr ? run.remaining > baseline_ / 10 : !expected->holds;
+  }
+
+  const WhatIfPlan& plan_;
+  const Result& before_;
+  const Symptom& symptom_;
+  std::int64_t baseline_;  // the amount of the symptom before any change
+};
+
+}  // namespace
+
+void shorten_search(WhatIfPlan& plan, std::uint64_t events) {
+  constexpr std::uint64_t kLongRun = 200'000;
+  if (events <= kLongRun) return;
+  plan.shortened = true;
+  plan.extra_seeds = events > 2 * kLongRun ? 1 : 2;
+  plan.extra_seed_range = {plan.seed + 1, plan.seed + 3 * plan.extra_seeds};
+}
+
+bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::int64_t remaining) {
+  switch (severity_of(symptom.kind)) {
+    case SymptomSeverity::loss:
+    case SymptomSeverity::reordering:
+      return remaining == 0;
+    case SymptomSeverity::duplication:
+      return remaining <= amount_before / 20;
+    case SymptomSeverity::delay:
+      return remaining < amount_before / (symptom.kind == SymptomKind::latency || symptom.kind == SymptomKind::lag ? 4 : 2);
+  }
+  return false;
+}
+
+bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after) {
+  if (after.unfinished) return false;
+  if (!symptom.expectation)
+    return (is_reduced_enough(symptom, amount_before, after.remaining) ||
+            (symptom.kind == SymptomKind::lag && keeps_up(after.result, symptom.of, after.remaining))) &&
+           reordered_in_log(after.result, symptom) == 0;
+  const ExpectationResult* const expected = expectation_of(after.result, symptom);
+  return expected != nullptr && expected->holds;
+}
+
+std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
+                                    const Finding& finding) {
+  const std::optional<Scenario> scenario = load_with_change(plan, "", plan.seed);
+  if (!scenario) return {};
+  std::vector<std::string> names;
+  for (const std::size_t entry :
+       RemedyEvaluator{plan, before, symptom}.needed(*scenario, suspect_entries(*scenario, before, finding)))
+    names.push_back(entry_text(scenario->timeline[entry]));
+  return names;
+}
+
+std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
+                               const std::vector<ConfigChange>& changes) {
+  return RemedyEvaluator{plan, before, symptom}.run(changes);
+}
+
+}  // namespace kafkasim::sim

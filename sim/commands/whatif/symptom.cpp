@@ -1,0 +1,304 @@
+#include "sim/commands/whatif/symptom.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <functional>
+#include <utility>
+
+#include "core/base/time.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using Scope = Finding::Scope;
+
+std::optional<std::size_t> positive_number(std::string_view text) {
+  std::size_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc{} || end != text.data() + text.size() || value == 0) return std::nullopt;
+  return value;
+}
+
+// The largest finding of the first scope in `scopes` that has any.
+const Finding* by_scope(const std::vector<const Finding*>& findings, std::initializer_list<Scope> scopes) {
+  for (const Scope scope : scopes) {
+    const Finding* largest = nullptr;
+    for (const Finding* finding : findings)
+      if (finding->scope == scope && (largest == nullptr || finding->amount > largest->amount)) largest = finding;
+    if (largest != nullptr) return largest;
+  }
+  return nullptr;
+}
+
+// Selects the largest finding of the cause that affects the most records.
+Selection by_cause(const std::vector<const Finding*>& findings) {
+  std::map<Cause, std::int64_t> totals;
+  Selection selection;
+  for (const Finding* finding : findings) {
+    totals[finding->explanation.cause] += finding->amount;
+    selection.total_affected += finding->amount;
+  }
+  // An error that follows from an earlier one often has no cause of its own.
+  const auto rank = [&](const Finding* finding) {
+    return std::tuple{finding->explanation.cause != Cause::unknown,
+                      finding->kind == SymptomKind::errors && finding->weight > 0, totals[finding->explanation.cause],
+                      finding->amount};
+  };
+  for (const Finding* finding : findings)
+    if (selection.finding == nullptr || rank(finding) > rank(selection.finding)) selection.finding = finding;
+  if (selection.finding != nullptr) selection.share = totals[selection.finding->explanation.cause];
+  return selection;
+}
+
+const Finding* select_lag(const Result& result, const std::vector<const Finding*>& findings) {
+  const Finding* with_traffic = by_scope(findings, {Scope::end_of_traffic, Scope::incident});
+  if (with_traffic != nullptr && !keeps_up(result, with_traffic->client, with_traffic->amount)) return with_traffic;
+  const Finding* peak = by_scope(findings, {Scope::maximum});
+  const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
+  if (at_end != nullptr) return at_end;
+  return peak != nullptr && (peak->weight > 0 || with_traffic == nullptr) ? peak : with_traffic;
+}
+
+// The order by key and the order by producer count the same records. An expectation tells which one is meant.
+void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResult* expected) {
+  const auto is_measured = [&](const Finding* finding) {
+    return expected != nullptr && finding->amount == expected->measured.number;
+  };
+  const auto by_producer = [](const Finding* finding) { return finding->symptom.id() == "finding.producer-order"; };
+  if (std::any_of(findings.begin(), findings.end(), is_measured))
+    std::erase_if(findings, std::not_fn(is_measured));
+  else if (!std::all_of(findings.begin(), findings.end(), by_producer))
+    std::erase_if(findings, by_producer);
+}
+
+// The slowest records of a group are often those from before its start. They say nothing about the usual latency.
+const Finding* select_latency(const std::vector<const Finding*>& findings) {
+  const Finding* tail = by_scope(findings, {Scope::p99});
+  const Finding* median = by_scope(findings, {Scope::median});
+  const bool start = tail != nullptr && (tail->explanation.cause == Cause::initial_rebalance_delay ||
+                                         tail->explanation.cause == Cause::reader_came_late);
+  return start && median != nullptr && median->weight > 0 ? median : tail;
+}
+
+// A stall explains the slowest record if it makes up most of that record's wait.
+const Finding* select_wait(const std::vector<const Finding*>& findings) {
+  const Finding* stall = by_scope(findings, {Scope::incident});
+  const Finding* slowest = by_scope(findings, {Scope::maximum});
+  return stall != nullptr && (slowest == nullptr || stall->amount * 2 >= slowest->amount) ? stall : slowest;
+}
+
+// The most serious failed expectation. With `explained`, it considers only those that have a finding.
+std::optional<Symptom> failed_expectation(const Result& result, const std::string& client, bool explained) {
+  std::optional<Symptom> most_serious;
+  for (std::size_t i = 0; i < result.expectations.size(); ++i) {
+    if (result.expectations[i].holds) continue;
+    Symptom symptom = expectation_symptom(result, i);
+    if (explained && (symptom.expects_more || select(result, symptom).finding == nullptr)) continue;
+    if ((client.empty() || matches_client(symptom.of, client)) && (!most_serious || symptom.kind < most_serious->kind))
+      most_serious = std::move(symptom);
+  }
+  return most_serious;
+}
+
+// The largest finding that has at least this weight in the story, for the first of `harms` that has one.
+std::optional<Symptom> notable(const Result& result, const std::string& client, std::initializer_list<SymptomKind> harms,
+                                 int weight) {
+  for (const SymptomKind kind : harms) {
+    const Finding* largest = nullptr;
+    for (const Finding& finding : result.findings)
+      if (finding.kind == kind && finding.weight >= weight && matches_client(finding.client, client) &&
+          (largest == nullptr || finding.amount > largest->amount))
+        largest = &finding;
+    if (largest == nullptr) continue;
+    const std::string affected = largest->client.substr(0, largest->client.find('/'));
+    if (kind == SymptomKind::lag) return named_symptom(result, kind, 0, affected);
+    return Symptom{.kind = kind,
+                     .of = affected,
+                     .scope = kind == SymptomKind::latency ? std::optional{largest->scope} : std::nullopt};
+  }
+  return std::nullopt;
+}
+
+// The first of `harms` that the metrics show. A wait must be longer than 1 s.
+std::optional<Symptom> measured(const Result& result, const std::string& client,
+                                  std::initializer_list<SymptomKind> harms) {
+  for (const SymptomKind kind : harms) {
+    const std::string affected = client.empty() ? most_affected_client(result, kind) : client;
+    if (!affected.empty() && amount(result, kind, affected) > (is_time(kind) ? Duration{1s}.count() : 0))
+      return Symptom{kind, affected};
+  }
+  return std::nullopt;
+}
+
+// A group that has not caught up when the run ends, although it had the settle phase to do so.
+std::optional<Symptom> lagging_group(const Result& result, const std::string& client) {
+  constexpr std::int64_t kNegligible = 20;  // a lag of up to 1/20 of the sent records is ignored
+  for (const auto& [group, delivery] : result.delivery)
+    if (matches_client(group, client) && delivery.unread > result.total.sent / kNegligible)
+      return named_symptom(result, SymptomKind::lag, 0, group);
+  return std::nullopt;
+}
+
+}  // namespace
+
+Selection select(const Result& result, const Symptom& symptom) {
+  if (symptom.unrelated) return {};
+  // The analysis reports the maximum of a latency as an outage.
+  const SymptomKind kind = symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum
+                               ? SymptomKind::outage
+                               : symptom.kind;
+  std::vector<const Finding*> findings;
+  for (const Finding& finding : result.findings)
+    if (finding.kind == kind && matches_client(finding.client, symptom.of) &&
+        (symptom.number == 0 || finding.number == symptom.number))
+      findings.push_back(&finding);
+  if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
+  if (kind == SymptomKind::outage) return {select_wait(findings)};
+  if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
+  if (kind == SymptomKind::lag) return {select_lag(result, findings)};
+  if (kind == SymptomKind::latency) return {select_latency(findings)};
+  if (is_time(kind)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
+  return by_cause(findings);
+}
+
+std::int64_t amount(const Result& result, const Symptom& symptom) {
+  for (const auto& [group, lag] : result.lag) {
+    if (symptom.kind != SymptomKind::lag || group != symptom.of) continue;
+    if (symptom.scope == Scope::maximum && lag.max > 0) return lag.max;
+    if (symptom.scope == Scope::end_of_run && lag.at_end) return *lag.at_end;
+  }
+  if (symptom.kind == SymptomKind::latency && symptom.scope == Scope::median)
+    for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
+      for (const auto& [client, latency] : *latencies)
+        if (matches_client(client, symptom.of)) return latency.p50.count();
+  return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.of);
+}
+
+bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
+  constexpr Duration kBetweenCommits = 8s;  // auto.commit.interval.ms plus a margin for the commit's response
+  for (const auto& [name, delivery] : result.delivery)
+    if (name == group && delivery.unread * (result.simulated / 1s) > result.total.sent && !result.cut_off) return false;
+  return lag * (result.simulated / 1s) <= result.total.sent * (kBetweenCommits / 1s);
+}
+
+const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom) {
+  if (!symptom.expectation) return nullptr;
+  const auto found = std::find_if(result.expectations.begin(), result.expectations.end(),
+                                  [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
+  return found == result.expectations.end() ? nullptr : &*found;
+}
+
+ParsedSubject read_subject(std::string_view text) {
+  WhySubject asked;
+  if (text.empty()) return {asked, ""};
+  if (text.find('@') != std::string_view::npos || text.find('#') != std::string_view::npos) {
+    asked.record = std::string{text};
+    return {asked, ""};
+  }
+  const std::size_t colon = text.find(':');
+  const std::string_view word = text.substr(0, colon);
+  std::optional<std::size_t> occurrence;
+  if (colon != std::string_view::npos) {
+    occurrence = positive_number(text.substr(colon + 1));
+    if (!occurrence) return {asked, say("why.bad-number", {{"subject", word}})};
+  }
+  if (const auto line = positive_number(text); line || word == "expectation") {
+    if (!line && !occurrence) return {asked, say("why.no-number")};
+    asked.expectation = line ? *line : *occurrence;
+    return {asked, ""};
+  }
+  std::vector<std::string> words{"expectation:1"};
+  for (std::size_t i = 0; i < kSymptomKinds; ++i) {
+    const auto kind = static_cast<SymptomKind>(i);
+    if (kind == SymptomKind::passed) continue;  // `skipped` finds it
+    words.emplace_back(name(kind));
+    if (word != name(kind)) continue;
+    if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause) return {asked, say("why.not-numbered")};
+    asked.kind = kind;
+    asked.number = occurrence.value_or(0);
+    return {asked, ""};
+  }
+  return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
+}
+
+bool is_startup_wait(const Result& result, const std::string& group, Duration longest) {
+  constexpr Duration kTolerance = 1s;
+  for (const auto& [name, figures] : result.delivery)
+    if (name == group && figures.comes_later) return true;
+  for (const auto& [name, figures] : result.groups)
+    if (name == group && !figures.rebalances.empty())
+      return kStart + longest <= later(figures.rebalances.front().span.end, kTolerance);
+  return false;
+}
+
+std::string most_affected_client(const Result& result, SymptomKind kind) {
+  std::string most_affected;
+  std::int64_t largest = 0;
+  const bool waits = kind == SymptomKind::outage || kind == SymptomKind::latency;
+  for (const std::string& client : clients_of(result))
+    if (const std::int64_t value = amount(result, kind, client);
+        value > largest && !(waits && is_startup_wait(result, client, Duration{value}))) {
+      most_affected = client;
+      largest = value;
+    }
+  return most_affected;
+}
+
+std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
+                                    const std::string& client) {
+  // One name that users type can mean several kinds of symptom. The first kind that occurred is chosen.
+  std::vector<SymptomKind> candidates{asked_kind};
+  if (asked_kind == SymptomKind::lost) candidates = {SymptomKind::lost, SymptomKind::failed, SymptomKind::uncertain};
+  if (asked_kind == SymptomKind::failed) candidates = {SymptomKind::failed, SymptomKind::uncertain, SymptomKind::errors};
+  if (asked_kind == SymptomKind::duplicated) candidates = {SymptomKind::duplicated, SymptomKind::aborted};
+  if (asked_kind == SymptomKind::skipped) candidates = {SymptomKind::skipped, SymptomKind::passed};
+  if (asked_kind == SymptomKind::pause && number == 0) candidates = {SymptomKind::pause, SymptomKind::outage};
+  if (asked_kind == SymptomKind::outage) candidates = {SymptomKind::outage, SymptomKind::blocked};
+  for (const SymptomKind kind : candidates) {
+    Symptom symptom{kind, client.empty() ? most_affected_client(result, kind) : client, number};
+    const Finding* finding = select(result, symptom).finding;
+    const bool has_metric = kind <= SymptomKind::aborted && kind != SymptomKind::reordered &&
+                            kind != SymptomKind::lag && kind != SymptomKind::passed && kind != SymptomKind::duplicated;
+    if (amount(result, symptom) == 0 && (finding == nullptr || has_metric)) continue;
+    if (kind == SymptomKind::outage && number == 0 && finding != nullptr && finding->weight == 0)
+      if (const Finding* call = select(result, {SymptomKind::blocked, client}).finding;
+          call != nullptr && call->amount > finding->amount)
+        continue;
+    if (finding != nullptr && symptom.of.empty()) symptom.of = finding->client.substr(0, finding->client.find('/'));
+    if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
+      symptom.scope = finding->scope;
+    if (!symptom.of.empty()) return symptom;
+  }
+  // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
+  if (const Finding* finding = select(result, {asked_kind, client, number}).finding;
+      finding != nullptr && finding->weight > 0)
+    return Symptom{asked_kind, client.empty() ? finding->client.substr(0, finding->client.find('/')) : client, number};
+  return std::nullopt;
+}
+
+std::optional<Symptom> worst_symptom(const Result& result, const std::string& client) {
+  constexpr int kFatal = 95, kLong = 86;
+  std::optional<Symptom> found = failed_expectation(result, client, true);
+  if (!found)
+    found = measured(result, client,
+                     {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
+                      SymptomKind::duplicated});
+  if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::aborted}, kFatal);
+  if (!found && !result.cut_off) found = lagging_group(result, client);
+  if (!found)
+    found = notable(
+        result, client,
+        {SymptomKind::outage, SymptomKind::pause, SymptomKind::errors, SymptomKind::lag, SymptomKind::blocked}, kLong);
+  if (!found) found = failed_expectation(result, client, false);
+  if (!found) found = notable(result, client, {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed}, 75);
+  if (!found)
+    found = measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
+  if (!found) found = lagging_group(result, client);
+  if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
+  return found;
+}
+
+}  // namespace kafkasim::sim

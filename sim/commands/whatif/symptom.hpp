@@ -1,0 +1,74 @@
+// The symptom that a user asks `why` about, and the selection of the finding that explains it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+/// The parsed subject of `why`, such as "lost", "outage:2", "expectation:1", "3", "orders-0@42" or "checkout#4711".
+struct WhySubject {
+  std::optional<SymptomKind> kind;
+  std::size_t number = 0;  // 2 for outage:2, the second outage of the run; 0 for the longest
+  std::size_t expectation = 0;  // counted from 1; 0 if the subject is no expectation
+  std::string record;  // as the user wrote it
+};
+struct ParsedSubject {
+  WhySubject asked;
+  std::string problem;  // the error message; empty if the text is valid
+};
+ParsedSubject read_subject(std::string_view text);
+
+/// A problem of one client in a run. What-if runs measure how much of it remains after a change.
+struct Symptom {
+  SymptomKind kind = SymptomKind::lost;
+  std::string of{};                          // a producer or a group
+  std::size_t number = 0;  // as in WhySubject
+  std::optional<std::size_t> expectation{};  // an index into Result::expectations; a remedy must make it pass
+  std::string expected{};  // the text of the expectation
+  /// the expectation failed because too little of the problem occurred, so no remedy is searched
+  bool expects_more = false;
+  bool unrelated = false;  // the expectation's metric measures no known kind of symptom
+  std::optional<Finding::Scope> scope{};  // set for lag and latency
+  // If `from` is set, what-if runs measure only the outage or pause of this partition in this interval.
+  std::string partition{};
+  Instant from = kNever, to = kNever;
+};
+
+/// The finding that explains most of a symptom.
+struct Selection {
+  const Finding* finding = nullptr;  // null if there is none
+  std::int64_t share = 0, total_affected = 0;  // the affected records with the finding's cause, and with any cause
+};
+Selection select(const Result& result, const Symptom& symptom);
+
+/// The symptom's expectation in any run of the scenario. Null if it has none, or if the timeline did not reach it.
+const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom);
+
+/// The size of the symptom according to the metrics: a number of records, or a time in nanoseconds.
+std::int64_t amount(const Result& result, const Symptom& symptom);
+
+/// Whether the longest wait of a group's records is only the time until the group first started.
+bool is_startup_wait(const Result& result, const std::string& group, Duration longest);
+
+/// Whether a lag is only what the group consumes between two commits.
+bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
+
+/// The symptom that an expectation measures. expectation_symptom.cpp defines this function.
+Symptom expectation_symptom(const Result& result, std::size_t expectation);
+
+/// The symptom that the user names. Returns nothing if it did not occur. An empty `client` means any client.
+std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
+                                    const std::string& client);
+
+/// A failed expectation, or else the most serious symptom. Returns nothing if the run has neither.
+std::optional<Symptom> worst_symptom(const Result& result, const std::string& client);
+
+/// The client that is most affected by this kind of symptom. Empty if no client is affected.
+std::string most_affected_client(const Result& result, SymptomKind kind);
+
+}  // namespace kafkasim::sim

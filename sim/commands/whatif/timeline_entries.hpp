@@ -1,0 +1,25 @@
+// Helpers for finding out which timeline entries led to a symptom.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+
+struct Finding;
+struct Result;
+
+/// Whether the verb stops, slows or isolates something. Verbs that repair are not faults.
+bool is_fault(Verb verb);
+/// Names an entry for the user: "'crash: leader of orders-0'".
+std::string entry_text(const Entry& entry);
+/// The indices of a few entries that may have led to a finding: first those that it blames, then the nearest in time.
+std::vector<std::size_t> suspect_entries(const Scenario& scenario, const Result& result, const Finding& finding);
+/// Turns the entry into one that does nothing. It keeps its id and its time, so other entries can still refer to it.
+void disable_entry(Entry& entry);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,75 @@
+#include "sim/commands/whatif/what_if_run.hpp"
+
+#include <utility>
+
+#include "core/protocol/catalogue.hpp"
+#include "sim/analysis/causes/outage_windows.hpp"
+#include "sim/commands/whatif/remedy.hpp"
+#include "sim/common/util/run_limits.hpp"
+#include "sim/record/recorder/lag_meter.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observers.hpp"
+#include "sim/scenario/reader/reader.hpp"
+
+namespace kafkasim::sim {
+
+namespace {
+
+// The amount of the symptom in this run. For a symptom that is one outage or pause, it is the longest that overlaps it.
+std::int64_t amount_in(const View& view, const Result& result, const Symptom& symptom) {
+  if (symptom.from == kNever) return amount(result, symptom);
+  Duration longest{};
+  const auto consider = [&](const std::string& partition, Instant begin, Instant end) {
+    if (partition == symptom.partition && begin < symptom.to && end > symptom.from)
+      longest = std::max(longest, end - begin);
+  };
+  if (symptom.kind == SymptomKind::outage)
+    for (const OutageWindow& window : outage_windows(view, symptom.of))
+      consider(view.names().name(window.partition), window.begin, window.end);
+  for (const auto& [group, figures] : result.groups)
+    for (const RebalanceFigures& rebalance : figures.rebalances)
+      for (const auto& [partition, pause] : rebalance.pauses)
+        if (symptom.kind == SymptomKind::pause && group == symptom.of) consider(partition, pause.begin, pause.end);
+  return longest.count();
+}
+
+}  // namespace
+
+WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget) {
+  Simulation simulation{std::move(scenario)};
+  simulation.leave_out_latency_parts();
+  LagMeter lag{simulation.world()};
+  return finish_what_if(simulation, lag, symptom, budget);
+}
+
+WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget) {
+  ObserverList observers;
+  observers.add(lag);
+  simulation.observe(&observers);
+  simulation.end_timeline_by(budget.timeline_ends_by);
+  try {
+    while (simulation.events() < budget.events && simulation.step()) {
+    }
+  } catch (const RunStopped& stopped) {
+    if (stopped.reason() == StopReason::interrupt || stopped.reason() == StopReason::timeout) throw;
+  }
+  simulation.observe(nullptr);
+  if (!simulation.over()) return {.result = {}, .unfinished = true};
+  const View view = simulation.view();
+  const Verdict verdict = judge(view);
+  WhatIfRun run{make_result(simulation, verdict, evaluate_expectations(view, verdict), lag)};
+  run.remaining = amount_in(view, run.result, symptom);
+  return run;
+}
+
+std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed) {
+  std::vector<std::string> sets = plan.sets;
+  if (!set.empty()) sets.push_back(set);
+  Loaded loaded = load_scenario_file(plan.file, {std::move(sets), seed});
+  for (Scenario& scenario : loaded.scenarios)
+    if (scenario.variant == plan.variant) return std::move(scenario);
+  return std::nullopt;
+}
+
+}  // namespace kafkasim::sim

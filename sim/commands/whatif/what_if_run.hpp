@@ -1,0 +1,35 @@
+// A what-if run repeats a scenario with one change. It collects only metrics, and no story or findings.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/commands/whatif/symptom.hpp"
+#include "sim/commands/whatif/run_budget.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+class LagMeter;
+class Simulation;
+struct WhatIfPlan;
+
+struct WhatIfRun {
+  Result result;
+  std::int64_t remaining = 0;  // the amount of the symptom
+  bool unfinished = false;  // the run exceeded its budget, so it proves nothing; `result` is empty
+};
+/// Runs a scenario from its start and measures the symptom.
+WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget = {});
+/// Finishes a simulation that has already started, and measures the symptom. `lag` must have observed it so far.
+WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget);
+/// Whether the symptom is prevented in this run, or its expectation passes.
+bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after);
+
+/// Loads the plan's variant with one more PATH=VALUE, which may be empty. Returns nothing if the result is invalid.
+std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,51 @@
+#include "sim/commands/why/page_remedies.hpp"
+
+#include <utility>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/remedy_search.hpp"
+#include "sim/commands/why/page_causes.hpp"
+#include "sim/common/util/json_writer.hpp"
+
+namespace kafkasim::sim {
+
+std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const WhatIfPlan& plan) {
+  const Result result = *run_recorded(scenario, {});
+  JsonWriter json{JsonWriter::Style::one_line};
+  json.begin_array();
+  for (const Symptom& reported : reported_symptoms(result)) {
+    if (reported.number > 0) continue;  // only the longest outage or pause gets remedies
+    Answer answer = explain(result, reported);
+    const Symptom& symptom = answer.symptom;
+    const SymptomKind kind = symptom.kind;
+    const auto& [remedies, needed] = find_remedies(plan, result, symptom, *scenario, answer.finding);
+    json.begin_object();
+    json.key("harm").string(
+        name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
+    json.key("of").string(symptom.of);
+    json.key("changes").begin_array();
+    for (const Remedy& remedy : remedies) {
+      if (remedy.outcome == Remedy::Outcome::rejected) continue;
+      json.begin_object();
+      json.key("set").string(remedy.change.set);
+      json.key("helps").boolean(remedy.outcome == Remedy::Outcome::prevents);
+      json.key("says").string(outcome_message(remedy, kind).text());
+      json.end_object();
+    }
+    json.end_array();
+    json.key("confirmed").boolean(true);  // a cause is recorded, and needs no rerun
+    json.key("needs").begin_array();
+    for (const std::string& entry : needed) json.string(entry);
+    json.end_array();
+    const bool has_time = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
+    const std::optional<FaultWindow> fault_window =
+        has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to) : std::nullopt;
+    json.key("danger").string(fault_window ? fault_window_message(*fault_window).text() : "");
+    json.end_object();
+  }
+  json.end_array();
+  return json.take();
+}
+
+}  // namespace kafkasim::sim

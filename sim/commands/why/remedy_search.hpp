@@ -1,0 +1,20 @@
+// Searches for remedies. It first tries the changes that fit the cause. If none helps, it resets non-default settings.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/commands/whatif/remedy.hpp"
+
+namespace kafkasim::sim {
+
+struct Remedies {
+  std::vector<Remedy> remedies;
+  std::vector<std::string> needed;  // timeline entries without which the symptom does not occur
+};
+
+/// If the finding has no cause, a setting whose default prevents the symptom becomes its cause.
+Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
+                 Finding& finding);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,67 @@
+// Runs that share their beginning are those that go the whole way alone.
+#include "sim/commands/whatif/prefix_snapshot.hpp"
+
+#include <string>
+#include <utility>
+
+#include "sim/present/files/result_json.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+
+namespace kafkasim::sim::prefix_snapshot_test {
+
+// A blow at a fixed instant, one behind another, one that waits for a condition; a run that ends by itself.
+constexpr const char* kYaml = R"(
+name: three blows
+topics: { t: { assignment: [[1, 2, 3], [2, 3, 1]], config: { min.insync.replicas: 2 } } }
+producers: { p: { topic: t, rate: 50/s, config: { acks: 1, enable.idempotence: false } } }
+consumers: { g: { topics: [t], members: 2 } }
+timeline:
+  - { at: 5s, freeze: broker 3, for: 2s }
+  - { id: kill, at: 12s, crash: leader of t-0, for: 15s }
+  - { after: kill, delay: 3s, crash: g/1 }
+  - { when: acked(p) > 700, pause: g }
+  - { when: acked(p) > 1500, isolate: broker 2, for: 5s }
+)";
+
+// What is left out is an event all the same where its instant has come in a run that is under way.
+std::string figures(WhatIfRun run) {
+  run.result.fingerprint.clear();
+  run.result.events = 0;
+  return result_document({run.result}) + " left " + std::to_string(run.remaining);
+}
+
+std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at(0); }
+
+TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
+  Symptom symptom;
+  symptom.kind = SymptomKind::outage;
+  symptom.of = "p";
+  const WhatIfRun whole = run_what_if(scenario(), symptom);
+  PrefixSnapshot prefix{scenario()};
+  for (const std::size_t entry : {4u, 1u, 2u, 0u}) {
+    CAPTURE(entry);
+    auto quiet = std::make_shared<Scenario>(*scenario());
+    disable_entry(quiet->timeline[entry]);
+    const std::optional<Instant> struck = whole.result.timeline.at(entry).at;
+    REQUIRE(struck);
+    CHECK(figures(prefix.without(entry, *struck, symptom)) == figures(run_what_if(std::move(quiet), symptom)));
+  }
+}
+
+TEST_CASE("an entry that strikes at other instants", "[why][prefix_snapshot]") {
+  Symptom symptom;
+  symptom.kind = SymptomKind::lost;
+  symptom.of = "p";
+  constexpr std::size_t kKill = 1;
+  PrefixSnapshot prefix = PrefixSnapshot::waiting_for(*scenario(), kKill);
+  for (const Duration at : {12s, 30s, 4s, 20s}) {
+    CAPTURE(at / 1s);
+    auto moved = std::make_shared<Scenario>(*scenario());
+    moved->timeline[kKill].when.at = {at, at};
+    CHECK(figures(prefix.with_entry_at(kKill, kStart + at, symptom)) == figures(run_what_if(std::move(moved), symptom)));
+  }
+}
+
+}  // namespace kafkasim::sim::prefix_snapshot_test
