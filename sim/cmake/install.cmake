@@ -12,7 +12,7 @@ install(FILES sim/commands/cli/completion/kafkasim.bash DESTINATION ${CMAKE_INST
         RENAME kafkasim)
 install(FILES sim/commands/cli/completion/_kafkasim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
 install(FILES sim/commands/cli/completion/kafkasim.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
-install(FILES sim/commands/cli/kafkasim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+install(FILES sim/commands/cli/man/kafkasim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES LICENSE README.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR})
 # These files exist only after a build of the web preset.

@@ -9,7 +9,7 @@ kafkasim_unit_tests(sim
     run/workload/keys_and_partitions_test.cpp run/workload/pipelines_test.cpp run/workload/record_work_test.cpp
     run/world/invariants_test.cpp run/world/traffic_test.cpp
   SOURCES commands/cli/command_line_test.cpp commands/cli/compare_test.cpp commands/cli/drill_test.cpp
-    commands/cli/explore_test.cpp commands/cli/output_errors_test.cpp commands/cli/progress_test.cpp
+    commands/cli/explore_test.cpp commands/cli/output_errors_test.cpp present/terminal/progress_test.cpp
     commands/cli/state_test.cpp commands/cli/stopping_test.cpp commands/cli/usability_test.cpp
     commands/explore/exploration_test.cpp commands/search/search_test.cpp commands/state/described_group_test.cpp
     commands/whatif/prefix_snapshot_test.cpp common/util/parallel_test.cpp present/plot/axis_test.cpp

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <ostream>
 
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/simulation/gc_roots.hpp"

@@ -9,32 +9,12 @@
 #include <utility>
 #include <vector>
 
+#include "sim/commands/runner/exit_code.hpp"
+#include "sim/present/terminal/terminal.hpp"
+
 namespace kafkasim::sim {
 
 class EventObserver;
-
-/// Exit codes of the program (part of its contract).
-namespace exit_code {
-inline constexpr int holds = 0;   // every expectation holds
-inline constexpr int fails = 1;   // one does not
-inline constexpr int usage = 2;   // a mistake on the command line, in a scenario, or with its files
-inline constexpr int broken = 3;  // an invariant of the simulator itself
-inline constexpr int limit = 4;   // --max-events or --timeout stopped it
-inline constexpr int interrupted = 130;
-}  // namespace exit_code
-
-/// Where a command writes, and what the other end can show.
-struct Terminal {
-  std::ostream& out;  // results, nothing else
-  std::ostream& err;  // progress, log, mistakes
-  bool out_colours = false;
-  bool err_colours = false;
-  bool err_is_terminal = false;
-  int columns = 100;
-  int err_columns = 160;
-  std::istream* in = nullptr;  // where answers come from
-  bool in_is_terminal = false;
-};
 
 struct RunOptions {
   std::vector<std::string> files;

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/load.hpp"
 
 namespace kafkasim::sim {
 

@@ -7,7 +7,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/cli/progress.hpp"
+#include "sim/present/terminal/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"

@@ -6,7 +6,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/commands/why/page_remedies.hpp"

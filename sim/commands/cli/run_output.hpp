@@ -10,7 +10,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/record/result/result.hpp"
 

@@ -1,4 +1,4 @@
 # The command `explore`: it crashes a machine at each event of one round of work.
 kafkasim_module(explore PCH world
   DEPENDS runner reader terminal
-  SOURCES exploration.cpp exploration_json.cpp exploration_text.cpp crash_scenario.cpp crash_points.cpp work_round.cpp)
+  SOURCES crash_points.cpp crash_scenario.cpp exploration.cpp exploration_json.cpp exploration_text.cpp work_round.cpp)

@@ -225,7 +225,7 @@ CrashPoints find_crash_points(const std::shared_ptr<const Scenario>& scenario, c
   CrashPoints path;
   std::uint64_t last = simulation.events();
   while (!observer.over(simulation) && simulation.world().phase == Phase::traffic && simulation.step()) {
-    if (simulation.events() == last) continue;  // the step ran an observer and no event
+    if (simulation.events() == last) continue;  // the step only evaluated a timeline entry, and executed no event
     last = simulation.events();
     const Instant at = simulation.now() + kAfterwards;
     const WorkPhase phase = observer.phase(simulation.view());

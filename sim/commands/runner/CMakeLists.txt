@@ -1,4 +1,5 @@
-# Runs one scenario with its observers, and then analyses it.
+# Loads scenario files, runs one scenario with its observers, and analyses it. The command line and the playground
+# share this module.
 kafkasim_module(runner PCH world
-  DEPENDS story files replay trace
-  SOURCES recorded_run.cpp)
+  DEPENDS reader story files replay trace terminal
+  SOURCES load.cpp recorded_run.cpp)

@@ -1,18 +1,25 @@
-# The engine as a WebAssembly module, and the playground. Only the preset `web` reads this file.
+# Builds the simulator as a WebAssembly module, and the playground. Only the preset `web` reads this file.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 if(NOT D3_JS)
   message(FATAL_ERROR "The playground needs d3 version 5 (Debian: node-d3). See docs/install.md.")
 endif()
 set(live ${CMAKE_BINARY_DIR}/live)
 
-add_executable(kafkasim)
-kafkasim_sources(kafkasim PCH world SOURCES engine.cpp stubs.cpp ../cli/load.cpp ALONE xxhash.cpp)
-target_link_libraries(kafkasim PRIVATE kafkasim_search kafkasim_why nlohmann_json::nlohmann_json)
+kafkasim_module(web PCH world
+  DEPENDS page search why
+  USES nlohmann_json::nlohmann_json
+  SOURCES engine.cpp stubs.cpp
+  ALONE xxhash.cpp)
+
+# Only JavaScript calls the exported functions, so the linker would not take them from the archive.
+add_executable(kafkasim $<TARGET_OBJECTS:kafkasim_web>)
+set_target_properties(kafkasim PROPERTIES LINKER_LANGUAGE CXX)
+target_link_libraries(kafkasim PRIVATE kafkasim_web)
 target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
   -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8)
 
-# What `kafkasim report --live` puts into a page, and a page with all lessons.
+# The engine that `kafkasim report --live` embeds in an HTML report, and the playground with all lessons.
 set(app ${CMAKE_SOURCE_DIR}/sim/present/page/app)
 file(GLOB_RECURSE PAGE_SOURCES CONFIGURE_DEPENDS ${app}/*.js ${app}/*.css ${app}/*.html)
 file(GLOB_RECURSE LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/scenarios/*.yaml ${CMAKE_SOURCE_DIR}/scenarios/*.txt)

@@ -1,6 +1,6 @@
 // The simulator as functions that a web page calls. A request is JSON, and the response has the output of `kafkasim`.
-// {"file": "a.yaml", "text": "...", "data": [{"file", "text"}], "seed": "7", "sets": ["PATH=VALUE"], "variant": "",
-// "run": true}
+//   {"file": "a.yaml", "text": "...", "data": [{"file", "text"}], "seed": "7", "sets": ["PATH=VALUE"], "variant": "",
+//    "run": true}
 // `data` has the files that the scenario reads. If `variant` names a variant, only that one runs. If `run` is false,
 // the scenario is only checked for errors.
 // A search has the form {"query": "...", "lessons": [{"folder", "file", "text"}], "synonyms": "..."}. Only the first
@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "sim/analysis/story/story.hpp"
-#include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/exit_code.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/search/lesson_search.hpp"
 #include "sim/commands/why/page_causes.hpp"

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""What preset `web` leaves behind: the engine as `kafkasim report --live` takes it, and the playground.
+"""Writes the outputs of the preset `web`: the engine for `kafkasim report --live`, and the playground.
 
-Usage: pack.py MODULE.js VERSION TEMPLATE.html SCENARIOS OUT-DIRECTORY     (the .wasm stands beside the module)
+Usage: pack.py MODULE.js VERSION TEMPLATE.html SCENARIOS OUT-DIRECTORY     (the .wasm file is next to the module)
 """
 
 from __future__ import annotations

@@ -55,7 +55,7 @@ struct WhatIfPlan {
   std::size_t extra_seeds = 4;  // the number of extra seeds, each of which must show the symptom
   std::size_t jobs = 1;
   std::function<bool()> go_on;  // called in the caller's thread; returns false to stop
-  /// the first and last seed to search; by default, the seeds after `seed`
+  /// The first and last seed to search. The default is the seeds after `seed`.
   std::optional<std::pair<std::uint64_t, std::uint64_t>> extra_seed_range{};
   bool shortened = false;  // set by shorten_search()
 };

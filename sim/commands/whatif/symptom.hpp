@@ -30,7 +30,7 @@ struct Symptom {
   std::size_t number = 0;  // as in WhySubject
   std::optional<std::size_t> expectation{};  // an index into Result::expectations; a remedy must make it pass
   std::string expected{};  // the text of the expectation
-  /// the expectation failed because too little of the problem occurred, so no remedy is searched
+  /// The expectation failed because too little of the problem occurred. There is then nothing to prevent.
   bool expects_more = false;
   bool unrelated = false;  // the expectation's metric measures no known kind of symptom
   std::optional<Finding::Scope> scope{};  // set for lag and latency

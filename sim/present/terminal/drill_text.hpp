@@ -2,20 +2,21 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/commands/cli/load.hpp"
 #include "sim/present/terminal/command_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 
 /// A question with the runs that decide it.
 struct DrillQuestion {
-  std::vector<ScenarioPtr> variants;  // the variants that the question concerns
+  std::vector<std::shared_ptr<const Scenario>> variants;  // the variants that the question concerns
   std::string source;                 // the text of the scenario file
   std::vector<Result> results;  // one for each variant
   std::size_t number = 0;  // the index among the scenario's questions

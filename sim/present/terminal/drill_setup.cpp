@@ -1,4 +1,4 @@
-#include "sim/commands/cli/drill_setup.hpp"
+#include "sim/present/terminal/drill_setup.hpp"
 
 #include <algorithm>
 #include <set>
@@ -217,11 +217,11 @@ void keep_relevant_items(const AskSpec& ask, std::vector<SetupItem>& items) {
 
 }  // namespace
 
-std::vector<std::string> setup_lines(const std::vector<ScenarioPtr>& variants, std::size_t question,
+std::vector<std::string> setup_lines(const std::vector<std::shared_ptr<const Scenario>>& variants, std::size_t question,
                                    std::string_view source) {
   std::vector<SetupItem> items = setup_items(*variants.front(), source);
   keep_relevant_items(variants.front()->ask[question], items);
-  for (const ScenarioPtr& variant : variants)
+  for (const auto& variant : variants)
     for (const SetupItem& other : setup_items(*variant, source))
       for (SetupItem& item : items)
         if (item.name == other.name)

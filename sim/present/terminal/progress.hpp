@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/base/time.hpp"
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/present/terminal/terminal.hpp"
 
 namespace kafkasim::sim {
 

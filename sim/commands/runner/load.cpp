@@ -1,4 +1,4 @@
-#include "sim/commands/cli/load.hpp"
+#include "sim/commands/runner/load.hpp"
 
 #include <algorithm>
 #include <fstream>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/cli/command_line.hpp"
+#include "sim/present/terminal/terminal.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {

@@ -1,4 +1,4 @@
-#include "sim/commands/cli/progress.hpp"
+#include "sim/present/terminal/progress.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,9 +1,9 @@
-#include "sim/commands/cli/drill_text.hpp"
+#include "sim/present/terminal/drill_text.hpp"
 
 #include <algorithm>
 
 #include "sim/common/text/number_format.hpp"
-#include "sim/commands/cli/drill_setup.hpp"
+#include "sim/present/terminal/drill_setup.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,0 +1,20 @@
+// The standard streams of a command, and the capabilities of the terminals behind them.
+#pragma once
+
+#include <iosfwd>
+
+namespace kafkasim::sim {
+
+struct Terminal {
+  std::ostream& out;  // results only
+  std::ostream& err;  // progress, log lines and errors
+  bool out_colours = false;
+  bool err_colours = false;
+  bool err_is_terminal = false;
+  int columns = 100;
+  int err_columns = 160;
+  std::istream* in = nullptr;  // the user's answers in a drill
+  bool in_is_terminal = false;
+};
+
+}  // namespace kafkasim::sim
