@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <ostream>
 
-#include "sim/commands/runner/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 

@@ -25,12 +25,12 @@ struct RunOptions {
   std::size_t jobs = 0;                                          // threads for variants and seeds; 0 = all cores
   bool json = false;
   bool quiet = false;
-  bool stats = false;   // what each run cost, on standard error
-  std::string story;    // "all": lesser events too
-  std::string figures;  // "all": not only those that differ or matter
-  std::string out;      // directory; "" = none
-  std::string report;   // file of the page; "" = none
-  bool remedies = false;   // ... with what would have saved each loss
+  bool stats = false;     // what each run cost, on standard error
+  std::string story;      // "all": lesser events too
+  std::string figures;    // "all": not only those that differ or matter
+  std::string out;        // directory; "" = none
+  std::string report;     // file of the page; "" = none
+  bool remedies = false;  // ... with what would have saved each loss
   std::string log = "error";
   EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
 };
@@ -97,7 +97,7 @@ int import_command(const std::vector<std::string>& files, const Terminal& termin
 int plot_command(const std::string& directory, const Terminal& terminal);
 struct ReportOptions {
   std::string directory;
-  bool live = false;   // with the engine, so that its scenario can be changed and run there
+  bool live = false;      // with the engine, so that its scenario can be changed and run there
   bool remedies = false;  // with what would have saved each loss
 };
 /// The page of a result directory.

@@ -15,16 +15,16 @@
 #include "core/base/invariant.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/present/terminal/drill_text.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/lessons.hpp"
-#include "sim/commands/runner/load.hpp"
-#include "sim/present/terminal/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/terminal/drill_text.hpp"
+#include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -34,9 +34,9 @@ namespace {
 
 // A scenario whose questions the drill asks.
 struct DrillScenario {
-  std::string file;  // the path that is read
+  std::string file;      // the path that is read
   std::string run_name;  // the argument for `kafkasim run`
-  std::string chapter;  // the heading in the list of questions
+  std::string chapter;   // the heading in the list of questions
   std::vector<ScenarioPtr> variants;
   std::string text{};
 };
@@ -95,8 +95,8 @@ class Drill {
   bool load() {
     std::error_code error;
     const bool are_files = !options_.words.empty() &&
-                       std::all_of(options_.words.begin(), options_.words.end(),
-                                   [&](const auto& word) { return std::filesystem::is_regular_file(word, error); });
+                           std::all_of(options_.words.begin(), options_.words.end(),
+                                       [&](const auto& word) { return std::filesystem::is_regular_file(word, error); });
     if (are_files)
       for (const std::string& file : options_.words) scenarios_.push_back({file, file, "", {}});
     else
@@ -166,7 +166,7 @@ class Drill {
     if (given == right.front()) return;
     const AskedResult& asked = question.asked();
     missed_.push_back({asked.question, given ? asked.answers[*given].text : "", asked.answers[right.front()].text,
-                      asked.overlooked, command});
+                       asked.overlooked, command});
   }
 
   // The run precedes the question, because the question shows its first events.

@@ -10,16 +10,16 @@
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/runner/load.hpp"
-#include "sim/present/terminal/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/explore/exploration.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/file_list.hpp"
 #include "sim/present/files/result_directory.hpp"
+#include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
@@ -74,8 +74,8 @@ class Explorer {
       directory_->publish();
     }
     print_results();
-    const bool harmful =
-        std::any_of(explorations_.begin(), explorations_.end(), [](const Exploration& exploration) { return exploration.harmful() > 0; });
+    const bool harmful = std::any_of(explorations_.begin(), explorations_.end(),
+                                     [](const Exploration& exploration) { return exploration.harmful() > 0; });
     return harmful ? exit_code::fails : exit_code::holds;
   }
 
@@ -88,7 +88,8 @@ class Explorer {
       if (fs::path{path}.filename() == "result.json")
         throw OutputError{say("explore.out-has-results", {{"directory", options_.out}})};
     std::error_code error;
-    const fs::path relative = fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
+    const fs::path relative =
+        fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
     if (known.files.contains(relative.generic_string()))
       throw OutputError{say("explore.out-has-input", {{"directory", options_.out}})};
   }
@@ -186,15 +187,16 @@ class Explorer {
   }
 
   void suggest_next_command() {
-    const auto with_files = std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
+    const auto with_files =
+        std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
     SuggestedCommand suggestion;
     if (with_files != files_.end())
       suggestion = {"kafkasim run " + shell_word((fs::path{options_.out} / with_files->front()).string()),
                     {"explore.next.run"}};
     else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& texts) { return !texts.empty(); }))
-      suggestion = {
-          "kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + run_arguments() + " --out DIR",
-          {"explore.next.out"}};
+      suggestion = {"kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + run_arguments() +
+                        " --out DIR",
+                    {"explore.next.out"}};
     else
       return;
     terminal_.out << "\n"
@@ -207,8 +209,8 @@ class Explorer {
   Progress progress_;
   ExploredFile file_;
   std::optional<ResultDirectory> directory_;
-  std::vector<std::string> names_;  // all files written to the directory
-  std::vector<Exploration> explorations_;               // by variant
+  std::vector<std::string> names_;               // all files written to the directory
+  std::vector<Exploration> explorations_;        // by variant
   std::vector<std::vector<std::string>> texts_;  // by variant: the scenario of each harmful crash
   std::vector<std::vector<std::string>> files_;  // by variant: the file names of those scenarios
 };

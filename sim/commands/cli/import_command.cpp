@@ -27,7 +27,8 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
     }
     std::string locations;
     if (places.size() > 1)
-      for (const std::string& place : entry.places) locations += (locations.empty() ? " (" : ", ") + printable_line(place);
+      for (const std::string& place : entry.places)
+        locations += (locations.empty() ? " (" : ", ") + printable_line(place);
     matters += "  " + printable_line(written) + locations + (locations.empty() ? "" : ")") +
                (reason.empty() ? "" : ": " + printable_line(reason)) + "\n";
   }

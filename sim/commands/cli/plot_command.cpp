@@ -7,7 +7,6 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/present/terminal/progress.hpp"
 #include "sim/commands/cli/shipped.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -18,6 +17,7 @@
 #include "sim/present/plot/gnuplot.hpp"
 #include "sim/present/plot/integrity_warnings.hpp"
 #include "sim/present/plot/plots.hpp"
+#include "sim/present/terminal/progress.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/runner/load.hpp"
 #include "sim/commands/cli/shipped.hpp"
-#include "sim/common/text/number_format.hpp"
+#include "sim/commands/runner/load.hpp"
 #include "sim/commands/why/page_remedies.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -70,7 +70,7 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
 
 // Finds the remedies for one run, by rerunning its scenario with each candidate change.
 std::string remedies_of(const fs::path& directory, const std::string& run, const JsonValue& data,
-                     const Terminal& terminal) {
+                        const Terminal& terminal) {
   const JsonValue saved = read_json(directory / "run.json");
   const std::vector<std::string> names = saved["files"].strings();
   std::string chosen;  // with several scenarios, the one that the run's folder is named after

@@ -10,15 +10,15 @@
 namespace kafkasim::sim {
 
 struct SavedRun {
-  std::vector<std::string> files;  // the saved scenarios, relative to the directory
-  std::vector<std::string> written;  // the saved scenarios and their data files
-  std::vector<std::string> sets;  // the `--set` values, adapted to the saved files
+  std::vector<std::string> files;             // the saved scenarios, relative to the directory
+  std::vector<std::string> written;           // the saved scenarios and their data files
+  std::vector<std::string> sets;              // the `--set` values, adapted to the saved files
   std::vector<std::filesystem::path> inputs;  // all original files that the run reads
 };
 
 /// Copies the scenarios and their data files into `folder`. `texts` has the content of each of `options.files`.
 SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string>& texts,
-                       const std::filesystem::path& folder);
+                        const std::filesystem::path& folder);
 /// Writes run.json with the program version, scenarios, settings and seed. `runs` lists the folders of the runs in
 /// order.
 void save_run(const RunOptions& options, const SavedRun& saved, const std::vector<std::string>& runs,

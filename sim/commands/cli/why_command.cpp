@@ -13,14 +13,14 @@
 #include "sim/commands/cli/inspected_runs.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/runner/load.hpp"
-#include "sim/present/terminal/progress.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/why/answer.hpp"
-#include "sim/common/text/number_format.hpp"
 #include "sim/commands/why/remedy_search.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/terminal/progress.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/host.hpp"
@@ -107,7 +107,7 @@ class WhyCommand {
     if (asked.expectation > 0) {
       if (result.expectations[asked.expectation - 1].holds) return std::nullopt;
       Symptom found = expectation_symptom(result, asked.expectation - 1);
-      if (!client_.empty()) found.of = client_;
+      if (!client_.empty()) found.client = client_;
       return found;
     }
     return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : worst_symptom(result, client_);
@@ -120,7 +120,8 @@ class WhyCommand {
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
-      const std::tuple rank{found->expectation.has_value(), -static_cast<int>(found->kind), amount(results_[i], *found)};
+      const std::tuple rank{found->expectation.has_value(), -static_cast<int>(found->kind),
+                            amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
         best_rank = rank;
@@ -135,7 +136,7 @@ class WhyCommand {
     Finding& finding = answer.finding;
     if (symptom.number > 0 && !finding.symptom)
       throw OutputError{say("why.no-such-wait",
-                            {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.of}})};
+                            {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.client}})};
     if (options_.subject.empty() && (!symptom.expectation || !finding.symptom))
       answer.other_symptoms = other_symptoms(before, symptom);
     if (record_)
@@ -152,7 +153,8 @@ class WhyCommand {
     answer.needed = std::move(remedies.needed);
     if (!plan.shortened && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
         !answer.needed.empty())
-      answer.fault_window = find_fault_window(plan, before, symptom, answer.needed, std::max(finding.to, finding.stamp.at));
+      answer.fault_window =
+          find_fault_window(plan, before, symptom, answer.needed, std::max(finding.to, finding.stamp.at));
     return answer;
   }
 
@@ -175,12 +177,12 @@ class WhyCommand {
 
   WhatIfPlan plan_of(const Answer& answer, const Result& before) {
     WhatIfPlan plan{.file = runs_.options.files.front(),
-                   .sets = runs_.options.sets,
-                   .variant = answer.variant,
-                   .seed = answer.seed,
-                   .jobs = jobs(),
-                   .go_on = go_on(),
-                   .extra_seed_range = options_.seed_range};
+                    .sets = runs_.options.sets,
+                    .variant = answer.variant,
+                    .seed = answer.seed,
+                    .jobs = jobs(),
+                    .go_on = go_on(),
+                    .extra_seed_range = options_.seed_range};
     if (options_.seeds)
       plan.extra_seeds = *options_.seeds;
     else if (!options_.json)  // scripts rely on all fields
@@ -227,7 +229,7 @@ class WhyCommand {
     set_run_identity(answer);
     trace_record(*record_, answer);
     if (answer.record_events.empty()) throw OutputError{say("why.no-such-record", {{"record", record_->text()}})};
-    answer.symptom.of = record_->producer;
+    answer.symptom.client = record_->producer;
     answer.headline = {"why.record-history", {{"record", record_->text()}}};
     return answer;
   }
@@ -257,7 +259,7 @@ class WhyCommand {
 
   const WhyOptions& options_;
   InspectedRuns runs_;
-  std::string client_;  // empty for the most affected client
+  std::string client_;           // empty for the most affected client
   std::vector<Result> results_;  // by variant
   ScenarioPtr scenario_;
   std::optional<RecordName> record_;  // set if the subject is a record

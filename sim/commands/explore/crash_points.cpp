@@ -47,9 +47,10 @@ class RoundObserver : public EventObserver {
   // transactional application belong to it too, because a timer can end the transaction.
   void executing(const World& world, std::uint64_t number, const Event& event) override {
     const bool of_application = pipeline_.transactional() && event.kind == event_kind::application &&
-                           number <= round_.over && (event.target == round_.member || event.target == round_.sender);
-    const bool follows =
-        number == round_.begins || of_application || (event.cause >= round_.begins && caused_[event.cause - round_.begins]);
+                                number <= round_.over &&
+                                (event.target == round_.member || event.target == round_.sender);
+    const bool follows = number == round_.begins || of_application ||
+                         (event.cause >= round_.begins && caused_[event.cause - round_.begins]);
     caused_.resize(number - round_.begins, false);
     caused_.push_back(follows);
     const Host* host = follows ? View{world}.find(actor_text(world, event)) : nullptr;
@@ -185,7 +186,8 @@ class ParticipantCollector {
     const PartitionRegistration* registration = view_.metadata().partition(tp);
     const Host* host = registration == nullptr ? nullptr : view_.broker_host(registration->leader);
     if (host == nullptr) return;
-    auto it = std::find_if(participants_.begin(), participants_.end(), [&](const RoundParticipant& participant) { return participant.host == host->index; });
+    auto it = std::find_if(participants_.begin(), participants_.end(),
+                           [&](const RoundParticipant& participant) { return participant.host == host->index; });
     if (it == participants_.end()) it = participants_.insert(participants_.end(), {host->index, host->name, {}});
     it->roles.push_back(std::move(role));
   }

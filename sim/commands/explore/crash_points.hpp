@@ -19,10 +19,10 @@ namespace kafkasim::sim {
 /// The progress of a round. Sent data has left the instance, and arrives even if the instance crashes. For a consumer
 /// group without output, "sent" means processed.
 enum class WorkPhase : std::uint8_t {
-  in_hand,  // nothing is sent
-  part_sent,  // part of the output is sent, and no offsets
-  all_sent,  // all output is sent, and no offsets
-  only_offsets,  // the offsets are sent, and no output
+  in_hand,           // nothing is sent
+  part_sent,         // part of the output is sent, and no offsets
+  all_sent,          // all output is sent, and no offsets
+  only_offsets,      // the offsets are sent, and no output
   offsets_and_part,  // the offsets and part of the output are sent
   both_sent,
   part_in_transaction,  // part of the output is sent in an open transaction

@@ -132,10 +132,12 @@ std::shared_ptr<const Scenario> CrashScenario::read(const Node& root) const {
 
 std::shared_ptr<const Scenario> CrashScenario::without_crash() const { return read(root_); }
 
-std::shared_ptr<const Scenario> CrashScenario::with(const CrashSpec& crash) const { return read(add_crash(root_, crash)); }
+std::shared_ptr<const Scenario> CrashScenario::with(const CrashSpec& crash) const {
+  return read(add_crash(root_, crash));
+}
 
 std::string CrashScenario::text(const CrashSpec& crash, const std::string& name,
-                                 const std::vector<std::string>& expect) const {
+                                const std::vector<std::string>& expect) const {
   Node root = add_crash(root_, crash);
   put(root, "name", text_node(name));
   std::vector<Node> lines;

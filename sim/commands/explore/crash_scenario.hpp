@@ -17,14 +17,14 @@ struct ExploredFile {
   std::string path;
   std::string text;
   std::vector<std::string> sets;  // PATH=VALUE
-  std::string variant;  // empty if the file has no variants
+  std::string variant;            // empty if the file has no variants
   std::uint64_t seed = 1;
   bool each_record = false;  // whether applications wake up after each record
 };
 
 struct CrashSpec {
   std::string target;  // "broker 2", "biller/1"
-  Duration at{};  // since the start of the run
+  Duration at{};       // since the start of the run
   Duration downtime{};
 };
 

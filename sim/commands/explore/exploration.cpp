@@ -22,9 +22,11 @@ constexpr std::size_t kPointsPerTask = 12;
 constexpr Duration kAfterAnyRun = std::chrono::hours{24 * 365 * 100};
 
 // One scenario for each participant, in which it crashes. The time of the crash is set later for each point.
-std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario& file, const CrashPoints& path, Duration downtime) {
+std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario& file, const CrashPoints& path,
+                                                             Duration downtime) {
   std::vector<std::shared_ptr<const Scenario>> scenarios;
-  for (const RoundParticipant& participant : path.participants) scenarios.push_back(file.with({participant.target, path.begins - kStart, downtime}));
+  for (const RoundParticipant& participant : path.participants)
+    scenarios.push_back(file.with({participant.target, path.begins - kStart, downtime}));
   return scenarios;
 }
 
@@ -53,7 +55,7 @@ ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
 }
 
 CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
-                 const Exploration& found) {
+                      const Exploration& found) {
   run.strike(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
   const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
   return {point, outcome, outcome.twice > found.baseline.twice || outcome.missing > found.baseline.missing};
@@ -98,12 +100,14 @@ std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& s
   return best;
 }
 
-void add_example(const CrashScenario& file, SymptomKind kind, std::int64_t ProcessingOutcome::*count, Exploration& found) {
+void add_example(const CrashScenario& file, SymptomKind kind, std::int64_t ProcessingOutcome::*count,
+                 Exploration& found) {
   const auto worst = std::max_element(
       found.crashes.begin(), found.crashes.end(),
       [count](const CrashResult& a, const CrashResult& b) { return a.outcome.*count < b.outcome.*count; });
   if (worst == found.crashes.end() || worst->outcome.*count <= found.baseline.*count) return;
-  const CrashSpec crash{found.path.participants[worst->point.participant].target, worst->point.at - kStart, found.downtime};
+  const CrashSpec crash{found.path.participants[worst->point.participant].target, worst->point.at - kStart,
+                        found.downtime};
   found.examples.push_back({kind, static_cast<std::size_t>(worst - found.crashes.begin()),
                             finding_of_crash(file.with(crash), found.worker, kind)});
 }
@@ -117,7 +121,9 @@ std::size_t Exploration::harmful() const {
 
 std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
   const std::string& target = path.participants[crash.point.participant].target;
-  const auto expected = [](const std::string& metric, std::int64_t count) { return metric + " == " + std::to_string(count); };
+  const auto expected = [](const std::string& metric, std::int64_t count) {
+    return metric + " == " + std::to_string(count);
+  };
   const std::string twice = commits ? kReprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", twice)";
   const std::string missing = commits ? kUnprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", missing)";
   return file.text({target, crash.point.at - kStart, downtime},

@@ -10,24 +10,24 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/commands/explore/crash_scenario.hpp"
 #include "sim/commands/explore/crash_points.hpp"
+#include "sim/commands/explore/crash_scenario.hpp"
 #include "sim/record/result/finding.hpp"
 
 namespace kafkasim::sim {
 
 struct ExplorePlan {
   ExploredFile file;
-  std::string worker;                                           // a pipeline, or a consumer group
-  Duration downtime{};  // a crashed process restarts after this time
-  std::size_t jobs = 1;                                         // threads; the outcome is the same for any number
+  std::string worker;    // a pipeline, or a consumer group
+  Duration downtime{};   // a crashed process restarts after this time
+  std::size_t jobs = 1;  // threads; the outcome is the same for any number
   /// Reports progress in the caller's thread. Returns false to stop.
   std::function<bool(std::size_t done, std::size_t total)> go_on;
 };
 
 /// The input records that were not processed exactly once by the end of a run.
 struct ProcessingOutcome {
-  std::int64_t twice = 0;  // records that were processed more than once
+  std::int64_t twice = 0;    // records that were processed more than once
   std::int64_t missing = 0;  // records that will never be processed
 };
 
@@ -40,7 +40,7 @@ struct CrashResult {
 /// The crash with the most records of one harmful outcome, and what the analysis finds in its run.
 struct ExampleCrash {
   SymptomKind kind = SymptomKind::duplicated;  // duplicated or skipped
-  std::size_t crash = 0;  // an index into Exploration::crashes
+  std::size_t crash = 0;                       // an index into Exploration::crashes
   std::optional<Finding> finding;              // unset if the analysis has no finding of this kind for the worker
 };
 
@@ -50,14 +50,14 @@ struct Exploration {
   std::string variant;
   std::uint64_t seed = 1;
   std::string worker;
-  PipelineSpec pipeline;  // used only if the worker is a pipeline
+  PipelineSpec pipeline;                // used only if the worker is a pipeline
   std::optional<CommitMode> commits{};  // set only if the worker is a consumer group
   Deduplicate deduplicate = Deduplicate::none;
   std::vector<Message> inputs;  // of the round: "offsets 10 to 19 of orders-0"
   std::int64_t records = 0;
   Duration downtime{};
   bool faults_removed = false;  // whether faults were removed from the scenario's timeline
-  ProcessingOutcome baseline;  // the outcome without a crash
+  ProcessingOutcome baseline;   // the outcome without a crash
   CrashPoints path;
   std::vector<CrashResult> crashes;  // in order of time
   std::vector<ExampleCrash> examples;

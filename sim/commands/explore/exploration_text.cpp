@@ -145,7 +145,8 @@ class Writer {
     }
     text_ += "\n";
     for (const RoundParticipant& participant : participants)
-      if (!participant.roles.empty()) paragraph(say("explore.roles", {{"process", participant.target}, {"roles", participant.roles}}));
+      if (!participant.roles.empty())
+        paragraph(say("explore.roles", {{"process", participant.target}, {"roles", participant.roles}}));
   }
 
   void end_line() {
@@ -178,8 +179,9 @@ class Writer {
   void explain(const ExampleCrash& example) {
     const CrashPoint& point = found_.crashes[example.crash].point;
     text_ += "\n";
-    paragraph(say(example.finding ? "explore.example" : "explore.example-unexplained",
-                  {{"process", found_.path.participants[point.participant].target}, {"time", seconds_text(point.at - kStart)}}));
+    paragraph(say(
+        example.finding ? "explore.example" : "explore.example-unexplained",
+        {{"process", found_.path.participants[point.participant].target}, {"time", seconds_text(point.at - kStart)}}));
     if (example.finding) text_ += finding_paragraph(*example.finding, 4, columns_);
   }
 

@@ -69,7 +69,7 @@ class RoundDetector {
 
   // A round is one transaction. Several transactions may follow one poll(), and one may span several.
   void update_by_transaction(const ConsumerDriver& driver, const ProducerDriver& sender, std::uint64_t event,
-                           std::vector<WorkRound>& rounds) {
+                             std::vector<WorkRound>& rounds) {
     const bool open = driver.work.pipeline.open;
     if (!open_ && unprocessed_ == 0 && driver.work.in_hand > 0) ready_ = event;
     if (!open_ && open) round_ = WorkRound{.member = member_, .sender = sender_, .inputs = {}, .begins = ready_};
@@ -98,7 +98,7 @@ class RoundDetector {
   std::int64_t unprocessed_ = 0;
   std::int64_t outputs_ = 0;
 
-  std::uint64_t ready_ = 0;  // the event since which unprocessed records are available
+  std::uint64_t ready_ = 0;        // the event since which unprocessed records are available
   std::int64_t first_output_ = 0;  // the index of the first output record of the open transaction
 };
 

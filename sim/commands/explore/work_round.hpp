@@ -21,7 +21,7 @@ struct WorkRound {
   /// The first offset and the exclusive end offset of the input in each partition.
   std::map<TopicPartition, std::pair<std::int64_t, std::int64_t>> inputs;
   std::uint64_t begins = 0;  // the event at which the instance has the first record to process
-  std::uint64_t over = 0;  // the event at which the instance moves on to other records
+  std::uint64_t over = 0;    // the event at which the instance moves on to other records
   std::int64_t records() const;
 };
 

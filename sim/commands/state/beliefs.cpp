@@ -94,7 +94,8 @@ class BeliefObserver : public EventObserver {
     if (event.at > at_ && !beliefs_) capture(View{world, at_});
   }
   void noted(const World&, HostIndex host_index, const Note& note) override {
-    if (const auto* learned = std::get_if<LeaderLearned>(&note)) leaders_[{host_index, learned->partition}] = learned->leader;
+    if (const auto* learned = std::get_if<LeaderLearned>(&note))
+      leaders_[{host_index, learned->partition}] = learned->leader;
   }
   const std::optional<Beliefs>& beliefs() const { return beliefs_; }
 
@@ -141,8 +142,9 @@ class BeliefObserver : public EventObserver {
     std::vector<std::string> isr;
     for (const BrokerId id : registration.isr) isr.push_back(std::to_string(id.value()));
     if (isr.empty()) isr.push_back(say("state.partition.empty-isr"));
-    const Message metadata{registration.leader.known() ? "state.partition.online" : "state.partition.offline",
-                           {{"leader", registration.leader.value()}, {"epoch", registration.leader_epoch.value()}, {"isr", isr}}};
+    const Message metadata{
+        registration.leader.known() ? "state.partition.online" : "state.partition.offline",
+        {{"leader", registration.leader.value()}, {"epoch", registration.leader_epoch.value()}, {"isr", isr}}};
     return clauses({metadata, leader_condition(view, tp, registration.leader), open_transactions(view, tp)});
   }
 
@@ -155,12 +157,12 @@ class BeliefObserver : public EventObserver {
     if (replica != nullptr) {
       const bool leads = replica->is_leader();
       belief.description = {leads                       ? "state.replica.leader"
-                     : replica->leader().known() ? "state.replica.follower"
-                                                 : "state.replica.leaderless",
-                     {{"epoch", replica->leader_epoch().value()},
-                      {"leader", replica->leader().value()},
-                      {"end", replica->log().log_end().value()},
-                      {"watermark", replica->high_watermark().value()}}};
+                            : replica->leader().known() ? "state.replica.follower"
+                                                        : "state.replica.leaderless",
+                            {{"epoch", replica->leader_epoch().value()},
+                             {"leader", replica->leader().value()},
+                             {"end", replica->log().log_end().value()},
+                             {"watermark", replica->high_watermark().value()}}};
       if (leads ? registration.leader != id || replica->leader_epoch() != registration.leader_epoch
                 : replica->leader() != registration.leader)
         belief.stale_reason = {"state.wrong.metadata"};

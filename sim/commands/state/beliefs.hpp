@@ -19,7 +19,7 @@ namespace kafkasim::sim {
 /// The view that one broker or client has of a partition.
 struct Belief {
   std::string name;  // "broker 2", "checkout", "billing/1"
-  Message label;  // the name with its kind: "producer checkout"
+  Message label;     // the name with its kind: "producer checkout"
   Message description;
   Message stale_reason{};  // why the belief is out of date; empty if it is correct
 };

@@ -17,8 +17,8 @@ struct DescribedPartition {
   std::string topic;
   std::int32_t partition = 0;
   std::optional<std::int64_t> committed, log_end;  // unset without a commit, and without a leader
-  std::string member, host, client;  // empty if the partition has no owner
-  std::string burrow;  // Burrow's status
+  std::string member, host, client;                // empty if the partition has no owner
+  std::string burrow;                              // Burrow's status
   /// Returns nothing if one of the two offsets is unknown.
   std::optional<std::int64_t> lag() const;
 };
@@ -31,11 +31,11 @@ struct DescribedMember {
 struct DescribedGroup {
   Instant at{};
   std::string name;
-  std::string remark;  // the warning or error that Kafka's tool prints, if any
-  std::string state;  // empty if the coordinator is unreachable or does not know the group
-  std::string assignor;  // empty unless the group is stable
+  std::string remark;       // the warning or error that Kafka's tool prints, if any
+  std::string state;        // empty if the coordinator is unreachable or does not know the group
+  std::string assignor;     // empty unless the group is stable
   std::string coordinator;  // "broker 2"
-  std::string burrow;  // Burrow's status; empty if the group has committed nothing
+  std::string burrow;       // Burrow's status; empty if the group has committed nothing
   std::vector<DescribedPartition> partitions;
   std::vector<DescribedMember> members;
 };

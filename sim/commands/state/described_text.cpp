@@ -41,8 +41,8 @@ std::string offsets_table(const DescribedGroup& group) {
   std::vector<Cells> rows;
   for (const DescribedPartition& partition : group.partitions)
     rows.push_back({group.name, partition.topic, std::to_string(partition.partition), or_missing(partition.committed),
-                    or_missing(partition.log_end), or_missing(partition.lag()), or_missing(partition.member), or_missing(partition.host),
-                    or_missing(partition.client)});
+                    or_missing(partition.log_end), or_missing(partition.lag()), or_missing(partition.member),
+                    or_missing(partition.host), or_missing(partition.client)});
   return tool_table({{"GROUP"},
                      {"TOPIC"},
                      {"PARTITION", 10},
@@ -81,7 +81,8 @@ std::string burrow_line(const DescribedGroup& group) {
   std::string not_ok;
   for (const DescribedPartition& partition : group.partitions)
     if (partition.burrow != "OK" && !partition.burrow.empty())
-      not_ok += (not_ok.empty() ? "" : ", ") + partition.topic + "-" + std::to_string(partition.partition) + " " + partition.burrow;
+      not_ok += (not_ok.empty() ? "" : ", ") + partition.topic + "-" + std::to_string(partition.partition) + " " +
+                partition.burrow;
   return "\nBurrow: " + group.burrow + (not_ok.empty() ? "" : " (" + not_ok + ")") + "\n";
 }
 

@@ -78,8 +78,8 @@ void write_input_files(const Json& request) {
 }
 
 int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, PageContents page) {
-  const bool has_variant =
-      std::any_of(scenarios.begin(), scenarios.end(), [&](const auto& scenario) { return scenario->variant == variant; });
+  const bool has_variant = std::any_of(scenarios.begin(), scenarios.end(),
+                                       [&](const auto& scenario) { return scenario->variant == variant; });
   std::vector<Result> results;
   for (const ScenarioPtr& scenario : scenarios) {
     if (has_variant && !variant.empty() && scenario->variant != variant) continue;
@@ -99,7 +99,8 @@ int run(const std::vector<ScenarioPtr>& scenarios, const std::string& variant, P
   merge_variant_stories(std::move(stories));
   output.document = result_document(results);
   output.page = page_document(page);
-  const bool all_hold = std::all_of(results.begin(), results.end(), [](const Result& result) { return result.holds(); });
+  const bool all_hold =
+      std::all_of(results.begin(), results.end(), [](const Result& result) { return result.holds(); });
   return all_hold ? exit_code::holds : exit_code::fails;
 }
 

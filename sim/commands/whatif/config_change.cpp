@@ -7,8 +7,8 @@
 #include <limits>
 #include <utility>
 
-#include "sim/commands/whatif/fix_table.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/commands/whatif/fix_table.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
@@ -20,14 +20,15 @@ class Placeholders {
  public:
   Placeholders(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
     for (const GroupSpec& group : scenario.consumers)
-      if (group.name == symptom.of) group_ = &group;
+      if (group.name == symptom.client) group_ = &group;
     for (const ProducerSpec& producer : scenario.producers)
-      if (producer_ == nullptr && (group_ == nullptr ? matches_client(producer.name, symptom.of) : shares_topic(producer)))
+      if (producer_ == nullptr &&
+          (group_ == nullptr ? matches_client(producer.name, symptom.client) : shares_topic(producer)))
         producer_ = &producer;
     for (const ProducerSpec& producer : scenario.producers)
       if (finding.deciding_host == producer.name) producer_ = &producer;
     for (const QueueGroupSpec& group : scenario.receivers)
-      if (group.name == symptom.of) receivers_ = group.name;
+      if (group.name == symptom.client) receivers_ = group.name;
     for (const QueueSpec& queue : scenario.queues)
       if (queue.name == finding.deciding_host) queue_ = queue.name;
     for (const QueueSpec& queue : scenario.queues)
@@ -62,7 +63,8 @@ class Placeholders {
     if (placeholder == "pipe") return producer_ == nullptr ? "" : producer_->pipeline;
     if (placeholder == "q") return queue_;
     if (placeholder == "r") return receivers_;
-    if (placeholder == "10v") return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
+    if (placeholder == "10v")
+      return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
     if (placeholder == "loop") return producer_ == nullptr || !producer_->transaction ? "" : value("p");
     if (placeholder == "successor") return successor();
     if (placeholder == "roll") return rolling_restart_;
@@ -136,7 +138,8 @@ class Placeholders {
     if (topic_ == nullptr || topic_->assignment.empty()) return "";
     std::vector<std::vector<int>> replica_lists = topic_->assignment;
     for (std::vector<int>& replicas : replica_lists) {
-      if (remove_deciding_broker) replicas.erase(std::remove(replicas.begin(), replicas.end(), deciding_broker_), replicas.end());
+      if (remove_deciding_broker)
+        replicas.erase(std::remove(replicas.begin(), replicas.end(), deciding_broker_), replicas.end());
       for (int id = 1; !remove_deciding_broker && id <= brokers_ && replicas.size() < 3; ++id)
         if (std::find(replicas.begin(), replicas.end(), id) == replicas.end()) replicas.push_back(id);
       if (replicas.empty()) return "";
@@ -150,11 +153,11 @@ class Placeholders {
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
   std::string queue_, receivers_;
-  std::string rolling_restart_;  // the id of the entry that restarts brokers one by one
-  std::string unclean_election_;  // the id of the entry that requests an unclean election
+  std::string rolling_restart_;    // the id of the entry that restarts brokers one by one
+  std::string unclean_election_;   // the id of the entry that requests an unclean election
   Duration visibility_timeout_{};  // of the SQS queue
-  bool stalls_ = false;  // whether disks stall at random
-  std::int64_t capacity_ = 0;  // of a log directory, in bytes
+  bool stalls_ = false;            // whether disks stall at random
+  std::int64_t capacity_ = 0;      // of a log directory, in bytes
   int brokers_ = 0, deciding_broker_ = 0;
 };
 
@@ -178,10 +181,10 @@ std::string pipeline_path(const std::string& set, const Scenario& scenario) {
     if (pipeline.empty()) continue;
     const std::string producer = "producers." + pipeline + ".", consumer = "consumers." + group.name + ".",
                       prefix = "pipelines." + pipeline + ".";
-    for (const auto& [from, to] :
-         {std::pair{producer + "config.", prefix + "producer.config."},
-          std::pair{consumer + "config.", prefix + "consumer.config."}, std::pair{consumer + "process=", prefix + "process="},
-          std::pair{consumer + "members=", prefix + "instances="}})
+    for (const auto& [from, to] : {std::pair{producer + "config.", prefix + "producer.config."},
+                                   std::pair{consumer + "config.", prefix + "consumer.config."},
+                                   std::pair{consumer + "process=", prefix + "process="},
+                                   std::pair{consumer + "members=", prefix + "instances="}})
       if (set.starts_with(from)) return to + set.substr(from.size());
     if (set.starts_with(producer) || set.starts_with(consumer)) return "";
   }
@@ -203,7 +206,8 @@ Applicability resolve_comparison(std::string& set, const Scenario& scenario) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
     return error == std::errc{} && end == text.data() + text.size();
   };
-  if (relation == '=' || !parse_integer(current, current_number) || !parse_integer(proposed, proposed_number)) return Applicability::change;
+  if (relation == '=' || !parse_integer(current, current_number) || !parse_integer(proposed, proposed_number))
+    return Applicability::change;
   if (current_number < 0) current_number = std::numeric_limits<std::int64_t>::max();  // no limit
   return (relation == '<') == (current_number > proposed_number) ? Applicability::change : Applicability::none;
 }
@@ -222,8 +226,10 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
     const Applicability applicability = resolve_comparison(set, scenario);
     if (applicability == Applicability::none) continue;
     set = pipeline_path(set, scenario);
-    const bool known = std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) { return change.set == set; });
-    if (!set.empty() && !known) changes.push_back({std::move(set), row.tradeoff, applicability == Applicability::already_set});
+    const bool known =
+        std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) { return change.set == set; });
+    if (!set.empty() && !known)
+      changes.push_back({std::move(set), row.tradeoff, applicability == Applicability::already_set});
   }
   return changes;
 }

@@ -13,9 +13,9 @@ struct Scenario;
 
 /// A change of one value in the scenario.
 struct ConfigChange {
-  std::string set;              // PATH=VALUE, as --set takes it
-  std::string_view tradeoff{};  // the id of the message that names the guarantee that it weakens
-  bool already_set = false;  // the scenario has this value already, so the change is reported but not run
+  std::string set;                // PATH=VALUE, as --set takes it
+  std::string_view tradeoff{};    // the id of the message that names the guarantee that it weakens
+  bool already_set = false;       // the scenario has this value already, so the change is reported but not run
   bool restores_default = false;  // the change resets a setting of the scenario to Kafka's default
 };
 

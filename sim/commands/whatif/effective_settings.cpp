@@ -10,7 +10,8 @@ namespace kafkasim::sim {
 namespace {
 
 std::string value_of(const SettingValues& values, std::string_view name) {
-  const auto found = std::find_if(values.begin(), values.end(), [&](const auto& setting) { return setting.first == name; });
+  const auto found =
+      std::find_if(values.begin(), values.end(), [&](const auto& setting) { return setting.first == name; });
   return found == values.end() ? "" : found->second;
 }
 

@@ -8,14 +8,14 @@ namespace kafkasim::sim {
 namespace {
 
 // The kinds of symptom that make a metric too high or too low. The first kind that occurred in the run is chosen.
-struct MetricHarms {
+struct MetricSymptoms {
   std::string_view metrics;  // names, each between two spaces
   std::vector<SymptomKind> too_high, too_low{};
 };
 
-const std::vector<MetricHarms>& metric_harms() {
+const std::vector<MetricSymptoms>& metric_symptoms() {
   using enum SymptomKind;
-  static const std::vector<MetricHarms> kRows = {
+  static const std::vector<MetricSymptoms> kRows = {
       {" lost ", {lost}},
       {" failed lost_unacked not_taken indeterminate ", {failed, uncertain, outage}},
       {" acked sent ", {duplicated}, {failed, uncertain, errors, outage, blocked}},
@@ -44,20 +44,20 @@ const std::vector<MetricHarms>& metric_harms() {
 }
 
 // The first metric of an expression that measures a symptom, and whether it is inside max().
-struct MeasuredHarm {
+struct MeasuredSymptom {
   const Expression* metric = nullptr;
-  const MetricHarms* harms = nullptr;
+  const MetricSymptoms* kinds = nullptr;
   bool maximum = false;
 };
 
-MeasuredHarm find_metric(const Expression& expression) {
+MeasuredSymptom find_metric(const Expression& expression) {
   if (expression.kind == Expression::Kind::name) {
-    for (const MetricHarms& row : metric_harms())
+    for (const MetricSymptoms& row : metric_symptoms())
       if (row.metrics.find(" " + expression.text + " ") != std::string_view::npos) return {&expression, &row};
     if (expression.text == "effects") return {&expression, nullptr};
   }
   for (const Expression& child : expression.children)
-    if (MeasuredHarm found = find_metric(child); found.metric != nullptr) {
+    if (MeasuredSymptom found = find_metric(child); found.metric != nullptr) {
       found.maximum = found.maximum || expression.text == "max";
       return found;
     }
@@ -86,19 +86,19 @@ bool has_word(const Expression& metric, std::string_view word) {
   });
 }
 
-std::vector<SymptomKind> harms_of(const MeasuredHarm& measured, bool too_low) {
-  if (measured.harms != nullptr) return too_low ? measured.harms->too_low : measured.harms->too_high;
+std::vector<SymptomKind> kinds_of(const MeasuredSymptom& measured, bool too_low) {
+  if (measured.kinds != nullptr) return too_low ? measured.kinds->too_low : measured.kinds->too_high;
   if (has_word(*measured.metric, "once")) return {SymptomKind::skipped, SymptomKind::duplicated};
   if (too_low) return {};
   return {has_word(*measured.metric, "missing") ? SymptomKind::skipped : SymptomKind::duplicated};
 }
 
-bool has_any(const Result& result, const std::vector<SymptomKind>& harms, const std::string& client) {
+bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
   return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
     const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
                         (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
     return counts && (matches_client(finding.client, client) || finding.kind <= SymptomKind::failed) &&
-           std::find(harms.begin(), harms.end(), finding.kind) != harms.end();
+           std::find(kinds.begin(), kinds.end(), finding.kind) != kinds.end();
   });
 }
 
@@ -107,9 +107,9 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
   const Finding* nearest = nullptr;
   const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - measured); };
   for (const Finding& finding : result.findings) {
-    const bool kind = finding.kind == symptom.kind ||
-                      (symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
-    if (kind && finding.scope != Finding::Scope::incident && matches_client(finding.client, symptom.of) &&
+    const bool kind =
+        finding.kind == symptom.kind || (symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
+    if (kind && finding.scope != Finding::Scope::incident && matches_client(finding.client, symptom.client) &&
         (nearest == nullptr || distance(finding) < distance(*nearest)))
       nearest = &finding;
   }
@@ -122,7 +122,7 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   const ExpectationResult& expected = result.expectations[expectation];
   Symptom symptom{.expectation = expectation, .expected = expected.text, .unrelated = true};
   const std::optional<Line> line = parse_expectation(expected.text);
-  const MeasuredHarm measured = line ? find_metric(line->comparison.left) : MeasuredHarm{};
+  const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};
   if (measured.metric == nullptr) return symptom;
   symptom.unrelated = false;
 
@@ -135,35 +135,38 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   // If the right side is another metric, its value is not recorded. The direction then follows from the findings,
   // provided that they all point the same way.
   if (line->comparison.op == Operator::equal && line->comparison.right.kind != Expression::Kind::literal) {
-    too_low = has_any(result, harms_of(measured, true), client);
-    if (too_low && has_any(result, harms_of(measured, false), client))
+    too_low = has_any(result, kinds_of(measured, true), client);
+    if (too_low && has_any(result, kinds_of(measured, false), client))
       return {.expectation = expectation, .expected = expected.text, .unrelated = true};
   }
-  std::vector<SymptomKind> harms = harms_of(measured, too_low);
-  symptom.expects_more = harms.empty();
-  if (harms.empty()) harms = harms_of(measured, false);
-  if (harms.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
+  std::vector<SymptomKind> kinds = kinds_of(measured, too_low);
+  symptom.expects_more = kinds.empty();
+  if (kinds.empty()) kinds = kinds_of(measured, false);
+  if (kinds.empty()) return {.expectation = expectation, .expected = expected.text, .unrelated = true};
 
-  symptom.kind = harms.front();
-  symptom.of = client;
-  for (const SymptomKind kind : harms) {
+  symptom.kind = kinds.front();
+  symptom.client = client;
+  for (const SymptomKind kind : kinds) {
     // A consumer that lacks records may lack them because of their producer or their topic.
     const bool of_others = kind == SymptomKind::retained ||
-                           (harms.size() > 3 && (kind == SymptomKind::lost || kind == SymptomKind::failed));
-    Symptom candidate{kind, kind == SymptomKind::retained ? "" : client.empty() ? most_affected_client(result, kind) : client};
-    if (of_others && select(result, candidate).finding == nullptr) candidate.of = most_affected_client(result, kind);
+                           (kinds.size() > 3 && (kind == SymptomKind::lost || kind == SymptomKind::failed));
+    Symptom candidate{kind, kind == SymptomKind::retained ? ""
+                            : client.empty()              ? most_affected_client(result, kind)
+                                                          : client};
+    if (of_others && select(result, candidate).finding == nullptr)
+      candidate.client = most_affected_client(result, kind);
     const Finding* finding = select(result, candidate).finding;
-    const bool fallback = kind != harms.front() && severity_of(kind) == SymptomSeverity::delay &&
+    const bool fallback = kind != kinds.front() && severity_of(kind) == SymptomSeverity::delay &&
                           kind != SymptomKind::retained && kind != SymptomKind::errors;
     if (finding == nullptr || (fallback && finding->weight == 0 && finding->scope != Finding::Scope::end_of_run))
       continue;
     symptom.kind = kind;
-    symptom.of = candidate.of.empty() ? finding->client : candidate.of;
+    symptom.client = candidate.client.empty() ? finding->client : candidate.client;
     break;
   }
   if (symptom.kind == SymptomKind::lag && measured.maximum)
     symptom.scope = Finding::Scope::maximum;
-  else if (symptom.kind == SymptomKind::latency || (symptom.kind == SymptomKind::lag && harms.size() == 1))
+  else if (symptom.kind == SymptomKind::latency || (symptom.kind == SymptomKind::lag && kinds.size() == 1))
     symptom.scope = nearest_scope(result, symptom, expected.measured.number);
   return symptom;
 }

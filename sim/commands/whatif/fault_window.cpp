@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
-#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/prefix_snapshot.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/common/util/parallel.hpp"
 
@@ -69,14 +69,15 @@ class EdgeSearch {
 }  // namespace
 
 std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                    const std::vector<std::string>& needed, Instant symptom_time) {
+                                             const std::vector<std::string>& needed, Instant symptom_time) {
   const std::optional<Scenario> scenario = load_with_change(plan, "", plan.seed);
   const std::optional<std::size_t> fault = scenario ? last_fault(*scenario, needed, symptom_time) : std::nullopt;
   if (!fault) return std::nullopt;
   const Entry& entry = scenario->timeline[*fault];
   const Duration at = entry.when.at.low;
   const Duration end = scenario->duration.value_or(at + kSearchRange);
-  const std::array<Duration, 2> bounds = {std::max(Duration{}, at - kSearchRange), std::max(at, std::min(end, at + kSearchRange))};
+  const std::array<Duration, 2> bounds = {std::max(Duration{}, at - kSearchRange),
+                                          std::max(at, std::min(end, at + kSearchRange))};
   std::array<std::pair<Duration, bool>, 2> edges;
   std::array<bool, 2> always = {true, true}, inconclusive = {false, false};
   const auto find = [&](std::size_t i) {
@@ -88,8 +89,8 @@ std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Resul
   };
   if (!run_ordered(2, plan.jobs, {find, [](std::size_t) { return true; }, plan.go_on})) return std::nullopt;
   if (inconclusive[0] || inconclusive[1]) return std::nullopt;
-  return FaultWindow{entry_text(entry), kStart + at, kStart + edges[0].first, kStart + edges[1].first,
-                edges[0].second, edges[1].second, kSearchRange / (1 << kBisections), always[0] && always[1]};
+  return FaultWindow{entry_text(entry), kStart + at,     kStart + edges[0].first,           kStart + edges[1].first,
+                     edges[0].second,   edges[1].second, kSearchRange / (1 << kBisections), always[0] && always[1]};
 }
 
 }  // namespace kafkasim::sim

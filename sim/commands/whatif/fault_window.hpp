@@ -10,18 +10,18 @@
 namespace kafkasim::sim {
 
 struct FaultWindow {
-  std::string fault;  // as entry_text() names it
-  Instant original_time{};  // the injection time in the scenario
-  Instant from{}, to{};  // the fault causes the symptom if it is injected in this interval
+  std::string fault;                          // as entry_text() names it
+  Instant original_time{};                    // the injection time in the scenario
+  Instant from{}, to{};                       // the fault causes the symptom if it is injected in this interval
   bool open_start = false, open_end = false;  // whether the window reaches the start or the end of the searched range
-  Duration step{};  // the precision of the edges
-  bool always = true;  // whether all sampled times inside the window cause the symptom
+  Duration step{};                            // the precision of the edges
+  bool always = true;                         // whether all sampled times inside the window cause the symptom
 };
 
 /// The window of the last fault with a fixed time that the symptom depends on. Returns nothing if there is no such
 /// fault or the search did not finish. `needed` is the result of required_entries(). If it is empty, any fault
 /// qualifies.
 std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                    const std::vector<std::string>& needed, Instant symptom_time);
+                                             const std::vector<std::string>& needed, Instant symptom_time);
 
 }  // namespace kafkasim::sim

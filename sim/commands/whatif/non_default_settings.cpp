@@ -15,7 +15,8 @@ namespace kafkasim::sim {
 namespace {
 
 // Kafka's defaults for these settings give weaker guarantees, so a reset is not a useful remedy.
-constexpr std::array<std::string_view, 3> kGuaranteeSettings = {"min.insync.replicas", "isolation.level", "auto.offset.reset"};
+constexpr std::array<std::string_view, 3> kGuaranteeSettings = {"min.insync.replicas", "isolation.level",
+                                                                "auto.offset.reset"};
 
 bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   return std::find_first_of(a.begin(), a.end(), b.begin(), b.end()) != a.end();
@@ -27,9 +28,9 @@ class NonDefaultSettings {
 
   std::vector<ConfigChange> resets_for(const Symptom& symptom) {
     for (const ProducerSpec& producer : scenario_.producers)
-      if (matches_client(producer.name, symptom.of)) topics_.insert(producer.topics.begin(), producer.topics.end());
+      if (matches_client(producer.name, symptom.client)) topics_.insert(producer.topics.begin(), producer.topics.end());
     for (const GroupSpec& group : scenario_.consumers)
-      if (group.name == symptom.of) {
+      if (group.name == symptom.client) {
         topics_.insert(group.topics.begin(), group.topics.end());
         const FailureSpec& failure = group.prototype.failure;
         for (const RetryTopic& retry : failure.retry_topics) topics_.insert(retry.topic);
@@ -41,7 +42,7 @@ class NonDefaultSettings {
         add("producers." + producer.name.substr(0, producer.name.find('/')), setting_values(producer.config),
             setting_values(ProducerConfig{}));
     for (const GroupSpec& group : scenario_.consumers)
-      if (group.name == symptom.of && group.prototype.pipeline.name.empty())
+      if (group.name == symptom.client && group.prototype.pipeline.name.empty())
         add("consumers." + group.name, setting_values(group.prototype.config), setting_values(ConsumerConfig{}));
     for (const TopicSpec& topic : scenario_.topics)
       if (topics_.contains(topic.name))
@@ -55,11 +56,13 @@ class NonDefaultSettings {
     for (const auto& [name, value] : values) {
       const auto found = std::find_if(defaults.begin(), defaults.end(),
                                       [&, &wanted = name](const auto& setting) { return setting.first == wanted; });
-      const bool is_guarantee = std::find(kGuaranteeSettings.begin(), kGuaranteeSettings.end(), name) != kGuaranteeSettings.end();
+      const bool is_guarantee =
+          std::find(kGuaranteeSettings.begin(), kGuaranteeSettings.end(), name) != kGuaranteeSettings.end();
       if (is_guarantee || found == defaults.end() || found->second == value) continue;
       std::string set = owner + ".config." + name + "=" + found->second;
       if (!follow_timeline(set, scenario_)) continue;
-      const bool known = std::any_of(changes_.begin(), changes_.end(), [&](const ConfigChange& change) { return change.set == set; });
+      const bool known =
+          std::any_of(changes_.begin(), changes_.end(), [&](const ConfigChange& change) { return change.set == set; });
       if (!known) changes_.push_back({std::move(set), {}, false, true});
     }
   }

@@ -5,11 +5,11 @@
 #include <optional>
 #include <utility>
 
-#include "sim/common/text/number_format.hpp"
-#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/prefix_snapshot.hpp"
+#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/parallel.hpp"
 
 namespace kafkasim::sim {
@@ -17,8 +17,9 @@ namespace {
 
 // The cost for the affected producer. If `client` is not a producer, the worst values of all producers count.
 ProducerCost producer_cost(const Result& result, const std::string& client) {
-  const bool is_producer = std::any_of(result.records.begin(), result.records.end(),
-                               [&](const auto& entry) { return !client.empty() && matches_client(entry.first, client); });
+  const bool is_producer = std::any_of(result.records.begin(), result.records.end(), [&](const auto& entry) {
+    return !client.empty() && matches_client(entry.first, client);
+  });
   ProducerCost cost;
   for (const auto& [name, latency] : result.produce_latency)
     if (!is_producer || matches_client(name, client)) cost.latency = std::max(cost.latency, latency.p99);
@@ -54,7 +55,7 @@ std::int64_t entries_applied(const Result& result) {
 std::int64_t reordered_in_log(const Result& result, const Symptom& symptom) {
   std::int64_t total = 0;
   for (const auto& [name, figures] : result.records)
-    if (symptom.kind == SymptomKind::reordered && matches_client(name, symptom.of)) total += figures.reordered;
+    if (symptom.kind == SymptomKind::reordered && matches_client(name, symptom.client)) total += figures.reordered;
   return total;
 }
 
@@ -73,7 +74,9 @@ std::int64_t unprocessed(const Result& result) {
 }
 
 // Runs vary by chance, so an increase of up to a quarter does not count.
-bool noticeably_more(std::int64_t amount_before, std::int64_t amount_after) { return amount_after > amount_before + amount_before / 4; }
+bool noticeably_more(std::int64_t amount_before, std::int64_t amount_after) {
+  return amount_after > amount_before + amount_before / 4;
+}
 
 // By what factor a change raises a timeout or a capacity. 0 if it raises none.
 std::int64_t growth_of(const std::string& set, const Scenario& scenario) {
@@ -117,7 +120,8 @@ class RemedyEvaluator {
     if (!results(requests, first)) return {};
     std::vector<Remedy> remedies;
     auto next = first.begin();
-    for (const ConfigChange& change : changes) remedies.push_back(evaluate(change, change.already_set ? std::nullopt : *next++));
+    for (const ConfigChange& change : changes)
+      remedies.push_back(evaluate(change, change.already_set ? std::nullopt : *next++));
     const auto extend = [&](std::size_t i) {
       if (remedies[i].outcome == Remedy::Outcome::prevents) run_longer(remedies[i]);
     };
@@ -133,7 +137,7 @@ class RemedyEvaluator {
       for (std::size_t i = shard; i < entries.size(); i += shards) {
         const WhatIfRun after = prefix.without(entries[i], *before_.timeline[entries[i]].at, symptom_);
         const bool gone = is_prevented(symptom_, baseline_, after) && !reads_nothing(after.result);
-        prevented[i] = gone && !other_harm(before_, after.result) ? 1 : 0;
+        prevented[i] = gone && !other_symptom(before_, after.result) ? 1 : 0;
       }
     };
     std::vector<std::size_t> required;
@@ -157,7 +161,8 @@ class RemedyEvaluator {
   // Fills `out` in the order of `wanted`. Returns false if the user interrupted the runs.
   bool results(const std::vector<RunRequest>& requests, std::vector<std::optional<WhatIfRun>>& out) const {
     out.resize(requests.size());
-    return for_each_parallel(requests.size(), [&](std::size_t i) { out[i] = result(*requests[i].set, requests[i].seed); });
+    return for_each_parallel(requests.size(),
+                             [&](std::size_t i) { out[i] = result(*requests[i].set, requests[i].seed); });
   }
 
   // Returns nothing if the scenario is invalid with the change.
@@ -173,10 +178,12 @@ class RemedyEvaluator {
   void run_longer(Remedy& remedy) const {
     constexpr std::int64_t kMaxFactor = 12, kEventBudget = 600'000;
     const std::optional<Scenario> original = load_with_change(plan_, "", plan_.seed);
-    if (severity_of(symptom_.kind) == SymptomSeverity::delay || !original || !original->duration || baseline_ == 0) return;
+    if (severity_of(symptom_.kind) == SymptomSeverity::delay || !original || !original->duration || baseline_ == 0)
+      return;
     const std::int64_t growth = growth_of(remedy.change.set, *original);
     if (growth < 2) return;
-    const std::int64_t affordable = std::max<std::int64_t>(2, kEventBudget / static_cast<std::int64_t>(before_.events + 1));
+    const std::int64_t affordable =
+        std::max<std::int64_t>(2, kEventBudget / static_cast<std::int64_t>(before_.events + 1));
     const std::int64_t times = std::min({growth, kMaxFactor, affordable});
     WhatIfPlan longer = plan_;
     const Duration extended_duration = *original->duration * times;
@@ -195,7 +202,7 @@ class RemedyEvaluator {
   Remedy evaluate(const ConfigChange& change, const std::optional<WhatIfRun>& after) const {
     Remedy remedy;
     remedy.change = change;
-    remedy.before = producer_cost(before_, symptom_.of);
+    remedy.before = producer_cost(before_, symptom_.client);
     if (!after) {
       remedy.outcome = change.already_set ? Remedy::Outcome::already_set : Remedy::Outcome::rejected;
       return remedy;
@@ -204,7 +211,7 @@ class RemedyEvaluator {
       remedy.outcome = Remedy::Outcome::unfinished;
       return remedy;
     }
-    remedy.after = producer_cost(after->result, symptom_.of);
+    remedy.after = producer_cost(after->result, symptom_.client);
     remedy.remaining = std::max(after->remaining, reordered_in_log(after->result, symptom_));
     if (const ExpectationResult* const expected = expectation_of(after->result, symptom_))
       remedy.expectation_value = is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
@@ -212,17 +219,18 @@ class RemedyEvaluator {
     const bool same = after->result.fingerprint == before_.fingerprint;  // the change has no effect on this run
     if (same || !is_gone(baseline_, *after)) return remedy;
     remedy.outcome = Remedy::Outcome::prevents;
-    const std::int64_t sent_before = records_sent(before_, symptom_.of);
-    if (records_sent(after->result, symptom_.of) < sent_before - sent_before / 10 || entries_applied(after->result) < entries_applied(before_))
+    const std::int64_t sent_before = records_sent(before_, symptom_.client);
+    if (records_sent(after->result, symptom_.client) < sent_before - sent_before / 10 ||
+        entries_applied(after->result) < entries_applied(before_))
       remedy.outcome = Remedy::Outcome::inconclusive;
     else if (symptom_.kind == SymptomKind::failed && !after->result.cut_off &&
              after->result.total.under_way > before_.total.under_way)
       remedy.outcome = Remedy::Outcome::postponed;
     else if (severity_of(symptom_.kind) == SymptomSeverity::loss &&
-             received(after->result, symptom_.of) < received(before_, symptom_.of))
+             received(after->result, symptom_.client) < received(before_, symptom_.client))
       remedy.outcome = Remedy::Outcome::postponed;
-    else if (const auto other = other_harm(before_, after->result)) {
-      remedy.outcome = Remedy::Outcome::other_harm;
+    else if (const auto other = other_symptom(before_, after->result)) {
+      remedy.outcome = Remedy::Outcome::other_symptom;
       std::tie(remedy.other_kind, remedy.other_amount) = *other;
     }
     return remedy;
@@ -236,25 +244,26 @@ class RemedyEvaluator {
   // The wait until a group first starts is not part of the outage that a remedy must prevent.
   bool only_startup_wait_remains(const Result& after, std::int64_t remaining) const {
     return symptom_.kind == SymptomKind::outage && symptom_.from == kNever && !symptom_.expectation &&
-           !is_startup_wait(before_, symptom_.of, Duration{baseline_}) &&
-           is_startup_wait(after, symptom_.of, Duration{remaining});
+           !is_startup_wait(before_, symptom_.client, Duration{baseline_}) &&
+           is_startup_wait(after, symptom_.client, Duration{remaining});
   }
 
   // A group that receives no records shows no waits, but that is no improvement.
   bool reads_nothing(const Result& after) const {
     return std::any_of(after.delivery.begin(), after.delivery.end(), [&](const auto& entry) {
-      return severity_of(symptom_.kind) == SymptomSeverity::delay && entry.first == symptom_.of &&
+      return severity_of(symptom_.kind) == SymptomSeverity::delay && entry.first == symptom_.client &&
              entry.second.delivered == 0;
     });
   }
 
   // A symptom that the change introduced and that is at least as serious as the original one, with its amount.
-  std::optional<std::pair<SymptomKind, std::int64_t>> other_harm(const Result& before, const Result& after) const {
+  std::optional<std::pair<SymptomKind, std::int64_t>> other_symptom(const Result& before, const Result& after) const {
     for (std::size_t i = 0; i < kSymptomKinds; ++i) {
       const auto kind = static_cast<SymptomKind>(i);
       // A change that prevents reordering or duplicates is no remedy if the consumer lag grows instead.
       const SymptomSeverity severity = severity_of(symptom_.kind);
-      if (kind == SymptomKind::lag && (severity == SymptomSeverity::duplication || severity == SymptomSeverity::reordering))
+      if (kind == SymptomKind::lag &&
+          (severity == SymptomSeverity::duplication || severity == SymptomSeverity::reordering))
         if (const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
             amount_after > 2 * amount_before && amount_after > after.total.sent / 5)
           return std::pair{kind, amount_after};
@@ -268,16 +277,17 @@ class RemedyEvaluator {
         continue;
       if (severity_of(kind) == SymptomSeverity::delay) {
         // One kind of wait often turns into another. It counts only if it is as long as the original wait.
-        if (is_time(kind) && is_time(symptom_.kind) && amount_after > 2 * amount_before && amount_after >= baseline_) return std::pair{kind, amount_after};
+        if (is_time(kind) && is_time(symptom_.kind) && amount_after > 2 * amount_before && amount_after >= baseline_)
+          return std::pair{kind, amount_after};
       } else if (noticeably_more(amount_before, amount_after)) {
         return std::pair{kind, amount_after};
       }
     }
     // A pause is not over if the partition has an owner again but its records are still not consumed.
-    if (const std::int64_t waits = amount(after, SymptomKind::outage, symptom_.of);
+    if (const std::int64_t waits = amount(after, SymptomKind::outage, symptom_.client);
         symptom_.kind == SymptomKind::pause && waits * 2 >= baseline_ &&
-        amount(before, SymptomKind::outage, symptom_.of) <= 2 * baseline_ &&
-        !is_startup_wait(after, symptom_.of, Duration{waits}))
+        amount(before, SymptomKind::outage, symptom_.client) <= 2 * baseline_ &&
+        !is_startup_wait(after, symptom_.client, Duration{waits}))
       return std::pair{SymptomKind::outage, waits};
     // A backlog may grow a little.
     const std::int64_t behind = unprocessed(before);
@@ -293,10 +303,11 @@ class RemedyEvaluator {
     if (std::none_of(remedies.begin(), remedies.end(), helped)) return true;
     std::vector<std::pair<std::uint64_t, WhatIfRun>> affected_runs;
     constexpr std::uint64_t kSeedsPerWanted = 5, kFewestSeeds = 20;
-    const auto [first, last] = plan_.extra_seed_range.value_or(
-        std::pair{plan_.seed + 1, plan_.seed + std::max<std::uint64_t>(kFewestSeeds, kSeedsPerWanted * plan_.extra_seeds)});
+    const auto [first, last] = plan_.extra_seed_range.value_or(std::pair{
+        plan_.seed + 1, plan_.seed + std::max<std::uint64_t>(kFewestSeeds, kSeedsPerWanted * plan_.extra_seeds)});
     for (std::uint64_t tried = 0; affected_runs.size() < plan_.extra_seeds && tried <= last - first;) {
-      const std::size_t batch_size = std::min<std::uint64_t>(plan_.extra_seeds - affected_runs.size(), last - first - tried + 1);
+      const std::size_t batch_size =
+          std::min<std::uint64_t>(plan_.extra_seeds - affected_runs.size(), last - first - tried + 1);
       const std::uint64_t next = first + tried;
       std::vector<std::optional<WhatIfRun>> batch(batch_size);
       const auto run = [&](std::size_t i) {
@@ -321,13 +332,15 @@ class RemedyEvaluator {
       const WhatIfRun& before = affected_runs[pairs[i].second].second;
       ++remedy.seeds_tested;
       if (!after[i]) continue;
-      if (is_gone(before.remaining, *after[i]) && !other_harm(before.result, after[i]->result)) ++remedy.seeds_prevented;
+      if (is_gone(before.remaining, *after[i]) && !other_symptom(before.result, after[i]->result))
+        ++remedy.seeds_prevented;
     }
     // A change that helps with only some seeds may have helped by chance.
     for (Remedy& remedy : remedies) {
       if (!helped(remedy)) continue;
       remedy.seeds_wanted = plan_.extra_seeds;
-      if (remedy.seeds_prevented < remedy.seeds_tested || remedy.seeds_tested == 0) remedy.outcome = Remedy::Outcome::sometimes;
+      if (remedy.seeds_prevented < remedy.seeds_tested || remedy.seeds_tested == 0)
+        remedy.outcome = Remedy::Outcome::sometimes;
     }
     return true;
   }
@@ -362,7 +375,8 @@ bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::
     case SymptomSeverity::duplication:
       return remaining <= amount_before / 20;
     case SymptomSeverity::delay:
-      return remaining < amount_before / (symptom.kind == SymptomKind::latency || symptom.kind == SymptomKind::lag ? 4 : 2);
+      return remaining <
+             amount_before / (symptom.kind == SymptomKind::latency || symptom.kind == SymptomKind::lag ? 4 : 2);
   }
   return false;
 }
@@ -371,14 +385,14 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
   if (after.unfinished) return false;
   if (!symptom.expectation)
     return (is_reduced_enough(symptom, amount_before, after.remaining) ||
-            (symptom.kind == SymptomKind::lag && keeps_up(after.result, symptom.of, after.remaining))) &&
+            (symptom.kind == SymptomKind::lag && keeps_up(after.result, symptom.client, after.remaining))) &&
            reordered_in_log(after.result, symptom) == 0;
   const ExpectationResult* const expected = expectation_of(after.result, symptom);
   return expected != nullptr && expected->holds;
 }
 
 std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                    const Finding& finding) {
+                                          const Finding& finding) {
   const std::optional<Scenario> scenario = load_with_change(plan, "", plan.seed);
   if (!scenario) return {};
   std::vector<std::string> names;
@@ -389,7 +403,7 @@ std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& 
 }
 
 std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                               const std::vector<ConfigChange>& changes) {
+                                const std::vector<ConfigChange>& changes) {
   return RemedyEvaluator{plan, before, symptom}.run(changes);
 }
 

@@ -16,7 +16,7 @@ namespace kafkasim::sim {
 
 /// The latency and availability that a producer gets in a run. A remedy often makes them worse.
 struct ProducerCost {
-  Duration latency{};  // the p99 latency of acknowledgements
+  Duration latency{};         // the p99 latency of acknowledgements
   Duration longest_outage{};  // the longest write outage
 };
 
@@ -24,26 +24,26 @@ struct ProducerCost {
 struct Remedy {
   /// The order is from the best outcome to the worst.
   enum class Outcome : std::uint8_t {
-    prevents,  // with the original seed, and with every extra seed that shows the symptom
+    prevents,   // with the original seed, and with every extra seed that shows the symptom
     sometimes,  // with the original seed, but not with all extra seeds, or no extra seed shows the symptom
     no_help,
-    other_harm,  // an equally serious symptom occurs instead
-    inconclusive,  // the change reduces the traffic or keeps a fault from firing
-    postponed,  // the symptom returns in a longer run, or its records are still pending
-    unfinished,  // the run exceeded its budget
-    rejected,  // the scenario is invalid with the change
-    already_set  // the scenario has this value already
+    other_symptom,  // an equally serious symptom occurs instead
+    inconclusive,   // the change reduces the traffic or keeps a fault from firing
+    postponed,      // the symptom returns in a longer run, or its records are still pending
+    unfinished,     // the run exceeded its budget
+    rejected,       // the scenario is invalid with the change
+    already_set     // the scenario has this value already
   } outcome = Outcome::no_help;
   ConfigChange change;
-  std::int64_t remaining = 0;  // the amount of the symptom with the original seed
-  bool mostly_reduced = false;  // for no_help: the change removes more than half of the symptom
+  std::int64_t remaining = 0;       // the amount of the symptom with the original seed
+  bool mostly_reduced = false;      // for no_help: the change removes more than half of the symptom
   std::string expectation_value{};  // the value that the symptom's expectation measured; empty if there is none
-  SymptomKind other_kind{};  // the symptom that occurs instead
-  std::int64_t other_amount = 0;  // the amount of that symptom
+  SymptomKind other_kind{};         // the symptom that occurs instead
+  std::int64_t other_amount = 0;    // the amount of that symptom
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
-  std::size_t seeds_wanted = 0;  // the number of extra seeds that were searched for
-  Duration extended_duration{};                 // the duration of the longer run, if one was needed
-  ProducerCost before, after;  // with the original seed
+  std::size_t seeds_wanted = 0;                       // the number of extra seeds that were searched for
+  Duration extended_duration{};                       // the duration of the longer run, if one was needed
+  ProducerCost before, after;                         // with the original seed
 };
 
 /// The scenario that what-if runs start from, and the effort to spend on them.
@@ -70,10 +70,10 @@ bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::
 /// The timeline entries without which the symptom does not occur, such as "'crash: leader of orders-0'". Each suspect
 /// entry is removed in a run of its own.
 std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                    const Finding& finding);
+                                          const Finding& finding);
 
 /// Returns one result for each change, in order. Returns an empty list after an interrupt.
 std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                               const std::vector<ConfigChange>& changes);
+                                const std::vector<ConfigChange>& changes);
 
 }  // namespace kafkasim::sim

@@ -97,16 +97,17 @@ std::optional<Symptom> failed_expectation(const Result& result, const std::strin
     if (result.expectations[i].holds) continue;
     Symptom symptom = expectation_symptom(result, i);
     if (explained && (symptom.expects_more || select(result, symptom).finding == nullptr)) continue;
-    if ((client.empty() || matches_client(symptom.of, client)) && (!most_serious || symptom.kind < most_serious->kind))
+    if ((client.empty() || matches_client(symptom.client, client)) &&
+        (!most_serious || symptom.kind < most_serious->kind))
       most_serious = std::move(symptom);
   }
   return most_serious;
 }
 
-// The largest finding that has at least this weight in the story, for the first of `harms` that has one.
-std::optional<Symptom> notable(const Result& result, const std::string& client, std::initializer_list<SymptomKind> harms,
-                                 int weight) {
-  for (const SymptomKind kind : harms) {
+// The largest finding that has at least this weight in the story, for the first of `kinds` that has one.
+std::optional<Symptom> notable(const Result& result, const std::string& client,
+                               std::initializer_list<SymptomKind> kinds, int weight) {
+  for (const SymptomKind kind : kinds) {
     const Finding* largest = nullptr;
     for (const Finding& finding : result.findings)
       if (finding.kind == kind && finding.weight >= weight && matches_client(finding.client, client) &&
@@ -116,16 +117,16 @@ std::optional<Symptom> notable(const Result& result, const std::string& client, 
     const std::string affected = largest->client.substr(0, largest->client.find('/'));
     if (kind == SymptomKind::lag) return named_symptom(result, kind, 0, affected);
     return Symptom{.kind = kind,
-                     .of = affected,
-                     .scope = kind == SymptomKind::latency ? std::optional{largest->scope} : std::nullopt};
+                   .client = affected,
+                   .scope = kind == SymptomKind::latency ? std::optional{largest->scope} : std::nullopt};
   }
   return std::nullopt;
 }
 
-// The first of `harms` that the metrics show. A wait must be longer than 1 s.
+// The first of `kinds` that the metrics show. A wait must be longer than 1 s.
 std::optional<Symptom> measured(const Result& result, const std::string& client,
-                                  std::initializer_list<SymptomKind> harms) {
-  for (const SymptomKind kind : harms) {
+                                std::initializer_list<SymptomKind> kinds) {
+  for (const SymptomKind kind : kinds) {
     const std::string affected = client.empty() ? most_affected_client(result, kind) : client;
     if (!affected.empty() && amount(result, kind, affected) > (is_time(kind) ? Duration{1s}.count() : 0))
       return Symptom{kind, affected};
@@ -147,12 +148,11 @@ std::optional<Symptom> lagging_group(const Result& result, const std::string& cl
 Selection select(const Result& result, const Symptom& symptom) {
   if (symptom.unrelated) return {};
   // The analysis reports the maximum of a latency as an outage.
-  const SymptomKind kind = symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum
-                               ? SymptomKind::outage
-                               : symptom.kind;
+  const SymptomKind kind =
+      symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum ? SymptomKind::outage : symptom.kind;
   std::vector<const Finding*> findings;
   for (const Finding& finding : result.findings)
-    if (finding.kind == kind && matches_client(finding.client, symptom.of) &&
+    if (finding.kind == kind && matches_client(finding.client, symptom.client) &&
         (symptom.number == 0 || finding.number == symptom.number))
       findings.push_back(&finding);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
@@ -166,15 +166,15 @@ Selection select(const Result& result, const Symptom& symptom) {
 
 std::int64_t amount(const Result& result, const Symptom& symptom) {
   for (const auto& [group, lag] : result.lag) {
-    if (symptom.kind != SymptomKind::lag || group != symptom.of) continue;
+    if (symptom.kind != SymptomKind::lag || group != symptom.client) continue;
     if (symptom.scope == Scope::maximum && lag.max > 0) return lag.max;
     if (symptom.scope == Scope::end_of_run && lag.at_end) return *lag.at_end;
   }
   if (symptom.kind == SymptomKind::latency && symptom.scope == Scope::median)
     for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
       for (const auto& [client, latency] : *latencies)
-        if (matches_client(client, symptom.of)) return latency.p50.count();
-  return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.of);
+        if (matches_client(client, symptom.client)) return latency.p50.count();
+  return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.client);
 }
 
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
@@ -186,8 +186,9 @@ bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
 
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom) {
   if (!symptom.expectation) return nullptr;
-  const auto found = std::find_if(result.expectations.begin(), result.expectations.end(),
-                                  [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
+  const auto found =
+      std::find_if(result.expectations.begin(), result.expectations.end(),
+                   [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
   return found == result.expectations.end() ? nullptr : &*found;
 }
 
@@ -216,7 +217,8 @@ ParsedSubject read_subject(std::string_view text) {
     if (kind == SymptomKind::passed) continue;  // `skipped` finds it
     words.emplace_back(name(kind));
     if (word != name(kind)) continue;
-    if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause) return {asked, say("why.not-numbered")};
+    if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause)
+      return {asked, say("why.not-numbered")};
     asked.kind = kind;
     asked.number = occurrence.value_or(0);
     return {asked, ""};
@@ -248,11 +250,12 @@ std::string most_affected_client(const Result& result, SymptomKind kind) {
 }
 
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
-                                    const std::string& client) {
+                                     const std::string& client) {
   // One name that users type can mean several kinds of symptom. The first kind that occurred is chosen.
   std::vector<SymptomKind> candidates{asked_kind};
   if (asked_kind == SymptomKind::lost) candidates = {SymptomKind::lost, SymptomKind::failed, SymptomKind::uncertain};
-  if (asked_kind == SymptomKind::failed) candidates = {SymptomKind::failed, SymptomKind::uncertain, SymptomKind::errors};
+  if (asked_kind == SymptomKind::failed)
+    candidates = {SymptomKind::failed, SymptomKind::uncertain, SymptomKind::errors};
   if (asked_kind == SymptomKind::duplicated) candidates = {SymptomKind::duplicated, SymptomKind::aborted};
   if (asked_kind == SymptomKind::skipped) candidates = {SymptomKind::skipped, SymptomKind::passed};
   if (asked_kind == SymptomKind::pause && number == 0) candidates = {SymptomKind::pause, SymptomKind::outage};
@@ -267,10 +270,11 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
       if (const Finding* call = select(result, {SymptomKind::blocked, client}).finding;
           call != nullptr && call->amount > finding->amount)
         continue;
-    if (finding != nullptr && symptom.of.empty()) symptom.of = finding->client.substr(0, finding->client.find('/'));
+    if (finding != nullptr && symptom.client.empty())
+      symptom.client = finding->client.substr(0, finding->client.find('/'));
     if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
       symptom.scope = finding->scope;
-    if (!symptom.of.empty()) return symptom;
+    if (!symptom.client.empty()) return symptom;
   }
   // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
   if (const Finding* finding = select(result, {asked_kind, client, number}).finding;
@@ -293,9 +297,11 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
         result, client,
         {SymptomKind::outage, SymptomKind::pause, SymptomKind::errors, SymptomKind::lag, SymptomKind::blocked}, kLong);
   if (!found) found = failed_expectation(result, client, false);
-  if (!found) found = notable(result, client, {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed}, 75);
   if (!found)
-    found = measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
+    found = notable(result, client, {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed}, 75);
+  if (!found)
+    found =
+        measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
   if (!found) found = lagging_group(result, client);
   if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
   return found;

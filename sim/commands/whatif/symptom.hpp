@@ -13,9 +13,9 @@ namespace kafkasim::sim {
 /// The parsed subject of `why`, such as "lost", "outage:2", "expectation:1", "3", "orders-0@42" or "checkout#4711".
 struct WhySubject {
   std::optional<SymptomKind> kind;
-  std::size_t number = 0;  // 2 for outage:2, the second outage of the run; 0 for the longest
+  std::size_t number = 0;       // 2 for outage:2, the second outage of the run; 0 for the longest
   std::size_t expectation = 0;  // counted from 1; 0 if the subject is no expectation
-  std::string record;  // as the user wrote it
+  std::string record;           // as the user wrote it
 };
 struct ParsedSubject {
   WhySubject asked;
@@ -26,13 +26,13 @@ ParsedSubject read_subject(std::string_view text);
 /// A problem of one client in a run. What-if runs measure how much of it remains after a change.
 struct Symptom {
   SymptomKind kind = SymptomKind::lost;
-  std::string of{};                          // a producer or a group
-  std::size_t number = 0;  // as in WhySubject
+  std::string client{};                      // a producer or a group
+  std::size_t number = 0;                    // as in WhySubject
   std::optional<std::size_t> expectation{};  // an index into Result::expectations; a remedy must make it pass
-  std::string expected{};  // the text of the expectation
+  std::string expected{};                    // the text of the expectation
   /// The expectation failed because too little of the problem occurred. There is then nothing to prevent.
   bool expects_more = false;
-  bool unrelated = false;  // the expectation's metric measures no known kind of symptom
+  bool unrelated = false;                 // the expectation's metric measures no known kind of symptom
   std::optional<Finding::Scope> scope{};  // set for lag and latency
   // If `from` is set, what-if runs measure only the outage or pause of this partition in this interval.
   std::string partition{};
@@ -41,7 +41,7 @@ struct Symptom {
 
 /// The finding that explains most of a symptom.
 struct Selection {
-  const Finding* finding = nullptr;  // null if there is none
+  const Finding* finding = nullptr;            // null if there is none
   std::int64_t share = 0, total_affected = 0;  // the affected records with the finding's cause, and with any cause
 };
 Selection select(const Result& result, const Symptom& symptom);
@@ -63,7 +63,7 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation);
 
 /// The symptom that the user names. Returns nothing if it did not occur. An empty `client` means any client.
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
-                                    const std::string& client);
+                                     const std::string& client);
 
 /// A failed expectation, or else the most serious symptom. Returns nothing if the run has neither.
 std::optional<Symptom> worst_symptom(const Result& result, const std::string& client);

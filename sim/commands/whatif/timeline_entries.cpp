@@ -32,7 +32,8 @@ std::string entry_text(const Entry& entry) {
   std::vector<std::string> targets;
   for (const Target& target : entry.targets) targets.push_back(target.text);
   for (const AssignedPartition& assigned : entry.partitions)
-    targets.push_back(assigned.partition < 0 ? assigned.topic : assigned.topic + "-" + std::to_string(assigned.partition));
+    targets.push_back(assigned.partition < 0 ? assigned.topic
+                                             : assigned.topic + "-" + std::to_string(assigned.partition));
   if (targets.empty() && !entry.topic.name.empty()) targets.push_back(entry.topic.name);
   if (targets.empty() && !entry.call.group.empty()) targets.push_back(entry.call.group);
   for (const std::string& target : targets) text += (&target == targets.data() ? ": " : ", ") + target;

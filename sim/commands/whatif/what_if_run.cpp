@@ -25,12 +25,12 @@ std::int64_t amount_in(const View& view, const Result& result, const Symptom& sy
       longest = std::max(longest, end - begin);
   };
   if (symptom.kind == SymptomKind::outage)
-    for (const OutageWindow& window : outage_windows(view, symptom.of))
+    for (const OutageWindow& window : outage_windows(view, symptom.client))
       consider(view.names().name(window.partition), window.begin, window.end);
   for (const auto& [group, figures] : result.groups)
     for (const RebalanceFigures& rebalance : figures.rebalances)
       for (const auto& [partition, pause] : rebalance.pauses)
-        if (symptom.kind == SymptomKind::pause && group == symptom.of) consider(partition, pause.begin, pause.end);
+        if (symptom.kind == SymptomKind::pause && group == symptom.client) consider(partition, pause.begin, pause.end);
   return longest.count();
 }
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/whatif/symptom.hpp"
 #include "sim/commands/whatif/run_budget.hpp"
+#include "sim/commands/whatif/symptom.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -20,7 +20,7 @@ struct WhatIfPlan;
 struct WhatIfRun {
   Result result;
   std::int64_t remaining = 0;  // the amount of the symptom
-  bool unfinished = false;  // the run exceeded its budget, so it proves nothing; `result` is empty
+  bool unfinished = false;     // the run exceeded its budget, so it proves nothing; `result` is empty
 };
 /// Runs a scenario from its start and measures the symptom.
 WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget = {});

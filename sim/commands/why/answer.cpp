@@ -28,7 +28,7 @@ Message headline_of(const Result& result, const Symptom& symptom, const Finding*
   if (finding != nullptr && (is_time(finding->kind) || finding->kind == SymptomKind::lag || finding->amount == amount))
     return finding->symptom;
   return {"total." + std::string{symptom.kind == SymptomKind::passed ? "passed" : name(symptom.kind)},
-          {{"of", client_name(result, symptom.of)}, {"amount", amount_message(symptom.kind, amount)}}};
+          {{"of", client_name(result, symptom.client)}, {"amount", amount_message(symptom.kind, amount)}}};
 }
 
 // Keeps the most important of `lines`, in the order of the story.
@@ -67,7 +67,8 @@ std::vector<std::size_t> evidence_lines(const Result& result, const Finding& fin
     const auto evidence = finding.explanation.evidence.lower_bound(line.event);
     const bool proves =
         line.findings.empty() && evidence != finding.explanation.evidence.end() && covers_event(line, *evidence);
-    if (proves || std::find(line.findings.begin(), line.findings.end(), finding_index) != line.findings.end()) lines.push_back(i);
+    if (proves || std::find(line.findings.begin(), line.findings.end(), finding_index) != line.findings.end())
+      lines.push_back(i);
   }
   return heaviest(result.story, std::move(lines));
 }
@@ -88,7 +89,7 @@ Answer explain(const Result& result, Symptom symptom) {
     if (answer.amount == 0) answer.amount = selection.total_affected;
     // What-if runs measure only this one wait, because a group always has another wait when it starts.
     const bool of_group = std::any_of(result.delivery.begin(), result.delivery.end(),
-                                      [&](const auto& group) { return group.first == symptom.of; });
+                                      [&](const auto& group) { return group.first == symptom.client; });
     const bool one_wait =
         symptom.number > 0 || (of_group && symptom.kind == SymptomKind::outage && !symptom.expectation);
     if (one_wait && finding->number > 0) {
@@ -121,7 +122,7 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
   for (const SymptomKind kind : {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
                                  SymptomKind::duplicated, SymptomKind::outage, SymptomKind::pause}) {
     const Symptom other{kind, most_affected_client(result, kind)};
-    if (kind == symptom.kind || other.of.empty() || others.size() == kMost) continue;
+    if (kind == symptom.kind || other.client.empty() || others.size() == kMost) continue;
     const Finding* finding = select(result, other).finding;
     // A wait with the same cause is the same problem.
     if (is_time(kind) && (finding == nullptr || finding->weight == 0 ||

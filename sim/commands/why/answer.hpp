@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/commands/whatif/symptom.hpp"
 #include "sim/commands/whatif/fault_window.hpp"
 #include "sim/commands/whatif/remedy.hpp"
+#include "sim/commands/whatif/symptom.hpp"
 #include "sim/commands/why/record_tracer.hpp"
 
 namespace kafkasim::sim {
@@ -18,17 +18,17 @@ struct Answer {
   Symptom symptom;
   std::int64_t amount = 0;
   Message headline;
-  Finding finding;  // its `symptom` message is empty if there is no finding
+  Finding finding;                             // its `symptom` message is empty if there is no finding
   std::int64_t share = 0, total_affected = 0;  // see Selection
   std::vector<StoryLine> story;  // the events that led to the symptom, or the main events if the cause is unknown
-  std::string record, place;  // the traced record, and its partition and offset
+  std::string record, place;     // the traced record, and its partition and offset
   std::vector<RecordEvent> record_events;
   std::vector<Remedy> remedies;
   std::vector<std::string> needed;  // timeline entries without which the symptom does not occur
   std::optional<FaultWindow> fault_window;
   std::size_t shortened_to = 0;  // the extra seeds of a shortened search; 0 if the search was complete
   std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject
-  std::vector<std::string> unaffected_variants;  // variants that do not have the symptom
+  std::vector<std::string> unaffected_variants;                 // variants that do not have the symptom
 
   /// The reasons, and the rule behind them, as two paragraphs.
   std::array<std::string, 2> cause_paragraphs() const;

@@ -30,7 +30,7 @@ void write(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
   write_message(json, "message", outcome_message(remedy, kind));
   if (!remedy.expectation_value.empty()) json.key("found").string(remedy.expectation_value);
-  if (remedy.outcome == Remedy::Outcome::other_harm) {
+  if (remedy.outcome == Remedy::Outcome::other_symptom) {
     json.key("instead").string(name(remedy.other_kind));
     write_amount(json, "more", remedy.other_kind, remedy.other_amount);
   }
@@ -54,7 +54,7 @@ std::string answer_json(const Answer& answer) {
   json.key("variant").string(answer.variant);
   json.key("seed").raw(std::to_string(answer.seed));
   json.key("harm").string(name(answer.symptom.kind));
-  json.key("of").string(answer.symptom.of);
+  json.key("of").string(answer.symptom.client);
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   json.key("cause").string(id_of(answer.finding.explanation.cause));
   json.key("says").begin_array();

@@ -28,22 +28,25 @@ std::string timed_line(Instant at, const std::string& text, std::size_t columns)
 Message outcome_of(const Remedy& remedy, SymptomKind kind) {
   const Message left = amount_message(kind, remedy.remaining);
   const bool gone = remedy.remaining == 0 || !remedy.expectation_value.empty();
-  const Message effect{gone ? (remedy.expectation_value.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces", {{"left", left}}};
-  const MessageArgument value =
-      remedy.expectation_value.empty() ? MessageArgument{"value", left} : MessageArgument{"value", remedy.expectation_value};
+  const Message effect{gone ? (remedy.expectation_value.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces",
+                       {{"left", left}}};
+  const MessageArgument value = remedy.expectation_value.empty() ? MessageArgument{"value", left}
+                                                                 : MessageArgument{"value", remedy.expectation_value};
   switch (remedy.outcome) {
     case Remedy::Outcome::prevents:
-      return remedy.seeds_tested == remedy.seeds_wanted ? effect
-                                         : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
+      return remedy.seeds_tested == remedy.seeds_wanted
+                 ? effect
+                 : Message{"fix.few-seeds", {{"effect", effect}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::sometimes:
-      return {remedy.seeds_tested > 0     ? "fix.some-seeds"
+      return {remedy.seeds_tested > 0    ? "fix.some-seeds"
               : remedy.seeds_wanted == 0 ? "fix.one-seed"
-                                  : "fix.only-seed",
+                                         : "fix.only-seed",
               {{"effect", effect}, {"saved", remedy.seeds_prevented}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::no_help:
       return {remedy.mostly_reduced ? "fix.eases" : "fix.no-help", {value}};
-    case Remedy::Outcome::other_harm:
-      return {"fix.other-harm", {{"harm", name(remedy.other_kind)}, {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
+    case Remedy::Outcome::other_symptom:
+      return {"fix.other-harm",
+              {{"harm", name(remedy.other_kind)}, {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
     case Remedy::Outcome::postponed:
       return {remedy.extended_duration > Duration{} ? "fix.postponed" : "fix.still-pending",
               {{"window", remedy.extended_duration}, {"left", left}}};
@@ -119,13 +122,14 @@ Message outcome_message(const Remedy& remedy, SymptomKind kind) {
 }
 
 Message fault_window_message(const FaultWindow& fault_window) {
-  return {
-      fault_window.always ? "why.danger" : "why.danger-sometimes",
-      {{"fault", fault_window.fault},
-       {"from", fault_window.from},
-       {"to", fault_window.to},
-       {"at", fault_window.original_time},
-       {"limit", (fault_window.open_start && fault_window.from > kStart) || fault_window.open_end ? Message{"why.danger-limit"} : Message{}}}};
+  return {fault_window.always ? "why.danger" : "why.danger-sometimes",
+          {{"fault", fault_window.fault},
+           {"from", fault_window.from},
+           {"to", fault_window.to},
+           {"at", fault_window.original_time},
+           {"limit", (fault_window.open_start && fault_window.from > kStart) || fault_window.open_end
+                         ? Message{"why.danger-limit"}
+                         : Message{}}}};
 }
 
 std::string answer_text(const Answer& answer, std::size_t columns) {
@@ -147,7 +151,8 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
   if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
   for (const auto& [kind, headline] : answer.other_symptoms)
     notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});
-  if (!answer.unaffected_variants.empty()) notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
+  if (!answer.unaffected_variants.empty())
+    notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
   if (!notes.empty()) text += "\n";
   for (const Message& note : notes) text += paragraph(note.text(), 2, columns);
   return text;

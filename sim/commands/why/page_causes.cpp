@@ -39,7 +39,7 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   const Finding& finding = *select(result, symptom).finding;
   json.begin_object();
   page::write_text(json, "harm", name(symptom.kind));
-  page::write_text(json, "of", symptom.of);
+  page::write_text(json, "of", symptom.client);
   page::write_text(json, "cause", id_of(finding.explanation.cause));
   const std::string subject{name(symptom.kind == SymptomKind::passed ? SymptomKind::skipped : symptom.kind)};
   page::write_text(json, "subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
@@ -71,7 +71,7 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
   const auto add = [&](const Symptom& symptom) {
     const Finding* finding = select(result, symptom).finding;
     const auto same = [&](const Symptom& known) {
-      return known.kind == symptom.kind && known.of == symptom.of &&
+      return known.kind == symptom.kind && known.client == symptom.client &&
              select(result, known).finding->explanation.cause == finding->explanation.cause;
     };
     if (finding != nullptr && symptoms.size() < kMost && std::none_of(symptoms.begin(), symptoms.end(), same))

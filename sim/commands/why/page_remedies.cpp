@@ -4,8 +4,8 @@
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
-#include "sim/commands/why/remedy_search.hpp"
 #include "sim/commands/why/page_causes.hpp"
+#include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/util/json_writer.hpp"
 
 namespace kafkasim::sim {
@@ -23,7 +23,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     json.begin_object();
     json.key("harm").string(
         name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
-    json.key("of").string(symptom.of);
+    json.key("of").string(symptom.client);
     json.key("changes").begin_array();
     for (const Remedy& remedy : remedies) {
       if (remedy.outcome == Remedy::Outcome::rejected) continue;
@@ -40,7 +40,8 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     json.end_array();
     const bool has_time = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
     const std::optional<FaultWindow> fault_window =
-        has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to) : std::nullopt;
+        has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to)
+                                    : std::nullopt;
     json.key("danger").string(fault_window ? fault_window_message(*fault_window).text() : "");
     json.end_object();
   }

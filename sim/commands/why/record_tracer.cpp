@@ -97,7 +97,8 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
     const bool again = stored_.contains(host_index);
     stored_[host_index] = offset;
     place_ = View{world}.names().name(partition_) + "@" + std::to_string(offset);
-    add({again ? "journey.appended-again" : "journey.appended", {{"broker", name_of(world, host_index)}, {"place", place_}}});
+    add({again ? "journey.appended-again" : "journey.appended",
+         {{"broker", name_of(world, host_index)}, {"place", place_}}});
     return;
   }
   // A follower that appends this offset has replicated the leader's record.
@@ -185,7 +186,8 @@ void RecordTracer::check_deliveries(const World& world) {
 
 void OffsetSearch::noted(const World& world, HostIndex host_index, const Note& note) {
   if (const auto* closed = std::get_if<BatchClosed>(&note)) {
-    if (View{world}.names().name(closed->partition) == partition_) in_flight_[closed->payload] = {host_index, closed->runs};
+    if (View{world}.names().name(closed->partition) == partition_)
+      in_flight_[closed->payload] = {host_index, closed->runs};
     return;
   }
   if (const auto* acked = std::get_if<BatchAcked>(&note)) in_flight_.erase(acked->payload);

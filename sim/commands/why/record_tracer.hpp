@@ -69,12 +69,12 @@ class RecordTracer : public EventObserver {
   std::string place_;
   std::optional<PayloadId> payload_;
   TopicPartition partition_{};
-  std::int64_t delta_ = 0;  // the record's offset delta in its batch
+  std::int64_t delta_ = 0;                    // the record's offset delta in its batch
   std::map<HostIndex, std::int64_t> stored_;  // the record's offset on each broker that has it
-  BrokerId leader_;  // according to the controller
-  std::set<std::string> consumed_;  // groups that have received or skipped the record
+  BrokerId leader_;                           // according to the controller
+  std::set<std::string> consumed_;            // groups that have received or skipped the record
   std::set<std::string> rewound_;  // groups that have since moved their position back to or before the record
-  bool ended_ = false;  // whether the record's transaction has ended
+  bool ended_ = false;             // whether the record's transaction has ended
   Instant now_ = kStart;
   std::uint64_t event_ = 0;
 };

@@ -10,12 +10,14 @@ namespace kafkasim::sim {
 namespace {
 
 // A change that weakens a guarantee does not count, because it helps regardless of the cause.
-bool helps(const Remedy& remedy) { return remedy.outcome <= Remedy::Outcome::sometimes && remedy.change.tradeoff.empty(); }
+bool helps(const Remedy& remedy) {
+  return remedy.outcome <= Remedy::Outcome::sometimes && remedy.change.tradeoff.empty();
+}
 
 }  // namespace
 
 Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
-                 Finding& finding) {
+                       Finding& finding) {
   Remedies found;
   found.remedies = try_changes(plan, before, symptom, candidate_changes(finding, symptom, scenario));
   found.needed = required_entries(plan, before, symptom, finding);

@@ -15,6 +15,6 @@ struct Remedies {
 
 /// If the finding has no cause, a setting whose default prevents the symptom becomes its cause.
 Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
-                 Finding& finding);
+                       Finding& finding);
 
 }  // namespace kafkasim::sim

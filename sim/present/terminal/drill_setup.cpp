@@ -18,7 +18,7 @@ struct SetupItem {
   std::string name;
   std::vector<Message> facts{};
   std::vector<std::string> destinations{};  // the topics and queues that it uses
-  bool reads = false;  // whether it is a consumer; a consumer makes all of its topics relevant
+  bool reads = false;                       // whether it is a consumer; a consumer makes all of its topics relevant
 };
 
 Message setting_fact(const std::string& name, const std::string& value) {
@@ -153,8 +153,9 @@ std::vector<SetupItem> setup_items(const Scenario& scenario, std::string_view so
   for (const ProducerSpec& producer : scenario.producers) {
     const std::string client = producer.name.substr(0, producer.name.find('/'));
     if (!producer.member.empty() || items.back().name == client) continue;  // one instance represents all
-    const auto instances = std::count_if(scenario.producers.begin(), scenario.producers.end(),
-                                         [&](const ProducerSpec& other) { return other.name.starts_with(client + "/"); });
+    const auto instances =
+        std::count_if(scenario.producers.begin(), scenario.producers.end(),
+                      [&](const ProducerSpec& other) { return other.name.starts_with(client + "/"); });
     add(producer_of(producer, source), producer.topics);
     items.back().name = client;
     if (instances > 1) items.back().facts.front().set({"instances", instances});
@@ -201,7 +202,8 @@ void keep_relevant_items(const AskSpec& ask, std::vector<SetupItem>& items) {
   std::set<std::string> words, destinations;
   for (const AnswerSpec& answer : ask.answers) add_words(answer.lines, words);
   for (const SetupItem& item : items)
-    if (!item.name.empty() && words.contains(item.name)) destinations.insert(item.destinations.begin(), item.destinations.end());
+    if (!item.name.empty() && words.contains(item.name))
+      destinations.insert(item.destinations.begin(), item.destinations.end());
   if (destinations.empty()) return;
   const auto concerned = [&](const SetupItem& item) {
     return std::any_of(item.destinations.begin(), item.destinations.end(),
@@ -218,7 +220,7 @@ void keep_relevant_items(const AskSpec& ask, std::vector<SetupItem>& items) {
 }  // namespace
 
 std::vector<std::string> setup_lines(const std::vector<std::shared_ptr<const Scenario>>& variants, std::size_t question,
-                                   std::string_view source) {
+                                     std::string_view source) {
   std::vector<SetupItem> items = setup_items(*variants.front(), source);
   keep_relevant_items(variants.front()->ask[question], items);
   for (const auto& variant : variants)

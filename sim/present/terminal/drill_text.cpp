@@ -30,7 +30,7 @@ std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& qu
     if (!line.findings.empty() || (question.results.size() > 1 && line.variants.size() != question.results.size()))
       continue;
     const bool is_action = line.kind == StoryKind::fault || (line.kind == StoryKind::action && line.cause == 0 &&
-                                                       !is_wait(*question.variants.front(), line.entry));
+                                                             !is_wait(*question.variants.front(), line.entry));
     const bool is_reaction = (line.kind == StoryKind::election || line.kind == StoryKind::group) && !line.minor;
     if ((is_action && line.at <= until) || (is_reaction && line.at < until && !lines.empty())) lines.push_back(&line);
   }

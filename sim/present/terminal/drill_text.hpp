@@ -17,9 +17,9 @@ namespace kafkasim::sim {
 /// A question with the runs that decide it.
 struct DrillQuestion {
   std::vector<std::shared_ptr<const Scenario>> variants;  // the variants that the question concerns
-  std::string source;                 // the text of the scenario file
-  std::vector<Result> results;  // one for each variant
-  std::size_t number = 0;  // the index among the scenario's questions
+  std::string source;                                     // the text of the scenario file
+  std::vector<Result> results;                            // one for each variant
+  std::size_t number = 0;                                 // the index among the scenario's questions
   const AskedResult& asked() const { return results.front().asked[number]; }
   std::vector<std::size_t> right() const { return right_answers(results, number); }
 };

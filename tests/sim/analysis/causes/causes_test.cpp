@@ -34,7 +34,7 @@ void check_case(const test::Case& row) {
   std::string json = result_document({result}), text;
   if (subject != "run") {
     const std::optional<Symptom> symptom = symptom_about(result, subject, client);
-    CHECK((symptom ? symptom->of : "nobody") == client);
+    CHECK((symptom ? symptom->client : "nobody") == client);
     if (!symptom) return;
     const Answer answer = explain(result, *symptom);
     json = answer_json(answer);

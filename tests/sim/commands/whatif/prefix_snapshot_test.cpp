@@ -4,8 +4,8 @@
 #include <string>
 #include <utility>
 
-#include "sim/present/files/result_json.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -37,7 +37,7 @@ std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at
 TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
   Symptom symptom;
   symptom.kind = SymptomKind::outage;
-  symptom.of = "p";
+  symptom.client = "p";
   const WhatIfRun whole = run_what_if(scenario(), symptom);
   PrefixSnapshot prefix{scenario()};
   for (const std::size_t entry : {4u, 1u, 2u, 0u}) {
@@ -53,14 +53,15 @@ TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
 TEST_CASE("an entry that strikes at other instants", "[why][prefix_snapshot]") {
   Symptom symptom;
   symptom.kind = SymptomKind::lost;
-  symptom.of = "p";
+  symptom.client = "p";
   constexpr std::size_t kKill = 1;
   PrefixSnapshot prefix = PrefixSnapshot::waiting_for(*scenario(), kKill);
   for (const Duration at : {12s, 30s, 4s, 20s}) {
     CAPTURE(at / 1s);
     auto moved = std::make_shared<Scenario>(*scenario());
     moved->timeline[kKill].when.at = {at, at};
-    CHECK(figures(prefix.with_entry_at(kKill, kStart + at, symptom)) == figures(run_what_if(std::move(moved), symptom)));
+    CHECK(figures(prefix.with_entry_at(kKill, kStart + at, symptom)) ==
+          figures(run_what_if(std::move(moved), symptom)));
   }
 }
 
