@@ -1,5 +1,5 @@
-// Variants of many large alternatives: what copies, moves and destroys them is compiled once, not by each
-// file that sees one.
+// A variant of many large alternatives whose copy, move and destruction are compiled once, not in every source file
+// that uses it.
 #pragma once
 
 #include <concepts>
@@ -8,8 +8,9 @@
 #include "core/base/special_members.hpp"
 
 // NOLINTBEGIN(bugprone-macro-parentheses): NAME is a type.
-/// Within `struct NAME : std::variant<...>`: the members that are defined by CLOSED_VARIANT_MEMBERS(NAME) in one file.
-/// std::visit, std::get and std::get_if work as on any variant; `NAME::variant` is the variant itself.
+/// Declares the members inside `struct NAME : std::variant<...>`. CLOSED_VARIANT_MEMBERS(NAME) defines them in one
+/// file.
+/// std::visit, std::get and std::get_if work as on any variant; `NAME::variant` is the base class.
 /// Only tests compare such variants, so the comparison is a template that the program never instantiates.
 #define CLOSED_VARIANT(NAME)                                   \
   using variant::variant;                                      \

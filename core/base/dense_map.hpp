@@ -1,4 +1,4 @@
-// A map by numbers that mostly follow each other, made for being asked at every batch.
+// A map with fast lookup for keys that are mostly consecutive numbers. It is used on the path of every batch.
 #pragma once
 
 #include <boost/container/flat_map.hpp>
@@ -10,8 +10,9 @@
 
 namespace kafkasim {
 
-/// A sorted array in which a key is first looked for at its distance from the first one: there it stands where hosts,
-/// clients or the partitions of the first topic are without a gap. An insertion moves the values behind it.
+/// A sorted array. A lookup first tries the index `key - first key`, which is right if the keys have no gaps, as with
+/// hosts, clients or the partitions of the first topic. Otherwise it does a binary search. An insertion moves the later
+/// values.
 template <class Key, class T>
 class DenseMap : public boost::container::flat_map<Key, T> {
   using Base = boost::container::flat_map<Key, T>;
@@ -20,18 +21,18 @@ class DenseMap : public boost::container::flat_map<Key, T> {
   using Base::Base;
 
   typename Base::iterator find(Key key) {
-    const std::size_t place = expected(key);
-    return stands_at(place, key) ? this->nth(place) : search(key);
+    const std::size_t index = expected_index(key);
+    return is_at(index, key) ? this->nth(index) : search(key);
   }
   typename Base::const_iterator find(Key key) const { return const_cast<DenseMap*>(this)->find(key); }
   bool contains(Key key) const { return find(key) != this->end(); }
   T& operator[](Key key) {
-    const std::size_t place = expected(key);
-    return stands_at(place, key) ? this->nth(place)->second : search_or_add(key);
+    const std::size_t index = expected_index(key);
+    return is_at(index, key) ? this->nth(index)->second : search_or_add(key);
   }
   T& at(Key key) {
-    const std::size_t place = expected(key);
-    return stands_at(place, key) ? this->nth(place)->second : search_known(key);
+    const std::size_t index = expected_index(key);
+    return is_at(index, key) ? this->nth(index)->second : search_known(key);
   }
   const T& at(Key key) const { return const_cast<DenseMap*>(this)->at(key); }
 
@@ -43,9 +44,9 @@ class DenseMap : public boost::container::flat_map<Key, T> {
     return static_cast<std::size_t>(id.value());
   }
 
-  // Where it stands if there is no gap before it.
-  std::size_t expected(Key key) const { return this->empty() ? 0 : number(key) - number(this->begin()->first); }
-  bool stands_at(std::size_t place, Key key) const { return place < this->size() && this->nth(place)->first == key; }
+  // The index of `key` if no smaller key is missing.
+  std::size_t expected_index(Key key) const { return this->empty() ? 0 : number(key) - number(this->begin()->first); }
+  bool is_at(std::size_t index, Key key) const { return index < this->size() && this->nth(index)->first == key; }
 
   [[gnu::noinline]] typename Base::iterator search(Key key) { return Base::find(key); }
   [[gnu::noinline]] T& search_or_add(Key key) { return Base::operator[](key); }

@@ -1,4 +1,4 @@
-// Error codes by name, all of them: what a misspelt one may have been meant to be.
+// The names of all error codes, for suggestions when a name is misspelled.
 #pragma once
 
 #include <string>

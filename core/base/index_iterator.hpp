@@ -1,4 +1,4 @@
-// The iterator of whatever has an operator[].
+// A random-access iterator for any container that has operator[].
 #pragma once
 
 #include <cstddef>
@@ -7,7 +7,7 @@
 
 namespace kafkasim {
 
-/// Names a place, not an element. `Owner` and `Value` are const for one that only reads.
+/// Refers to an index, not to an element. A const iterator has a const `Owner` and a const `Value`.
 template <class Owner, class Value>
 class IndexIterator
     : public boost::iterator_facade<IndexIterator<Owner, Value>, Value, boost::random_access_traversal_tag, Value&> {
@@ -23,7 +23,7 @@ class IndexIterator
   bool equal(const IndexIterator& other) const { return index_ == other.index_; }
   void increment() { ++index_; }
   void decrement() { --index_; }
-  void advance(std::ptrdiff_t by) { index_ += static_cast<std::size_t>(by); }
+  void advance(std::ptrdiff_t distance) { index_ += static_cast<std::size_t>(distance); }
   std::ptrdiff_t distance_to(const IndexIterator& other) const {
     return static_cast<std::ptrdiff_t>(other.index_ - index_);
   }

@@ -14,7 +14,7 @@
 
 namespace kafkasim {
 
-/// Reads as a std::deque. edit(), push_back() and cut_to() change a chunk: one that is shared is replaced by a copy
+/// Reads as a std::deque. edit(), push_back() and truncate() change a chunk: one that is shared is replaced by a copy
 /// first.
 /// Copies that share belong to one thread.
 ///
@@ -63,7 +63,7 @@ class SharedDeque {
     if (before_ / kChunk != first) drop_chunks(first);
   }
   /// Takes as many elements off the end as there are above `size`.
-  void cut_to(std::size_t size) {
+  void truncate(std::size_t size) {
     INVARIANT(size <= size_, "a cut makes it no longer");
     size_ = size;
     if (size == 0) before_ = 0;

@@ -79,7 +79,7 @@ class Broker {
   const GroupCoordinator& coordinator() const { return coordinators_.groups(); }
   const TransactionCoordinator& transactions() const { return coordinators_.transactions(); }
   /// Grows whenever something may have changed at its coordinators.
-  std::uint64_t coordinated() const { return coordinator().opened() + transactions().opened(); }
+  std::uint64_t coordinated() const { return coordinator().version() + transactions().version(); }
   const FetcherManager& fetchers() const { return fetchers_; }
   const ReplicaManager& replicas() const { return replicas_; }
   /// The log directory: replicas not loaded yet, checkpoints.
@@ -114,8 +114,8 @@ class Broker {
   bool takes(const IncrementalAlterConfigsRequest& request) const;
   void follow_settings(Turn& turn);
   // broker_transactions.cpp
-  void verify(TransactionVerifier::Held&& held, Turn& turn);
-  void go_on(TransactionVerifier::Held&& held, Turn& turn);
+  void verify(TransactionVerifier::HeldRequest&& held, Turn& turn);
+  void go_on(TransactionVerifier::HeldRequest&& held, Turn& turn);
   void settle_coordinators(Turn& turn);
   void settle(Turn& turn);
   void settle_dirs(Turn& turn);

@@ -24,11 +24,11 @@ BrokerSender::BrokerSender(ChannelId base, TimerKey timer) : timer_{timer}, clie
 
 void BrokerSender::submit(NodeId to, Request request, std::int64_t tag, Turn& turn) {
   unsent_[to].push_back({std::move(request), tag});
-  pump(to, turn);
+  send_queued(to, turn);
   arm(turn);
 }
 
-void BrokerSender::pump(NodeId node, Turn& turn) {
+void BrokerSender::send_queued(NodeId node, Turn& turn) {
   const auto found = unsent_.find(node);
   if (found == unsent_.end()) return;
   while (!found->second.empty() && client_.ready(node, turn)) {
@@ -41,13 +41,13 @@ void BrokerSender::pump(NodeId node, Turn& turn) {
 
 void BrokerSender::on_connected(ChannelId channel, Turn& turn) {
   client_.on_connected(channel, turn);
-  pump(client_.node_of(channel), turn);
+  send_queued(client_.node_of(channel), turn);
   arm(turn);
 }
 
 std::vector<std::int64_t> BrokerSender::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
   std::vector<std::int64_t> tags;
-  give_up(client_.on_disconnected(channel, refused, turn), tags);
+  fail_requests(client_.on_disconnected(channel, refused, turn), tags);
   arm(turn);
   return tags;
 }
@@ -55,23 +55,23 @@ std::vector<std::int64_t> BrokerSender::on_disconnected(ChannelId channel, bool 
 std::vector<std::int64_t> BrokerSender::on_timer(Turn& turn) {
   armed_ = kNever;
   std::vector<std::int64_t> tags;
-  for (const Disconnection& lost : client_.on_tick(turn)) give_up(lost, tags);
+  for (const Disconnection& lost : client_.on_tick(turn)) fail_requests(lost, tags);
   std::vector<NodeId> waiting;
   for (const auto& [node, requests] : unsent_) waiting.push_back(node);
-  for (const NodeId node : waiting) pump(node, turn);
+  for (const NodeId node : waiting) send_queued(node, turn);
   arm(turn);
   return tags;
 }
 
 std::optional<std::int64_t> BrokerSender::on_response(ChannelId channel, Correlation correlation, Turn& turn) {
   const std::optional<InFlight> answered = client_.on_response(channel, correlation, turn);
-  pump(client_.node_of(channel), turn);
+  send_queued(client_.node_of(channel), turn);
   arm(turn);
   return answered ? std::optional{answered->tag} : std::nullopt;
 }
 
-// What was in flight, and what waited behind it.
-void BrokerSender::give_up(const Disconnection& lost, std::vector<std::int64_t>& tags) {
+// Collects the tags of the requests that were in flight on the connection or queued for it.
+void BrokerSender::fail_requests(const Disconnection& lost, std::vector<std::int64_t>& tags) {
   for (const InFlight& request : lost.aborted) tags.push_back(request.tag);
   const auto found = unsent_.find(lost.node);
   if (found == unsent_.end()) return;

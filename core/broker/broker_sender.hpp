@@ -1,4 +1,4 @@
-// A broker's own requests to other brokers, itself included: Kafka's InterBrokerSendThread.
+// Sends a broker's own requests to other brokers or to itself (Kafka's InterBrokerSendThread).
 #pragma once
 
 #include <cstdint>
@@ -12,8 +12,8 @@
 
 namespace kafkasim::core {
 
-/// One connection to each broker, one request in flight on it; the others wait in order. Its owner names requests by
-/// tags and is told which of them will never be answered: it decides where they go next.
+/// Keeps one connection to each broker with one request in flight; further requests wait in order. The owner identifies
+/// requests by tags. It gets the tags of failed requests back and decides where to retry them.
 class BrokerSender {
  public:
   BrokerSender() = default;
@@ -23,10 +23,10 @@ class BrokerSender {
 
   bool owns(ChannelId channel) const { return client_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
-  // The tags of requests that are lost with a connection.
+  // These two return the tags of the requests that failed with a connection.
   std::vector<std::int64_t> on_disconnected(ChannelId channel, bool refused, Turn& turn);
   std::vector<std::int64_t> on_timer(Turn& turn);
-  /// The tag of the request that is answered; none: the answer was not to one of them.
+  /// Returns the tag of the request, or nothing if the response matches no request in flight.
   std::optional<std::int64_t> on_response(ChannelId channel, Correlation correlation, Turn& turn);
 
   friend bool operator==(const BrokerSender&, const BrokerSender&) = default;
@@ -39,8 +39,8 @@ class BrokerSender {
     friend bool operator==(const Unsent&, const Unsent&) = default;
     FIELDS(request, tag)
   };
-  void pump(NodeId node, Turn& turn);
-  void give_up(const Disconnection& lost, std::vector<std::int64_t>& tags);
+  void send_queued(NodeId node, Turn& turn);
+  void fail_requests(const Disconnection& lost, std::vector<std::int64_t>& tags);
   void arm(Turn& turn);
 
   TimerKey timer_;

@@ -1,4 +1,4 @@
-// The thread that compacts the logs of a broker (LogCleaner; R1.23): when it looks for work, and what it is at.
+// The state of the thread that compacts a broker's logs (LogCleaner; R1.23).
 #pragma once
 
 #include <optional>
@@ -11,11 +11,11 @@
 namespace kafkasim::core {
 
 struct CleanerThread {
-  /// Some log here can need it. Before, its rounds would find nothing, and are left out of the run.
+  /// A log on this broker may need compaction. Until then the thread would find no work, so it is not simulated.
   bool awake = false;
-  std::optional<Instant> since;  // its process started it then; none: long ago
-  std::optional<Cleaning> pass;  // under way, ...
-  TopicPartition log;            // ... over this one
+  std::optional<Instant> since;  // the start of the thread; empty: long before the run
+  std::optional<CompactionPass> pass;  // the pass in progress
+  TopicPartition log;  // the partition that `pass` compacts
   friend bool operator==(const CleanerThread&, const CleanerThread&) = default;
   FIELDS(awake, since, pass, log)
 };

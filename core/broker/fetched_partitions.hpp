@@ -1,4 +1,4 @@
-// What a fetch asks for, as a broker keeps it: while the fetch waits, and from one fetch of a follower to the next.
+// The partitions of a fetch request. A broker keeps them while the fetch waits and between two fetches of a follower.
 #pragma once
 
 #include <algorithm>
@@ -15,59 +15,59 @@
 
 namespace kafkasim::core {
 
-/// One of 64 bits: together those of a set tell of most other partitions that they are not in it.
+/// One of 64 bits for a partition. The bits of a set form a Bloom filter, which rules out most other partitions.
 inline std::uint64_t mask_of(TopicPartition tp) {
   return std::uint64_t{1} << (static_cast<std::uint32_t>(tp.topic.value() * 31 + tp.partition) % 64);
 }
 
-/// Partitions in the order in which they were asked for: the liveliest stand last. Copies share them until one of them
-/// changes; they belong to one thread.
+/// The partitions in the order of the request, where the most active ones come last. Copies share the list until one of
+/// them changes, so all copies must belong to one thread.
 class FetchedPartitions {
  public:
   using Partition = FetchRequest::Partition;
   using const_iterator = const Partition*;
 
   FetchedPartitions() = default;
-  explicit FetchedPartitions(FetchRequest::Partitions&& all) { renew(0, std::move(all)); }
+  explicit FetchedPartitions(FetchRequest::Partitions&& partitions) { renew(0, std::move(partitions)); }
 
-  /// From now on these, of which the first `kept` are as before.
-  void renew(std::size_t kept, FetchRequest::Partitions&& all) {
-    INVARIANT(kept <= all.size(), "what is kept is among them");
-    const bool known = kept > 0 && !empty();  // the mask has those that are kept
+  /// Replaces the list with `partitions`. The first `kept` of them are unchanged.
+  void renew(std::size_t kept, FetchRequest::Partitions&& partitions) {
+    INVARIANT(kept <= partitions.size(), "what is kept is among them");
+    const bool known = kept > 0 && !empty();  // the mask already covers the kept partitions
     const std::uint64_t mask = known ? node_->mask : 0;
     if (!node_ || node_->use_count() != 1) node_ = Pointer{new Node};
-    node_->all = std::move(all);
+    node_->partitions = std::move(partitions);
     node_->mask = mask;
-    for (std::size_t i = known ? kept : 0; i < size(); ++i) node_->mask |= mask_of(node_->all[i].partition);
+    for (std::size_t i = known ? kept : 0; i < size(); ++i) node_->mask |= mask_of(node_->partitions[i].partition);
   }
 
-  const_iterator begin() const { return node_ ? node_->all.data() : nullptr; }
+  const_iterator begin() const { return node_ ? node_->partitions.data() : nullptr; }
   const_iterator end() const { return begin() + size(); }
-  std::size_t size() const { return node_ ? node_->all.size() : 0; }
+  std::size_t size() const { return node_ ? node_->partitions.size() : 0; }
   bool empty() const { return size() == 0; }
-  const Partition& operator[](std::size_t index) const { return node_->all[index]; }
-  /// Of all of them, and maybe of some that were asked for before.
+  const Partition& operator[](std::size_t index) const { return node_->partitions[index]; }
+  /// The mask_of() bits of all partitions. It may include bits of partitions that were in the list earlier.
   std::uint64_t mask() const { return node_ ? node_->mask : 0; }
-  /// Null: it is not asked for.
+  /// Returns null if the request does not include the partition.
   const Partition* find(TopicPartition tp) const {
-    for (const_iterator at = end(); at != begin();)
-      if ((--at)->partition == tp) return at;
+    for (const_iterator it = end(); it != begin();)
+      if ((--it)->partition == tp) return it;
     return nullptr;
   }
 
   friend bool operator==(const FetchedPartitions& a, const FetchedPartitions& b) {
     return a.node_ == b.node_ || std::equal(a.begin(), a.end(), b.begin(), b.end());
   }
-  NOT_STATE(node_)  // what it holds is
+  NOT_STATE(node_)  // each_field visits its contents instead
   template <class Visitor>
   void each_field(Visitor&& visit) const {
     visit("all", std::vector<Partition>{begin(), end()});
   }
 
  private:
-  // Counted without a fence.
+  // The reference count is not atomic.
   struct Node : boost::intrusive_ref_counter<Node, boost::thread_unsafe_counter> {
-    FetchRequest::Partitions all;
+    FetchRequest::Partitions partitions;
     std::uint64_t mask = 0;
   };
   using Pointer = boost::intrusive_ptr<Node>;

@@ -8,7 +8,7 @@
 namespace kafkasim::core {
 
 void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in) {
-  Few<TopicPartition, 8> to_the_end;
+  SmallVector<TopicPartition, 8> to_the_end;
   std::size_t asked = response.partitions.empty() ? requested_.size() : first_answered(response);
   untouched_ = std::min(untouched_, asked);
   for (const FetchResponse::Partition& answer : response.partitions) {

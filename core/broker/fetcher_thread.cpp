@@ -125,7 +125,7 @@ bool FetcherThread::build_fetch(FetcherTurn& in) {
     if (size == requested_.size()) requested_.emplace_back();
     requested_[size++] = partition->next_fetch(config_.replica_fetch_max_bytes);
   }
-  requested_.cut_to(size);
+  requested_.truncate(size);
   return !requested_.empty();
 }
 

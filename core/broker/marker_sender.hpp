@@ -1,4 +1,4 @@
-// Carries a transaction coordinator's markers to the partitions' leaders: Kafka's TransactionMarkerChannelManager.
+// Sends a transaction coordinator's markers to the partition leaders (Kafka's TransactionMarkerChannelManager).
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,16 @@
 
 namespace kafkasim::core {
 
-/// Each marker goes to the leader that this broker knows, again and without a pause, until the partition has it or the
-/// coordinator does not want it any more (R4.14). The thread behind it looks whenever something happens, and at the
-/// latest after 30 s: a partition without a leader may have to wait for that.
+/// Sends each marker to the leader that this broker knows. It retries without backoff until the partition has the
+/// marker or the coordinator no longer needs it (R4.14). The thread wakes at every event and at least every 30 s, so a
+/// partition without a leader may wait that long.
 class MarkerSender {
  public:
   MarkerSender();
 
-  /// Something has happened to the thread, or there are new markers: run() is due.
+  /// Whether run() is due, because an event has woken the thread or there are new markers.
   bool awake(const TransactionCoordinator& coordinator) const { return awake_ || coordinator.has_markers(); }
-  /// One pass of the thread, with what has become due.
+  /// Runs one iteration of the thread: sends the markers that are due.
   void run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn);
 
   bool owns(ChannelId channel) const { return sender_.owns(channel); }
@@ -31,16 +31,16 @@ class MarkerSender {
   void on_timer(TimerKey key, Turn& turn);
 
   friend bool operator==(const MarkerSender&, const MarkerSender&) = default;
-  FIELDS(sender_, waiting_, on_their_way_, next_tag_, look_at_, awake_)
+  FIELDS(sender_, waiting_, in_flight_, next_tag_, wake_at_, awake_)
 
  private:
-  void lost(const std::vector<std::int64_t>& tags);
+  void requeue(const std::vector<std::int64_t>& tags);
 
   BrokerSender sender_;
-  std::vector<MarkerOrder> waiting_;  // each with the partitions that it is still for
-  std::map<std::int64_t, std::vector<MarkerOrder>> on_their_way_;
+  std::vector<PendingMarker> waiting_;  // each lists only the partitions that still need the marker
+  std::map<std::int64_t, std::vector<PendingMarker>> in_flight_;
   std::int64_t next_tag_ = 1;
-  Instant look_at_ = kNever;
+  Instant wake_at_ = kNever;
   bool awake_ = false;
 };
 

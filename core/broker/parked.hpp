@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/broker/fetched_partitions.hpp"
 #include "core/broker/purgatory.hpp"
@@ -38,7 +38,7 @@ struct ParkedProduce {
   };
   RequestToken token;
   Instant deadline = kNever;
-  Few<Part, 1> partitions;
+  SmallVector<Part, 1> partitions;
   std::vector<Marked> markers{};
 
   bool complete() const {

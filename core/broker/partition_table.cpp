@@ -4,17 +4,17 @@ namespace kafkasim::core {
 
 Partition& PartitionTable::add(TopicPartition tp, Partition partition) {
   INVARIANT(tp.topic.known() && tp.partition >= 0, "a hosted partition has a topic and a number");
-  const auto [at, fresh] = partitions_.emplace(tp, std::move(partition));
-  INVARIANT(fresh, "a partition is hosted once");
-  renumber(partitions_.index_of(at));
-  return at->second;
+  const auto [it, inserted] = partitions_.emplace(tp, std::move(partition));
+  INVARIANT(inserted, "a partition is hosted once");
+  renumber(partitions_.index_of(it));
+  return it->second;
 }
 
 void PartitionTable::erase(TopicPartition tp) {
-  const auto at = partitions_.find(tp);
-  if (at == partitions_.end()) return;
+  const auto it = partitions_.find(tp);
+  if (it == partitions_.end()) return;
   place(tp) = kNowhere;
-  renumber(partitions_.index_of(partitions_.erase(at)));
+  renumber(partitions_.index_of(partitions_.erase(it)));
 }
 
 std::uint32_t& PartitionTable::place(TopicPartition tp) {

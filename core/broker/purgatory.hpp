@@ -8,7 +8,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/invariant.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/broker/fetched_partitions.hpp"
 #include "core/protocol/effects.hpp"
 
@@ -132,7 +132,7 @@ class Purgatory {
   }
 
   TimerKey timer_;
-  Ring<Parked> parked_;  // by number
+  RingBuffer<Parked> parked_;  // by number
   Number next_ = 0;
   Instant armed_ = kNever;  // no deadline lies before
 };

@@ -48,7 +48,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
 
   FetchResponse response;
   Budget budget{fetch.max_bytes};
-  Few<TopicPartition, 8> moved;
+  SmallVector<TopicPartition, 8> moved;
   bool at_once = request.max_wait <= Duration::zero() || fetch.partitions.empty();
   const bool may_be_idle = by_follower && !stale_epoch(request.replica_id, request.replica_epoch, image());
   const View now = view(turn);

@@ -1,4 +1,4 @@
-// The task kafka-log-flusher: logs that are flushed by time (log.flush.interval.ms, flush.ms).
+// The task kafka-log-flusher, which flushes logs by time (log.flush.interval.ms, flush.ms).
 #include <algorithm>
 
 #include "core/broker/replica_manager.hpp"
@@ -9,28 +9,28 @@ namespace {
 
 constexpr Duration kEndless = kNever.time_since_epoch();
 
-bool comes_again(const BrokerConfig& config) {
+bool flusher_repeats(const BrokerConfig& config) {
   return config.log_flush_check > Duration::zero() && config.log_flush_check != kEndless;
 }
 
 }  // namespace
 
-// Logs are looked at every log.flush.scheduler.interval.ms. By default that is never, but for the first time: then a
-// broker flushes once, log.initial.task.delay.ms after its start.
+// The task checks the logs every log.flush.scheduler.interval.ms. With the default it runs only once,
+// log.initial.task.delay.ms after the broker starts.
 void ReplicaManager::start_flusher(bool formed, Turn& turn) {
   started_ = turn.now;
   if (formed) {
-    if (!comes_again(config_)) return;
+    if (!flusher_repeats(config_)) return;
     const auto interval = static_cast<std::uint64_t>(nanoseconds(config_.log_flush_check));
     const std::uint64_t phase = turn.choices.below(Choice::timer_phase, interval);
     turn.out.timer(kFlushTimer, later(turn.now, Duration{static_cast<std::int64_t>(phase)}));
     return;
   }
   const auto& topics = image().topics;
-  const bool matters = std::any_of(topics.begin(), topics.end(), [this](const auto& topic) {
+  const bool has_flush_interval = std::any_of(topics.begin(), topics.end(), [this](const auto& topic) {
     return topic_config(topic.first).flush_interval != kEndless;
   });
-  if (matters || comes_again(config_)) turn.out.timer(kFlushTimer, later(turn.now, config_.log_initial_task_delay));
+  if (has_flush_interval || flusher_repeats(config_)) turn.out.timer(kFlushTimer, later(turn.now, config_.log_initial_task_delay));
 }
 
 void ReplicaManager::flush_old_records(Turn& turn) {
@@ -42,13 +42,13 @@ void ReplicaManager::flush_old_records(Turn& turn) {
     log.flush();
     flushed(tp, log.log_end(), false, turn);
   }
-  if (comes_again(config_)) turn.out.timer(kFlushTimer, later(turn.now, config_.log_flush_check));
+  if (flusher_repeats(config_)) turn.out.timer(kFlushTimer, later(turn.now, config_.log_flush_check));
 }
 
 void ReplicaManager::flushed(TopicPartition tp, Offset to, bool synced, Turn& turn) {
   turn.out.flush(tp, to, synced);
-  if (comes_again(config_)) flushed_at_[tp] = turn.now;
-  if (cleaner_.awake) return;  // else a closed segment may be its first work
+  if (flusher_repeats(config_)) flushed_at_[tp] = turn.now;
+  if (cleaner_.awake) return;  // otherwise a closed segment may be the cleaner's first work
   if (const Partition* partition = find(tp)) wake_cleaner(*partition, turn);
 }
 

@@ -164,8 +164,8 @@ class ReplicaManager {
 
   /// Partitions that grew in one step, and those of them whose high watermark moved with it.
   struct Appended {
-    Few<TopicPartition, 4> grown;
-    Few<TopicPartition, 4> moved;
+    SmallVector<TopicPartition, 4> grown;
+    SmallVector<TopicPartition, 4> moved;
   };
 
   // Something happened to a partition: its waiters are looked at again (R2.13, R2.40, R2.43).

@@ -1,4 +1,4 @@
-// Which replica a consumer should read from (RackAwareReplicaSelector, KIP-392).
+// Selects the replica that a consumer should fetch from (RackAwareReplicaSelector, KIP-392).
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace kafkasim::core {
 
-/// The replica in the reader's rack that is in sync and has the offset; of several the one that is closest behind.
-/// Unknown: it reads from the leader.
+/// Returns the most caught-up in-sync follower in the consumer's rack that has `fetch_offset`. An unknown id means that
+/// the consumer fetches from the leader.
 BrokerId closest_replica(const Partition& leader, const std::string& rack, Offset fetch_offset, const View& view);
 
 }  // namespace kafkasim::core

@@ -1,5 +1,5 @@
-// Before the first batch of a transaction enters a partition, its coordinator is asked (KIP-890): Kafka's
-// AddPartitionsToTxnManager.
+// Checks with the transaction coordinator before the first batch of a transaction is appended to a partition (KIP-890;
+// Kafka's AddPartitionsToTxnManager).
 #pragma once
 
 #include <cstdint>
@@ -12,36 +12,36 @@
 
 namespace kafkasim::core {
 
-/// Holds a Produce or a TxnOffsetCommit until the coordinator of its transaction has answered: that the partitions take
-/// part, or, for clients of transaction.version 2, that they do from now on. One request for all that wait for the same
-/// broker, one at a time.
+/// Holds a Produce or TxnOffsetCommit request until the transaction coordinator has confirmed that the partitions are
+/// in the transaction, or has added them for a client of transaction.version 2. All verifications that wait for one
+/// coordinator share a request, and only one request to it is in flight.
 class TransactionVerifier {
  public:
   TransactionVerifier();
 
-  /// A request that may go on, with what was said of its partitions.
-  struct Held {
+  /// A client's request and the verification result for each of its partitions.
+  struct HeldRequest {
     RequestToken from;
     Request request;
     std::vector<ReplicaManager::Verified> verified;
-    Instant since{};  // the first question
-    friend bool operator==(const Held&, const Held&) = default;
+    Instant since{};  // the time of the first attempt
+    friend bool operator==(const HeldRequest&, const HeldRequest&) = default;
     FIELDS(from, request, verified, since)
   };
-  /// What is to be asked about: the request's transaction and its batches.
-  struct Question {
+  /// The transaction and the partitions to verify.
+  struct Verification {
     AddPartitionsToTxnRequest::Transaction transaction;
-    BrokerId coordinator;  // unknown: there is none now
+    BrokerId coordinator;  // unknown: no coordinator is available
   };
 
-  /// `held.verified` has a guard for each partition to ask about, as begin_verification() gave it; others are settled.
-  void ask(Held&& held, Question&& question, Turn& turn);
-  /// Nobody waits to be taken.
-  bool settled() const { return ready_.empty() && again_.empty(); }
-  /// Those that were answered, or cannot be.
-  std::vector<Held> take_ready() { return std::exchange(ready_, {}); }
-  /// Those whose transaction was still ending: the question is put again, with fresh guards.
-  std::vector<Held> take_again() { return std::exchange(again_, {}); }
+  /// Verifies the partitions that have a guard from begin_verification() in `held.verified`. The others need no check.
+  void verify(HeldRequest&& held, Verification&& verification, Turn& turn);
+  /// Whether take_ready() and take_retries() have nothing to return.
+  bool settled() const { return ready_.empty() && retries_.empty(); }
+  /// Returns the requests whose verification has succeeded or failed.
+  std::vector<HeldRequest> take_ready() { return std::exchange(ready_, {}); }
+  /// Returns the requests to verify again with new guards, because the previous transaction was still completing.
+  std::vector<HeldRequest> take_retries() { return std::exchange(retries_, {}); }
 
   bool owns(ChannelId channel) const { return sender_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn) { sender_.on_connected(channel, turn); }
@@ -50,29 +50,29 @@ class TransactionVerifier {
   void on_timer(TimerKey key, Turn& turn);
 
   friend bool operator==(const TransactionVerifier&, const TransactionVerifier&) = default;
-  FIELDS(sender_, asked_, waiting_, in_flight_, later_, ready_, again_, next_)
+  FIELDS(sender_, pending_, waiting_, in_flight_, backing_off_, ready_, retries_, next_)
 
  private:
-  struct Asked {
-    Held held;
+  struct Pending {
+    HeldRequest held;
     AddPartitionsToTxnRequest::Transaction transaction;
-    friend bool operator==(const Asked&, const Asked&) = default;
+    friend bool operator==(const Pending&, const Pending&) = default;
     FIELDS(held, transaction)
   };
   using Numbers = std::vector<std::uint64_t>;
   void settle(std::uint64_t number, ErrorCode error, Turn& turn);
   void settle(std::uint64_t number, const std::vector<AddPartitionsToTxnResponse::Partition>& answers, Turn& turn);
   void send(BrokerId coordinator, Turn& turn);
-  void lost(const std::vector<std::int64_t>& tags, Turn& turn);
+  void fail_requests(const std::vector<std::int64_t>& tags, Turn& turn);
   void arm(Turn& turn) const;
 
   BrokerSender sender_;
-  std::map<std::uint64_t, Asked> asked_;
+  std::map<std::uint64_t, Pending> pending_;
   std::map<BrokerId, Numbers> waiting_;    // not sent yet
   std::map<BrokerId, Numbers> in_flight_;  // in the order of the request
-  std::vector<std::pair<Instant, Held>> later_;
-  std::vector<Held> ready_;  // not taken yet; empty between turns
-  std::vector<Held> again_;
+  std::vector<std::pair<Instant, HeldRequest>> backing_off_;
+  std::vector<HeldRequest> ready_;  // not taken yet; empty between turns
+  std::vector<HeldRequest> retries_;
   std::uint64_t next_ = 1;
 };
 

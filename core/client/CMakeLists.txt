@@ -3,8 +3,8 @@ kafkasim_module(client HOT PCH effects
   SOURCES admin.cpp client_metadata.cpp consumer.cpp consumer/application.cpp consumer/commits.cpp
     consumer/coordinator_lookup.cpp consumer/fetcher.cpp consumer/heartbeat_thread.cpp consumer/lookup.cpp
     consumer/membership.cpp consumer/membership_replies.cpp consumer/outcomes.cpp consumer/poll_loop.cpp
-    consumer/position_answers.cpp consumer/positions.cpp consumer/subscription_state.cpp consumer/transport.cpp
+    consumer/position_updates.cpp consumer/positions.cpp consumer/subscription_state.cpp consumer/transport.cpp
     consumer/validation.cpp producer.cpp producer/accumulator.cpp producer/accumulator_drain.cpp
     producer/accumulator_load.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp
-    producer/transaction_turn.cpp producer/transactions.cpp producer/wake.cpp)
+    producer/transactional_requests.cpp producer/transaction_manager.cpp producer/wake.cpp)

@@ -238,8 +238,8 @@ std::int32_t ClientMetadata::partition_count(TopicId topic) const {
   return it == partition_counts_.end() ? 0 : it->second;
 }
 
-Few<std::int32_t, 16> ClientMetadata::available(TopicId topic) const {
-  Few<std::int32_t, 16> numbers;
+SmallVector<std::int32_t, 16> ClientMetadata::available(TopicId topic) const {
+  SmallVector<std::int32_t, 16> numbers;
   for (auto it = leaders_.lower_bound(TopicPartition{topic, 0}); it != leaders_.end() && it->first.topic == topic; ++it)
     if (it->second.id.known()) numbers.push_back(it->first.partition);
   return numbers;

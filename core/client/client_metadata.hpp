@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/network/network_client.hpp"
 #include "core/protocol/config.hpp"
@@ -100,7 +100,7 @@ class ClientMetadata {
   /// Of each partition's replicas, by number; empty unless want_racks() was called.
   std::vector<std::vector<std::string>> racks(TopicId topic) const;
   /// Partitions of the topic that have a leader, in number order.
-  Few<std::int32_t, 16> available(TopicId topic) const;
+  SmallVector<std::int32_t, 16> available(TopicId topic) const;
   struct Lead {
     BrokerId broker;
     TopicPartition partition;

@@ -73,7 +73,7 @@ class Consumer {
   bool subscribe(std::vector<TopicId> topics, Turn& turn);
   /// Its rebalance listener does something at these events: ListenerCalled, and then calls may be made until
   /// listener_returned().
-  void listen(consumer::Listens to) { listens_ = to; }
+  void listen(consumer::ListenerCallbacks to) { listens_ = to; }
   void listener_returned(Turn& turn);
   /// close() with its default time limit of 30 s (C-47): ends with ClientClosed.
   void close(Turn& turn);
@@ -247,7 +247,7 @@ class Consumer {
   std::int64_t seen_metadata_ = 0;  // version positions were last checked against
   Instant armed_call_ = kNever;
   Instant armed_heartbeat_ = kNever;
-  consumer::Listens listens_;
+  consumer::ListenerCallbacks listens_;
   std::optional<consumer::RunningListener> listener_;
 };
 

@@ -16,7 +16,7 @@ Producer::Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId
   INVARIANT(self.known(), "a producer has a node id");
   INVARIANT(first_serial > 0, "serial 0 means not closed yet");
   if (!config.transactional_id.known()) return;
-  transactions_ = Transactions{config.transactional_id, config.transaction_timeout, config.client.retry_backoff};
+  transactions_ = TransactionManager{config.transactional_id, config.transaction_timeout, config.client.retry_backoff};
   sequences_.set_transactional();
 }
 
@@ -36,7 +36,7 @@ void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
 
 void Producer::on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
   if (const auto* versions = std::get_if<ApiVersionsResponse>(&response))
-    transactions_.see_version(versions->transaction_version);
+    transactions_.set_transaction_version(versions->transaction_version);
   bool only_successes = false;
   if (const std::optional<InFlight> answered = network_.on_response(channel, correlation, turn))
     only_successes = handle(*answered, response, turn);

@@ -7,14 +7,14 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/base/special_members.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/accumulator.hpp"
 #include "core/client/producer/partition_choice.hpp"
 #include "core/client/producer/producer_batch.hpp"
 #include "core/client/producer/sequences.hpp"
-#include "core/client/producer/transactions.hpp"
+#include "core/client/producer/transaction_manager.hpp"
 #include "core/network/network_client.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"
@@ -53,7 +53,7 @@ class Producer {
   void flush(std::int32_t call, Turn& turn);
   /// initTransactions(), commitTransaction(), abortTransaction(): ends with CallReturned, after max.block.ms at the
   /// latest. One call at a time, and none while a send() is blocked.
-  void call_transaction(Transactions::Operation operation, std::int32_t call, Turn& turn);
+  void call_transaction(TransactionManager::Operation operation, std::int32_t call, Turn& turn);
   /// beginTransaction() asks nobody: what it throws, or NONE.
   ErrorCode begin_transaction() { return transactions_.begin(); }
   /// sendOffsetsToTransaction(): as call_transaction().
@@ -110,7 +110,7 @@ class Producer {
   bool closed() const { return closed_; }
   std::uint32_t next_serial() const { return next_serial_; }
   const Sequences& sequences() const { return sequences_; }
-  const Transactions& transactions() const { return transactions_; }
+  const TransactionManager& transactions() const { return transactions_; }
   const NetworkClient& network() const { return network_; }
   const Accumulator& accumulator() const { return accumulator_; }
 
@@ -145,7 +145,7 @@ class Producer {
     FIELDS(call, up_to)
   };
   /// Produce requests in flight, in the order in which they were written.
-  const Ring<SentRequest>& requests() const { return requests_; }
+  const RingBuffer<SentRequest>& requests() const { return requests_; }
   const std::optional<Blocked>& blocked_send() const { return blocked_; }
   FIELDS(self_, config_, network_, metadata_, accumulator_, sequences_, requests_, next_tag_, next_serial_, blocked_,
          more_to_come_, flushes_, init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
@@ -236,7 +236,7 @@ class Producer {
   Sequences* sequencing() { return config_.enable_idempotence ? &sequences_ : nullptr; }
 
   /// In flight, in the order of writing. They leave in much the same order.
-  using Requests = Ring<SentRequest>;
+  using Requests = RingBuffer<SentRequest>;
   /// No state: no batch in flight without an answer was created before.
   struct OldestInFlight {
     Instant created = kNever;
@@ -265,8 +265,8 @@ class Producer {
   bool init_in_flight_ = false;
   Instant init_not_before_{};
   ErrorCode init_error_ = ErrorCode::NONE;  // of InitProducerId: the next pass fails the queued batches with it
-  Transactions transactions_;
-  std::optional<Transactions::Next> to_coordinator_;  // waits for a connection, or for its time
+  TransactionManager transactions_;
+  std::optional<TransactionManager::Next> to_coordinator_;  // waits for a connection, or for its time
   std::optional<TransactionCall> inside_;
   bool closing_ = false;
   bool closed_ = false;

@@ -61,7 +61,7 @@ void clear_elr(const MetadataImage& image, TopicId topic, Write& write) {
 /// LogConfig.validate: the topic's own settings count together with the defaults in force.
 bool consistent_topic(const MetadataImage& image, const TopicConfig& topic) {
   const auto on_all = image.settings.find(BrokerId{});
-  const TopicConfig config = on_all == image.settings.end() ? topic : following(topic, on_all->second);
+  const TopicConfig config = on_all == image.settings.end() ? topic : with_cluster_defaults(topic, on_all->second);
   return config.min_compaction_lag <= config.max_compaction_lag;
 }
 

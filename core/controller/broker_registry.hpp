@@ -32,7 +32,7 @@ class SessionTracker {
   void contact(SessionKey who, Instant now);
   /// Heard of at most one session timeout ago (R3.12).
   bool valid(SessionKey who, Instant now) const;
-  /// Forgets one session that has ended, if any. Which one, when several have, is open (README-crash 2).
+  /// Forgets one session that has ended, if any. Which one, when several have, is open.
   std::optional<SessionKey> take_expired(Instant now, Choices& choices);
 
   FIELDS(timeout_, contacts_)

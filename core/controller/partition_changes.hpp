@@ -19,7 +19,7 @@ struct PendingRecord {
 /// The records of one controller write. Partition changes come in the order of topic and partition.
 using Write = std::vector<PendingRecord>;
 
-/// Fencing: the broker leaves every ISR and every leadership, then its registration changes (README-crash 3).
+/// Fencing: the broker leaves every ISR and every leadership, then its registration changes.
 void add_fencing(const MetadataImage& image, BrokerId broker, const ElectionRules& rules, Write& write);
 
 /// Unfencing: its registration changes, then leaderless partitions may elect it (R3.17).

@@ -15,15 +15,16 @@ std::vector<BrokerId> only_in(const std::vector<BrokerId>& from, const std::vect
   return rest;
 }
 
-/// Somebody, nobody twice, registered brokers only.
+/// A valid replica list is not empty, has no duplicates and names only registered brokers.
 bool well_formed(const MetadataImage& image, std::vector<BrokerId> replicas) {
   std::sort(replicas.begin(), replicas.end());
   return !replicas.empty() && std::adjacent_find(replicas.begin(), replicas.end()) == replicas.end() &&
          std::all_of(replicas.begin(), replicas.end(), [&](BrokerId id) { return image.broker(id) != nullptr; });
 }
 
-/// The new ones in front, in the order asked for; those that will go stay behind them for now.
-PartitionTargets moved(const PartitionRegistration& current, const std::vector<BrokerId>& replicas) {
+/// The target replicas come first, in the requested order. The replicas to remove follow until the reassignment
+/// completes.
+PartitionTargets reassigned(const PartitionRegistration& current, const std::vector<BrokerId>& replicas) {
   PartitionTargets targets = PartitionTargets::unchanged(current);
   std::vector<BrokerId> adding = only_in(replicas, current.replicas);
   std::vector<BrokerId> removing = only_in(current.replicas, replicas);
@@ -31,14 +32,14 @@ PartitionTargets moved(const PartitionRegistration& current, const std::vector<B
   std::sort(removing.begin(), removing.end());
   targets.replicas = replicas;
   targets.replicas.insert(targets.replicas.end(), removing.begin(), removing.end());
-  // A move that brings and takes nobody leaves one that is under way as it is.
+  // A request that adds or removes no replica keeps that part of a reassignment in progress.
   if (!adding.empty()) targets.reassignment.adding = std::move(adding);
   if (!removing.empty()) targets.reassignment.removing = std::move(removing);
   return targets;
 }
 
-/// PartitionReassignmentRevert. Nothing: nobody would be left.
-std::optional<PartitionTargets> taken_back(const PartitionRegistration& current, bool& unclean) {
+/// Cancels a reassignment (PartitionReassignmentRevert). Returns nothing if no replica would be left.
+std::optional<PartitionTargets> reverted(const PartitionRegistration& current, bool& unclean) {
   PartitionTargets targets{
       only_in(current.replicas, current.adding), only_in(current.isr, current.adding), {}, current.recovering};
   if (targets.replicas.empty()) return std::nullopt;
@@ -58,14 +59,14 @@ ErrorCode reassign_partition(const MetadataImage& image, TopicPartition tp, cons
   std::optional<PartitionTargets> targets;
   if (replicas == nullptr) {
     if (current->adding.empty() && current->removing.empty()) return ErrorCode::NO_REASSIGNMENT_IN_PROGRESS;
-    const bool may_lose = image.topics.at(tp.topic).unclean_leader_election_enable;
+    const bool unclean_allowed = image.topics.at(tp.topic).unclean_leader_election_enable;
     bool unclean = false;
-    targets = taken_back(*current, unclean);
-    if (!targets || (unclean && !may_lose)) return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
-    if (may_lose) question.type = ElectionType::unclean;
+    targets = reverted(*current, unclean);
+    if (!targets || (unclean && !unclean_allowed)) return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
+    if (unclean_allowed) question.type = ElectionType::unclean;
   } else {
     if (!well_formed(image, *replicas)) return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
-    targets = moved(*current, *replicas);
+    targets = reassigned(*current, *replicas);
   }
   if (auto decision = decide_partition(*current, std::move(*targets), question))
     write.push_back({PartitionRecord{tp, std::move(decision->after)}, decision->unclean ? Clean::no : Clean::yes});

@@ -1,4 +1,4 @@
-// Other replicas for a partition (R2.49; ReplicationControlManager.alterPartitionReassignments).
+// Partition reassignment (R2.49; ReplicationControlManager.alterPartitionReassignments).
 #pragma once
 
 #include <vector>
@@ -8,8 +8,8 @@
 
 namespace kafkasim::core {
 
-/// It gets these replicas: new ones copy the log first, then those that are not among them go. Null: a move under way
-/// is taken back. What it answers; a change goes into the write.
+/// Reassigns the partition to `replicas`: new replicas catch up first, then the old ones are removed. Null cancels a
+/// reassignment in progress. Appends any change to `write` and returns the error code for the response.
 ErrorCode reassign_partition(const MetadataImage& image, TopicPartition tp, const std::vector<BrokerId>* replicas,
                              const ElectionRules& rules, Write& write);
 

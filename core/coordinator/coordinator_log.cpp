@@ -7,13 +7,13 @@ namespace kafkasim::core {
 
 std::vector<std::pair<std::int32_t, LeaderEpoch>> CoordinatorLog::take_loaded(Instant now) {
   std::vector<std::pair<std::int32_t, LeaderEpoch>> loaded;
-  for (auto at = loads_.begin(); at != loads_.end();) {
-    if (at->second.done > now) {
-      ++at;
+  for (auto it = loads_.begin(); it != loads_.end();) {
+    if (it->second.done > now) {
+      ++it;
       continue;
     }
-    loaded.emplace_back(at->first, at->second.epoch);
-    at = loads_.erase(at);
+    loaded.emplace_back(it->first, it->second.epoch);
+    it = loads_.erase(it);
   }
   return loaded;
 }
@@ -38,12 +38,12 @@ std::vector<std::uint64_t> CoordinatorLog::take_committed(std::int32_t partition
 
 std::vector<std::uint64_t> CoordinatorLog::take_expired(Instant now) {
   std::vector<std::uint64_t> expired;
-  for (auto at = waiting_.begin(); at != waiting_.end();) {
-    std::deque<Waiting>& writes = at->second;
+  for (auto it = waiting_.begin(); it != waiting_.end();) {
+    std::deque<Waiting>& writes = it->second;
     for (const Waiting& write : writes)
       if (write.deadline <= now) expired.push_back(write.token);
     std::erase_if(writes, [now](const Waiting& write) { return write.deadline <= now; });
-    at = writes.empty() ? waiting_.erase(at) : std::next(at);
+    it = writes.empty() ? waiting_.erase(it) : std::next(it);
   }
   return expired;
 }

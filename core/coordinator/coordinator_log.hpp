@@ -1,5 +1,5 @@
-// The log of one kind of coordinator on its broker: what is being loaded, what waits for the high watermark
-// (R5.2-R5.4).
+// Tracks a coordinator's internal topic on one broker: the partitions that are loading, and the writes that wait for
+// the high watermark (R5.2-R5.4).
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,8 @@
 
 namespace kafkasim::core {
 
-/// Keeps the times and the order; whoever holds it reads, appends and calls the coordinator. One for each topic.
+/// Keeps only times and order. Its owner reads the log, appends to it and calls the coordinator. There is one per
+/// topic.
 class CoordinatorLog {
  public:
   CoordinatorLog() = default;
@@ -34,9 +35,9 @@ class CoordinatorLog {
   };
   /// The broker leads the partition in `epoch`; reading its log takes until `done`.
   void begin_load(std::int32_t partition, LeaderEpoch epoch, Instant done);
-  /// Takes out those that are done, by partition.
+  /// Removes and returns the finished loads, ordered by partition.
   std::vector<std::pair<std::int32_t, LeaderEpoch>> take_loaded(Instant now);
-  /// When the next one is done; kNever: none is under way.
+  /// The time when the next load finishes, or kNever.
   Instant next_load() const;
 
   // --- writes ------------------------------------------------------------------------------------------------------
@@ -48,15 +49,15 @@ class CoordinatorLog {
     friend bool operator==(const Waiting&, const Waiting&) = default;
     FIELDS(required_offset, token, deadline)
   };
-  /// A write is in the leader's log and ends below `required_offset`.
+  /// Registers a write that is in the leader's log and ends below `required_offset`.
   void wait(std::int32_t partition, const Waiting& write);
-  /// Takes out the tokens of writes that are committed, oldest first.
+  /// Removes and returns the tokens of the committed writes, oldest first.
   std::vector<std::uint64_t> take_committed(std::int32_t partition, Offset high_watermark);
-  /// Takes out the tokens of writes whose time is over; by partition, oldest first.
+  /// Removes and returns the tokens of the writes that have timed out, by partition and oldest first.
   std::vector<std::uint64_t> take_expired(Instant now);
   Instant next_deadline() const;
 
-  /// The leadership is gone: nobody asks for its loads and tokens any more.
+  /// Forgets the load and the writes of a partition that the broker no longer leads.
   void resign(std::int32_t partition);
 
   friend bool operator==(const CoordinatorLog&, const CoordinatorLog&) = default;
@@ -64,7 +65,7 @@ class CoordinatorLog {
 
  private:
   TopicId topic_;
-  std::map<std::int32_t, Load> loads_;                   // under way
+  std::map<std::int32_t, Load> loads_;  // in progress, by partition
   std::map<std::int32_t, std::deque<Waiting>> waiting_;  // by partition, oldest first
 };
 

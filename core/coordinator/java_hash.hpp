@@ -1,5 +1,4 @@
-// java.lang.String.hashCode, for the places where Kafka's behaviour hangs on it. Names are ASCII: a byte is a UTF-16
-// unit.
+// java.lang.String.hashCode, where Kafka's behaviour depends on it. Names are ASCII, so a byte is a UTF-16 code unit.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +12,7 @@ constexpr std::int32_t java_hash(std::string_view text) {
   return static_cast<std::int32_t>(hash);
 }
 
-/// Where a HashMap of up to 12 entries keeps that key: its iteration order, collisions aside.
+/// The bucket of a key in a HashMap of up to 12 entries. It determines the iteration order, apart from collisions.
 constexpr std::uint32_t java_bucket(std::string_view text) {
   const auto hash = static_cast<std::uint32_t>(java_hash(text));
   return (hash ^ (hash >> 16)) & 15U;

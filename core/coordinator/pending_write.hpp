@@ -1,4 +1,4 @@
-// What coordinators share about their logs: where a name belongs, what they want appended, what a refusal means.
+// Shared by the group and transaction coordinators: the partition for a name, writes to the log, and their errors.
 #pragma once
 
 #include <cstdint>
@@ -12,18 +12,18 @@
 
 namespace kafkasim::core {
 
-/// The partition of its coordinator's topic that a group or a transactional id belongs to: abs(javaHash(name)) mod
-/// partitions, abs(INT_MIN) = 0 (R5.1, R4.8).
+/// The partition of the internal topic for a group id or a transactional id: abs(javaHash(name)) mod partitions, where
+/// abs(INT_MIN) = 0 (R5.1, R4.8).
 std::int32_t coordinator_partition(std::string_view name, std::int32_t partitions);
 
 /// A batch for the broker to append to `partition` of the coordinator's topic as the leader, with acks=all.
 struct PendingWrite {
   std::int32_t partition = 0;
   RecordContentsPtr records;
-  std::int32_t size_bytes = 0;  // of the batch, header included
+  std::int32_t size_bytes = 0;  // including the batch header
   std::uint64_t token = 0;
-  Instant deadline = kNever;  // when the high watermark has not passed it until then: REQUEST_TIMED_OUT
-  // Part of a transaction, or its end there:
+  Instant deadline = kNever;  // REQUEST_TIMED_OUT if the write is not committed by then
+  // These are set for a transactional write or a marker.
   ProducerId producer_id{};
   ProducerEpoch producer_epoch{};
   AppendTerms terms{};
@@ -31,7 +31,7 @@ struct PendingWrite {
   FIELDS(partition, records, size_bytes, token, deadline, producer_id, producer_epoch, terms)
 };
 
-/// What a client is told when the log did not take a write (R5.4): Kafka's mapping of append errors.
+/// Maps the error of a failed append to the error that the client gets, as Kafka does (R5.4).
 ErrorCode write_error(ErrorCode append_error);
 
 }  // namespace kafkasim::core

@@ -1,4 +1,4 @@
-// The partitions of its topic that a coordinator leads, each with what is kept there (R5.1, R5.2, R4.8).
+// The partitions of an internal topic that a coordinator leads, each with its state (R5.1, R5.2, R4.8).
 #pragma once
 
 #include <boost/container/flat_map.hpp>
@@ -10,81 +10,82 @@
 
 namespace kafkasim::core {
 
-/// A Shard has an `epoch`, that of its partition's leader, and is `loading` until it knows what the log holds.
+/// A Shard has the members `epoch`, the leader epoch of its partition, and `loading`, which is true until its log is
+/// read.
 template <class Shard>
 class Shards {
  public:
-  /// Who answers for names of that partition. `shard` is null unless error == NONE.
+  /// The shard that handles the requests for a partition. `shard` is null unless error == NONE.
   struct Route {
     std::int32_t partition = 0;
     Shard* shard = nullptr;
     ErrorCode error = ErrorCode::NOT_COORDINATOR;
   };
   Route route(std::int32_t partition) {
-    opened_.add();
-    const auto found = led_.find(partition);
-    if (found == led_.end()) return {partition, nullptr, ErrorCode::NOT_COORDINATOR};
+    version_.increment();
+    const auto found = shards_.find(partition);
+    if (found == shards_.end()) return {partition, nullptr, ErrorCode::NOT_COORDINATOR};
     if (found->second.loading) return {partition, nullptr, ErrorCode::COORDINATOR_LOAD_IN_PROGRESS};
     return {partition, &found->second, ErrorCode::NONE};
   }
 
-  /// A shard that is new is loading; one that was led before stays as it is.
+  /// A new shard starts as loading. An existing shard keeps its state and gets the new epoch.
   Shard& elect(std::int32_t partition, LeaderEpoch epoch) {
-    opened_.add();
-    Shard& shard = led_[partition];
+    version_.increment();
+    Shard& shard = shards_[partition];
     shard.epoch = epoch;
     return shard;
   }
   void resign(std::int32_t partition) {
-    opened_.add();
-    led_.erase(partition);
+    version_.increment();
+    shards_.erase(partition);
   }
 
-  bool leads(std::int32_t partition) const { return led_.contains(partition); }
+  bool leads(std::int32_t partition) const { return shards_.contains(partition); }
   bool loading(std::int32_t partition) const {
     const Shard* shard = find(partition);
     return shard != nullptr && shard->loading;
   }
-  /// The one that waits for its log in that epoch; null when another election has overtaken it, or it is loaded.
+  /// Returns the shard if it is loading in `epoch`. Returns null if it is loaded or a later election has happened.
   Shard* loading_in(std::int32_t partition, LeaderEpoch epoch) {
     Shard* shard = find(partition);
     return shard != nullptr && shard->loading && shard->epoch == epoch ? shard : nullptr;
   }
   Shard* find(std::int32_t partition) {
-    opened_.add();
-    const auto found = led_.find(partition);
-    return found == led_.end() ? nullptr : &found->second;
+    version_.increment();
+    const auto found = shards_.find(partition);
+    return found == shards_.end() ? nullptr : &found->second;
   }
   const Shard* find(std::int32_t partition) const {
-    const auto found = led_.find(partition);
-    return found == led_.end() ? nullptr : &found->second;
+    const auto found = shards_.find(partition);
+    return found == shards_.end() ? nullptr : &found->second;
   }
 
-  /// Grows with every call that may change a shard: who has looked at them since need not look again.
-  std::uint64_t opened() const { return opened_.times; }
+  /// Increases with every call that may change a shard. An observer can skip the shards while the value is unchanged.
+  std::uint64_t version() const { return version_.value; }
 
-  // By partition: pairs of its number and its shard.
+  // Iterates over pairs of partition number and shard, ordered by partition.
   auto begin() {
-    opened_.add();
-    return led_.begin();
+    version_.increment();
+    return shards_.begin();
   }
-  auto end() { return led_.end(); }
-  auto begin() const { return led_.begin(); }
-  auto end() const { return led_.end(); }
+  auto end() { return shards_.end(); }
+  auto begin() const { return shards_.begin(); }
+  auto end() const { return shards_.end(); }
 
   friend bool operator==(const Shards&, const Shards&) = default;
-  FIELDS(led_)
-  NOT_STATE(opened_)  // of interest to who looks on
+  FIELDS(shards_)
+  NOT_STATE(version_)  // only observers use it
 
  private:
-  struct Opened {
-    std::uint64_t times = 0;
-    void add() { ++times; }
-    friend bool operator==(Opened, Opened) { return true; }
+  struct Version {
+    std::uint64_t value = 0;
+    void increment() { ++value; }
+    friend bool operator==(Version, Version) { return true; }
   };
 
-  boost::container::flat_map<std::int32_t, Shard> led_;
-  Opened opened_;
+  boost::container::flat_map<std::int32_t, Shard> shards_;
+  Version version_;
 };
 
 }  // namespace kafkasim::core

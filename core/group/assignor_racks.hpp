@@ -1,4 +1,4 @@
-// Racks of members and partitions, as far as assignors look at them (KIP-881).
+// The racks of members and partitions, for rack-aware assignment (KIP-881).
 #pragma once
 
 #include <cstddef>
@@ -7,28 +7,29 @@
 
 namespace kafkasim::core {
 
-/// Racks count when members sit in some, partitions have replicas in these, and not every partition is everywhere.
-/// Otherwise nobody is misplaced and nobody near.
+/// Racks are used if some member is in a rack that has a replica, and not every partition has replicas in all racks.
+/// Otherwise misplaced() and near() are always false.
 class AssignorRacks {
  public:
   AssignorRacks() = default;
-  /// `members`: the rack of each, "" = not told. `partitions`: the racks of each one's replicas; null: not known.
+  /// `members` has each member's rack, or "". `partitions` has the racks of each partition's replicas, or null if
+  /// unknown.
   AssignorRacks(const std::vector<std::string>& members,
                 const std::vector<const std::vector<std::string>*>& partitions);
 
-  bool count() const { return !member_racks_.empty(); }
-  /// The member sits in a rack without a replica of the partition.
+  bool used() const { return !member_racks_.empty(); }
+  /// Whether the member is in a rack without a replica of the partition.
   bool misplaced(std::size_t member, std::size_t partition) const;
-  /// The member sits in a rack with a replica of the partition.
+  /// Whether the member is in a rack with a replica of the partition.
   bool near(std::size_t member, std::size_t partition) const;
-  /// How many members are near.
-  std::size_t readers_near(std::size_t partition) const;
+  /// The number of members for which near() is true.
+  std::size_t members_near(std::size_t partition) const;
 
  private:
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
-  std::vector<std::size_t> member_racks_;           // by member; empty: racks do not count
+  std::vector<std::size_t> member_racks_;  // by member; empty if racks are not used
   std::vector<std::vector<bool>> partition_racks_;  // by partition and rack
-  std::vector<std::size_t> members_in_;             // by rack
+  std::vector<std::size_t> members_in_;  // the number of members in each rack
 };
 
 }  // namespace kafkasim::core

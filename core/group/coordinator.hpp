@@ -46,8 +46,8 @@ class GroupCoordinator {
   void on_resigned(std::int32_t partition, Turn& turn);
   bool leads(std::int32_t partition) const;
   bool loading(std::int32_t partition) const;
-  /// See Shards::opened().
-  std::uint64_t opened() const { return shards_.opened(); }
+  /// See Shards::version().
+  std::uint64_t version() const { return shards_.version(); }
 
   // --- requests: answered through turn.out.reply, now or later ---------------------------------------------------
 

@@ -34,7 +34,7 @@ class RangeTopic {
 
   const std::vector<std::size_t>& readers() const { return readers_; }
   std::size_t partitions() const { return taken_.size(); }
-  bool racks_count() const { return racks_.count(); }
+  bool racks_count() const { return racks_.used(); }
   bool fits(std::size_t reader, std::size_t partition) const { return !racks_.misplaced(reader, partition); }
   /// How many more it may have.
   std::size_t room(std::size_t reader) const {

@@ -5,8 +5,8 @@
 namespace kafkasim::core {
 
 void CleanedTransactions::enter(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to) {
-  for (const CompletedTransaction& one : aborted)
-    if (one.marker >= from && one.first_offset < to) expected_.try_emplace(one.first_offset, one);
+  for (const CompletedTransaction& transaction : aborted)
+    if (transaction.marker >= from && transaction.first_offset < to) expected_.try_emplace(transaction.first_offset, transaction);
 }
 
 void CleanedTransactions::begin_up_to(Offset last) {
@@ -30,9 +30,9 @@ bool CleanedTransactions::pass(const Batch& data) {
 
 bool CleanedTransactions::pass_marker(const Batch& marker) {
   begin_up_to(marker.last_offset());
-  if (marker.record_count == 0) return true;  // a header, left for the sake of its producer's epoch
-  const auto* const told = marker.contents ? std::get_if<TransactionMarker>(&*marker.contents) : nullptr;
-  if (told == nullptr || told->commit) return committed_.erase(marker.producer_id) == 0;
+  if (marker.record_count == 0) return true;  // an empty batch, kept for its producer's epoch
+  const auto* const contents = marker.contents ? std::get_if<TransactionMarker>(&*marker.contents) : nullptr;
+  if (contents == nullptr || contents->commit) return committed_.erase(marker.producer_id) == 0;
   const auto found = aborted_.find(marker.producer_id);
   if (found == aborted_.end()) return true;
   const Aborted ended = found->second;

@@ -1,5 +1,5 @@
-// Which transactions a cleaner is passing through: records of aborted ones may go, and a marker when nothing is left of
-// what it ended (CleanedTransactionMetadata; R1.28).
+// Tracks transactions while the cleaner reads a log. Records of aborted transactions can be removed, and so can a
+// marker whose transaction has no batches left (CleanedTransactionMetadata; R1.28).
 #pragma once
 
 #include <map>
@@ -14,17 +14,17 @@
 
 namespace kafkasim::core {
 
-/// It is told of all batches of a log in a row, markers among them.
+/// The cleaner must pass it all batches of the log in order, including the markers.
 class CleanedTransactions {
  public:
-  /// Batches of [from, to) come next. `aborted`: the log's index, by marker.
+  /// Announces that the batches of [from, to) come next. `aborted` is the log's transaction index, ordered by marker.
   void enter(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to);
-  /// The next batch, which is no marker. True: its transaction was aborted.
+  /// Takes the next batch, which holds data. Returns true if its transaction was aborted.
   bool pass(const Batch& data);
-  /// The next batch, a marker. True: no batch of its transaction is left.
+  /// Takes the next batch, which is a marker. Returns true if no batch of its transaction is left.
   bool pass_marker(const Batch& marker);
-  /// Aborted transactions of which a batch was left until now, and whose markers were passed since the last call:
-  /// readers must still be told of them.
+  /// Returns the aborted transactions that still had a batch and whose markers were read since the last call. They must
+  /// stay in the transaction index for read_committed consumers.
   std::vector<CompletedTransaction> take_kept() { return std::exchange(kept_, {}); }
 
   friend bool operator==(const CleanedTransactions&, const CleanedTransactions&) = default;
@@ -33,15 +33,15 @@ class CleanedTransactions {
  private:
   struct Aborted {
     CompletedTransaction transaction;
-    bool seen = false;  // a batch of it
+    bool seen = false;  // a batch of the transaction was read
     friend bool operator==(const Aborted&, const Aborted&) = default;
     FIELDS(transaction, seen)
   };
   void begin_up_to(Offset last);
 
   std::map<Offset, CompletedTransaction> expected_;  // aborted, by first offset
-  std::map<ProducerId, Aborted> aborted_;            // begun, and not ended yet
-  std::set<ProducerId> committed_;                   // the same
+  std::map<ProducerId, Aborted> aborted_;  // aborted transactions whose marker is still ahead
+  std::set<ProducerId> committed_;  // other transactions whose marker is still ahead
   std::vector<CompletedTransaction> kept_;
 };
 

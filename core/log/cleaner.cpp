@@ -15,10 +15,10 @@ namespace {
 constexpr std::int64_t kMillion = 1'000'000;
 constexpr std::int32_t kMarkerRecordBytes = kMarkerBytes - kBatchHeaderBytes;
 
-/// What a pass keeps of one batch.
-struct Survivors {
+/// The records of one batch that a pass retains.
+struct RetainedRecords {
   OffsetRuns runs;
-  std::vector<std::size_t> numbers;  // among the records that it held
+  std::vector<std::size_t> numbers;  // their indexes among the records of the batch
   RecordKeys keys;
   bool tombstones = false;
 
@@ -37,31 +37,31 @@ struct Survivors {
   std::int32_t count() const { return static_cast<std::int32_t>(numbers.size()); }
 };
 
-/// Those of a coordinator's records that are left.
-struct Selected {
+/// Selects the retained records from the contents of a coordinator's batch.
+struct SelectRetained {
   const std::vector<std::size_t>& numbers;
   RecordContents operator()(const TransactionMarker& marker) const { return marker; }
   template <class Records>
   RecordContents operator()(const Records& records) const {
-    Records left;
-    for (const std::size_t number : numbers) left.push_back(records.at(number));
-    return left;
+    Records result;
+    for (const std::size_t number : numbers) result.push_back(records.at(number));
+    return result;
   }
 };
 
-/// All records are gone, and yet the batch stays: for its last offset, or for what it says of its producer (R1.3).
-Batch header_of(const Batch& batch) {
-  Batch left = batch;
-  left.record_count = 0;
-  left.size_bytes = kBatchHeaderBytes;
-  left.kept = OffsetRunsPtr{OffsetRuns{}};
-  left.keys.reset();
-  left.contents.reset();
-  left.delete_horizon = kNever;
-  return left;
+/// A batch without records, which is kept for its last offset or for its producer's state (R1.3).
+Batch empty_batch_of(const Batch& batch) {
+  Batch result = batch;
+  result.record_count = 0;
+  result.size_bytes = kBatchHeaderBytes;
+  result.kept = OffsetRunsPtr{OffsetRuns{}};
+  result.keys.reset();
+  result.contents.reset();
+  result.delete_horizon = kNever;
+  return result;
 }
 
-/// Times are told from the first record on, or from the horizon if there is one (KIP-534).
+/// The size of the batch. Timestamps are encoded relative to the first record, or to the delete horizon (KIP-534).
 std::int32_t bytes_written(const Batch& batch, const RecordKeys& keys) {
   const std::int32_t first = batch.runs().front().first;
   const std::int64_t begin =
@@ -74,24 +74,25 @@ std::int32_t bytes_written(const Batch& batch, const RecordKeys& keys) {
   return bytes;
 }
 
-/// The batch with the records that are left, at least one. Its sequences stay, so that its producer's next batch fits.
-Batch rewritten(const Batch& batch, Survivors left, Instant horizon) {
+/// The batch with only the retained records, at least one. It keeps its sequence numbers, so that the producer's next
+/// batch is in sequence.
+Batch rewritten(const Batch& batch, RetainedRecords retained, Instant horizon) {
   Instant newest = Instant::min();
-  for (const OffsetRun& run : left.runs)
+  for (const OffsetRun& run : retained.runs)
     for (std::int32_t delta = run.first; delta < run.end(); ++delta) newest = std::max(newest, batch.timestamp(delta));
-  Batch made = batch;
-  made.record_count = left.count();
-  made.max_timestamp = newest;
-  made.delete_horizon = horizon;
-  if (made.record_count <= made.last_offset_delta) made.kept = OffsetRunsPtr{std::move(left.runs)};
-  if (made.contents) made.contents = RecordContentsPtr{std::visit(Selected{left.numbers}, *batch.contents)};
-  made.size_bytes = bytes_written(made, left.keys);
-  if (made.keys) made.keys = RecordKeysPtr{std::move(left.keys)};
-  return made;
+  Batch result = batch;
+  result.record_count = retained.count();
+  result.max_timestamp = newest;
+  result.delete_horizon = horizon;
+  if (result.record_count <= result.last_offset_delta) result.kept = OffsetRunsPtr{std::move(retained.runs)};
+  if (result.contents) result.contents = RecordContentsPtr{std::visit(SelectRetained{retained.numbers}, *batch.contents)};
+  result.size_bytes = bytes_written(result, retained.keys);
+  if (result.keys) result.keys = RecordKeysPtr{std::move(retained.keys)};
+  return result;
 }
 
-/// What a start would know of the producer stands in this batch: its last sequence, or its epoch.
-bool speaks_for_producer(const Batch& batch, const ProducerEntries& producers) {
+/// Whether recovery needs this batch to restore the producer's last sequence number or its epoch.
+bool holds_producer_state(const Batch& batch, const ProducerEntries& producers) {
   if (!batch.idempotent()) return false;
   const auto found = producers.find(batch.producer_id);
   if (found == producers.end()) return false;
@@ -102,161 +103,161 @@ bool speaks_for_producer(const Batch& batch, const ProducerEntries& producers) {
 
 }  // namespace
 
-std::int64_t Cleanable::dirty_ratio() const {
+std::int64_t CleanableRange::dirty_ratio() const {
   const std::int64_t total = clean_bytes + cleanable_bytes;
   return total == 0 ? 0 : cleanable_bytes * kMillion / total;
 }
 
-bool Cleanable::due(const TopicConfig& config) const {
+bool CleanableRange::due(const TopicConfig& config) const {
   if (cleanable_bytes == 0) return false;
   return overdue > Duration{} ||
          cleanable_bytes * kMillion > config.min_cleanable_dirty_ratio * (clean_bytes + cleanable_bytes);
 }
 
-Cleanable cleanable(const Log& log, Offset cleaned, Offset high_watermark, Instant wall) {
+CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, Instant wall) {
   const TopicConfig& config = log.config();
   const Segments& segments = log.segments();
   const Offset active = segments.back().base;
-  Cleanable part;
-  // A log that was cut below, or begins above, is looked at as a whole.
-  const bool fits = cleaned.known() && cleaned >= log.log_start() && cleaned <= log.log_end();
-  part.first_dirty = fits ? cleaned : log.log_start();
-  part.first_uncleanable = std::min(log.last_stable_offset(high_watermark), active);
-  const Offset from = log.segment_base(part.first_dirty);
+  CleanableRange range;
+  // If the checkpoint is outside the log, because of a truncation or a deletion, the whole log counts as dirty.
+  const bool valid_checkpoint = cleaned.known() && cleaned >= log.log_start() && cleaned <= log.log_end();
+  range.first_dirty = valid_checkpoint ? cleaned : log.log_start();
+  range.first_uncleanable = std::min(log.last_stable_offset(high_watermark), active);
+  const Offset from = log.segment_base(range.first_dirty);
   const bool endless = config.max_compaction_lag == kNever.time_since_epoch();
   for (std::size_t i = 0; i + 1 < segments.size(); ++i) {
-    const Segment& one = segments[i];
-    if (one.base < from || part.first_dirty >= active) continue;
-    if (config.min_compaction_lag > Duration{} && wall - one.largest_timestamp < config.min_compaction_lag)
-      part.first_uncleanable = std::min(part.first_uncleanable, one.base);
-    const bool empty = segments[i + 1].position == one.position;
+    const Segment& segment = segments[i];
+    if (segment.base < from || range.first_dirty >= active) continue;
+    if (config.min_compaction_lag > Duration{} && wall - segment.largest_timestamp < config.min_compaction_lag)
+      range.first_uncleanable = std::min(range.first_uncleanable, segment.base);
+    const bool empty = segments[i + 1].position == segment.position;
     if (!empty && !endless)
-      part.overdue = std::max(part.overdue, wall - one.first_timestamp - config.max_compaction_lag);
+      range.overdue = std::max(range.overdue, wall - segment.first_timestamp - config.max_compaction_lag);
   }
-  part.first_uncleanable = std::max(part.first_dirty, part.first_uncleanable);
-  part.end = log.segment_base(part.first_uncleanable);
-  const Offset dirty_from = log.segment_base(std::min(part.first_dirty, part.end));
+  range.first_uncleanable = std::max(range.first_dirty, range.first_uncleanable);
+  range.end = log.segment_base(range.first_uncleanable);
+  const Offset dirty_from = log.segment_base(std::min(range.first_dirty, range.end));
   for (std::size_t i = 0; i + 1 < segments.size(); ++i) {
     const std::int64_t bytes = segments[i + 1].position - segments[i].position;
-    if (segments[i].base < part.first_dirty) part.clean_bytes += bytes;
-    if (part.first_dirty < part.end && segments[i].base >= dirty_from && segments[i].base < part.end)
-      part.cleanable_bytes += bytes;
+    if (segments[i].base < range.first_dirty) range.clean_bytes += bytes;
+    if (range.first_dirty < range.end && segments[i].base >= dirty_from && segments[i].base < range.end)
+      range.cleanable_bytes += bytes;
   }
-  return part;
+  return range;
 }
 
-Cleaning::Cleaning(const Log& log, const Cleanable& part, Instant wall) : wall_{wall}, end_{part.end} {
+CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Instant wall) : wall_{wall}, end_{range.end} {
   INVARIANT(end_ <= log.segments().back().base, "the active segment stays as it is");
-  learn_keys(log, part.first_dirty);
+  build_offset_map(log, range.first_dirty);
   group_segments(log);
 }
 
-// Newer values behind the part that is cleaned do not count, and neither does what was aborted (R1.26).
-void Cleaning::learn_keys(const Log& log, Offset from) {
+// Builds the offset map. It ignores records after the cleanable range and records of aborted transactions (R1.26).
+void CompactionPass::build_offset_map(const Log& log, Offset from) {
   CleanedTransactions transactions;
   transactions.enter(log.aborted_index(), from, end_);
   for (const Batch& batch : log.batches()) {
     if (batch.next_offset() <= from) continue;
     if (batch.base_offset >= end_) break;
-    learned_bytes_ += batch.size_bytes;
+    offset_map_bytes_ += batch.size_bytes;
     if (batch.kind == Batch::Kind::control) {
       transactions.pass_marker(batch);
       continue;
     }
     if (transactions.pass(batch)) continue;
     each_record(batch, [&](std::size_t, std::int32_t delta, const RecordKey& key) {
-      if (key.key != kNoKey && batch.base_offset + delta >= from) latest_[key.key] = batch.base_offset + delta;
+      if (key.key != kNoKey && batch.base_offset + delta >= from) offset_map_[key.key] = batch.base_offset + delta;
     });
   }
 }
 
-// Neighbours become one as long as they fit into a segment as they are, with their indexes.
-void Cleaning::group_segments(const Log& log) {
+// Adjacent segments are merged while their sizes before cleaning, and those of their indexes, fit into one segment.
+void CompactionPass::group_segments(const Log& log) {
   constexpr std::int32_t kOffsetEntry = 8, kTimeEntry = 12;
   const Segments& segments = log.segments();
   const TopicConfig& config = log.config();
   std::int64_t bytes = 0, offset_index = 0, time_index = 0;
   for (std::size_t i = 0; i + 1 < segments.size() && segments[i].base < end_; ++i) {
-    const Segment& one = segments[i];
+    const Segment& segment = segments[i];
     const Offset end = segments[i + 1].base;
-    const std::int64_t its = segments[i + 1].position - one.position;
-    const std::int64_t its_offsets = std::int64_t{kOffsetEntry} * one.offset_entries;
-    const std::int64_t its_times = std::int64_t{kTimeEntry} * one.time_entries;
-    const bool joins = !groups_.empty() && bytes + its <= config.segment_bytes &&
-                       offset_index + its_offsets <= config.segment_index_bytes &&
-                       time_index + its_times <= config.segment_index_bytes &&
-                       (its == 0 || end - groups_.back().base - 1 <= std::numeric_limits<std::int32_t>::max());
+    const std::int64_t segment_bytes = segments[i + 1].position - segment.position;
+    const std::int64_t offset_index_bytes = std::int64_t{kOffsetEntry} * segment.offset_entries;
+    const std::int64_t time_index_bytes = std::int64_t{kTimeEntry} * segment.time_entries;
+    const bool joins = !groups_.empty() && bytes + segment_bytes <= config.segment_bytes &&
+                       offset_index + offset_index_bytes <= config.segment_index_bytes &&
+                       time_index + time_index_bytes <= config.segment_index_bytes &&
+                       (segment_bytes == 0 || end - groups_.back().base - 1 <= std::numeric_limits<std::int32_t>::max());
     if (!joins) {
-      groups_.push_back({one.base, end});
+      groups_.push_back({segment.base, end});
       bytes = offset_index = time_index = 0;
     }
     groups_.back().end = end;
-    bytes += its;
-    offset_index += its_offsets;
-    time_index += its_times;
+    bytes += segment_bytes;
+    offset_index += offset_index_bytes;
+    time_index += time_index_bytes;
   }
 }
 
-// R1.26, R1.27. A record without a key is nobody's newest.
-std::int64_t Cleaning::Written::*Cleaning::removal(const Batch& batch, Offset at, const RecordKey& key) const {
+// R1.26, R1.27. A record without a key is always removed.
+std::int64_t CompactionPass::Written::*CompactionPass::removal(const Batch& batch, Offset offset, const RecordKey& key) const {
   if (key.key == kNoKey) return &Written::keyless;
-  if (const auto newest = latest_.find(key.key); newest != latest_.end() && at < newest->second)
+  if (const auto newest = offset_map_.find(key.key); newest != offset_map_.end() && offset < newest->second)
     return &Written::superseded;
   return !key.tombstone || wall_ < batch.delete_horizon ? nullptr : &Written::tombstones;
 }
 
-// R1.27, R1.28. The pass that meets a tombstone, or a marker whose records are gone, sets the horizon; one that comes
-// after the horizon takes it away.
-void Cleaning::pass(const Batch& batch, const Log& log, Batches& left, Written& written) {
+// R1.27, R1.28. The first pass that finds a tombstone, or a marker without records, sets the delete horizon. A pass
+// after the horizon removes it.
+void CompactionPass::clean_batch(const Batch& batch, const Log& log, Batches& output, Written& written) {
   const bool marker = batch.kind == Batch::Kind::control;
-  const bool over = marker ? transactions_.pass_marker(batch) : transactions_.pass(batch);
-  const bool dropped = over && (!marker || batch.delete_horizon <= wall_);
-  Survivors survivors;
-  OffsetRuns taken;
+  const bool discardable = marker ? transactions_.pass_marker(batch) : transactions_.pass(batch);
+  const bool dropped = discardable && (!marker || batch.delete_horizon <= wall_);
+  RetainedRecords retained;
+  OffsetRuns removed;
   if (marker) {
-    if (!dropped && batch.record_count > 0) survivors.add(0, 0, {kNoKey, kMarkerRecordBytes, false});
+    if (!dropped && batch.record_count > 0) retained.add(0, 0, {kNoKey, kMarkerRecordBytes, false});
   } else {
     each_record(batch, [&](std::size_t number, std::int32_t delta, const RecordKey& key) {
       const auto counter = dropped ? &Written::aborted : removal(batch, batch.base_offset + delta, key);
-      if (counter == nullptr) return survivors.add(number, delta, key);
-      Survivors::extend(taken, delta);
+      if (counter == nullptr) return retained.add(number, delta, key);
+      RetainedRecords::extend(removed, delta);
       if (batch.payload.client >= 0) ++(written.*counter);
     });
   }
-  if (!taken.empty() && batch.payload.client >= 0) written.records.push_back({batch.payload, batch.base_offset, taken});
-  if (survivors.count() == 0) {
-    if (speaks_for_producer(batch, log.producers().entries()) || batch.next_offset() == end_)
-      left.push_back(header_of(batch));
+  if (!removed.empty() && batch.payload.client >= 0) written.records.push_back({batch.payload, batch.base_offset, removed});
+  if (retained.count() == 0) {
+    if (holds_producer_state(batch, log.producers().entries()) || batch.next_offset() == end_)
+      output.push_back(empty_batch_of(batch));
     return;
   }
-  const bool met = (marker ? over : survivors.tombstones) && batch.delete_horizon == kNever;
-  const Instant horizon = met ? later(wall_, log.config().delete_retention) : batch.delete_horizon;
-  if (!met && survivors.count() == batch.record_count)
-    left.push_back(batch);
+  const bool sets_horizon = (marker ? discardable : retained.tombstones) && batch.delete_horizon == kNever;
+  const Instant horizon = sets_horizon ? later(wall_, log.config().delete_retention) : batch.delete_horizon;
+  if (!sets_horizon && retained.count() == batch.record_count)
+    output.push_back(batch);
   else
-    left.push_back(rewritten(batch, std::move(survivors), horizon));
+    output.push_back(rewritten(batch, std::move(retained), horizon));
 }
 
-bool Cleaning::fits(const Log& log) const {
+bool CompactionPass::fits(const Log& log) const {
   INVARIANT(!done(), "a pass ends with its last group");
   const Group& group = groups_[next_];
   return log.segment_base(group.base) == group.base && log.segment_base(group.end) == group.end;
 }
 
-Cleaning::Written Cleaning::write_next(Log& log) {
+CompactionPass::Written CompactionPass::write_next(Log& log) {
   INVARIANT(!done(), "a pass ends with its last group");
   const Group group = groups_[next_++];
-  Written written{.upto = group.end, .bytes = std::exchange(learned_bytes_, 0), .records = {}};
-  Batches left;
+  Written written{.upto = group.end, .bytes = std::exchange(offset_map_bytes_, 0), .records = {}};
+  Batches output;
   transactions_.enter(log.aborted_index(), group.base, group.end);
   for (const Batch& batch : log.batches()) {
     if (batch.next_offset() <= group.base) continue;
     if (batch.base_offset >= group.end) break;
     written.bytes += batch.size_bytes;
-    pass(batch, log, left, written);
+    clean_batch(batch, log, output, written);
   }
-  written.bytes += left.size_bytes();
-  log.replace_segments(group.base, group.end, left, transactions_.take_kept());
+  written.bytes += output.size_bytes();
+  log.replace_segments(group.base, group.end, output, transactions_.take_kept());
   return written;
 }
 

@@ -1,5 +1,5 @@
-// Compaction of one log: which part of it may be cleaned, and a pass over that part (LogCleanerManager, Cleaner;
-// R1.24-R1.28). Of each key the newest record stays, and offsets stay what they are.
+// Log compaction: finds the cleanable range of a log and cleans it (LogCleanerManager, Cleaner; R1.24-R1.28). The
+// newest record of each key is retained, and offsets do not change.
 #pragma once
 
 #include <cstddef>
@@ -18,73 +18,73 @@
 
 namespace kafkasim::core {
 
-/// Invariant: first_dirty <= first_uncleanable.
-struct Cleanable {
+/// The part of a log that a pass may clean. Invariant: first_dirty <= first_uncleanable.
+struct CleanableRange {
   Offset first_dirty;        // everything below was cleaned before
-  Offset first_uncleanable;  // an open transaction, the active segment, or records that are too young begin there
-  Offset end;                // where its segment begins: a pass takes whole segments
+  Offset first_uncleanable;  // the start of an open transaction, the active segment or too recent records
+  Offset end;  // the base offset of its segment, because a pass cleans whole segments
   std::int64_t clean_bytes = 0;
   std::int64_t cleanable_bytes = 0;
   Duration overdue{};  // how long records have waited for a pass beyond max.compaction.lag.ms
 
-  /// Cleanable bytes in a million of both.
+  /// The cleanable bytes in parts per million of the clean and cleanable bytes.
   std::int64_t dirty_ratio() const;
-  /// Dirty enough, or overdue (R1.25).
+  /// Whether the log is dirty enough or overdue (R1.25).
   bool due(const TopicConfig& config) const;
-  friend bool operator==(const Cleanable&, const Cleanable&) = default;
+  friend bool operator==(const CleanableRange&, const CleanableRange&) = default;
   FIELDS(first_dirty, first_uncleanable, end, clean_bytes, cleanable_bytes, overdue)
 };
 
-/// `cleaned`: up to where the last pass went; unknown: there was none.
-Cleanable cleanable(const Log& log, Offset cleaned, Offset high_watermark, Instant wall);
+/// `cleaned` is the end of the last pass, or unknown if there was none.
+CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, Instant wall);
 
-/// One pass. It learns the newest offset of each key in the dirty part, then writes the log anew from its beginning, a
-/// group of neighbouring segments at a time; readers find a group's new segment as soon as it is whole. A value: it may
-/// be left half done, and what was written stays.
+/// One compaction pass. It maps each key in the dirty range to its newest offset. Then it rewrites the log from the
+/// start, one group of adjacent segments at a time. A new segment is visible to fetches as soon as it is complete. A
+/// pass can be abandoned, and the segments that it has written stay.
 ///
-/// While it goes on nothing of the log below end() may be cut off.
-class Cleaning {
+/// The log must not be truncated below end() during a pass.
+class CompactionPass {
  public:
-  Cleaning() = default;
-  /// `wall`: the time that counts for the whole pass.
-  Cleaning(const Log& log, const Cleanable& part, Instant wall);
+  CompactionPass() = default;
+  /// `wall` is the wall-clock time that the whole pass uses.
+  CompactionPass(const Log& log, const CleanableRange& range, Instant wall);
 
   bool done() const { return next_ == groups_.size(); }
-  /// The segments that come next are still there. Not done().
+  /// Whether the segments of the next group still exist. Requires !done().
   bool fits(const Log& log) const;
-  /// The next pass finds its first dirty offset there.
+  /// The first dirty offset of the next pass.
   Offset end() const { return end_; }
 
   struct Written {
-    Offset upto;                            // where the new segment ends
-    std::int64_t bytes = 0;                 // read and written; with the first one, also what was read for the keys
-    std::vector<CompactedRecords> records;  // of clients: what is there no more
+    Offset upto;  // the end of the new segment
+    std::int64_t bytes = 0;  // read and written; the first group includes the offset map's reads
+    std::vector<CompactedRecords> records;  // the removed records of clients
     std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;  // `records` by reason
   };
-  /// Writes the next group's segment. Not done().
+  /// Writes the segment of the next group. Requires !done().
   Written write_next(Log& log);
 
-  friend bool operator==(const Cleaning&, const Cleaning&) = default;
-  FIELDS(wall_, end_, latest_, learned_bytes_, groups_, next_, transactions_)
+  friend bool operator==(const CompactionPass&, const CompactionPass&) = default;
+  FIELDS(wall_, end_, offset_map_, offset_map_bytes_, groups_, next_, transactions_)
 
  private:
-  /// Segments that become one.
+  /// Segments that are merged into one.
   struct Group {
     Offset base;
     Offset end;
     friend bool operator==(const Group&, const Group&) = default;
     FIELDS(base, end)
   };
-  void learn_keys(const Log& log, Offset from);
+  void build_offset_map(const Log& log, Offset from);
   void group_segments(const Log& log);
   /// The counter for the reason to remove a record. Null if the record stays.
-  std::int64_t Written::*removal(const Batch& batch, Offset at, const RecordKey& key) const;
-  void pass(const Batch& batch, const Log& log, Batches& left, Written& written);
+  std::int64_t Written::*removal(const Batch& batch, Offset offset, const RecordKey& key) const;
+  void clean_batch(const Batch& batch, const Log& log, Batches& output, Written& written);
 
   Instant wall_{};
   Offset end_;
-  std::map<KeyHash, Offset> latest_;
-  std::int64_t learned_bytes_ = 0;  // read for them
+  std::map<KeyHash, Offset> offset_map_;
+  std::int64_t offset_map_bytes_ = 0;  // the bytes read to build the offset map
   std::vector<Group> groups_;
   std::size_t next_ = 0;
   CleanedTransactions transactions_;

@@ -1,4 +1,4 @@
-// The batches of a log that are in memory, each with the place where it lies.
+// The batches of a log that are held in memory, each with its byte position in the log.
 #pragma once
 
 #include <algorithm>
@@ -14,19 +14,19 @@
 
 namespace kafkasim::core {
 
-/// Mostly a follower holds the very one that its leader does.
+/// Compares addresses first, because a follower usually shares the batch object with its leader.
 inline bool same_batch(const Batch& a, const Batch& b) { return &a == &b || a == b; }
 
-/// Reads as a sequence of batches, ascending. Copies share chunks of it, and replicas the batches themselves.
+/// A sequence of batches in offset order. Copies share chunks of the sequence, and replicas share the batches.
 class HeldBatches {
  public:
   struct Entry {
     SharedBatch batch;
-    Offset next;                // behind it: a search need not look into the batch
-    std::int64_t position = 0;  // bytes of the log before it
+    Offset next;  // the batch's next offset, so that a search need not read the batch
+    std::int64_t position = 0;  // the bytes in the log before the batch
     friend bool operator==(const Entry&, const Entry&) = default;
     FIELDS(batch, position)
-    NOT_STATE(next)  // of the batch
+    NOT_STATE(next)  // derived from the batch
   };
   using value_type = Batch;
   using const_iterator = IndexIterator<const HeldBatches, const Batch>;
@@ -39,17 +39,17 @@ class HeldBatches {
   const_iterator begin() const { return {this, 0}; }
   const_iterator end() const { return {this, size()}; }
   const Entry& entry(std::size_t index) const { return entries_[index]; }
-  /// For a walk through old ones, which lie scattered and have left the processor's caches: it has come to `index`, and
-  /// a later one is on its way when the walk gets there.
+  /// Prefetches a later batch for a loop that has reached `index`. Old batches are scattered in memory and not in the
+  /// CPU cache.
   [[gnu::always_inline]] void look_ahead(std::size_t index) const {
     constexpr std::size_t kAhead = 8;
     if (index + kAhead < size()) prefetch((*this)[index + kAhead]);
   }
 
-  /// The first one that ends above `offset`; size() when none does. Mostly it is one of the last.
+  /// The index of the first batch that ends above `offset`, or size(). It is usually one of the last batches.
   std::size_t first_above(Offset offset) const {
     constexpr std::size_t kNear = 6;
-    std::size_t end = size();  // whatever lies from here on ends above
+    std::size_t end = size();  // all batches from this index on end above `offset`
     for (const std::size_t far = end > kNear ? end - kNear : 0; end > far; --end)
       if (entries_[end - 1].next <= offset) return end;
     return search(offset, end);
@@ -60,7 +60,7 @@ class HeldBatches {
     entries_.emplace_back(Entry{std::move(batch), next, position});
   }
   void pop_front(std::size_t count) { entries_.pop_front(count); }
-  void cut_to(std::size_t size) { entries_.cut_to(size); }
+  void truncate(std::size_t size) { entries_.truncate(size); }
 
   friend bool operator==(const HeldBatches&, const HeldBatches&) = default;
   FIELDS(entries_)
@@ -69,7 +69,7 @@ class HeldBatches {
   [[gnu::noinline]] std::size_t search(Offset offset, std::size_t end) const {
     const auto first = entries_.begin();
     return std::partition_point(first, first + static_cast<std::ptrdiff_t>(end),
-                                [offset](const Entry& one) { return one.next <= offset; })
+                                [offset](const Entry& held) { return held.next <= offset; })
         .index();
   }
 

@@ -13,12 +13,12 @@ namespace {
 constexpr std::int32_t kOffsetEntryBytes = 8;
 constexpr std::int32_t kTimeEntryBytes = 12;  // one entry is kept free for the end of the segment
 
-void reject_batch(AppendResult& result, ErrorCode error, const Ruling& ruling) {
+void reject_batch(AppendResult& result, ErrorCode error, const LocalDecision& ruling) {
   result.error = error;
   result.rejection = ruling;
 }
 
-Ruling timestamp_ruling(Duration ahead, const TopicConfig& config) {
+LocalDecision timestamp_ruling(Duration ahead, const TopicConfig& config) {
   if (ahead > config.timestamp_after_max)
     return {Decision::timestamp_too_new, nanoseconds(config.timestamp_after_max), nanoseconds(ahead)};
   return {Decision::timestamp_too_old, nanoseconds(config.timestamp_before_max), nanoseconds(-ahead)};
@@ -211,7 +211,7 @@ bool Log::truncate_to(Offset to) {
   INVARIANT(to >= first_held_, "what is cut off was not retired");
   const std::size_t kept = index_of(to);
   end_position_ = position_of(kept);
-  batches_.cut_to(kept);
+  batches_.truncate(kept);
 
   for (; segments_.back().base > to; segments_.pop_back()) producers_.delete_snapshot(segments_.back().base);
   look_over_active_segment();

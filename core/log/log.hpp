@@ -51,7 +51,7 @@ struct Deletion {
   bool moved = false;              // the log begins later now
   bool rolled = false;             // the active segment was rolled to go with the rest (R1.16); charge an fsync
   std::vector<PayloadId> batches;  // that were in the segments deleted
-  Ruling by_size{}, by_age{};
+  LocalDecision by_size{}, by_age{};
 };
 
 struct AppendResult {
@@ -65,7 +65,7 @@ struct AppendResult {
   bool synced = false;  // by flush.messages: the append ended with the fsync
   Offset flushed_to;    // known: an fsync up to here was made (roll, flush.messages); charge the disk
   Decision roll = Decision::none;  // if time decided the roll
-  Ruling rejection{};
+  LocalDecision rejection{};
 
   bool appended() const { return error == ErrorCode::NONE && !duplicate; }
 };

@@ -1,4 +1,4 @@
-// What a log remembers of its producers after a cut or a start (UnifiedLog.rebuildProducerState, LogLoader; R4.6,
+// Rebuilds a log's producer state after a truncation or a restart (UnifiedLog.rebuildProducerState, LogLoader; R4.6,
 // R4.7).
 #include <algorithm>
 
@@ -6,45 +6,46 @@
 
 namespace kafkasim::core {
 
-/// The newest snapshot that fits into [log start, end), and the batches behind it. Who knew no producer at all before a
-/// cut does not look.
+/// Loads the newest snapshot in [log start, end) and replays the batches after it. The replay is skipped if the log had
+/// no producers before a truncation.
 void Log::rebuild_producers(Offset end) {
-  const bool nobody = producers_.state().entries().empty() && producers_.end() >= end;
+  const bool no_producers = producers_.state().entries().empty() && producers_.end() >= end;
   producers_.truncate_and_reload(log_start_, end);
-  if (!nobody && producers_.end() < end) {
-    for (std::size_t at = segment_of(producers_.end()); at < segments_.size() && segments_[at].base < end; ++at) {
-      const Offset from = std::max({segments_[at].base, producers_.end(), log_start_});
+  if (!no_producers && producers_.end() < end) {
+    for (std::size_t i = segment_of(producers_.end()); i < segments_.size() && segments_[i].base < end; ++i) {
+      const Offset from = std::max({segments_[i].base, producers_.end(), log_start_});
       producers_.reach(from);
-      if (at + 2 >= segments_.size()) producers_.take_snapshot();  // at the beginning of the last two segments
-      tell_producers(from, at + 1 == segments_.size() ? end : std::min(end, segments_[at + 1].base));
+      if (i + 2 >= segments_.size()) producers_.take_snapshot();  // at the beginning of the last two segments
+      tell_producers(from, i + 1 == segments_.size() ? end : std::min(end, segments_[i + 1].base));
     }
   }
   producers_.reach(end);
   producers_.take_snapshot();
 }
 
-/// Batches that end above `from` and at or below `to`. One that was retired from memory counts as far as its producer's
-/// newest are known.
+/// Replays the batches that end above `from` and at or below `to`. Of the batches that were retired from memory, only
+/// each producer's newest are known.
 void Log::tell_producers(Offset from, Offset to) {
   if (from < first_held_) producers_.absorb(retired_producers_, from, to);
-  for (std::size_t at = index_of(std::max(from, first_held_)); at < batches_.size(); ++at) {
-    if (batches_[at].next_offset() > to) return;
-    producers_.update(batches_[at]);
+  for (std::size_t i = index_of(std::max(from, first_held_)); i < batches_.size(); ++i) {
+    if (batches_[i].next_offset() > to) return;
+    producers_.update(batches_[i]);
   }
 }
 
-/// Where the last batch of the segment [base, end) ends: below `end` after a cut into one. `base`: there is none.
+/// The end of the last batch in the segment [base, end), or `base` if it has none. It is below `end` after a truncation
+/// inside a batch.
 Offset Log::written_end(Offset base, Offset end) const {
   if (end <= first_held_) return end;
-  const std::size_t behind = index_of(end);
-  return std::max(base, behind == 0 ? first_held_ : batches_[behind - 1].next_offset());
+  const std::size_t next_index = index_of(end);
+  return std::max(base, next_index == 0 ? first_held_ : batches_[next_index - 1].next_offset());
 }
 
-/// Segments are scanned whole, from that of the recovery point on: also what lies below the log start in them.
+/// Scans whole segments, starting with that of the recovery point. This includes batches below the log start offset.
 void Log::recover_producers(Offset recovery_point) {
-  for (std::size_t at = segment_of(recovery_point); at < segments_.size(); ++at) {
-    const Offset base = segments_[at].base;
-    const Offset end = at + 1 == segments_.size() ? log_end_ : segments_[at + 1].base;
+  for (std::size_t i = segment_of(recovery_point); i < segments_.size(); ++i) {
+    const Offset base = segments_[i].base;
+    const Offset end = i + 1 == segments_.size() ? log_end_ : segments_[i + 1].base;
     producers_.restart();
     rebuild_producers(base);
     tell_producers(base, end);
@@ -56,12 +57,12 @@ void Log::recover_producers(Offset recovery_point) {
 void Log::load_producers(bool clean) {
   producers_.restart();
   producers_.remove_stray_snapshots(segments_.back().base, [this](Offset offset) {
-    return std::any_of(segments_.begin(), segments_.end(), [&](const Segment& one) { return one.base == offset; });
+    return std::any_of(segments_.begin(), segments_.end(), [&](const Segment& segment) { return segment.base == offset; });
   });
   if (!clean || !producers_.snapshots().empty()) return rebuild_producers(log_end_);
-  // A clean stop leaves a file wherever there is something to tell.
-  for (std::size_t at = segments_.size() < 2 ? 0 : segments_.size() - 2; at < segments_.size(); ++at) {
-    producers_.reach(segments_[at].base);
+  // A clean shutdown writes a snapshot if there is producer state, so this log has none.
+  for (std::size_t i = segments_.size() < 2 ? 0 : segments_.size() - 2; i < segments_.size(); ++i) {
+    producers_.reach(segments_[i].base);
     producers_.take_snapshot();
   }
   producers_.reach(log_end_);

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/batch.hpp"
@@ -29,7 +29,7 @@ struct BatchMetadata {
 
 struct ProducerEntry {
   ProducerEpoch epoch;
-  Few<BatchMetadata, 5> batches;       // oldest first, at most kCachedBatches; none: a marker began the epoch
+  SmallVector<BatchMetadata, 5> batches;       // oldest first, at most kCachedBatches; none: a marker began the epoch
   Instant last_timestamp{};            // of its newest batch
   CoordinatorEpoch coordinator_epoch;  // of its newest marker
   Offset transaction_start;            // known: its transaction is open here since that offset

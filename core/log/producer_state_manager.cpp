@@ -14,14 +14,14 @@ void ProducerStateManager::take_snapshot() {
 }
 
 void ProducerStateManager::log_start_moved(Offset log_start) {
-  state_.on_high_watermark(log_start);  // what ended below is nobody's any more
+  state_.on_high_watermark(log_start);  // forgets the transactions that ended below it
   end_ = std::max(end_, log_start);
   snapshot_end_ = snapshots_.empty() ? log_start : snapshots_.rbegin()->first;
 }
 
 void ProducerStateManager::truncate_and_reload(Offset log_start, Offset log_end) {
-  for (auto one = snapshots_.begin(); one != snapshots_.end();)
-    one = one->first > log_end || one->first <= log_start ? snapshots_.erase(one) : std::next(one);
+  for (auto it = snapshots_.begin(); it != snapshots_.end();)
+    it = it->first > log_end || it->first <= log_start ? snapshots_.erase(it) : std::next(it);
   if (log_end == end_) return log_start_moved(log_start);
   state_.reload(snapshots_.empty() ? ProducerEntries{} : *snapshots_.rbegin()->second);
   end_ = snapshot_end_ = snapshots_.empty() ? log_start : snapshots_.rbegin()->first;

@@ -1,4 +1,4 @@
-// What a log remembers of its producers, and what of that is on the disk (ProducerStateManager; R4.6, R4.7).
+// The producer state of a log and its snapshot files (ProducerStateManager; R4.6, R4.7).
 #pragma once
 
 #include <boost/container/flat_map.hpp>
@@ -14,15 +14,15 @@
 
 namespace kafkasim::core {
 
-/// Producer-snapshot files, by the offset that each goes up to. A file keeps the newest batch of a producer only.
+/// The producer snapshot files by their end offset. A file holds only the newest batch of each producer.
 using ProducerSnapshots = boost::container::flat_map<Offset, SharedValue<ProducerEntries>>;
 
-/// A log tells it of its batches, in order, and how far it has come (`end`). What is left after a cut or a start is
-/// read from the files and the batches behind them: log_producers.cpp.
+/// The log passes it every batch in order, and the offset that it has reached (`end`). After a truncation or a restart,
+/// log_producers.cpp rebuilds the state from a snapshot and the batches after it.
 class ProducerStateManager {
  public:
   ProducerStateManager() = default;
-  /// Of an empty log that begins at `start`.
+  /// The state of an empty log that begins at `start`.
   explicit ProducerStateManager(Offset start) : end_{start}, snapshot_end_{start} {}
 
   const ProducerState& state() const { return state_; }
@@ -36,20 +36,20 @@ class ProducerStateManager {
   }
   void absorb(const ProducerState& older, Offset from, Offset to) { state_.absorb(older, from, to); }
   void expire(Instant wall, Duration age) { state_.expire(wall, age); }
-  /// The batches below `end` were told, or hold nobody's.
+  /// Records that all batches below `end` were passed to update() or have no producer id.
   void reach(Offset end) { end_ = end; }
 
-  /// Writes a file at end(), unless the newest one goes as far.
+  /// Writes a snapshot at end(), unless the newest snapshot is already there.
   void take_snapshot();
-  /// The segment that begins at `base` is deleted, its file with it.
+  /// Deletes the snapshot of the segment that begins at `base`.
   void delete_snapshot(Offset base);
   void log_start_moved(Offset log_start);
-  /// The log is cut to [log_start, log_end): what the newest file that fits says; end() tells how far that goes.
+  /// Reloads the state from the newest snapshot that fits [log_start, log_end). Afterwards end() is its offset.
   void truncate_and_reload(Offset log_start, Offset log_end);
-  /// The process starts: the files are left.
+  /// Clears the state in memory, as a restart of the process does. The snapshots stay.
   void restart();
-  /// The same, once recovery is over: of the files that belong to no segment only the newest stays, and only behind
-  /// `last_base`. `is_base(offset)`: a segment begins there.
+  /// Deletes the snapshots that belong to no segment, after recovery. The newest of them stays unless it is below
+  /// `last_base`. `is_base(offset)` says whether a segment begins at that offset.
   template <class IsBase>
   void remove_stray_snapshots(Offset last_base, IsBase&& is_base);
 
@@ -66,11 +66,11 @@ class ProducerStateManager {
 template <class IsBase>
 void ProducerStateManager::remove_stray_snapshots(Offset last_base, IsBase&& is_base) {
   Offset newest;
-  for (const auto& [at, producers] : snapshots_)
-    if (!is_base(at)) newest = at;
+  for (const auto& [offset, producers] : snapshots_)
+    if (!is_base(offset)) newest = offset;
   if (newest < last_base) newest = Offset{};
-  for (auto one = snapshots_.begin(); one != snapshots_.end();)
-    one = one->first == newest || is_base(one->first) ? std::next(one) : snapshots_.erase(one);
+  for (auto it = snapshots_.begin(); it != snapshots_.end();)
+    it = it->first == newest || is_base(it->first) ? std::next(it) : snapshots_.erase(it);
 }
 
 }  // namespace kafkasim::core

@@ -8,21 +8,21 @@
 namespace kafkasim::core {
 namespace {
 
-// Keys as coordinators write them: what kind of record it is, and whose (R5.2, R4.8). A tombstone has that of what it
-// deletes.
+// The key of a coordinator's record consists of the record type and an id (R5.2, R4.8). A tombstone has the key of the
+// record that it deletes.
 struct CoordinatorKey {
-  RecordKey operator()(const OffsetCommitRecord& one) const { return {offset(one.group, one.partition), 0, false}; }
-  RecordKey operator()(const OffsetTombstone& one) const { return {offset(one.group, one.partition), 0, true}; }
-  RecordKey operator()(const GroupMetadataRecord& one) const { return {whose("group", one.group.value()), 0, false}; }
-  RecordKey operator()(const GroupTombstone& one) const { return {whose("group", one.group.value()), 0, true}; }
-  RecordKey operator()(const TransactionRecord& one) const { return {id(one.transactional_id), 0, false}; }
-  RecordKey operator()(const TransactionTombstone& one) const { return {id(one.transactional_id), 0, true}; }
+  RecordKey operator()(const OffsetCommitRecord& record) const { return {offset(record.group, record.partition), 0, false}; }
+  RecordKey operator()(const OffsetTombstone& record) const { return {offset(record.group, record.partition), 0, true}; }
+  RecordKey operator()(const GroupMetadataRecord& record) const { return {hash_of("group", record.group.value()), 0, false}; }
+  RecordKey operator()(const GroupTombstone& record) const { return {hash_of("group", record.group.value()), 0, true}; }
+  RecordKey operator()(const TransactionRecord& record) const { return {id(record.transactional_id), 0, false}; }
+  RecordKey operator()(const TransactionTombstone& record) const { return {id(record.transactional_id), 0, true}; }
 
  private:
-  static KeyHash whose(const char* kind, std::int32_t number) {
+  static KeyHash hash_of(const char* kind, std::int32_t number) {
     return key_hash(std::string{kind} + ' ' + std::to_string(number));
   }
-  static KeyHash id(TransactionalId of) { return whose("transaction", of.value()); }
+  static KeyHash id(TransactionalId transactional_id) { return hash_of("transaction", transactional_id.value()); }
   static KeyHash offset(GroupId group, TopicPartition tp) {
     return key_hash("offset " + std::to_string(group.value()) + ' ' + std::to_string(tp.topic.value()) + ' ' +
                     std::to_string(tp.partition));
@@ -32,10 +32,10 @@ struct CoordinatorKey {
 struct CoordinatorKeys {
   RecordKeys& keys;
   void operator()(const GroupRecords& records) const {
-    for (const GroupRecord& one : records) keys.push_back(std::visit(CoordinatorKey{}, one.value));
+    for (const GroupRecord& record : records) keys.push_back(std::visit(CoordinatorKey{}, record.value));
   }
   void operator()(const TransactionRecords& records) const {
-    for (const auto& one : records) keys.push_back(std::visit(CoordinatorKey{}, one));
+    for (const auto& record : records) keys.push_back(std::visit(CoordinatorKey{}, record));
   }
   void operator()(const TransactionMarker&) const { keys.emplace_back(); }
 };
@@ -49,9 +49,9 @@ RecordKeysPtr keys_of(const Batch& batch) {
     std::visit(CoordinatorKeys{keys}, *batch.contents);
   else
     keys.resize(static_cast<std::size_t>(batch.record_count));
-  // Their sizes are not told one by one.
-  const std::int32_t each = (batch.size_bytes - kBatchHeaderBytes) / std::max(1, batch.record_count);
-  for (RecordKey& key : keys) key.record_bytes = each;
+  // The sizes of single records are not known, so each gets the average.
+  const std::int32_t average_bytes = (batch.size_bytes - kBatchHeaderBytes) / std::max(1, batch.record_count);
+  for (RecordKey& key : keys) key.record_bytes = average_bytes;
   return RecordKeysPtr{std::move(keys)};
 }
 

@@ -1,5 +1,5 @@
-// The keys of a batch's records, whoever wrote it: clients' batches bring theirs along, coordinators' records have them
-// inside.
+// The record keys of any batch. A client's batch carries its keys; those of a coordinator's batch are derived from its
+// records.
 #pragma once
 
 #include <cstddef>
@@ -10,11 +10,11 @@
 
 namespace kafkasim::core {
 
-/// One for each record that the batch holds, in order. A client's batch without keys has records without a key.
+/// Returns one key for each record of the batch, in order. The records of a client's batch without keys get kNoKey.
 RecordKeysPtr keys_of(const Batch& batch);
 
-/// Calls visit(number, delta, key) for each record of a batch: which one it is of those held, and how far it lies above
-/// the base offset.
+/// Calls visit(number, delta, key) for each record. `number` is its index among the records that the batch still holds,
+/// and `delta` is its offset minus the base offset.
 template <class Visit>
 void each_record(const Batch& batch, Visit&& visit) {
   const RecordKeysPtr keys = keys_of(batch);

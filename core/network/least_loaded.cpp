@@ -1,4 +1,4 @@
-// Whom a client asks what any broker can answer (NetworkClient.leastLoadedNode).
+// Selects the node for a request that any broker can handle (NetworkClient.leastLoadedNode).
 #include "core/network/network_client.hpp"
 
 namespace kafkasim::core {
@@ -8,7 +8,7 @@ std::optional<NodeId> NetworkClient::least_loaded(const std::vector<NodeId>& nod
   const std::size_t first = turn.choices.below(Choice::least_loaded_node, nodes.size());
   std::optional<NodeId> sendable, connecting, connectable;
   std::int32_t fewest = max_in_flight_;
-  Instant longest_ago = kNever;
+  Instant oldest_attempt = kNever;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const NodeId node = nodes[(first + i) % nodes.size()];
     const Connection* connection = find(node);
@@ -20,8 +20,8 @@ std::optional<NodeId> NetworkClient::least_loaded(const std::vector<NodeId>& nod
       connecting = node;
     } else if (connection == nullptr || may_connect(*connection, turn.now)) {
       const Instant attempt = connection == nullptr ? Instant::min() : connection->last_attempt;
-      if (attempt >= longest_ago) continue;
-      longest_ago = attempt;
+      if (attempt >= oldest_attempt) continue;
+      oldest_attempt = attempt;
       connectable = node;
     }
   }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/network/exponential_backoff.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"
@@ -61,8 +61,7 @@ struct Disconnection {
 };
 
 /// A bootstrap server as Java's client sees it: a node of its own (ids -1, -2, ...) that happens to sit at a broker's
-/// address. Once the brokers themselves are known its connection is never used again: not for the next refresh either
-/// (README-partitions 6).
+/// address. Once the brokers themselves are known its connection is never used again: not for the next refresh either.
 inline constexpr std::int32_t kBootstrapOffset = 5'000;
 constexpr NodeId bootstrap_node(NodeId broker) { return NodeId{broker.value() + kBootstrapOffset}; }
 /// The machine behind a node, bootstrap or not.
@@ -166,7 +165,7 @@ class NetworkClient {
     Instant setup_deadline = kNever;  // while connecting, and of the question while checking
     std::int32_t failed_setups = 0;
     Instant last_active{};     // last write or read, while connected
-    Ring<InFlight> in_flight;  // oldest first
+    RingBuffer<InFlight> in_flight;  // oldest first
     std::int64_t unread = 0;   // bytes written that the peer may not have read yet
     bool writing = false;      // the last request is not known to be in the socket as a whole
 

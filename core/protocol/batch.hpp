@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/index_iterator.hpp"
@@ -47,7 +47,7 @@ struct OffsetRun {
   friend bool operator==(const OffsetRun&, const OffsetRun&) = default;
   FIELDS(first, count)
 };
-using OffsetRuns = Few<OffsetRun, 1>;
+using OffsetRuns = SmallVector<OffsetRun, 1>;
 using OffsetRunsPtr = SharedValue<OffsetRuns>;
 
 /// Records that compaction has taken out of a client's batch, or with it.
@@ -67,7 +67,7 @@ struct RecordTimes {
   friend bool operator==(const RecordTimes&, const RecordTimes&) = default;
   FIELDS(count, first, spacing)
 };
-using RecordTimesRuns = Few<RecordTimes, 3>;
+using RecordTimesRuns = SmallVector<RecordTimes, 3>;
 using RecordTimesPtr = SharedValue<RecordTimesRuns>;
 
 /// As its writer made it, a batch has a record at each of its offsets. Compaction takes records away and leaves the
@@ -192,7 +192,7 @@ class Batches {
   FIELDS(shared_)
 
  private:
-  Few<SharedBatch, 3> shared_;
+  SmallVector<SharedBatch, 3> shared_;
 };
 
 }  // namespace kafkasim

@@ -10,51 +10,51 @@ namespace {
 
 struct DynamicRow {
   std::string_view name;
-  void (*take)(BrokerConfig& to, const BrokerConfig& from);
-  std::string_view of_topics{};  // the topic setting that it is the default of
+  void (*copy)(BrokerConfig& to, const BrokerConfig& from);
+  std::string_view topic_setting{};  // the topic setting whose default it is
 };
 
 template <auto... Members>
-void take_member(BrokerConfig& to, const BrokerConfig& from) {
+void copy_broker_setting(BrokerConfig& to, const BrokerConfig& from) {
   ((to.*Members = from.*Members), ...);
 }
 
 constexpr DynamicRow kDynamicRows[] = {
-    {"min.insync.replicas", take_member<&BrokerConfig::min_insync_replicas>, "min.insync.replicas"},
-    {"unclean.leader.election.enable", take_member<&BrokerConfig::unclean_leader_election_enable>,
+    {"min.insync.replicas", copy_broker_setting<&BrokerConfig::min_insync_replicas>, "min.insync.replicas"},
+    {"unclean.leader.election.enable", copy_broker_setting<&BrokerConfig::unclean_leader_election_enable>,
      "unclean.leader.election.enable"},
-    {"message.max.bytes", take_member<&BrokerConfig::message_max_bytes>, "max.message.bytes"},
-    {"log.segment.bytes", take_member<&BrokerConfig::log_segment_bytes>, "segment.bytes"},
-    {"log.flush.interval.messages", take_member<&BrokerConfig::log_flush_interval_messages>, "flush.messages"},
-    {"log.flush.interval.ms", take_member<&BrokerConfig::log_flush_interval>, "flush.ms"},
-    {"log.roll.ms", take_member<&BrokerConfig::log_roll_ms>, "segment.ms"},
-    {"log.retention.ms", take_member<&BrokerConfig::log_retention_ms>, "retention.ms"},
-    {"log.retention.bytes", take_member<&BrokerConfig::log_retention_bytes>, "retention.bytes"},
-    {"log.message.timestamp.type", take_member<&BrokerConfig::log_append_time>, "message.timestamp.type"},
-    {"log.message.timestamp.before.max.ms", take_member<&BrokerConfig::timestamp_before_max>,
+    {"message.max.bytes", copy_broker_setting<&BrokerConfig::message_max_bytes>, "max.message.bytes"},
+    {"log.segment.bytes", copy_broker_setting<&BrokerConfig::log_segment_bytes>, "segment.bytes"},
+    {"log.flush.interval.messages", copy_broker_setting<&BrokerConfig::log_flush_interval_messages>, "flush.messages"},
+    {"log.flush.interval.ms", copy_broker_setting<&BrokerConfig::log_flush_interval>, "flush.ms"},
+    {"log.roll.ms", copy_broker_setting<&BrokerConfig::log_roll_ms>, "segment.ms"},
+    {"log.retention.ms", copy_broker_setting<&BrokerConfig::log_retention_ms>, "retention.ms"},
+    {"log.retention.bytes", copy_broker_setting<&BrokerConfig::log_retention_bytes>, "retention.bytes"},
+    {"log.message.timestamp.type", copy_broker_setting<&BrokerConfig::log_append_time>, "message.timestamp.type"},
+    {"log.message.timestamp.before.max.ms", copy_broker_setting<&BrokerConfig::timestamp_before_max>,
      "message.timestamp.before.max.ms"},
-    {"log.message.timestamp.after.max.ms", take_member<&BrokerConfig::timestamp_after_max>,
+    {"log.message.timestamp.after.max.ms", copy_broker_setting<&BrokerConfig::timestamp_after_max>,
      "message.timestamp.after.max.ms"},
-    {"log.index.size.max.bytes", take_member<&BrokerConfig::log_index_size_max_bytes>, "segment.index.bytes"},
-    {"log.index.interval.bytes", take_member<&BrokerConfig::log_index_interval_bytes>, "index.interval.bytes"},
-    {"log.cleaner.min.cleanable.ratio", take_member<&BrokerConfig::log_cleaner_min_cleanable_ratio>,
+    {"log.index.size.max.bytes", copy_broker_setting<&BrokerConfig::log_index_size_max_bytes>, "segment.index.bytes"},
+    {"log.index.interval.bytes", copy_broker_setting<&BrokerConfig::log_index_interval_bytes>, "index.interval.bytes"},
+    {"log.cleaner.min.cleanable.ratio", copy_broker_setting<&BrokerConfig::log_cleaner_min_cleanable_ratio>,
      "min.cleanable.dirty.ratio"},
-    {"log.cleaner.delete.retention.ms", take_member<&BrokerConfig::log_cleaner_delete_retention>,
+    {"log.cleaner.delete.retention.ms", copy_broker_setting<&BrokerConfig::log_cleaner_delete_retention>,
      "delete.retention.ms"},
-    {"log.cleaner.min.compaction.lag.ms", take_member<&BrokerConfig::log_cleaner_min_compaction_lag>,
+    {"log.cleaner.min.compaction.lag.ms", copy_broker_setting<&BrokerConfig::log_cleaner_min_compaction_lag>,
      "min.compaction.lag.ms"},
-    {"log.cleaner.max.compaction.lag.ms", take_member<&BrokerConfig::log_cleaner_max_compaction_lag>,
+    {"log.cleaner.max.compaction.lag.ms", copy_broker_setting<&BrokerConfig::log_cleaner_max_compaction_lag>,
      "max.compaction.lag.ms"},
-    {"log.cleaner.backoff.ms", take_member<&BrokerConfig::log_cleaner_backoff>},
-    {"log.cleaner.io.max.bytes.per.second", take_member<&BrokerConfig::log_cleaner_io_max_bytes>},
-    {"num.io.threads", take_member<&BrokerConfig::num_io_threads>},
-    {"num.network.threads", take_member<&BrokerConfig::num_network_threads>},
-    {"num.replica.fetchers", take_member<&BrokerConfig::num_replica_fetchers>},
-    {"num.recovery.threads.per.data.dir", take_member<&BrokerConfig::num_recovery_threads_per_data_dir>},
-    {"producer.id.expiration.ms", take_member<&BrokerConfig::producer_id_expiration>},
-    {"log.cleanup.policy", take_member<&BrokerConfig::log_deletes, &BrokerConfig::log_compacts>, "cleanup.policy"},
+    {"log.cleaner.backoff.ms", copy_broker_setting<&BrokerConfig::log_cleaner_backoff>},
+    {"log.cleaner.io.max.bytes.per.second", copy_broker_setting<&BrokerConfig::log_cleaner_io_max_bytes>},
+    {"num.io.threads", copy_broker_setting<&BrokerConfig::num_io_threads>},
+    {"num.network.threads", copy_broker_setting<&BrokerConfig::num_network_threads>},
+    {"num.replica.fetchers", copy_broker_setting<&BrokerConfig::num_replica_fetchers>},
+    {"num.recovery.threads.per.data.dir", copy_broker_setting<&BrokerConfig::num_recovery_threads_per_data_dir>},
+    {"producer.id.expiration.ms", copy_broker_setting<&BrokerConfig::producer_id_expiration>},
+    {"log.cleanup.policy", copy_broker_setting<&BrokerConfig::log_deletes, &BrokerConfig::log_compacts>, "cleanup.policy"},
     {"transaction.partition.verification.enable",
-     take_member<&BrokerConfig::transaction_partition_verification_enable>},
+     copy_broker_setting<&BrokerConfig::transaction_partition_verification_enable>},
 };
 static_assert(std::size(kDynamicRows) <= 32, "DynamicSettings::own has a bit for each row");
 
@@ -77,8 +77,8 @@ std::uint32_t dynamic_bit(std::string_view setting) {
   return 0;
 }
 
-BrokerConfig with_settings(BrokerConfig config, const DynamicSettings& set) {
-  each_row(set.own, [&](const DynamicRow& row) { row.take(config, *set.values); });
+BrokerConfig with_settings(BrokerConfig config, const DynamicSettings& settings) {
+  each_row(settings.own, [&](const DynamicRow& row) { row.copy(config, *settings.values); });
   return config;
 }
 
@@ -87,19 +87,19 @@ DynamicSettings merged(const DynamicSettings& older, const DynamicSettings& newe
   return {SharedValue{with_settings(before, newer)}, older.own | newer.own};
 }
 
-TopicConfig following(const TopicConfig& topic, const DynamicSettings& on_all) {
+TopicConfig with_cluster_defaults(const TopicConfig& topic, const DynamicSettings& cluster_wide) {
   std::uint32_t inherited = 0;
-  each_row(on_all.own, [&](const DynamicRow& row) { inherited |= own_bit(row.of_topics); });
+  each_row(cluster_wide.own, [&](const DynamicRow& row) { inherited |= own_bit(row.topic_setting); });
   inherited &= ~topic.own;
   if (inherited == 0) return topic;
-  TopicConfig changed = with_settings(topic, topic_defaults(*on_all.values), inherited);
+  TopicConfig changed = with_settings(topic, topic_defaults(*cluster_wide.values), inherited);
   changed.own = topic.own;
   return changed;
 }
 
-bool may_resize(const BrokerConfig& now, const BrokerConfig& next) {
+bool may_resize(const BrokerConfig& current, const BrokerConfig& next) {
   return std::all_of(std::begin(kPools), std::end(kPools), [&](std::int32_t BrokerConfig::*pool) {
-    const std::int64_t from = now.*pool;
+    const std::int64_t from = current.*pool;
     const std::int64_t to = next.*pool;
     return to == from || (to >= 1 && to >= from / 2 && to <= 2 * from);
   });

@@ -1,4 +1,4 @@
-// Settings that brokers take while they run (DynamicBrokerConfig, KIP-226).
+// Broker settings that can change without a restart (DynamicBrokerConfig, KIP-226).
 #pragma once
 
 #include <cstdint>
@@ -10,28 +10,28 @@
 
 namespace kafkasim {
 
-/// What operators have set on one broker, or on all of them: those of `values` that `own` names.
+/// The dynamic settings of one broker or of the whole cluster. `own` selects the members of `values` that are set.
 struct DynamicSettings {
-  SharedValue<BrokerConfig> values;  // none: nothing is set
+  SharedValue<BrokerConfig> values;  // empty if nothing is set
   std::uint32_t own = 0;             // see dynamic_bit
 
   friend bool operator==(const DynamicSettings&, const DynamicSettings&) = default;
   FIELDS(values, own)
 };
 
-/// The bit in DynamicSettings::own that stands for a setting by Kafka's name; 0: it needs a new start.
+/// The bit in DynamicSettings::own for a Kafka setting name, or 0 if a change of the setting needs a restart.
 std::uint32_t dynamic_bit(std::string_view setting);
 
-/// `config` with what was set.
-BrokerConfig with_settings(BrokerConfig config, const DynamicSettings& set);
+/// Returns `config` with the dynamic settings applied.
+BrokerConfig with_settings(BrokerConfig config, const DynamicSettings& settings);
 
-/// Both; `newer` has the last word.
+/// Combines two sets of settings; `newer` overrides `older`.
 DynamicSettings merged(const DynamicSettings& older, const DynamicSettings& newer);
 
-/// A topic after a change on all brokers: what it does not say itself follows them.
-TopicConfig following(const TopicConfig& topic, const DynamicSettings& on_all);
+/// Applies cluster-wide broker defaults to the settings that the topic does not override.
+TopicConfig with_cluster_defaults(const TopicConfig& topic, const DynamicSettings& cluster_wide);
 
-/// DynamicThreadPool: a pool grows to twice its size at most, and shrinks to half of it at least.
-bool may_resize(const BrokerConfig& now, const BrokerConfig& next);
+/// A thread pool can at most double or halve its size in one change (DynamicThreadPool).
+bool may_resize(const BrokerConfig& current, const BrokerConfig& next);
 
 }  // namespace kafkasim

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
@@ -53,7 +53,7 @@ struct ProduceResponse {
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(partition, error, base_offset, log_start_offset, current_leader, record_errors)
   };
-  Few<Partition, 2> partitions;
+  SmallVector<Partition, 2> partitions;
   friend bool operator==(const ProduceResponse&, const ProduceResponse&) = default;
   FIELDS(partitions)
 };
@@ -72,7 +72,7 @@ struct FetchRequest {
     FIELDS(partition, fetch_offset, current_leader_epoch, last_fetched_epoch, log_start_offset, partition_max_bytes,
            high_watermark)
   };
-  using Partitions = Few<Partition, 1>;
+  using Partitions = SmallVector<Partition, 1>;
   BrokerId replica_id;        // unknown = a consumer
   BrokerEpoch replica_epoch;  // tells a restarted follower from its earlier self (KIP-903)
   Duration max_wait{};

@@ -97,9 +97,9 @@ std::string_view name(Decision decision) { return kDecisionRows[static_cast<std:
 std::string_view setting_of(Decision decision) { return kDecisionRows[static_cast<std::size_t>(decision)].setting; }
 
 bool is_frequent(Decision decision) {
-  const bool of_batches = decision >= Decision::batch_expired && decision <= Decision::transaction_not_verified;
-  const bool of_segments = decision >= Decision::rolled_by_age && decision <= Decision::compacted_keyless;
-  return of_batches || of_segments;
+  const bool per_batch = decision >= Decision::batch_expired && decision <= Decision::transaction_not_verified;
+  const bool per_segment = decision >= Decision::rolled_by_age && decision <= Decision::compacted_keyless;
+  return per_batch || per_segment;
 }
 
 }  // namespace kafkasim

@@ -68,7 +68,7 @@ enum class Decision : std::uint8_t {
   deleted_by_size,           // limit, observed: the size of the log before
   deleted_by_request,        // DeleteRecords moved the log start offset
   rolled_by_age,             // limit, observed: the base offset of the new segment; only in topics of clients
-  rolled_by_compaction_lag,  // the same
+  rolled_by_compaction_lag,  // limit, observed: as for rolled_by_age
   compacted_superseded,      // observed: records removed because their key has a later record
   compacted_aborted,         // observed: records removed because their transaction was aborted
   compacted_tombstones,      // observed, limit: tombstones removed after delete.retention.ms
@@ -98,22 +98,23 @@ enum class Decision : std::uint8_t {
   producer_replaced,              // InitProducerId of another client fences the producer that has the id
 };
 
-/// Its name in traces and JSON, which is the name of the enumerator.
+/// The name in traces and JSON, which is the name of the enumerator.
 std::string_view name(Decision decision);
 
 /// The Kafka setting whose value is Decided::limit. Empty if no setting decides.
 std::string_view setting_of(Decision decision);
 
-/// Whether it can recur with every batch, segment or retry.
+/// Whether the decision can recur with every batch, segment or retry.
 bool is_frequent(Decision decision);
 
 /// A decision of a component that does not write notes itself. Its caller reports it as Decided.
-struct Ruling {
+struct LocalDecision {
   Decision decision = Decision::none;
   std::int64_t limit = 0, observed = 0;
   explicit operator bool() const { return decision != Decision::none; }
 };
 
+/// The note that reports a decision. The comments in Decision say which fields are set.
 struct Decided {
   Decision decision = Decision::none;
   TopicPartition partition{};
@@ -129,7 +130,7 @@ struct Decided {
          observed)
 };
 
-inline Decided decided_on(TopicPartition partition, const Ruling& ruling, PayloadId payload = {}) {
+inline Decided decided_on(TopicPartition partition, const LocalDecision& ruling, PayloadId payload = {}) {
   return {.decision = ruling.decision,
           .partition = partition,
           .payload = payload,

@@ -30,43 +30,43 @@ void Outbox::request(ChannelId channel, Correlation correlation, Message&& reque
   append_effect<SendRequest>(effects_, channel, correlation, std::forward<Message>(request), bytes, send_buffer);
 }
 void Outbox::no_reply(RequestToken to) { append_effect<NoReply>(effects_, NoReply{to}); }
-void Outbox::drop(RequestToken of) { append_effect<DropConnection>(effects_, DropConnection{of}); }
+void Outbox::drop(RequestToken request) { append_effect<DropConnection>(effects_, DropConnection{request}); }
 void Outbox::timer(TimerKey key, Instant at) { append_effect<SetTimer>(effects_, SetTimer{key, at}); }
 void Outbox::flush(TopicPartition tp, Offset end, bool waits) {
   append_effect<FlushLog>(effects_, FlushLog{tp, end, waits});
 }
 void Outbox::clear() { effects_.clear(); }
 
-template <Given Answer>
-void Outbox::reply(RequestToken to, Answer&& response) {
-  append_effect<SendReply>(effects_, to, std::forward<Answer>(response));
+template <Given Reply>
+void Outbox::reply(RequestToken to, Reply&& response) {
+  append_effect<SendReply>(effects_, to, std::forward<Reply>(response));
 }
 
-template <Given What>
-void Outbox::note(What&& what) {
-  append_effect<Note>(effects_, std::forward<What>(what));
+template <Given Kind>
+void Outbox::note(Kind&& note) {
+  append_effect<Note>(effects_, std::forward<Kind>(note));
 }
 
-template <class What>
-void Outbox::add(What effect) {
-  append_effect<What>(effects_, std::move(effect));
+template <class Kind>
+void Outbox::add(Kind effect) {
+  append_effect<Kind>(effects_, std::move(effect));
 }
 
 // Naming a member function of each alternative makes the compiler emit it here.
 namespace {
 
-template <class Answer>
-using Replies = void (Outbox::*)(RequestToken, Answer&&);
-template <class What>
-using Tells = void (Outbox::*)(What&&);
+template <class Reply>
+using ReplyMember = void (Outbox::*)(RequestToken, Reply&&);
+template <class Kind>
+using NoteMember = void (Outbox::*)(Kind&&);
 
-template <class... Answers>
-auto replies(const std::variant<Answers...>*) {
-  return std::tuple{Replies<Answers>{&Outbox::reply<Answers>}..., Replies<Response>{&Outbox::reply<Response>}};
+template <class... ReplyTypes>
+auto replies(const std::variant<ReplyTypes...>*) {
+  return std::tuple{ReplyMember<ReplyTypes>{&Outbox::reply<ReplyTypes>}..., ReplyMember<Response>{&Outbox::reply<Response>}};
 }
 template <class... Notes>
 auto notes(const std::variant<Notes...>*) {
-  return std::tuple{Tells<Notes>{&Outbox::note<Notes>}..., Tells<Note>{&Outbox::note<Note>}};
+  return std::tuple{NoteMember<Notes>{&Outbox::note<Notes>}..., NoteMember<Note>{&Outbox::note<Note>}};
 }
 template <class... Effects>
 auto others(const std::variant<Effects...>*) {

@@ -146,8 +146,8 @@ struct PolledRecords {
   FIELDS(partition, first, count, skip, batch)
 };
 struct PollReturned {
-  using Records = Few<PolledRecords, 3>;
-  using Offsets = Few<std::pair<TopicPartition, Offset>, 2>;
+  using Records = SmallVector<PolledRecords, 3>;
+  using Offsets = SmallVector<std::pair<TopicPartition, Offset>, 2>;
   Records records;
   /// ConsumerRecords.nextOffsets(): positions that have moved, also past what is no record for the application.
   Offsets next_offsets{};

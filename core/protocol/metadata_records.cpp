@@ -19,7 +19,7 @@ void MetadataImage::replay(const MetadataRecord& record) {
     registration.offline_replicas = change->offline_replicas;
   } else if (const auto* topic = std::get_if<TopicRecord>(&record)) {
     const auto on_all = settings.find(BrokerId{});
-    topics[topic->topic] = on_all == settings.end() ? topic->config : following(topic->config, on_all->second);
+    topics[topic->topic] = on_all == settings.end() ? topic->config : with_cluster_defaults(topic->config, on_all->second);
   } else if (const auto* part = std::get_if<PartitionRecord>(&record)) {
     INVARIANT(topics.contains(part->partition.topic), "a partition belongs to a topic");
     const auto [entry, fresh] = partitions.edit().try_emplace(part->partition, part->registration);
@@ -32,7 +32,7 @@ void MetadataImage::replay(const MetadataRecord& record) {
     DynamicSettings& known = settings[changed->broker];
     known = merged(known, changed->set);
     if (!changed->broker.known())
-      for (auto& [id, config] : topics.edit()) config = following(config, changed->set);
+      for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
   }
   ++end;
 }

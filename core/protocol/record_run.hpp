@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/time.hpp"
 
@@ -38,7 +38,7 @@ struct RecordRun {
 };
 
 /// Of one batch: one run, or two where the batch began while records were handed over.
-using RecordRuns = Few<RecordRun, 2>;
+using RecordRuns = SmallVector<RecordRun, 2>;
 
 /// Calls use(run) for the records from the `skip`th on, `count` of them, as runs of their own.
 template <class Use>

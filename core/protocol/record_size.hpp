@@ -1,5 +1,4 @@
-// How many bytes a record takes in its batch (P-10): lengths are told in as few bytes as they need, and so are its
-// differences in time and offset to the batch.
+// The size of a record in a batch (P-10). Its lengths, its timestamp delta and its offset delta are varints.
 #pragma once
 
 #include <bit>
@@ -9,27 +8,28 @@
 
 namespace kafkasim {
 
-/// Of a zig-zag varint: one for -64..63, two for -8192..8191, ...
+/// The size of a zig-zag varint: one byte for -64..63, two for -8192..8191, and so on.
 constexpr std::int32_t varint_bytes(std::int64_t value) {
   if (value >= -8192 && value < 8192) return value >= -64 && value < 64 ? 1 : 2;
   const auto bits = static_cast<std::uint32_t>(std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)));
-  return static_cast<std::int32_t>(1 + bits * 37 / 256);  // a seventh of up to 64 bits, without a division
+  return static_cast<std::int32_t>(1 + bits * 37 / 256);  // divides up to 64 bits by 7 without a division
 }
 
-/// The least value above this one, which is not below zero, that takes more bytes.
+/// The smallest value above `value` that needs a longer varint. `value` must not be negative.
 constexpr std::int64_t next_longer(std::int64_t value) { return std::int64_t{1} << (7 * varint_bytes(value) - 1); }
 
-/// Kafka's clocks and records tell whole milliseconds, rounded down.
+/// Kafka's clocks and timestamps have whole milliseconds, rounded down.
 constexpr std::int64_t milliseconds(Instant at) {
   const std::int64_t ns = nanoseconds(at);
   return ns >= 0 ? ns / 1'000'000 : -((-ns + 999'999) / 1'000'000);
 }
 
-/// A record that takes `as_first` bytes at the beginning of a batch, `offsets` and `ms` behind that beginning.
+/// The size of a record with the offset delta `offsets` and the timestamp delta `ms`. `as_first` is its size as the
+/// first record of a batch.
 constexpr std::int32_t record_bytes_at(std::int32_t as_first, std::int64_t offsets, std::int64_t ms) {
   if (offsets < 64 && ms >= -64 && ms < 64) return as_first;
   const std::int32_t longer = varint_bytes(offsets) - 1 + varint_bytes(ms) - 1;
-  // What stands behind the length, with both differences in one byte.
+  // The bytes after the length field, when each delta takes one byte.
   std::int32_t body = as_first - varint_bytes(as_first);
   if (varint_bytes(body + 1) + body + 1 <= as_first) ++body;
   body += longer;

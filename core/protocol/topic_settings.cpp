@@ -8,34 +8,34 @@ namespace {
 
 struct TopicRow {
   std::string_view name;
-  void (*take)(TopicConfig& to, const TopicConfig& from);
+  void (*copy)(TopicConfig& to, const TopicConfig& from);
 };
 
 template <auto... Members>
-void take_over(TopicConfig& to, const TopicConfig& from) {
+void copy_topic_setting(TopicConfig& to, const TopicConfig& from) {
   ((to.*Members = from.*Members), ...);
 }
 
 constexpr TopicRow kTopicRows[] = {
-    {"min.insync.replicas", take_over<&TopicConfig::min_insync_replicas>},
-    {"unclean.leader.election.enable", take_over<&TopicConfig::unclean_leader_election_enable>},
-    {"max.message.bytes", take_over<&TopicConfig::max_message_bytes>},
-    {"segment.bytes", take_over<&TopicConfig::segment_bytes>},
-    {"flush.messages", take_over<&TopicConfig::flush_messages>},
-    {"segment.ms", take_over<&TopicConfig::segment_ms>},
-    {"retention.ms", take_over<&TopicConfig::retention>},
-    {"retention.bytes", take_over<&TopicConfig::retention_bytes>},
-    {"message.timestamp.type", take_over<&TopicConfig::log_append_time>},
-    {"message.timestamp.before.max.ms", take_over<&TopicConfig::timestamp_before_max>},
-    {"message.timestamp.after.max.ms", take_over<&TopicConfig::timestamp_after_max>},
-    {"segment.index.bytes", take_over<&TopicConfig::segment_index_bytes>},
-    {"index.interval.bytes", take_over<&TopicConfig::index_interval_bytes>},
-    {"flush.ms", take_over<&TopicConfig::flush_interval>},
-    {"cleanup.policy", take_over<&TopicConfig::deletes, &TopicConfig::compacts>},
-    {"min.cleanable.dirty.ratio", take_over<&TopicConfig::min_cleanable_dirty_ratio>},
-    {"delete.retention.ms", take_over<&TopicConfig::delete_retention>},
-    {"min.compaction.lag.ms", take_over<&TopicConfig::min_compaction_lag>},
-    {"max.compaction.lag.ms", take_over<&TopicConfig::max_compaction_lag>},
+    {"min.insync.replicas", copy_topic_setting<&TopicConfig::min_insync_replicas>},
+    {"unclean.leader.election.enable", copy_topic_setting<&TopicConfig::unclean_leader_election_enable>},
+    {"max.message.bytes", copy_topic_setting<&TopicConfig::max_message_bytes>},
+    {"segment.bytes", copy_topic_setting<&TopicConfig::segment_bytes>},
+    {"flush.messages", copy_topic_setting<&TopicConfig::flush_messages>},
+    {"segment.ms", copy_topic_setting<&TopicConfig::segment_ms>},
+    {"retention.ms", copy_topic_setting<&TopicConfig::retention>},
+    {"retention.bytes", copy_topic_setting<&TopicConfig::retention_bytes>},
+    {"message.timestamp.type", copy_topic_setting<&TopicConfig::log_append_time>},
+    {"message.timestamp.before.max.ms", copy_topic_setting<&TopicConfig::timestamp_before_max>},
+    {"message.timestamp.after.max.ms", copy_topic_setting<&TopicConfig::timestamp_after_max>},
+    {"segment.index.bytes", copy_topic_setting<&TopicConfig::segment_index_bytes>},
+    {"index.interval.bytes", copy_topic_setting<&TopicConfig::index_interval_bytes>},
+    {"flush.ms", copy_topic_setting<&TopicConfig::flush_interval>},
+    {"cleanup.policy", copy_topic_setting<&TopicConfig::deletes, &TopicConfig::compacts>},
+    {"min.cleanable.dirty.ratio", copy_topic_setting<&TopicConfig::min_cleanable_dirty_ratio>},
+    {"delete.retention.ms", copy_topic_setting<&TopicConfig::delete_retention>},
+    {"min.compaction.lag.ms", copy_topic_setting<&TopicConfig::min_compaction_lag>},
+    {"max.compaction.lag.ms", copy_topic_setting<&TopicConfig::max_compaction_lag>},
 };
 
 constexpr std::uint32_t bit_of(const TopicRow& row) { return std::uint32_t{1} << (&row - std::begin(kTopicRows)); }
@@ -45,13 +45,13 @@ constexpr std::uint32_t bit_of(const TopicRow& row) { return std::uint32_t{1} <<
 std::uint32_t own_bit(std::string_view setting) {
   if (setting == "internal.segment.bytes") setting = "segment.bytes";
   const TopicRow* row = std::find_if(std::begin(kTopicRows), std::end(kTopicRows),
-                                     [&](const TopicRow& one) { return one.name == setting; });
+                                     [&](const TopicRow& candidate) { return candidate.name == setting; });
   return row == std::end(kTopicRows) ? 0 : bit_of(*row);
 }
 
 TopicConfig topic_defaults(const BrokerConfig& broker) {
   constexpr std::int64_t kForever = kNever.time_since_epoch().count() / 1'000'000;
-  const auto span = [](std::int64_t ms) {
+  const auto duration_of = [](std::int64_t ms) {
     return ms < 0 || ms > kForever ? kNever.time_since_epoch() : Duration{ms * 1'000'000};
   };
   TopicConfig config;
@@ -60,10 +60,10 @@ TopicConfig topic_defaults(const BrokerConfig& broker) {
   config.max_message_bytes = broker.message_max_bytes;
   config.segment_bytes = broker.log_segment_bytes;
   config.flush_messages = broker.log_flush_interval_messages;
-  const bool checked_alone = broker.log_flush_interval == kNever.time_since_epoch();
-  config.flush_interval = checked_alone ? broker.log_flush_check : broker.log_flush_interval;
-  config.segment_ms = span(broker.log_roll_ms);
-  config.retention = span(broker.log_retention_ms);
+  const bool interval_unset = broker.log_flush_interval == kNever.time_since_epoch();
+  config.flush_interval = interval_unset ? broker.log_flush_check : broker.log_flush_interval;
+  config.segment_ms = duration_of(broker.log_roll_ms);
+  config.retention = duration_of(broker.log_retention_ms);
   config.retention_bytes = broker.log_retention_bytes;
   config.log_append_time = broker.log_append_time;
   config.timestamp_before_max = broker.timestamp_before_max;
@@ -79,12 +79,12 @@ TopicConfig topic_defaults(const BrokerConfig& broker) {
   return config;
 }
 
-void make_coordinators_topic(TopicConfig& topic, const BrokerConfig& broker, bool of_transactions) {
+void configure_internal_topic(TopicConfig& topic, const BrokerConfig& broker, bool is_transaction_log) {
   topic.segment_bytes = 100 << 20;  // offsets.topic.segment.bytes, transaction.state.log.segment.bytes (R5.1, R4.8)
   topic.deletes = false;
   topic.compacts = true;
   topic.own |= own_bit("segment.bytes") | own_bit("cleanup.policy");
-  if (!of_transactions) return;
+  if (!is_transaction_log) return;
   topic.min_insync_replicas = broker.transaction_state_log_min_isr;
   topic.unclean_leader_election_enable = false;
   topic.own |= own_bit("min.insync.replicas") | own_bit("unclean.leader.election.enable");
@@ -92,7 +92,7 @@ void make_coordinators_topic(TopicConfig& topic, const BrokerConfig& broker, boo
 
 TopicConfig with_settings(TopicConfig topic, const TopicConfig& from, std::uint32_t own) {
   for (const TopicRow& row : kTopicRows)
-    if ((own & bit_of(row)) != 0) row.take(topic, from);
+    if ((own & bit_of(row)) != 0) row.copy(topic, from);
   topic.own |= own;
   return topic;
 }
@@ -101,7 +101,7 @@ TopicConfig on_broker(const TopicConfig& topic, const BrokerConfig& broker) {
   const TopicConfig defaults = topic_defaults(broker);
   TopicConfig merged = topic;
   for (const TopicRow& row : kTopicRows)
-    if ((topic.own & bit_of(row)) == 0) row.take(merged, defaults);
+    if ((topic.own & bit_of(row)) == 0) row.copy(merged, defaults);
   return merged;
 }
 

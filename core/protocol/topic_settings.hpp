@@ -1,4 +1,4 @@
-// What a topic says itself, and what each broker adds: its own defaults (log.* and the like), read at its start.
+// Combines a topic's own settings with the defaults of a broker, such as log.*, which the broker reads when it starts.
 #pragma once
 
 #include <string_view>
@@ -7,19 +7,20 @@
 
 namespace kafkasim {
 
-/// The bit in TopicConfig::own that stands for a setting by Kafka's name; 0: it is none of a topic's.
+/// The bit in TopicConfig::own for a Kafka setting name, or 0 if the name is not a topic setting.
 std::uint32_t own_bit(std::string_view setting);
 
-/// A broker's settings for topics that say nothing.
+/// The settings that a broker uses for a topic without overrides.
 TopicConfig topic_defaults(const BrokerConfig& broker);
 
-/// Coordinators make their topics alike whatever brokers say of others: `__transaction_state`, or `__consumer_offsets`.
-void make_coordinators_topic(TopicConfig& topic, const BrokerConfig& broker, bool of_transactions);
+/// Sets the overrides of `__transaction_state` or `__consumer_offsets`, which do not follow the defaults for other
+/// topics.
+void configure_internal_topic(TopicConfig& topic, const BrokerConfig& broker, bool is_transaction_log);
 
-/// `topic` with everything that `own` says, and nothing else, taken from `from`.
+/// Returns `topic` with the settings that `own` selects copied from `from`.
 TopicConfig with_settings(TopicConfig topic, const TopicConfig& from, std::uint32_t own);
 
-/// The topic as that broker keeps it.
+/// The effective settings of the topic on this broker.
 TopicConfig on_broker(const TopicConfig& topic, const BrokerConfig& broker);
 
 }  // namespace kafkasim

@@ -1,4 +1,5 @@
-// Transactions: Kafka's field names. InitProducerId is in data_messages.hpp, FindCoordinator in group_messages.hpp.
+// The requests and responses of transactions, with Kafka's field names. InitProducerId is in data_messages.hpp, and
+// FindCoordinator is in group_messages.hpp.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +12,13 @@
 
 namespace kafkasim {
 
-/// From a client (v3), which names one transaction, or from a broker for its clients (v4, KIP-890).
+/// A client sends it for one transaction (v3). A broker sends it for the transactions of its clients (v4, KIP-890).
 struct AddPartitionsToTxnRequest {
   struct Transaction {
     TransactionalId transactional_id;
     ProducerId producer_id;
     ProducerEpoch producer_epoch;
-    bool verify_only = false;  // are they in it already?
+    bool verify_only = false;  // only check that the partitions are in the transaction
     std::vector<TopicPartition> partitions;
     friend bool operator==(const Transaction&, const Transaction&) = default;
     FIELDS(transactional_id, producer_id, producer_epoch, verify_only, partitions)
@@ -46,7 +47,7 @@ struct AddPartitionsToTxnResponse {
   FIELDS(transactions)
 };
 
-/// Adds the group's partition of the offsets topic. Clients of transaction.version 2 do without (KIP-890).
+/// Adds the group's partition of the offsets topic. Clients of transaction.version 2 do not send it (KIP-890).
 struct AddOffsetsToTxnRequest {
   TransactionalId transactional_id;
   ProducerId producer_id;
@@ -67,7 +68,7 @@ struct EndTxnRequest {
   ProducerId producer_id;
   ProducerEpoch producer_epoch;
   bool committed = false;
-  /// EndTxn v5 (transaction.version 2): each transaction has an epoch of its own, and the answer names the next one.
+  /// EndTxn v5 (transaction.version 2): each transaction has its own epoch, and the response carries the next one.
   bool bumps_epoch = false;
   friend bool operator==(const EndTxnRequest&, const EndTxnRequest&) = default;
   FIELDS(transactional_id, producer_id, producer_epoch, committed, bumps_epoch)
@@ -81,7 +82,7 @@ struct EndTxnResponse {
   FIELDS(error, producer_id, producer_epoch)
 };
 
-/// From a transaction coordinator to the leaders of the partitions that took part (R4.14).
+/// A transaction coordinator sends it to the leaders of the partitions in a transaction (R4.14).
 struct WriteTxnMarkersRequest {
   struct Marker {
     ProducerId producer_id;
@@ -110,7 +111,7 @@ struct WriteTxnMarkersResponse {
   FIELDS(markers)
 };
 
-/// Offsets that count once the transaction is committed, to the group's coordinator (R4.12).
+/// Sends offsets to the group coordinator. They take effect when the transaction commits (R4.12).
 struct TxnOffsetCommitRequest {
   TransactionalId transactional_id;
   GroupId group;

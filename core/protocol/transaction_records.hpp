@@ -12,7 +12,7 @@
 
 namespace kafkasim {
 
-/// Of one transactional id, as its coordinator keeps it. The last two are never logged.
+/// The state of a transactional id in its coordinator. The last two states are never written to the log.
 enum class TransactionState : std::uint8_t {
   empty,
   ongoing,
@@ -24,36 +24,36 @@ enum class TransactionState : std::uint8_t {
   prepare_epoch_fence,
 };
 
-/// "PrepareCommit", as Kafka prints it.
+/// The name that Kafka prints, such as "PrepareCommit".
 constexpr std::string_view name(TransactionState state) {
   constexpr std::string_view kNames[] = {"Empty",          "Ongoing",       "PrepareCommit", "PrepareAbort",
                                          "CompleteCommit", "CompleteAbort", "Dead",          "PrepareEpochFence"};
   return kNames[static_cast<std::size_t>(state)];
 }
 
-/// The start of a transaction that does not exist.
+/// The start time when there is no transaction.
 inline constexpr Instant kNoTransaction = Instant::min();
 
-/// Everything a coordinator knows of a transactional id that has to outlive it.
+/// The persistent state of a transactional id, from which a new coordinator recovers.
 struct TransactionRecord {
   TransactionalId transactional_id;
   ProducerId producer_id;
-  ProducerId previous_producer_id;  // before the epochs of one were used up
-  ProducerId next_producer_id;      // promised to the client for after the markers
+  ProducerId previous_producer_id;  // the id before its epochs were exhausted
+  ProducerId next_producer_id;  // the id that the client uses after this transaction
   ProducerEpoch producer_epoch;
-  ProducerEpoch last_producer_epoch;  // a repeated request may still carry it (KIP-360)
+  ProducerEpoch last_producer_epoch;  // a retried request may still carry it (KIP-360)
   Duration timeout{};                 // transaction.timeout.ms
   TransactionState state = TransactionState::empty;
   std::vector<TopicPartition> partitions;  // ascending
   Instant started = kNoTransaction;        // by the coordinator's clock
   Instant updated{};
-  std::int32_t client_version = 0;  // the transaction.version that the client spoke
+  std::int32_t client_version = 0;  // the transaction.version of the client's request
   friend bool operator==(const TransactionRecord&, const TransactionRecord&) = default;
   FIELDS(transactional_id, producer_id, previous_producer_id, next_producer_id, producer_epoch, last_producer_epoch,
          timeout, state, partitions, started, updated, client_version)
 };
 
-/// Nobody has used the transactional id for long: it is gone.
+/// Deletes a transactional id that has expired.
 struct TransactionTombstone {
   TransactionalId transactional_id;
   friend bool operator==(const TransactionTombstone&, const TransactionTombstone&) = default;
@@ -62,11 +62,11 @@ struct TransactionTombstone {
 
 using TransactionRecords = std::vector<std::variant<TransactionRecord, TransactionTombstone>>;
 
-/// The one record of a control batch: everything its producer wrote since the last one is committed, or aborted.
+/// The only record of a control batch. It commits or aborts all that its producer wrote since the previous marker.
 struct TransactionMarker {
   bool commit = false;
   CoordinatorEpoch coordinator_epoch;
-  ProducerId producer_id;  // as the batch has it
+  ProducerId producer_id;  // equal to that of the batch
   friend bool operator==(const TransactionMarker&, const TransactionMarker&) = default;
   FIELDS(commit, coordinator_epoch, producer_id)
 };

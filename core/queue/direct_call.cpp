@@ -20,12 +20,12 @@ std::optional<Duration> DirectCall::ended(Outcome outcome, const CallSettings& s
     state_ = maybe_done_ ? State::unknown : State::failed;
     return std::nullopt;
   }
-  // One second, doubled each time, times a uniform factor below 1.
-  Duration pause = 1s;
-  for (std::int32_t i = 1; i < attempts_ && pause < settings.longest_pause; ++i) pause *= 2;
+  // The backoff starts at one second and doubles with each attempt. It is multiplied by a uniform factor below 1.
+  Duration backoff = 1s;
+  for (std::int32_t i = 1; i < attempts_ && backoff < settings.max_backoff; ++i) backoff *= 2;
   ++attempts_;
   const auto step = static_cast<std::int64_t>(choices.below(Choice::backoff_jitter, kJitterSteps));
-  return std::min(pause, settings.longest_pause) / static_cast<std::int64_t>(kJitterSteps) * step;
+  return std::min(backoff, settings.max_backoff) / static_cast<std::int64_t>(kJitterSteps) * step;
 }
 
 }  // namespace kafkasim::queue

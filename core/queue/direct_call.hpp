@@ -1,4 +1,4 @@
-// A direct call in all its attempts: nothing stands between caller and service, and nobody keeps it but the caller
+// A direct call from a client to a service, with its retries. There is no queue, so only the caller holds the message
 // (DC-1, DC-2, DC-6).
 #pragma once
 
@@ -12,15 +12,15 @@
 
 namespace kafkasim::queue {
 
-/// What the caller learns of an attempt. Unknown: its time is over, or the connection broke after sending.
+/// The outcome of an attempt as the caller sees it. `unknown`: it timed out, or the connection broke after sending.
 enum class Outcome : std::uint8_t { done, refused, unknown };
 
 struct CallSettings {
   std::int32_t attempts = 3;
   Duration timeout = 60s;
-  Duration longest_pause = 20s;
+  Duration max_backoff = 20s;
   friend bool operator==(const CallSettings&, const CallSettings&) = default;
-  FIELDS(attempts, timeout, longest_pause)
+  FIELDS(attempts, timeout, max_backoff)
 };
 
 class DirectCall {
@@ -30,7 +30,7 @@ class DirectCall {
   DirectCall() = default;
   explicit DirectCall(const Message& message) : message_{message} {}
 
-  /// The open attempt has ended. The pause before the next one; none when there is none.
+  /// Ends the current attempt. Returns the backoff before the next attempt, or nothing if the call is finished.
   std::optional<Duration> ended(Outcome outcome, const CallSettings& settings, Choices& choices);
 
   State state() const { return state_; }
@@ -43,8 +43,8 @@ class DirectCall {
  private:
   Message message_;
   State state_ = State::open;
-  std::int32_t attempts_ = 1;  // begun
-  bool maybe_done_ = false;    // an attempt ended unknown
+  std::int32_t attempts_ = 1;  // including the current attempt
+  bool maybe_done_ = false;  // the outcome of some attempt was unknown
 };
 
 }  // namespace kafkasim::queue

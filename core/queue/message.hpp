@@ -1,4 +1,4 @@
-// What queues hold and hand out. Nothing in this folder knows Kafka's log.
+// The messages that queues store and deliver. The queues in this folder are independent of Kafka's log.
 #pragma once
 
 #include <cstdint>
@@ -8,11 +8,11 @@
 
 namespace kafkasim::queue {
 
-/// A consumer as the queue sees it: one connection, one channel.
+/// Identifies a consumer of a queue, which has one connection and one channel.
 using WorkerId = Id<struct WorkerTag, std::int32_t>;
 
-/// A message is described, not stored: whose it is, the sender's number for it, and the group that an ordered queue
-/// keeps together.
+/// A message has no payload. It consists of its sender, the sender's sequence number, and the message group within
+/// which a FIFO queue keeps the order.
 struct Message {
   std::int32_t sender = -1;
   std::int64_t number = -1;
@@ -21,12 +21,12 @@ struct Message {
   FIELDS(sender, number, group)
 };
 
-/// A message in a worker's hands.
+/// A message that was delivered to a worker.
 struct Delivery {
   WorkerId worker{};
-  std::int64_t tag = -1;  // what the worker confirms it by
+  std::int64_t tag = -1;  // the worker acknowledges the message with this tag
   Message message{};
-  std::int32_t times = 1;  // that it was handed out, this time included
+  std::int32_t times = 1;  // the number of deliveries, including this one
   friend bool operator==(const Delivery&, const Delivery&) = default;
   FIELDS(worker, tag, message, times)
 };

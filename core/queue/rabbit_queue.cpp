@@ -7,36 +7,36 @@
 
 namespace kafkasim::queue {
 namespace {
-// What a quorum queue makes of "no limit".
+// A quorum queue uses this prefetch limit when a consumer asks for none.
 constexpr std::int32_t kUnlimitedPrefetch = 2000;
 }  // namespace
 
 void RabbitQueue::publish(const Message& message, Instant now) {
   const std::int64_t tag = next_tag_++;
-  ready_.emplace_hint(ready_.end(), tag, Stored{.tag = tag, .message = message, .came = now});
+  ready_.emplace_hint(ready_.end(), tag, Stored{.tag = tag, .message = message, .enqueued_at = now});
 }
 
 void RabbitQueue::consume(WorkerId worker, std::int32_t prefetch) {
   INVARIANT(find(worker) == consumers_.end(), "a worker consumes a queue once");
   const bool unlimited = prefetch == 0 && settings_.quorum;
-  Consumer one;
-  one.worker = worker;
-  one.prefetch = unlimited ? kUnlimitedPrefetch : prefetch;
-  consumers_.push_back(std::move(one));
-  turns_.push_back(worker);
+  Consumer consumer;
+  consumer.worker = worker;
+  consumer.prefetch = unlimited ? kUnlimitedPrefetch : prefetch;
+  consumers_.push_back(std::move(consumer));
+  round_robin_.push_back(worker);
 }
 
 void RabbitQueue::cancel(WorkerId worker) {
-  if (const auto one = find(worker); one != consumers_.end()) one->stopping = true;
+  if (const auto consumer = find(worker); consumer != consumers_.end()) consumer->stopping = true;
 }
 
 void RabbitQueue::close(WorkerId worker) {
   const auto leaving = find(worker);
   if (leaving == consumers_.end()) return;
-  std::deque<Held> hands = std::move(leaving->hands);
+  std::deque<Unacked> unacked = std::move(leaving->unacked);
   consumers_.erase(leaving);
-  std::erase(turns_, worker);
-  for (Held& held : hands) give_back(held.stored, true);
+  std::erase(round_robin_, worker);
+  for (Unacked& held : unacked) requeue(held.stored, true);
 }
 
 std::vector<Delivery> RabbitQueue::deliver(Instant now) {
@@ -47,8 +47,8 @@ std::vector<Delivery> RabbitQueue::deliver(Instant now) {
     Stored stored = take_next();
     ++stored.times;
     deliveries.push_back({next->worker, stored.tag, stored.message, stored.times});
-    next->hands.push_back({stored, now});
-    to_the_back(next->worker);
+    next->unacked.push_back({stored, now});
+    move_to_back(next->worker);
   }
   return deliveries;
 }
@@ -57,13 +57,13 @@ bool RabbitQueue::ack(WorkerId worker, std::int64_t tag) { return take_from(work
 
 bool RabbitQueue::reject(WorkerId worker, std::int64_t tag) {
   std::optional<Stored> stored = take_from(worker, tag);
-  if (stored) give_back(*stored, true);
+  if (stored) requeue(*stored, true);
   return stored.has_value();
 }
 
 bool RabbitQueue::nack(WorkerId worker, std::int64_t tag) {
   std::optional<Stored> stored = take_from(worker, tag);
-  if (stored) give_back(*stored, false);
+  if (stored) requeue(*stored, false);
   return stored.has_value();
 }
 
@@ -77,36 +77,36 @@ Instant RabbitQueue::next_timeout() const {
   Instant next = kNever;
   if (!settings_.quorum) return next;
   // A consumer's oldest delivery is its first.
-  for (const Consumer& one : consumers_)
-    if (!one.hands.empty()) next = std::min(next, later(one.hands.front().since, settings_.consumer_timeout));
+  for (const Consumer& consumer : consumers_)
+    if (!consumer.unacked.empty()) next = std::min(next, later(consumer.unacked.front().since, settings_.consumer_timeout));
   return next;
 }
 
 std::vector<WorkerId> RabbitQueue::time_out(Instant now) {
   std::vector<WorkerId> cancelled;
   if (!settings_.quorum) return cancelled;
-  for (Consumer& one : consumers_) {
-    const auto overdue = std::find_if(one.hands.begin(), one.hands.end(), [&](const Held& held) {
+  for (Consumer& consumer : consumers_) {
+    const auto overdue = std::find_if(consumer.unacked.begin(), consumer.unacked.end(), [&](const Unacked& held) {
       return later(held.since, settings_.consumer_timeout) > now;
     });
-    if (overdue == one.hands.begin()) continue;
-    for (auto held = one.hands.begin(); held != overdue; ++held) give_back(held->stored, false);
-    one.hands.erase(one.hands.begin(), overdue);
-    one.cancelled = true;
-    cancelled.push_back(one.worker);
+    if (overdue == consumer.unacked.begin()) continue;
+    for (auto held = consumer.unacked.begin(); held != overdue; ++held) requeue(held->stored, false);
+    consumer.unacked.erase(consumer.unacked.begin(), overdue);
+    consumer.cancelled = true;
+    cancelled.push_back(consumer.worker);
   }
   return cancelled;
 }
 
-std::vector<Message> RabbitQueue::fall(Instant written_until) {
+std::vector<Message> RabbitQueue::crash(Instant written_until) {
   // A failed node does not count against the delivery limit (RQ-12).
-  for (const Consumer& one : std::exchange(consumers_, {}))
-    for (const Held& held : one.hands) give_back(held.stored, false);
-  turns_.clear();
+  for (const Consumer& consumer : std::exchange(consumers_, {}))
+    for (const Unacked& held : consumer.unacked) requeue(held.stored, false);
+  round_robin_.clear();
   std::vector<Message> lost;
   if (settings_.quorum) return lost;
   std::erase_if(ready_, [&](const auto& entry) {
-    if (entry.second.came < written_until) return false;
+    if (entry.second.enqueued_at < written_until) return false;
     lost.push_back(entry.second.message);
     return true;
   });
@@ -115,43 +115,43 @@ std::vector<Message> RabbitQueue::fall(Instant written_until) {
 
 std::int64_t RabbitQueue::unacknowledged() const {
   std::size_t held = 0;
-  for (const Consumer& one : consumers_) held += one.hands.size();
+  for (const Consumer& consumer : consumers_) held += consumer.unacked.size();
   return static_cast<std::int64_t>(held);
 }
 
 std::vector<RabbitQueue::Consumer>::iterator RabbitQueue::find(WorkerId worker) {
   return std::find_if(consumers_.begin(), consumers_.end(),
-                      [worker](const Consumer& one) { return one.worker == worker; });
+                      [worker](const Consumer& consumer) { return consumer.worker == worker; });
 }
 
 std::vector<RabbitQueue::Consumer>::iterator RabbitQueue::next_consumer() {
   if (!settings_.single_active_consumer) {
-    for (const WorkerId worker : turns_)
-      if (const auto next = find(worker); next->has_room()) return next;
+    for (const WorkerId worker : round_robin_)
+      if (const auto next = find(worker); next->can_receive()) return next;
     return consumers_.end();
   }
-  const auto active = std::find_if(consumers_.begin(), consumers_.end(), [](const Consumer& one) {
-    return !one.cancelled && !(one.stopping && one.hands.empty());
+  const auto active = std::find_if(consumers_.begin(), consumers_.end(), [](const Consumer& consumer) {
+    return !consumer.cancelled && !(consumer.stopping && consumer.unacked.empty());
   });
-  return active != consumers_.end() && active->has_room() ? active : consumers_.end();
+  return active != consumers_.end() && active->can_receive() ? active : consumers_.end();
 }
 
-void RabbitQueue::to_the_back(WorkerId worker) {
-  std::erase(turns_, worker);
-  turns_.push_back(worker);
+void RabbitQueue::move_to_back(WorkerId worker) {
+  std::erase(round_robin_, worker);
+  round_robin_.push_back(worker);
 }
 
 std::optional<RabbitQueue::Stored> RabbitQueue::take_from(WorkerId worker, std::int64_t tag) {
   const auto owner = find(worker);
   if (owner == consumers_.end()) return std::nullopt;
   const auto held =
-      std::find_if(owner->hands.begin(), owner->hands.end(), [tag](const Held& one) { return one.stored.tag == tag; });
-  if (held == owner->hands.end()) return std::nullopt;
-  const bool was_full = !owner->has_room();
+      std::find_if(owner->unacked.begin(), owner->unacked.end(), [tag](const Unacked& candidate) { return candidate.stored.tag == tag; });
+  if (held == owner->unacked.end()) return std::nullopt;
+  const bool was_full = !owner->can_receive();
   std::optional<Stored> stored{held->stored};
-  owner->hands.erase(held);
-  // Who had no room has left the row, and joins it again at its end.
-  if (was_full) to_the_back(worker);
+  owner->unacked.erase(held);
+  // A consumer at its prefetch limit has left the round-robin order and rejoins it at the end.
+  if (was_full) move_to_back(worker);
   return stored;
 }
 
@@ -165,7 +165,7 @@ RabbitQueue::Stored RabbitQueue::take_next() {
   return ready_.extract(ready_.begin()).mapped();
 }
 
-void RabbitQueue::give_back(Stored stored, bool counted) {
+void RabbitQueue::requeue(Stored stored, bool counted) {
   if (!settings_.quorum) {
     const std::int64_t tag = stored.tag;
     ready_.emplace(tag, stored);

@@ -1,4 +1,5 @@
-// A RabbitMQ queue, classic or quorum: pushes to its consumers, deletes what they acknowledge (RQ-6..RQ-14, RQ-19).
+// A RabbitMQ queue, classic or quorum. It pushes messages to its consumers and deletes them when they are acknowledged
+// (RQ-6..RQ-14, RQ-19).
 #pragma once
 
 #include <cstdint>
@@ -28,85 +29,86 @@ class RabbitQueue {
 
   void publish(const Message& message, Instant now);
 
-  /// basic.consume. `prefetch`: most unacknowledged messages at a time, 0 = no limit (RQ-6).
+  /// basic.consume. `prefetch` limits the unacknowledged messages; 0 means no limit (RQ-6).
   void consume(WorkerId worker, std::int32_t prefetch);
   /// basic.cancel: the consumer gets no new messages and may acknowledge those it has. As a single active consumer
   /// it is replaced when it has none left.
   void cancel(WorkerId worker);
-  /// Its channel or connection is closed: what it had not acknowledged returns at once (RQ-13).
+  /// The worker's channel or connection is closed. Its unacknowledged messages are requeued at once (RQ-13).
   void close(WorkerId worker);
 
-  /// Hands out what may leave: in queue order, one each in turn among the consumers with room (RQ-8).
+  /// Delivers ready messages in queue order, round-robin among the consumers below their prefetch limit (RQ-8).
   std::vector<Delivery> deliver(Instant now);
 
-  /// basic.ack: the message is gone for everybody (RQ-7). False: this worker does not hold it, and its channel closes.
+  /// basic.ack deletes the message (RQ-7). Returns false if the worker does not hold it, which closes its channel.
   bool ack(WorkerId worker, std::int64_t tag);
-  /// basic.reject or basic.nack with requeue: it comes next again. Only a reject is counted (RQ-9, RQ-12).
+  /// basic.reject and basic.nack with requeue: the message is redelivered next. Only a reject counts against the
+  /// delivery limit (RQ-9, RQ-12).
   bool reject(WorkerId worker, std::int64_t tag);
   bool nack(WorkerId worker, std::int64_t tag);
-  /// Either without requeue: dead-lettered (RQ-10).
+  /// basic.reject or basic.nack without requeue: the message is dead-lettered (RQ-10).
   bool discard(WorkerId worker, std::int64_t tag);
 
-  /// When the next delivery is overdue; kNever when none can be.
+  /// The time when the next delivery exceeds the consumer timeout, or kNever.
   Instant next_timeout() const;
-  /// Returns what is overdue, uncounted, and says whose consumer is cancelled for it (RQ-14).
+  /// Requeues the overdue deliveries without counting them. Cancels their consumers and returns these (RQ-14).
   std::vector<WorkerId> time_out(Instant now);
 
-  /// Its node is gone, and all consumers with it. A quorum queue has its messages on other machines. A classic one
-  /// loses what came at `written_until` or later, which is what the system had not written back when the power failed;
-  /// kNever: only the process died (RQ-3, RQ-4).
-  std::vector<Message> fall(Instant written_until);
+  /// The node fails and disconnects all consumers. Returns the lost messages. A quorum queue has replicas and loses
+  /// none. A classic queue loses those that arrived at or after `written_until`, because they were not on disk when the
+  /// power failed. Pass kNever if only the process crashed (RQ-3, RQ-4).
+  std::vector<Message> crash(Instant written_until);
 
   std::int64_t ready() const { return static_cast<std::int64_t>(ready_.size() + returned_.size()); }
   std::int64_t unacknowledged() const;
   const std::vector<Message>& dead_letters() const { return dead_letters_; }
 
   friend bool operator==(const RabbitQueue&, const RabbitQueue&) = default;
-  FIELDS(settings_, next_tag_, ready_, returned_, consumers_, turns_, dead_letters_)
+  FIELDS(settings_, next_tag_, ready_, returned_, consumers_, round_robin_, dead_letters_)
 
  private:
   struct Stored {
-    std::int64_t tag = -1;  // its place in the queue, too
+    std::int64_t tag = -1;  // also its position in the queue
     Message message;
-    Instant came{};
-    std::int32_t times = 0;    // handed out
-    std::int32_t returns = 0;  // that count against the limit
+    Instant enqueued_at{};
+    std::int32_t times = 0;  // the number of deliveries
+    std::int32_t returns = 0;  // the requeues that count against the delivery limit
     friend bool operator==(const Stored&, const Stored&) = default;
-    FIELDS(tag, message, came, times, returns)
+    FIELDS(tag, message, enqueued_at, times, returns)
   };
-  struct Held {
+  struct Unacked {
     Stored stored;
     Instant since{};
-    friend bool operator==(const Held&, const Held&) = default;
+    friend bool operator==(const Unacked&, const Unacked&) = default;
     FIELDS(stored, since)
   };
   struct Consumer {
     WorkerId worker;
     std::int32_t prefetch = 0;
-    bool cancelled = false;  // it may still acknowledge what it has
+    bool cancelled = false;  // it may still acknowledge its deliveries
     bool stopping = false;   // it has sent basic.cancel itself
-    std::deque<Held> hands;  // in order of delivery
-    bool has_room() const {
-      return !cancelled && !stopping && (prefetch == 0 || hands.size() < static_cast<std::size_t>(prefetch));
+    std::deque<Unacked> unacked;  // in order of delivery
+    bool can_receive() const {
+      return !cancelled && !stopping && (prefetch == 0 || unacked.size() < static_cast<std::size_t>(prefetch));
     }
     friend bool operator==(const Consumer&, const Consumer&) = default;
-    FIELDS(worker, prefetch, cancelled, stopping, hands)
+    FIELDS(worker, prefetch, cancelled, stopping, unacked)
   };
 
   std::vector<Consumer>::iterator find(WorkerId worker);
   std::vector<Consumer>::iterator next_consumer();
-  void to_the_back(WorkerId worker);
-  /// Out of the worker's hands.
+  void move_to_back(WorkerId worker);
+  /// Removes a delivery from the worker's unacknowledged messages.
   std::optional<Stored> take_from(WorkerId worker, std::int64_t tag);
   Stored take_next();
-  void give_back(Stored stored, bool counted);
+  void requeue(Stored stored, bool counted);
 
   RabbitSettings settings_;
   std::int64_t next_tag_ = 0;
-  std::map<std::int64_t, Stored> ready_;  // by place
-  std::deque<Stored> returned_;           // quorum: served before all others, in order of return
-  std::vector<Consumer> consumers_;       // in the order in which they came
-  std::vector<WorkerId> turns_;           // whose turn is next comes first
+  std::map<std::int64_t, Stored> ready_;  // by tag
+  std::deque<Stored> returned_;  // quorum: requeued messages, delivered first and in this order
+  std::vector<Consumer> consumers_;  // in the order of subscription
+  std::vector<WorkerId> round_robin_;  // the next consumer comes first
   std::vector<Message> dead_letters_;
 };
 

@@ -5,8 +5,8 @@
 namespace kafkasim::queue {
 namespace {
 
-// How often a server looks whether a snapshot is due.
-constexpr Duration kLookEvery = 100ms;
+// The interval at which a server checks whether a snapshot is due.
+constexpr Duration kSaveCheckInterval = 100ms;
 
 struct SavePoint {
   Duration after;
@@ -26,9 +26,9 @@ RedisStream& RedisServer::change(Instant now) {
   return stream_;
 }
 
-std::vector<Message> RedisServer::fall(Instant now, bool power) {
+std::vector<Message> RedisServer::crash(Instant now, bool power_loss) {
   catch_up(now);
-  const bool survives = saving_ == RedisSaving::always || (saving_ == RedisSaving::every_second && !power);
+  const bool survives = saving_ == RedisPersistence::always || (saving_ == RedisPersistence::every_second && !power_loss);
   changes_ = 0;
   if (survives) {
     saved_ = stream_;
@@ -40,7 +40,7 @@ std::vector<Message> RedisServer::fall(Instant now, bool power) {
 }
 
 void RedisServer::catch_up(Instant now) {
-  if (saving_ == RedisSaving::always || changes_ == 0) return;
+  if (saving_ == RedisPersistence::always || changes_ == 0) return;
   const Instant due = next_save();
   if (due > now) return;
   saved_ = stream_;
@@ -49,10 +49,10 @@ void RedisServer::catch_up(Instant now) {
 }
 
 Instant RedisServer::next_save() const {
-  if (saving_ == RedisSaving::every_second) return next_multiple(last_change_, 1s);
+  if (saving_ == RedisPersistence::every_second) return next_multiple(last_change_, 1s);
   for (const SavePoint& point : kSavePoints)
     if (changes_ >= point.changes)
-      return next_multiple(std::max(last_change_, later(last_save_, point.after)), kLookEvery);
+      return next_multiple(std::max(last_change_, later(last_save_, point.after)), kSaveCheckInterval);
   return kNever;
 }
 

@@ -1,4 +1,4 @@
-// What of a Redis stream is on disk, and so survives its server (RS-8).
+// A Redis server with one stream. It models persistence: which entries are on disk and survive a crash (RS-8).
 #pragma once
 
 #include <cstdint>
@@ -11,33 +11,34 @@
 namespace kafkasim::queue {
 
 /// appendonly no (snapshots), or yes with appendfsync everysec or always.
-enum class RedisSaving : std::uint8_t { snapshots, every_second, always };
+enum class RedisPersistence : std::uint8_t { snapshots, every_second, always };
 
 class RedisServer {
  public:
-  /// `last_save`: when a server that has run for long took its last snapshot.
-  explicit RedisServer(RedisSaving saving = RedisSaving::snapshots, Instant last_save = kStart)
+  /// `last_save` is the time of the last snapshot, for a server that started before the run.
+  explicit RedisServer(RedisPersistence saving = RedisPersistence::snapshots, Instant last_save = kStart)
       : saving_{saving}, last_save_{last_save} {}
 
   const RedisStream& stream() const { return stream_; }
-  /// When its last snapshot was taken.
+  /// The time of the last snapshot.
   Instant last_save() const { return last_save_; }
-  /// For one change now.
+  /// Counts one write at `now` and returns the stream to apply it to.
   RedisStream& change(Instant now);
 
-  /// It will come back with what was saved, groups and pending notes included; returns the entries that are gone. A
-  /// killed process leaves what it had written to its append-only file, a machine without power only what was flushed.
-  std::vector<Message> fall(Instant now, bool power);
+  /// The server crashes and restarts with the saved state, including groups and pending entries. Returns the lost
+  /// entries. All writes to the append-only file survive a process crash, but only the flushed ones survive a power
+  /// loss.
+  std::vector<Message> crash(Instant now, bool power_loss);
 
   friend bool operator==(const RedisServer&, const RedisServer&) = default;
   FIELDS(saving_, stream_, saved_, last_save_, last_change_, changes_)
 
  private:
-  /// Nothing is done by a clock: what was to be saved since the last change is saved before the next one.
+  /// Performs a save that has become due since the last change. The server has no timer, so it saves lazily.
   void catch_up(Instant now);
   Instant next_save() const;
 
-  RedisSaving saving_;
+  RedisPersistence saving_;
   RedisStream stream_;
   RedisStream saved_;
   Instant last_save_;

@@ -18,21 +18,21 @@ void RedisStream::create_group(std::int32_t group, bool from_start) {
   INVARIANT(is_new, "a group is created once");
 }
 
-std::vector<Delivery> RedisStream::read(std::int32_t group, WorkerId worker, std::int32_t most, Instant now) {
-  Group& reader = find(group);
+std::vector<Delivery> RedisStream::read(std::int32_t group, WorkerId worker, std::int32_t max_count, Instant now) {
+  Group& state = find(group);
   std::vector<Delivery> deliveries;
-  for (; reader.next < length() && deliveries.size() < static_cast<std::size_t>(most); ++reader.next) {
-    reader.pending.emplace(reader.next, Pending{worker, now, 1});
-    deliveries.push_back({worker, reader.next, entries_[static_cast<std::size_t>(reader.next)], 1});
+  for (; state.next < length() && deliveries.size() < static_cast<std::size_t>(max_count); ++state.next) {
+    state.pending.emplace(state.next, Pending{worker, now, 1});
+    deliveries.push_back({worker, state.next, entries_[static_cast<std::size_t>(state.next)], 1});
   }
   return deliveries;
 }
 
-std::vector<Delivery> RedisStream::claim(std::int32_t group, WorkerId worker, Duration idle, std::int32_t most,
+std::vector<Delivery> RedisStream::claim(std::int32_t group, WorkerId worker, Duration idle, std::int32_t max_count,
                                          Instant now) {
   std::vector<Delivery> deliveries;
   for (auto& [id, pending] : find(group).pending) {
-    if (deliveries.size() >= static_cast<std::size_t>(most)) break;
+    if (deliveries.size() >= static_cast<std::size_t>(max_count)) break;
     if (later(pending.since, idle) > now) continue;
     pending = {worker, now, pending.times + 1};
     deliveries.push_back({worker, id, entries_[static_cast<std::size_t>(id)], pending.times});

@@ -1,5 +1,5 @@
-// The way from callers to the instances of a service. It keeps nothing but who works on whose call, as connections do
-// (DC-1, DC-2).
+// Routes direct calls to the instances of a service. Like the connections that it stands for, it only tracks which
+// instance handles which call (DC-1, DC-2).
 #pragma once
 
 #include <cstdint>
@@ -17,12 +17,12 @@ class Service {
   void join(WorkerId instance) { instances_.push_back(instance); }
   /// The instance gets no new calls until it joins again. It may still answer its open calls.
   void suspend(WorkerId instance) { std::erase(instances_, instance); }
-  /// Its connections are gone: the calls that it had, of which nobody knows what became of them.
+  /// The instance's connections are closed. Returns its open calls, whose outcome is unknown.
   std::vector<Message> leave(WorkerId instance);
 
-  /// The instances take turns. None: nobody is there, and the call is refused.
+  /// Routes the call round-robin. Returns nothing if no instance is available, so the call is refused.
   std::optional<Delivery> call(const Message& message);
-  /// The call has its answer. None: its instance was given up before.
+  /// Completes a call and returns its message. Returns nothing if its instance has left meanwhile.
   std::optional<Message> answer(std::int64_t tag);
 
   friend bool operator==(const Service&, const Service&) = default;
@@ -36,7 +36,7 @@ class Service {
     FIELDS(instance, message)
   };
 
-  std::vector<WorkerId> instances_;  // whose turn is next comes first
+  std::vector<WorkerId> instances_;  // the next instance comes first
   std::map<std::int64_t, Call> open_;
   std::int64_t next_tag_ = 0;
 };

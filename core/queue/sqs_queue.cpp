@@ -9,44 +9,44 @@
 namespace kafkasim::queue {
 namespace {
 constexpr Duration kDeduplicationInterval = 5min;
-constexpr Duration kLongestHidden = 12h;
+constexpr Duration kMaxVisibilityTimeout = 12h;
 }  // namespace
 
 bool SqsQueue::send(const Message& message, Instant now) {
   if (settings_.fifo) {
     if (sends_.next() > now) return false;
     sends_.use(now);
-    if (repeated(message, now)) return true;
+    if (is_duplicate(message, now)) return true;
   }
-  put_visible(Stored{.place = next_place_++, .message = message, .sent = now, .visible = now});
+  put_visible(Stored{.position = next_position_++, .message = message, .sent = now, .visible = now});
   return true;
 }
 
-std::vector<Delivery> SqsQueue::receive(WorkerId worker, std::int32_t most, Instant now) {
-  INVARIANT(most >= 1, "a call asks for a message at least");
+std::vector<Delivery> SqsQueue::receive(WorkerId worker, std::int32_t max_count, Instant now) {
+  INVARIANT(max_count >= 1, "a call asks for a message at least");
   catch_up(now);
-  const auto limit = static_cast<std::size_t>(std::min(most, kMostPerCall));
-  std::vector<std::int64_t> places;
+  const auto limit = static_cast<std::size_t>(std::min(max_count, kMaxMessagesPerCall));
+  std::vector<std::int64_t> positions;
   if (!settings_.fifo) {
-    for (auto next = visible_.begin(); next != visible_.end() && places.size() < limit; ++next)
-      places.push_back(next->first);
+    for (auto next = visible_.begin(); next != visible_.end() && positions.size() < limit; ++next)
+      positions.push_back(next->first);
   } else if (!heads_.empty() && unthrottled_at() <= now) {
     receives_.use(now);
-    for (auto head = heads_.begin(); head != heads_.end() && places.size() < limit; ++head) {
+    for (auto head = heads_.begin(); head != heads_.end() && positions.size() < limit; ++head) {
       const Group& group = groups_.at(visible_.at(*head).message.group);
-      for (auto next = group.places.begin(); next != group.places.end() && places.size() < limit; ++next)
-        places.push_back(*next);
+      for (auto next = group.positions.begin(); next != group.positions.end() && positions.size() < limit; ++next)
+        positions.push_back(*next);
     }
   }
   std::vector<Delivery> deliveries;
-  for (const std::int64_t place : places) {
-    Stored one = take_visible(place);
-    ++one.receives;
-    one.received = now;
-    one.visible = later(now, settings_.visibility_timeout);
-    one.handle = next_handle_++;
-    deliveries.push_back({worker, one.handle, one.message, one.receives});
-    put_in_flight(one);
+  for (const std::int64_t position : positions) {
+    Stored stored = take_visible(position);
+    ++stored.receives;
+    stored.received = now;
+    stored.visible = later(now, settings_.visibility_timeout);
+    stored.handle = next_handle_++;
+    deliveries.push_back({worker, stored.handle, stored.message, stored.receives});
+    put_in_flight(stored);
   }
   return deliveries;
 }
@@ -70,9 +70,9 @@ bool SqsQueue::remove(std::int64_t handle, Instant now) {
 bool SqsQueue::change_visibility(std::int64_t handle, Duration timeout, Instant now) {
   const auto held = in_flight_.find(handle);
   if (held == in_flight_.end() || held->second.visible <= now) return false;
-  Stored one = take_in_flight(handle);
-  one.visible = std::min(later(now, timeout), later(one.received, kLongestHidden));
-  put_in_flight(one);
+  Stored stored = take_in_flight(handle);
+  stored.visible = std::min(later(now, timeout), later(stored.received, kMaxVisibilityTimeout));
+  put_in_flight(stored);
   return true;
 }
 
@@ -87,28 +87,28 @@ template <class Change>
 void SqsQueue::change_group(const Stored& stored, Change change) {
   if (!settings_.fifo) return;
   Group& group = groups_[stored.message.group];
-  if (!group.places.empty()) heads_.erase(*group.places.begin());
+  if (!group.positions.empty()) heads_.erase(*group.positions.begin());
   change(group);
   // While messages of a group are in flight, its other messages wait (SQ-8).
   if (group.in_flight > 0) return;
-  if (group.places.empty())
+  if (group.positions.empty())
     groups_.erase(stored.message.group);
   else
-    heads_.insert(*group.places.begin());
+    heads_.insert(*group.positions.begin());
 }
 
 void SqsQueue::put_visible(const Stored& stored) {
-  visible_.emplace(stored.place, stored);
-  if (stored.handle >= 0) lapsed_.emplace(stored.handle, stored.place);
-  change_group(stored, [&stored](Group& group) { group.places.insert(stored.place); });
+  visible_.emplace(stored.position, stored);
+  if (stored.handle >= 0) lapsed_.emplace(stored.handle, stored.position);
+  change_group(stored, [&stored](Group& group) { group.positions.insert(stored.position); });
 }
 
-SqsQueue::Stored SqsQueue::take_visible(std::int64_t place) {
-  const Stored one = visible_.at(place);
-  visible_.erase(place);
-  lapsed_.erase(one.handle);
-  change_group(one, [place](Group& group) { group.places.erase(place); });
-  return one;
+SqsQueue::Stored SqsQueue::take_visible(std::int64_t position) {
+  const Stored stored = visible_.at(position);
+  visible_.erase(position);
+  lapsed_.erase(stored.handle);
+  change_group(stored, [position](Group& group) { group.positions.erase(position); });
+  return stored;
 }
 
 void SqsQueue::put_in_flight(const Stored& stored) {
@@ -118,26 +118,26 @@ void SqsQueue::put_in_flight(const Stored& stored) {
 }
 
 SqsQueue::Stored SqsQueue::take_in_flight(std::int64_t handle) {
-  const Stored one = in_flight_.at(handle);
+  const Stored stored = in_flight_.at(handle);
   in_flight_.erase(handle);
-  deadlines_.erase(std::make_pair(one.visible, handle));
-  change_group(one, [](Group& group) { --group.in_flight; });
-  return one;
+  deadlines_.erase(std::make_pair(stored.visible, handle));
+  change_group(stored, [](Group& group) { --group.in_flight; });
+  return stored;
 }
 
 void SqsQueue::catch_up(Instant now) {
   while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
-    const Stored one = take_in_flight(deadlines_.begin()->second);
-    if (settings_.max_receive_count && one.receives >= *settings_.max_receive_count)
-      dead_letters_.push_back(one.message);
+    const Stored stored = take_in_flight(deadlines_.begin()->second);
+    if (settings_.max_receive_count && stored.receives >= *settings_.max_receive_count)
+      dead_letters_.push_back(stored.message);
     else
-      put_visible(one);
+      put_visible(stored);
   }
-  // Places are in order of sending.
+  // Positions are in the order of sending, so the oldest message is first.
   while (!visible_.empty() && too_old(visible_.begin()->second, now)) take_visible(visible_.begin()->first);
 }
 
-bool SqsQueue::repeated(const Message& message, Instant now) {
+bool SqsQueue::is_duplicate(const Message& message, Instant now) {
   if (now - ids_swept_ >= kDeduplicationInterval) {
     std::erase_if(sent_ids_, [&](const auto& entry) { return now - entry.second >= kDeduplicationInterval; });
     ids_swept_ = now;

@@ -1,5 +1,5 @@
-// An SQS queue, standard or FIFO: asked by its consumers, hides what it hands out until that is deleted or its time is
-// over (SQ-2, SQ-4, SQ-6..SQ-9, SQ-11). It knows nothing of connections.
+// An SQS queue, standard or FIFO. Consumers poll it. A received message is hidden until it is deleted or its visibility
+// timeout expires (SQ-2, SQ-4, SQ-6..SQ-9, SQ-11). Connections are not modelled here.
 #pragma once
 
 #include <algorithm>
@@ -43,18 +43,18 @@ class SqsQuota {
 
 class SqsQueue {
  public:
-  /// ReceiveMessage returns no more at a time (SQ-1).
-  static constexpr std::int32_t kMostPerCall = 10;
+  /// The maximum number of messages that ReceiveMessage returns (SQ-1).
+  static constexpr std::int32_t kMaxMessagesPerCall = 10;
 
   explicit SqsQueue(const SqsSettings& settings = {}) : settings_{settings} {}
 
-  /// SendMessage. A FIFO queue accepts what it was sent within the last five minutes, and drops it (SQ-9).
-  /// False: the call is throttled, and the message is not stored (SQ-11).
+  /// SendMessage. A FIFO queue accepts and drops a duplicate of a message from the last five minutes (SQ-9).
+  /// Returns false if the call is throttled; the message is then not stored (SQ-11).
   bool send(const Message& message, Instant now);
 
   /// ReceiveMessage. The deliveries' tags are receipt handles. A FIFO queue fills the response from one message group
   /// before it takes the next (SQ-8). It returns nothing while receives or deletes are above their quota (SQ-11).
-  std::vector<Delivery> receive(WorkerId worker, std::int32_t most, Instant now);
+  std::vector<Delivery> receive(WorkerId worker, std::int32_t max_count, Instant now);
   /// When the next hidden message becomes visible; kNever when nothing is hidden.
   Instant next_visible() const { return deadlines_.empty() ? kNever : deadlines_.begin()->first; }
   /// After a receive that returned nothing: when to try again if no other call comes.
@@ -62,27 +62,29 @@ class SqsQueue {
   /// Counts one DeleteMessage call against the quota. The delete takes effect at once, and later receives wait for it.
   void count_delete(Instant now) { deletes_.use(now); }
 
-  /// DeleteMessage. False: the message stays, as it was received anew, or as its time on a FIFO queue is over (SQ-4).
+  /// DeleteMessage. Returns false and keeps the message if it was received again, or if its visibility timeout on a
+  /// FIFO queue has expired (SQ-4).
   bool remove(std::int64_t handle, Instant now);
-  /// ChangeMessageVisibility: from now, 0 = give back at once; at most 12 h after the receive (SQ-3).
+  /// ChangeMessageVisibility. `timeout` counts from now, and 0 makes the message visible at once. The message is hidden
+  /// for at most 12 h after the receive (SQ-3).
   bool change_visibility(std::int64_t handle, Duration timeout, Instant now);
 
-  /// Neither deleted nor too old, seen or hidden.
+  /// The number of visible and hidden messages that are neither deleted nor past the retention period.
   std::int64_t stored(Instant now) const;
-  /// Of them: received, and not to be received again yet.
+  /// The number of messages whose visibility timeout has not expired yet.
   std::int64_t hidden(Instant now) const {
     return std::count_if(in_flight_.begin(), in_flight_.end(),
-                         [now](const auto& one) { return one.second.visible > now; });
+                         [now](const auto& entry) { return entry.second.visible > now; });
   }
   const std::vector<Message>& dead_letters() const { return dead_letters_; }
 
   friend bool operator==(const SqsQueue&, const SqsQueue&) = default;
-  FIELDS(settings_, next_place_, next_handle_, visible_, in_flight_, deadlines_, lapsed_, groups_, heads_, sent_ids_,
+  FIELDS(settings_, next_position_, next_handle_, visible_, in_flight_, deadlines_, lapsed_, groups_, heads_, sent_ids_,
          ids_swept_, dead_letters_, sends_, receives_, deletes_)
 
  private:
   struct Stored {
-    std::int64_t place = -1;
+    std::int64_t position = -1;
     Message message;
     Instant sent{};
     Instant received{};
@@ -90,19 +92,19 @@ class SqsQueue {
     std::int32_t receives = 0;
     std::int64_t handle = -1;  // of the latest receive
     friend bool operator==(const Stored&, const Stored&) = default;
-    FIELDS(place, message, sent, received, visible, receives, handle)
+    FIELDS(position, message, sent, received, visible, receives, handle)
   };
   /// A message group of a FIFO queue.
   struct Group {
-    std::set<std::int64_t> places;  // of its visible messages
+    std::set<std::int64_t> positions;  // of its visible messages
     std::int32_t in_flight = 0;
     friend bool operator==(const Group&, const Group&) = default;
-    FIELDS(places, in_flight)
+    FIELDS(positions, in_flight)
   };
 
   /// These four are the only functions that add to or remove from `visible_` and `in_flight_`; they keep the indexes.
   void put_visible(const Stored& stored);
-  Stored take_visible(std::int64_t place);
+  Stored take_visible(std::int64_t position);
   void put_in_flight(const Stored& stored);
   Stored take_in_flight(std::int64_t handle);
   /// Applies `change` to the message's group and updates `heads_`. Does nothing on a standard queue.
@@ -110,20 +112,21 @@ class SqsQueue {
   void change_group(const Stored& stored, Change change);
   Instant unthrottled_at() const { return std::max(receives_.next(), deletes_.next()); }
 
-  /// What is hidden no longer goes back to its place, or to the dead letters; what is too old is gone (SQ-7).
+  /// Makes messages visible again, or dead-letters them, when their visibility timeout has expired. Deletes messages
+  /// that are past the retention period (SQ-7).
   void catch_up(Instant now);
   bool too_old(const Stored& stored, Instant now) const { return later(stored.sent, settings_.retention) <= now; }
-  bool repeated(const Message& message, Instant now);
+  bool is_duplicate(const Message& message, Instant now);
 
   SqsSettings settings_;
-  std::int64_t next_place_ = 0;
+  std::int64_t next_position_ = 0;
   std::int64_t next_handle_ = 0;
-  std::map<std::int64_t, Stored> visible_;                // by place
+  std::map<std::int64_t, Stored> visible_;  // by position
   std::map<std::int64_t, Stored> in_flight_;              // by latest receipt handle
   std::set<std::pair<Instant, std::int64_t>> deadlines_;  // of `in_flight_`: end of the visibility timeout, handle
-  std::map<std::int64_t, std::int64_t> lapsed_;           // visible again: from the latest handle to the place
+  std::map<std::int64_t, std::int64_t> lapsed_;  // visible again: from the latest handle to the position
   std::map<std::int64_t, Group> groups_;                  // FIFO: by Message::group
-  std::set<std::int64_t> heads_;                          // FIFO: first place of each group with nothing in flight
+  std::set<std::int64_t> heads_;  // FIFO: first position of each group with nothing in flight
   std::map<std::pair<std::int32_t, std::int64_t>, Instant> sent_ids_;  // FIFO: MessageDeduplicationId
   Instant ids_swept_{};
   std::vector<Message> dead_letters_;

@@ -10,7 +10,7 @@ Partition::RecordsDeleted Partition::delete_records(Offset before) {
   if (settings().topic.compacts && !settings().topic.deletes) return {ErrorCode::POLICY_VIOLATION, {}};
   const Offset up_to = before.known() ? before : hw_;
   if (up_to > hw_) return {ErrorCode::OFFSET_OUT_OF_RANGE, {}};
-  log_.increment_log_start(up_to);  // what is deleted already stays so
+  log_.increment_log_start(up_to);  // never lowers the log start offset
   return {ErrorCode::NONE, up_to};
 }
 

@@ -53,7 +53,7 @@ struct ProduceAppend {
   bool synced = false;  // the append waited for the fsync
   Offset flushed_to;    // known: charge an fsync
   Decision roll = Decision::none;  // if time decided a roll
-  Ruling rejection{};
+  LocalDecision rejection{};
 };
 
 /// A fetch by a former process of that broker (KIP-903): it must not move anything here.

@@ -31,23 +31,23 @@ void TransactionCoordinator::load(std::int32_t partition, LeaderEpoch epoch, con
   TransactionShard* const shard = shards_.loading_in(partition, epoch);
   if (shard == nullptr) return;
   for (const RecordContentsPtr& contents : log)
-    for (const auto& one : std::get<TransactionRecords>(*contents)) {
-      if (const auto* gone = std::get_if<TransactionTombstone>(&one)) {
-        shard->transactions.erase(gone->transactional_id);
+    for (const auto& entry : std::get<TransactionRecords>(*contents)) {
+      if (const auto* tombstone = std::get_if<TransactionTombstone>(&entry)) {
+        shard->transactions.erase(tombstone->transactional_id);
         continue;
       }
-      const auto& record = std::get<TransactionRecord>(one);
+      const auto& record = std::get<TransactionRecord>(entry);
       shard->transactions.insert_or_assign(record.transactional_id, TransactionMetadata{record});
     }
   shard->loading = false;
   std::vector<TransactionalId> decided;
   for (const auto& [id, metadata] : shard->transactions) {
-    const TransactionState state = metadata.now().state;
+    const TransactionState state = metadata.current().state;
     if (state == TransactionState::prepare_commit || state == TransactionState::prepare_abort) decided.push_back(id);
   }
   for (const TransactionalId id : decided) {
     send_markers(*shard, shard->transactions.at(id), turn);
-    complete_if_marked({partition, shard, ErrorCode::NONE}, id, turn);
+    complete_if_markers_written({partition, shard, ErrorCode::NONE}, id, turn);
   }
   if (!shard->transactions.empty()) arm(turn);
 }
@@ -55,11 +55,11 @@ void TransactionCoordinator::load(std::int32_t partition, LeaderEpoch epoch, con
 void TransactionCoordinator::on_resigned(std::int32_t partition, Turn& turn) {
   TransactionShard* const shard = shards_.find(partition);
   if (shard == nullptr) return;
-  for (const TransactionWrite& one : std::exchange(shard->writes, {}))
-    answer(one.reply, ErrorCode::NOT_COORDINATOR, one.records.front(), turn);
-  const auto here = [&](TransactionalId id) { return shard->transactions.contains(id); };
-  std::erase_if(markers_, [&](const MarkerOrder& order) { return here(order.transactional_id); });
-  std::erase_if(unlogged_, here);
+  for (const TransactionWrite& pending : std::exchange(shard->writes, {}))
+    respond(pending.reply, ErrorCode::NOT_COORDINATOR, pending.records.front(), turn);
+  const auto in_shard = [&](TransactionalId id) { return shard->transactions.contains(id); };
+  std::erase_if(markers_, [&](const PendingMarker& pending_marker) { return in_shard(pending_marker.transactional_id); });
+  std::erase_if(unlogged_, in_shard);
   std::erase_if(writes_, [partition](const PendingWrite& write) { return write.partition == partition; });
   shards_.resign(partition);
 }
@@ -72,15 +72,15 @@ void TransactionCoordinator::on_timer(ProducerIdSource& ids, Turn& turn) {
     if (!shard.transactions.empty()) return arm(turn);
 }
 
-// R4.16: the epoch is raised first, so that the producer cannot write any more.
+// R4.16: the epoch is bumped first, so that the producer can no longer write.
 void TransactionCoordinator::abort_timed_out(ProducerIdSource& ids, Turn& turn) {
   for (auto& [partition, shard] : shards_)
     for (auto& [id, metadata] : shard.transactions) {
-      const TransactionRecord& now = metadata.now();
-      if (now.state != TransactionState::ongoing || metadata.pending() || shard.loading) continue;
-      if (later(now.started, now.timeout) >= turn.wall) continue;
+      const TransactionRecord& current = metadata.current();
+      if (current.state != TransactionState::ongoing || metadata.pending() || shard.loading) continue;
+      if (later(current.started, current.timeout) >= turn.wall) continue;
       turn.out.note(Decided{
-          .decision = Decision::transaction_timed_out, .transactional_id = id, .limit = nanoseconds(now.timeout)});
+          .decision = Decision::transaction_timed_out, .transactional_id = id, .limit = nanoseconds(current.timeout)});
       abort({partition, &shard, ErrorCode::NONE}, metadata, TransactionReply{}, true, ids, turn);
     }
 }
@@ -88,27 +88,27 @@ void TransactionCoordinator::abort_timed_out(ProducerIdSource& ids, Turn& turn) 
 void TransactionCoordinator::expire_unused(Turn& turn) {
   for (auto& [partition, shard] : shards_) {
     if (shard.loading) continue;
-    TransactionWrite step;
+    TransactionWrite transition;
     for (auto& [id, metadata] : shard.transactions) {
-      const TransactionRecord& now = metadata.now();
-      if (metadata.pending() || !may_follow(now.state, TransactionState::dead)) continue;
-      if (later(now.updated, config_.transactional_id_expiration) > turn.wall) continue;
+      const TransactionRecord& current = metadata.current();
+      if (metadata.pending() || !is_valid_transition(current.state, TransactionState::dead)) continue;
+      if (later(current.updated, config_.transactional_id_expiration) > turn.wall) continue;
       turn.out.note(Decided{.decision = Decision::transactional_id_expired,
                             .transactional_id = id,
                             .limit = nanoseconds(config_.transactional_id_expiration)});
-      step.records.push_back(metadata.prepare_dead());
+      transition.records.push_back(metadata.prepare_dead());
     }
-    if (!step.records.empty()) write({partition, &shard, ErrorCode::NONE}, std::move(step), turn);
+    if (!transition.records.empty()) write({partition, &shard, ErrorCode::NONE}, std::move(transition), turn);
   }
 }
 
-// The sweeps keep their rhythm, but nobody wakes for them while no transactional id is known.
+// The periodic checks keep their schedule, but no timer is set for them while there is no transactional id.
 void TransactionCoordinator::arm(Turn& turn) {
-  const auto keep_pace = [&](Instant& at, Duration period) {
+  const auto skip_missed = [&](Instant& at, Duration period) {
     if (at <= turn.now) at = later(at, period * ((turn.now - at) / period + 1));
   };
-  keep_pace(abort_at_, config_.transaction_abort_interval);
-  keep_pace(expire_at_, config_.transactional_id_expiry_interval);
+  skip_missed(abort_at_, config_.transaction_abort_interval);
+  skip_missed(expire_at_, config_.transactional_id_expiry_interval);
   const Instant next = std::min(abort_at_, expire_at_);
   if (next >= armed_) return;
   armed_ = next;

@@ -1,5 +1,6 @@
-// The transaction coordinator of one broker: the transactional ids whose `__transaction_state` partition it leads
-// (R4.8). Single events in, replies, writes and markers out; a reply may come in a later turn.
+// The transaction coordinator of one broker. It manages the transactional ids whose `__transaction_state` partition the
+// broker leads (R4.8). It takes one event at a time and produces replies, log writes and markers. A reply may come in a
+// later turn.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@
 
 namespace kafkasim::core {
 
-/// Where new producer ids come from (R4.1).
+/// The source of new producer ids (R4.1).
 class ProducerIdSource {
  public:
   virtual InitProducerIdResponse claim(Turn& turn) = 0;
@@ -27,24 +28,24 @@ class ProducerIdSource {
   ~ProducerIdSource() = default;
 };
 
-/// Who is told what became of a write.
+/// The request to respond to when a write completes.
 struct TransactionReply {
   enum class Api : std::uint8_t { none, init_producer_id, fenced_init, add_partitions, add_offsets, end_txn };
   Api api = Api::none;
   RequestToken to;
-  std::uint64_t adding = 0;  // add_partitions: the request, which may name several transactions
-  std::size_t place = 0;     // and which of them this is
+  std::uint64_t adding = 0;  // add_partitions: the number of the request, which may have several transactions
+  std::size_t index = 0;  // add_partitions: the index of this transaction in the request
   friend bool operator==(const TransactionReply&, const TransactionReply&) = default;
-  FIELDS(api, to, adding, place)
+  FIELDS(api, to, adding, index)
 };
 
-/// A step of one transactional id on its way into the log; several for those that expire.
+/// A state transition that is being written to the log. It has one record, or several when transactional ids expire.
 struct TransactionWrite {
   std::uint64_t token = 0;
   std::vector<TransactionRecord> records;
   TransactionReply reply;
-  bool fences = false;     // an epoch was raised for it
-  bool timed_out = false;  // transaction.timeout.ms
+  bool fences = false;  // the epoch was bumped to fence the producer
+  bool timed_out = false;  // transaction.timeout.ms caused it
   friend bool operator==(const TransactionWrite&, const TransactionWrite&) = default;
   FIELDS(token, records, reply, fences, timed_out)
 };
@@ -55,16 +56,16 @@ struct TransactionShard {
   bool loading = true;
   std::map<TransactionalId, TransactionMetadata> transactions;
   std::vector<TransactionWrite> writes;                  // oldest first
-  std::map<TransactionalId, TransactionRecord> endings;  // decided; logged as complete once all markers are written
+  std::map<TransactionalId, TransactionRecord> completions;  // the Complete records, to log after all markers are written
   friend bool operator==(const TransactionShard&, const TransactionShard&) = default;
-  FIELDS(epoch, loading, transactions, writes, endings)
+  FIELDS(epoch, loading, transactions, writes, completions)
 };
 
 /// A decided transaction: the marker to write to each of its partitions.
-struct MarkerOrder {
+struct PendingMarker {
   TransactionalId transactional_id;
   WriteTxnMarkersRequest::Marker marker;
-  friend bool operator==(const MarkerOrder&, const MarkerOrder&) = default;
+  friend bool operator==(const PendingMarker&, const PendingMarker&) = default;
   FIELDS(transactional_id, marker)
 };
 
@@ -80,47 +81,47 @@ class TransactionCoordinator {
 
   // --- partitions of __transaction_state: as GroupCoordinator ------------------------------------------------------
 
-  /// The process begins. `long_ago`: it has run for long, so the phases of its sweeps are drawn.
+  /// Starts the periodic checks. `long_ago`: the process started before the run, so their phases are random.
   void start(bool long_ago, Turn& turn);
-  /// Also for a partition that is led already: its log is read again.
+  /// The broker has become the leader of the partition. If it was the leader already, the log is loaded again.
   void on_elected(std::int32_t partition, LeaderEpoch epoch, Turn& turn);
-  /// Decided transactions are finished: their markers are due again.
+  /// Loads the partition's log, and sends the markers of prepared transactions again.
   void load(std::int32_t partition, LeaderEpoch epoch, const std::vector<RecordContentsPtr>& log, Turn& turn,
             bool long_ago = false);
   void on_resigned(std::int32_t partition, Turn& turn);
   bool leads(std::int32_t partition) const;
   bool loading(std::int32_t partition) const;
-  /// See Shards::opened().
-  std::uint64_t opened() const { return shards_.opened(); }
+  /// See Shards::version().
+  std::uint64_t version() const { return shards_.version(); }
 
   // --- requests: answered through turn.out.reply, now or later -----------------------------------------------------
 
   void on_init_producer_id(RequestToken from, const InitProducerIdRequest& request, ProducerIdSource& ids, Turn& turn);
   void on_add_partitions(RequestToken from, const AddPartitionsToTxnRequest& request, const MetadataImage& image,
                          Turn& turn);
-  /// `offsets`: the group's partition of the offsets topic (R4.12).
+  /// `offsets` is the group's partition of the offsets topic (R4.12).
   void on_add_offsets(RequestToken from, const AddOffsetsToTxnRequest& request, TopicPartition offsets, Turn& turn);
   void on_end_txn(RequestToken from, const EndTxnRequest& request, ProducerIdSource& ids, Turn& turn);
-  /// TimerKey{TimerKind::transaction, 0}: open transactions that are too old, and ids that nobody uses (R4.16, R4.18).
+  /// Handles TimerKey{TimerKind::transaction, 0}: aborts timed-out transactions and expires unused ids (R4.16, R4.18).
   void on_timer(ProducerIdSource& ids, Turn& turn);
 
   // --- log and markers ---------------------------------------------------------------------------------------------
 
-  /// As GroupCoordinator's.
+  /// Returns the batches that the broker must append. The broker reports each result to on_write_done().
   std::vector<PendingWrite> take_writes() { return std::exchange(writes_, {}); }
   bool has_writes() const { return !writes_.empty(); }
   void on_write_done(std::uint64_t token, ErrorCode error, Turn& turn);
 
-  /// Markers that have become due, to be sent until each partition has answered.
-  std::vector<MarkerOrder> take_markers() { return std::exchange(markers_, {}); }
+  /// Returns the new markers. The caller sends them until each partition has responded.
+  std::vector<PendingMarker> take_markers() { return std::exchange(markers_, {}); }
   bool has_markers() const { return !markers_.empty(); }
-  /// What one partition said. True: the marker is to be sent there again.
-  bool on_marker(const MarkerOrder& order, TopicPartition partition, ErrorCode error, Turn& turn);
-  /// The order is not overtaken by another coordinator, or another transaction.
-  bool wants(const MarkerOrder& order) const;
-  /// The ends of transactions that the log has refused, once more. Due whenever the sender of markers wakes.
-  void log_endings_again(Turn& turn);
-  bool has_unlogged_endings() const { return !unlogged_.empty(); }
+  /// Handles the response of one partition. Returns true if the marker must be sent there again.
+  bool on_marker(const PendingMarker& marker, TopicPartition partition, ErrorCode error, Turn& turn);
+  /// Whether the marker is still needed. A newer coordinator or a newer transaction makes it obsolete.
+  bool needs_marker(const PendingMarker& marker) const;
+  /// Retries the failed writes of Complete records. The marker sender calls it whenever it wakes.
+  void retry_completions(Turn& turn);
+  bool has_unlogged_completions() const { return !unlogged_.empty(); }
 
   // --- views -------------------------------------------------------------------------------------------------------
 
@@ -128,54 +129,54 @@ class TransactionCoordinator {
   const TransactionMetadata* transaction(TransactionalId id) const;
 
   friend bool operator==(const TransactionCoordinator&, const TransactionCoordinator&) = default;
-  FIELDS(config_, shards_, adding_, writes_, markers_, unlogged_, partitions_, next_token_, next_adding_, abort_at_,
+  FIELDS(config_, shards_, pending_adds_, writes_, markers_, unlogged_, partitions_, next_token_, next_add_number_, abort_at_,
          expire_at_, armed_)
   NOT_STATE(catalogue_)
 
  private:
   using Route = Shards<TransactionShard>::Route;
-  /// An AddPartitionsToTxn whose transactions are not all answered.
-  struct Adding {
+  /// An AddPartitionsToTxn request that still waits for the result of some transactions.
+  struct PendingAdd {
     RequestToken to;
     std::size_t open = 0;
     AddPartitionsToTxnResponse response;
-    friend bool operator==(const Adding&, const Adding&) = default;
+    friend bool operator==(const PendingAdd&, const PendingAdd&) = default;
     FIELDS(to, open, response)
   };
   struct Identity {
     ProducerId id;
     ProducerEpoch epoch;
   };
-  /// How an EndTxn relates to what is known of its producer.
-  struct Ending {
-    bool producer = false;  // the producer id is right
+  /// The result of comparing an EndTxn request with the producer's current state.
+  struct EndTxnCheck {
+    bool producer = false;  // the producer id matches
     bool valid_epoch = false;
     bool repeated = false;
   };
 
   Route route(TransactionalId id) { return shards_.route(partition_for(id)); }
-  static Ending ending(const TransactionRecord& now, const EndTxnRequest& request);
-  // None: the answer comes with the log.
-  using Refusal = std::optional<ErrorCode>;
-  Refusal init(TransactionalId id, Duration timeout, std::optional<Identity> expected, const TransactionReply& reply,
+  static EndTxnCheck check_end_txn(const TransactionRecord& current, const EndTxnRequest& request);
+  // The error code to respond with at once, which may be NONE. Empty: the response follows the write to the log.
+  using ImmediateResult = std::optional<ErrorCode>;
+  ImmediateResult init(TransactionalId id, Duration timeout, std::optional<Identity> expected, const TransactionReply& reply,
                ProducerIdSource& ids, Turn& turn);
-  Refusal add(TransactionalId id, Identity producer, std::vector<TopicPartition> partitions, std::int32_t version,
+  ImmediateResult add(TransactionalId id, Identity producer, std::vector<TopicPartition> partitions, std::int32_t version,
               const TransactionReply& reply, Turn& turn);
-  Refusal end(const EndTxnRequest& request, TransactionRecord& repeated, const TransactionReply& reply,
+  ImmediateResult end(const EndTxnRequest& request, TransactionRecord& repeated, const TransactionReply& reply,
               ProducerIdSource& ids, Turn& turn);
-  /// An open transaction that its producer does not end: it is fenced, then aborted.
-  Refusal abort(const Route& at, TransactionMetadata& metadata, const TransactionReply& reply, bool timed_out,
+  /// Fences the producer of an open transaction and aborts the transaction.
+  ImmediateResult abort(const Route& target, TransactionMetadata& metadata, const TransactionReply& reply, bool timed_out,
                 ProducerIdSource& ids, Turn& turn);
-  void verify(const AddPartitionsToTxnRequest::Transaction& asked, AddPartitionsToTxnResponse::Transaction& answer);
+  void verify(const AddPartitionsToTxnRequest::Transaction& transaction, AddPartitionsToTxnResponse::Transaction& result);
 
-  void write(const Route& at, TransactionWrite&& step, Turn& turn);
-  void logged(const Route& at, const TransactionWrite& step, Turn& turn);
-  void refused(const Route& at, const TransactionWrite& step, ErrorCode error, Turn& turn);
-  /// `record`: whose producer id and epoch the client is told, if error == NONE.
-  void answer(const TransactionReply& reply, ErrorCode error, const TransactionRecord& record, Turn& turn);
-  void answer_part(const TransactionReply& reply, ErrorCode error, Turn& turn);
+  void write(const Route& target, TransactionWrite&& transition, Turn& turn);
+  void on_write_succeeded(const Route& target, const TransactionWrite& transition, Turn& turn);
+  void on_write_failed(const Route& target, const TransactionWrite& transition, ErrorCode error, Turn& turn);
+  /// If error == NONE, the client gets the producer id and epoch of `record`.
+  void respond(const TransactionReply& reply, ErrorCode error, const TransactionRecord& record, Turn& turn);
+  void respond_for_transaction(const TransactionReply& reply, ErrorCode error, Turn& turn);
   void send_markers(TransactionShard& shard, TransactionMetadata& metadata, Turn& turn);
-  void complete_if_marked(const Route& at, TransactionalId id, Turn& turn);
+  void complete_if_markers_written(const Route& target, TransactionalId id, Turn& turn);
   void abort_timed_out(ProducerIdSource& ids, Turn& turn);
   void expire_unused(Turn& turn);
   void arm(Turn& turn);
@@ -183,15 +184,15 @@ class TransactionCoordinator {
   CataloguePtr catalogue_;
   BrokerConfig config_;
   Shards<TransactionShard> shards_;
-  std::map<std::uint64_t, Adding> adding_;
+  std::map<std::uint64_t, PendingAdd> pending_adds_;
   std::vector<PendingWrite> writes_;       // not taken yet; empty between turns
-  std::vector<MarkerOrder> markers_;       // not taken yet
-  std::vector<TransactionalId> unlogged_;  // all markers are written, the end is not logged
+  std::vector<PendingMarker> markers_;       // not taken yet
+  std::vector<TransactionalId> unlogged_;  // all markers are written, but the Complete record is not
   std::int32_t partitions_ = 0;            // of __transaction_state
   std::uint64_t next_token_ = 1;
-  std::uint64_t next_adding_ = 1;
-  Instant abort_at_ = kNever;   // the next sweep for open transactions that are too old
-  Instant expire_at_ = kNever;  // and for ids that nobody uses
+  std::uint64_t next_add_number_ = 1;
+  Instant abort_at_ = kNever;  // the next check for timed-out transactions
+  Instant expire_at_ = kNever;  // the next check for expired transactional ids
   Instant armed_ = kNever;
 };
 

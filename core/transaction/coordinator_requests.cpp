@@ -1,4 +1,4 @@
-// InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn: what each state answers (R4.10-R4.13).
+// Handles InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn and EndTxn in each transaction state (R4.10-R4.13).
 #include <algorithm>
 #include <utility>
 
@@ -9,14 +9,14 @@ namespace kafkasim::core {
 
 namespace {
 
-bool deciding(const TransactionMetadata& metadata) {
-  const TransactionState state = metadata.now().state;
+bool is_prepared(const TransactionMetadata& metadata) {
+  const TransactionState state = metadata.current().state;
   return state == TransactionState::prepare_commit || state == TransactionState::prepare_abort;
 }
 
-void answer_all(AddPartitionsToTxnResponse::Transaction& answer, const std::vector<TopicPartition>& partitions,
+void set_all_errors(AddPartitionsToTxnResponse::Transaction& result, const std::vector<TopicPartition>& partitions,
                 ErrorCode error) {
-  for (const TopicPartition tp : partitions) answer.partitions.push_back({tp, error});
+  for (const TopicPartition tp : partitions) result.partitions.push_back({tp, error});
 }
 
 std::vector<TopicPartition> ascending(std::vector<TopicPartition> partitions) {
@@ -30,15 +30,15 @@ std::vector<TopicPartition> ascending(std::vector<TopicPartition> partitions) {
 void TransactionCoordinator::on_init_producer_id(RequestToken from, const InitProducerIdRequest& request,
                                                  ProducerIdSource& ids, Turn& turn) {
   const TransactionReply reply{TransactionReply::Api::init_producer_id, from};
-  Refusal refusal = ErrorCode::INVALID_REQUEST;
+  ImmediateResult immediate = ErrorCode::INVALID_REQUEST;
   std::optional<Identity> expected;
   if (request.producer_id.known()) expected = Identity{request.producer_id, request.producer_epoch};
   if (request.producer_id.known() == request.producer_epoch.known())
-    refusal = init(request.transactional_id, request.transaction_timeout, expected, reply, ids, turn);
-  if (refusal) answer(reply, *refusal, {}, turn);
+    immediate = init(request.transactional_id, request.transaction_timeout, expected, reply, ids, turn);
+  if (immediate) respond(reply, *immediate, {}, turn);
 }
 
-TransactionCoordinator::Refusal TransactionCoordinator::init(TransactionalId id, Duration timeout,
+TransactionCoordinator::ImmediateResult TransactionCoordinator::init(TransactionalId id, Duration timeout,
                                                              std::optional<Identity> expected,
                                                              const TransactionReply& reply, ProducerIdSource& ids,
                                                              Turn& turn) {
@@ -48,10 +48,10 @@ TransactionCoordinator::Refusal TransactionCoordinator::init(TransactionalId id,
                           .limit = nanoseconds(config_.transaction_max_timeout),
                           .observed = nanoseconds(timeout)});
   if (timeout > config_.transaction_max_timeout || timeout <= Duration{}) return ErrorCode::INVALID_TRANSACTION_TIMEOUT;
-  const Route to = route(id);
-  if (to.shard == nullptr) return to.error;
-  auto found = to.shard->transactions.find(id);
-  if (found == to.shard->transactions.end()) {
+  const Route target = route(id);
+  if (target.shard == nullptr) return target.error;
+  auto found = target.shard->transactions.find(id);
+  if (found == target.shard->transactions.end()) {
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
     TransactionRecord record;
@@ -59,71 +59,71 @@ TransactionCoordinator::Refusal TransactionCoordinator::init(TransactionalId id,
     record.producer_id = fresh.producer_id;
     record.timeout = timeout;
     record.updated = turn.wall;
-    found = to.shard->transactions.emplace(id, TransactionMetadata{std::move(record)}).first;
+    found = target.shard->transactions.emplace(id, TransactionMetadata{std::move(record)}).first;
   }
   TransactionMetadata& metadata = found->second;
-  const TransactionRecord& now = metadata.now();
+  const TransactionRecord& current = metadata.current();
   if (metadata.pending()) return ErrorCode::CONCURRENT_TRANSACTIONS;
-  const bool known = !expected || !now.producer_epoch.known() || expected->id == now.producer_id ||
-                     (expected->id == now.previous_producer_id && exhausted(expected->epoch));
+  const bool known = !expected || !current.producer_epoch.known() || expected->id == current.producer_id ||
+                     (expected->id == current.previous_producer_id && exhausted(expected->epoch));
   if (!known) return ErrorCode::PRODUCER_FENCED;
-  if (deciding(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
-  if (!expected && now.producer_epoch.known())
+  if (is_prepared(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
+  if (!expected && current.producer_epoch.known())
     turn.out.note(Decided{.decision = Decision::producer_replaced, .transactional_id = id});
-  if (now.state == TransactionState::ongoing) {
-    TransactionReply later_again = reply;
-    later_again.api = TransactionReply::Api::fenced_init;  // the client comes back for an epoch of its own
-    return abort(to, metadata, later_again, false, ids, turn);
+  if (current.state == TransactionState::ongoing) {
+    TransactionReply retry_reply = reply;
+    retry_reply.api = TransactionReply::Api::fenced_init;  // the client must retry to get its own epoch
+    return abort(target, metadata, retry_reply, false, ids, turn);
   }
-  TransactionWrite step;
-  step.reply = reply;
-  if (exhausted(now.producer_epoch)) {
-    if (expected && expected->epoch != now.producer_epoch) return ErrorCode::UNKNOWN_SERVER_ERROR;
+  TransactionWrite transition;
+  transition.reply = reply;
+  if (exhausted(current.producer_epoch)) {
+    if (expected && expected->epoch != current.producer_epoch) return ErrorCode::UNKNOWN_SERVER_ERROR;
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
-    step.records.push_back(
+    transition.records.push_back(
         metadata.prepare_new_producer_id(fresh.producer_id, timeout, expected.has_value(), turn.wall));
   } else {
     const auto epoch = expected ? std::optional{expected->epoch} : std::nullopt;
     std::optional<TransactionRecord> next = metadata.prepare_next_epoch(timeout, epoch, turn.wall);
     if (!next) return ErrorCode::PRODUCER_FENCED;
-    step.records.push_back(std::move(*next));
+    transition.records.push_back(std::move(*next));
   }
-  write(to, std::move(step), turn);
+  write(target, std::move(transition), turn);
   return std::nullopt;
 }
 
 void TransactionCoordinator::on_add_partitions(RequestToken from, const AddPartitionsToTxnRequest& request,
                                                const MetadataImage& image, Turn& turn) {
   INVARIANT(!request.transactions.empty(), "somebody takes part");
-  const std::uint64_t number = next_adding_++;
-  Adding& adding = adding_[number];
+  const std::uint64_t number = next_add_number_++;
+  PendingAdd& adding = pending_adds_[number];
   adding.to = from;
   adding.open = request.transactions.size();
-  for (const auto& asked : request.transactions) adding.response.transactions.push_back({asked.transactional_id, {}});
-  for (std::size_t place = 0; place < request.transactions.size(); ++place) {
-    const AddPartitionsToTxnRequest::Transaction& asked = request.transactions[place];
-    const TransactionReply reply{TransactionReply::Api::add_partitions, from, number, place};
-    // answer_part() ends the request with its last part, so `adding` is looked up each time.
-    auto& answer = adding_.at(number).response.transactions[place];
+  for (const auto& transaction : request.transactions) adding.response.transactions.push_back({transaction.transactional_id, {}});
+  for (std::size_t index = 0; index < request.transactions.size(); ++index) {
+    const AddPartitionsToTxnRequest::Transaction& transaction = request.transactions[index];
+    const TransactionReply reply{TransactionReply::Api::add_partitions, from, number, index};
+    // respond_for_transaction() erases the request with its last transaction, so it is looked up each time.
+    auto& result = pending_adds_.at(number).response.transactions[index];
     const auto unknown = [&](TopicPartition tp) { return image.partition(tp) == nullptr; };
-    if (std::any_of(asked.partitions.begin(), asked.partitions.end(), unknown)) {
-      for (const TopicPartition tp : asked.partitions)
-        answer.partitions.push_back(
+    if (std::any_of(transaction.partitions.begin(), transaction.partitions.end(), unknown)) {
+      for (const TopicPartition tp : transaction.partitions)
+        result.partitions.push_back(
             {tp, unknown(tp) ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::OPERATION_NOT_ATTEMPTED});
-      answer_part(reply, ErrorCode::NONE, turn);
+      respond_for_transaction(reply, ErrorCode::NONE, turn);
       continue;
     }
-    if (asked.verify_only) {
-      verify(asked, answer);
-      answer_part(reply, ErrorCode::NONE, turn);
+    if (transaction.verify_only) {
+      verify(transaction, result);
+      respond_for_transaction(reply, ErrorCode::NONE, turn);
       continue;
     }
-    answer_all(answer, asked.partitions, ErrorCode::NONE);
-    const Identity producer{asked.producer_id, asked.producer_epoch};
+    set_all_errors(result, transaction.partitions, ErrorCode::NONE);
+    const Identity producer{transaction.producer_id, transaction.producer_epoch};
     const std::int32_t version = request.from_broker ? 2 : 0;
-    if (const auto error = add(asked.transactional_id, producer, asked.partitions, version, reply, turn))
-      answer_part(reply, *error, turn);
+    if (const auto error = add(transaction.transactional_id, producer, transaction.partitions, version, reply, turn))
+      respond_for_transaction(reply, *error, turn);
   }
 }
 
@@ -132,120 +132,120 @@ void TransactionCoordinator::on_add_offsets(RequestToken from, const AddOffsetsT
   const TransactionReply reply{TransactionReply::Api::add_offsets, from};
   const Identity producer{request.producer_id, request.producer_epoch};
   if (const auto error = add(request.transactional_id, producer, {offsets}, 0, reply, turn))
-    answer(reply, *error, {}, turn);
+    respond(reply, *error, {}, turn);
 }
 
-TransactionCoordinator::Refusal TransactionCoordinator::add(TransactionalId id, Identity producer,
+TransactionCoordinator::ImmediateResult TransactionCoordinator::add(TransactionalId id, Identity producer,
                                                             std::vector<TopicPartition> partitions,
                                                             std::int32_t version, const TransactionReply& reply,
                                                             Turn& turn) {
-  const Route to = route(id);
-  if (to.shard == nullptr) return to.error;
-  const auto found = to.shard->transactions.find(id);
-  if (found == to.shard->transactions.end()) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
+  const Route target = route(id);
+  if (target.shard == nullptr) return target.error;
+  const auto found = target.shard->transactions.find(id);
+  if (found == target.shard->transactions.end()) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
   TransactionMetadata& metadata = found->second;
-  const TransactionRecord& now = metadata.now();
-  // First of all: with a new producer id under way the client may know it already.
+  const TransactionRecord& current = metadata.current();
+  // This check comes first, because the client may already know a new producer id that is still being written.
   if (metadata.pending()) return ErrorCode::CONCURRENT_TRANSACTIONS;
-  if (now.producer_id != producer.id) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
-  if (now.producer_epoch != producer.epoch) return ErrorCode::PRODUCER_FENCED;
-  if (deciding(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
+  if (current.producer_id != producer.id) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
+  if (current.producer_epoch != producer.epoch) return ErrorCode::PRODUCER_FENCED;
+  if (is_prepared(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
   partitions = ascending(std::move(partitions));
-  const bool all_in = std::includes(now.partitions.begin(), now.partitions.end(), partitions.begin(), partitions.end());
-  if (now.state == TransactionState::ongoing && all_in) return ErrorCode::NONE;
-  TransactionWrite step;
-  step.reply = reply;
-  step.records.push_back(metadata.prepare_partitions(partitions, version, turn.wall));
-  write(to, std::move(step), turn);
+  const bool all_added = std::includes(current.partitions.begin(), current.partitions.end(), partitions.begin(), partitions.end());
+  if (current.state == TransactionState::ongoing && all_added) return ErrorCode::NONE;
+  TransactionWrite transition;
+  transition.reply = reply;
+  transition.records.push_back(metadata.prepare_partitions(partitions, version, turn.wall));
+  write(target, std::move(transition), turn);
   return std::nullopt;
 }
 
-// KIP-890: what is under way does not matter here, as the leader looks once more when it appends.
-void TransactionCoordinator::verify(const AddPartitionsToTxnRequest::Transaction& asked,
-                                    AddPartitionsToTxnResponse::Transaction& answer) {
-  const Route to = route(asked.transactional_id);
-  ErrorCode error = to.error;
-  if (to.shard != nullptr) {
-    const auto found = to.shard->transactions.find(asked.transactional_id);
-    if (found == to.shard->transactions.end() || found->second.now().producer_id != asked.producer_id) {
+// KIP-890: a pending transition does not matter here, because the leader checks again when it appends.
+void TransactionCoordinator::verify(const AddPartitionsToTxnRequest::Transaction& transaction,
+                                    AddPartitionsToTxnResponse::Transaction& result) {
+  const Route target = route(transaction.transactional_id);
+  ErrorCode error = target.error;
+  if (target.shard != nullptr) {
+    const auto found = target.shard->transactions.find(transaction.transactional_id);
+    if (found == target.shard->transactions.end() || found->second.current().producer_id != transaction.producer_id) {
       error = ErrorCode::INVALID_PRODUCER_ID_MAPPING;
-    } else if (found->second.now().producer_epoch != asked.producer_epoch) {
+    } else if (found->second.current().producer_epoch != transaction.producer_epoch) {
       error = ErrorCode::PRODUCER_FENCED;
-    } else if (deciding(found->second)) {
+    } else if (is_prepared(found->second)) {
       error = ErrorCode::CONCURRENT_TRANSACTIONS;
     } else {
-      const std::vector<TopicPartition>& in = found->second.now().partitions;
-      for (const TopicPartition tp : asked.partitions) {
-        const bool part = std::binary_search(in.begin(), in.end(), tp);
-        answer.partitions.push_back({tp, part ? ErrorCode::NONE : ErrorCode::TRANSACTION_ABORTABLE});
+      const std::vector<TopicPartition>& added = found->second.current().partitions;
+      for (const TopicPartition tp : transaction.partitions) {
+        const bool is_added = std::binary_search(added.begin(), added.end(), tp);
+        result.partitions.push_back({tp, is_added ? ErrorCode::NONE : ErrorCode::TRANSACTION_ABORTABLE});
       }
       return;
     }
   }
-  answer_all(answer, asked.partitions, error);
+  set_all_errors(result, transaction.partitions, error);
 }
 
 void TransactionCoordinator::on_end_txn(RequestToken from, const EndTxnRequest& request, ProducerIdSource& ids,
                                         Turn& turn) {
   const TransactionReply reply{TransactionReply::Api::end_txn, from};
   TransactionRecord repeated;
-  if (const auto error = end(request, repeated, reply, ids, turn)) answer(reply, *error, repeated, turn);
+  if (const auto error = end(request, repeated, reply, ids, turn)) respond(reply, *error, repeated, turn);
 }
 
-// Whether a client's EndTxn is a repetition, whose answer was lost, or the next one (KIP-890): with an epoch for each
-// transaction the state alone does not tell.
-TransactionCoordinator::Ending TransactionCoordinator::ending(const TransactionRecord& now,
+// Decides whether an EndTxn is a retry after a lost response or ends the next transaction (KIP-890). With one epoch for
+// each transaction, the state alone does not show this.
+TransactionCoordinator::EndTxnCheck TransactionCoordinator::check_end_txn(const TransactionRecord& current,
                                                               const EndTxnRequest& request) {
-  const bool same = request.producer_epoch == now.producer_epoch;
-  if (!request.bumps_epoch) return {now.producer_id == request.producer_id, same, false};
-  const bool behind = now.producer_epoch.value() == request.producer_epoch.value() + 1;
-  const bool rotated = now.previous_producer_id == request.producer_id && now.producer_epoch == ProducerEpoch{0} &&
+  const bool same = request.producer_epoch == current.producer_epoch;
+  if (!request.bumps_epoch) return {current.producer_id == request.producer_id, same, false};
+  const bool behind = current.producer_epoch.value() == request.producer_epoch.value() + 1;
+  const bool rotated = current.previous_producer_id == request.producer_id && current.producer_epoch == ProducerEpoch{0} &&
                        request.producer_epoch.value() == 0x7fff - 1;
-  Ending is{now.producer_id == request.producer_id || rotated, same, behind || rotated};
-  if (now.state == TransactionState::prepare_commit || now.state == TransactionState::prepare_abort)
-    is.valid_epoch = behind;
-  else if (now.state == TransactionState::complete_commit || now.state == TransactionState::complete_abort)
-    is.valid_epoch = same || behind || rotated;
-  return is;
+  EndTxnCheck check{current.producer_id == request.producer_id || rotated, same, behind || rotated};
+  if (current.state == TransactionState::prepare_commit || current.state == TransactionState::prepare_abort)
+    check.valid_epoch = behind;
+  else if (current.state == TransactionState::complete_commit || current.state == TransactionState::complete_abort)
+    check.valid_epoch = same || behind || rotated;
+  return check;
 }
 
-TransactionCoordinator::Refusal TransactionCoordinator::end(const EndTxnRequest& request, TransactionRecord& repeated,
+TransactionCoordinator::ImmediateResult TransactionCoordinator::end(const EndTxnRequest& request, TransactionRecord& repeated,
                                                             const TransactionReply& reply, ProducerIdSource& ids,
                                                             Turn& turn) {
-  const Route to = route(request.transactional_id);
-  if (to.shard == nullptr) return to.error;
-  const auto found = to.shard->transactions.find(request.transactional_id);
-  if (found == to.shard->transactions.end()) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
+  const Route target = route(request.transactional_id);
+  if (target.shard == nullptr) return target.error;
+  const auto found = target.shard->transactions.find(request.transactional_id);
+  if (found == target.shard->transactions.end()) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
   TransactionMetadata& metadata = found->second;
-  const TransactionRecord& now = metadata.now();
-  const Ending is = ending(now, request);
+  const TransactionRecord& current = metadata.current();
+  const EndTxnCheck check = check_end_txn(current, request);
   if (request.bumps_epoch && metadata.pending()) return ErrorCode::CONCURRENT_TRANSACTIONS;
-  if (!is.producer) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
-  if (!is.valid_epoch) return ErrorCode::PRODUCER_FENCED;
+  if (!check.producer) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
+  if (!check.valid_epoch) return ErrorCode::PRODUCER_FENCED;
   if (metadata.pending()) return ErrorCode::CONCURRENT_TRANSACTIONS;
 
   using enum TransactionState;
   const bool commit = request.committed;
-  const bool same_way = now.state == (commit ? complete_commit : complete_abort);
+  const bool same_result = current.state == (commit ? complete_commit : complete_abort);
   const std::int32_t version = request.bumps_epoch ? 2 : 0;
   bool nothing_added = false;
-  switch (now.state) {
+  switch (current.state) {
     case ongoing:
       break;
     case prepare_commit:
     case prepare_abort:
-      return commit == (now.state == prepare_commit) ? ErrorCode::CONCURRENT_TRANSACTIONS
+      return commit == (current.state == prepare_commit) ? ErrorCode::CONCURRENT_TRANSACTIONS
                                                      : ErrorCode::INVALID_TXN_STATE;
     case complete_commit:
     case complete_abort:
-      if (same_way && (is.repeated || !request.bumps_epoch)) {
-        if (request.bumps_epoch) repeated = now;
+      if (same_result && (check.repeated || !request.bumps_epoch)) {
+        if (request.bumps_epoch) repeated = current;
         return ErrorCode::NONE;
       }
       [[fallthrough]];
     case empty:
-      // A client that aborts without knowing whether anything was begun gets a new epoch all the same.
-      if (!request.bumps_epoch || commit || is.repeated) return ErrorCode::INVALID_TXN_STATE;
+      // A client may abort without knowing whether the transaction has started. It still gets a new epoch.
+      if (!request.bumps_epoch || commit || check.repeated) return ErrorCode::INVALID_TXN_STATE;
       nothing_added = true;
       break;
     case dead:
@@ -253,36 +253,36 @@ TransactionCoordinator::Refusal TransactionCoordinator::end(const EndTxnRequest&
       INVARIANT(false, "nobody stays in these states");
   }
   ProducerId next;
-  if (request.bumps_epoch && exhausted(now.producer_epoch)) {
+  if (request.bumps_epoch && exhausted(current.producer_epoch)) {
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
     next = fresh.producer_id;
   }
-  TransactionWrite step;
-  step.reply = reply;
-  step.records.push_back(metadata.prepare_end(commit, version, next, nothing_added, turn.wall));
-  write(to, std::move(step), turn);
+  TransactionWrite transition;
+  transition.reply = reply;
+  transition.records.push_back(metadata.prepare_end(commit, version, next, nothing_added, turn.wall));
+  write(target, std::move(transition), turn);
   return std::nullopt;
 }
 
-TransactionCoordinator::Refusal TransactionCoordinator::abort(const Route& at, TransactionMetadata& metadata,
+TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Route& target, TransactionMetadata& metadata,
                                                               const TransactionReply& reply, bool timed_out,
                                                               ProducerIdSource& ids, Turn& turn) {
   const std::int32_t version = config_.transaction_version;
   ProducerId next;
   if (!bumps_epoch(version)) {
     metadata.fence();
-  } else if (exhausted(metadata.now().producer_epoch)) {  // the end of the transaction raises the epoch
+  } else if (exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
     next = fresh.producer_id;
   }
-  TransactionWrite step;
-  step.reply = reply;
-  step.fences = !bumps_epoch(version);
-  step.timed_out = timed_out;
-  step.records.push_back(metadata.prepare_end(false, version, next, false, turn.wall));
-  write(at, std::move(step), turn);
+  TransactionWrite transition;
+  transition.reply = reply;
+  transition.fences = !bumps_epoch(version);
+  transition.timed_out = timed_out;
+  transition.records.push_back(metadata.prepare_end(false, version, next, false, turn.wall));
+  write(target, std::move(transition), turn);
   return std::nullopt;
 }
 

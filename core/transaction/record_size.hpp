@@ -1,4 +1,4 @@
-// Bytes of the records in `__transaction_state`: what links and disks are charged for.
+// The size of the records in `__transaction_state`, which determines their network and disk cost.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,9 @@
 
 namespace kafkasim::core {
 
-/// A batch of these records, header included; Kafka's schemas TransactionLogKey and TransactionLogValue, whose second
-/// version comes with transaction.version 1. Varints count as one byte, those of the record as two.
+/// The size of a batch of these records, including its header. It follows Kafka's schemas TransactionLogKey and
+/// TransactionLogValue, whose second version is used from transaction.version 1. Varints count as one byte, and those
+/// of the record framing as two.
 std::int32_t batch_size(const TransactionRecords& records, const Catalogue& catalogue,
                         std::int32_t transaction_version);
 

@@ -18,7 +18,7 @@ bool highest(ProducerEpoch epoch) { return epoch.value() == 0x7fff; }
 
 }  // namespace
 
-bool may_follow(TransactionState from, TransactionState to) {
+bool is_valid_transition(TransactionState from, TransactionState to) {
   using enum TransactionState;
   const bool idle = from == empty || from == complete_commit || from == complete_abort;
   switch (to) {
@@ -42,27 +42,27 @@ bool may_follow(TransactionState from, TransactionState to) {
 
 TransactionRecord TransactionMetadata::prepare(TransactionState to) {
   INVARIANT(!pending_, "a transactional id makes one step at a time");
-  INVARIANT(may_follow(now_.state, to), "transactional ids go through their states in order");
+  INVARIANT(is_valid_transition(current_.state, to), "transactional ids go through their states in order");
   pending_ = to;
-  TransactionRecord record = now_;
+  TransactionRecord record = current_;
   record.state = to;
-  record.previous_producer_id = now_.producer_id;
+  record.previous_producer_id = current_.producer_id;
   return record;
 }
 
 std::optional<TransactionRecord> TransactionMetadata::prepare_next_epoch(Duration timeout,
                                                                          std::optional<ProducerEpoch> expected,
                                                                          Instant now) {
-  INVARIANT(!exhausted(now_.producer_epoch), "there is a next epoch");
-  ProducerEpoch epoch = next(now_.producer_epoch);
+  INVARIANT(!exhausted(current_.producer_epoch), "there is a next epoch");
+  ProducerEpoch epoch = next(current_.producer_epoch);
   ProducerEpoch last = kNoEpoch;
   if (expected) {
-    const bool current = now_.producer_epoch == kNoEpoch || *expected == now_.producer_epoch;
-    if (current) {
-      last = now_.producer_epoch;
-    } else if (*expected == now_.last_producer_epoch) {  // the answer to the first request was lost
-      epoch = now_.producer_epoch;
-      last = now_.last_producer_epoch;
+    const bool is_current = current_.producer_epoch == kNoEpoch || *expected == current_.producer_epoch;
+    if (is_current) {
+      last = current_.producer_epoch;
+    } else if (*expected == current_.last_producer_epoch) {  // a retry: the first response was lost
+      epoch = current_.producer_epoch;
+      last = current_.last_producer_epoch;
     } else {
       return std::nullopt;
     }
@@ -77,12 +77,12 @@ std::optional<TransactionRecord> TransactionMetadata::prepare_next_epoch(Duratio
   return record;
 }
 
-TransactionRecord TransactionMetadata::prepare_new_producer_id(ProducerId fresh, Duration timeout, bool returns,
+TransactionRecord TransactionMetadata::prepare_new_producer_id(ProducerId new_id, Duration timeout, bool keep_last_epoch,
                                                                Instant now) {
   TransactionRecord record = prepare(TransactionState::empty);
-  record.producer_id = fresh;
+  record.producer_id = new_id;
   record.producer_epoch = ProducerEpoch{0};
-  record.last_producer_epoch = returns ? now_.producer_epoch : kNoEpoch;
+  record.last_producer_epoch = keep_last_epoch ? current_.producer_epoch : kNoEpoch;
   record.timeout = timeout;
   record.partitions.clear();
   record.started = kNoTransaction;
@@ -93,9 +93,9 @@ TransactionRecord TransactionMetadata::prepare_new_producer_id(ProducerId fresh,
 TransactionRecord TransactionMetadata::prepare_partitions(const std::vector<TopicPartition>& partitions,
                                                           std::int32_t version, Instant now) {
   TransactionRecord record = prepare(TransactionState::ongoing);
-  if (now_.state != TransactionState::ongoing) record.started = now;
+  if (current_.state != TransactionState::ongoing) record.started = now;
   record.partitions.clear();
-  std::set_union(now_.partitions.begin(), now_.partitions.end(), partitions.begin(), partitions.end(),
+  std::set_union(current_.partitions.begin(), current_.partitions.end(), partitions.begin(), partitions.end(),
                  std::back_inserter(record.partitions));
   record.updated = now;
   record.client_version = version;
@@ -106,8 +106,8 @@ TransactionRecord TransactionMetadata::prepare_end(bool commit, std::int32_t ver
                                                    bool nothing_added, Instant now) {
   TransactionRecord record = prepare(commit ? TransactionState::prepare_commit : TransactionState::prepare_abort);
   if (bumps_epoch(version)) {
-    if (!highest(now_.producer_epoch)) record.producer_epoch = next(now_.producer_epoch);
-    record.last_producer_epoch = now_.producer_epoch;
+    if (!highest(current_.producer_epoch)) record.producer_epoch = next(current_.producer_epoch);
+    record.last_producer_epoch = current_.producer_epoch;
   }
   if (nothing_added) record.started = now;
   record.next_producer_id = next_id;
@@ -118,10 +118,10 @@ TransactionRecord TransactionMetadata::prepare_end(bool commit, std::int32_t ver
 
 TransactionRecord TransactionMetadata::prepare_complete(Instant now) {
   failed_epoch_fence_ = false;
-  const bool commit = now_.state == TransactionState::prepare_commit;
+  const bool commit = current_.state == TransactionState::prepare_commit;
   TransactionRecord record = prepare(commit ? TransactionState::complete_commit : TransactionState::complete_abort);
-  if (bumps_epoch(now_.client_version) && now_.next_producer_id.known()) {
-    record.producer_id = now_.next_producer_id;
+  if (bumps_epoch(current_.client_version) && current_.next_producer_id.known()) {
+    record.producer_id = current_.next_producer_id;
     record.producer_epoch = ProducerEpoch{0};
   }
   record.next_producer_id = ProducerId{};
@@ -137,23 +137,23 @@ TransactionRecord TransactionMetadata::prepare_dead() {
 }
 
 void TransactionMetadata::fence() {
-  INVARIANT(now_.state == TransactionState::ongoing, "only the producer of an open transaction is fenced");
-  if (!failed_epoch_fence_ && !highest(now_.producer_epoch)) now_.producer_epoch = next(now_.producer_epoch);
-  now_.last_producer_epoch = kNoEpoch;
+  INVARIANT(current_.state == TransactionState::ongoing, "only the producer of an open transaction is fenced");
+  if (!failed_epoch_fence_ && !highest(current_.producer_epoch)) current_.producer_epoch = next(current_.producer_epoch);
+  current_.last_producer_epoch = kNoEpoch;
 }
 
-void TransactionMetadata::advance(TransactionRecord next) {
+void TransactionMetadata::complete_transition(TransactionRecord next) {
   INVARIANT(pending_ == next.state, "the log has what was prepared");
   INVARIANT(next.state != TransactionState::dead, "an expired transactional id is forgotten, not kept");
-  now_ = std::move(next);
+  current_ = std::move(next);
   pending_.reset();
 }
 
 void TransactionMetadata::remove(TopicPartition partition) {
-  INVARIANT(now_.state == TransactionState::prepare_commit || now_.state == TransactionState::prepare_abort,
+  INVARIANT(current_.state == TransactionState::prepare_commit || current_.state == TransactionState::prepare_abort,
             "markers are written between the decision and the end");
-  const auto found = std::lower_bound(now_.partitions.begin(), now_.partitions.end(), partition);
-  if (found != now_.partitions.end() && *found == partition) now_.partitions.erase(found);
+  const auto found = std::lower_bound(current_.partitions.begin(), current_.partitions.end(), partition);
+  if (found != current_.partitions.end() && *found == partition) current_.partitions.erase(found);
 }
 
 }  // namespace kafkasim::core

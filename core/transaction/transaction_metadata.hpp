@@ -1,4 +1,4 @@
-// One transactional id as its coordinator knows it: the states, their legal order, the producer's id and epoch (R4.9).
+// The coordinator's state of one transactional id: its producer id and epoch, and the valid state transitions (R4.9).
 #pragma once
 
 #include <cstdint>
@@ -12,63 +12,65 @@
 
 namespace kafkasim::core {
 
-/// R4.9. PrepareAbort may follow an idle state too, as clients of transaction.version 2 abort without knowing whether
-/// anything was begun.
-bool may_follow(TransactionState from, TransactionState to);
+/// Whether the transition is valid (R4.9). PrepareAbort may also follow an idle state, because clients of
+/// transaction.version 2 abort without knowing whether the transaction has started.
+bool is_valid_transition(TransactionState from, TransactionState to);
 
-/// From version 2 on each transaction has an epoch of its own (KIP-890).
+/// From version 2 on, each transaction has its own epoch (KIP-890).
 constexpr bool bumps_epoch(std::int32_t transaction_version) { return transaction_version >= 2; }
 
-/// The highest epoch is kept for fencing: who has the one below gets a new producer id (R4.10).
+/// The highest epoch is reserved for fencing. A producer with the epoch below it gets a new producer id (R4.10).
 constexpr bool exhausted(ProducerEpoch epoch) { return epoch.value() >= 0x7fff - 1; }
 
-/// What is logged becomes true only when the log has it. So each change has two halves: `prepare_...` says what to
-/// write, and until `advance` or `give_up` nothing else may be prepared.
+/// A transition takes effect only when it is in the log, so it has two steps. A `prepare_` function returns the record
+/// to write. No other transition may be prepared until complete_transition() or cancel_transition().
 class TransactionMetadata {
  public:
   TransactionMetadata() = default;
-  explicit TransactionMetadata(TransactionRecord record) : now_{std::move(record)} {}
+  explicit TransactionMetadata(TransactionRecord record) : current_{std::move(record)} {}
 
-  const TransactionRecord& now() const { return now_; }
-  /// Where it is going; none: nothing is under way.
+  const TransactionRecord& current() const { return current_; }
+  /// The target state of the pending transition, if there is one.
   std::optional<TransactionState> pending() const { return pending_; }
-  /// An epoch was raised against a producer and could not be logged: it is not raised again.
+  /// Whether the epoch was bumped to fence a producer and the write failed. The epoch is then not bumped again.
   bool failed_epoch_fence() const { return failed_epoch_fence_; }
 
-  /// For a producer that begins, or goes on after an error with `expected`, the epoch that it has. None: it is fenced.
+  /// Bumps the epoch for a new producer, or for one that recovers from an error and has the epoch `expected`. Returns
+  /// nothing if that producer is fenced.
   std::optional<TransactionRecord> prepare_next_epoch(Duration timeout, std::optional<ProducerEpoch> expected,
                                                       Instant now);
-  /// The same when no epoch is left. `returns`: the producer has told its epoch, and may ask again with it.
-  TransactionRecord prepare_new_producer_id(ProducerId fresh, Duration timeout, bool returns, Instant now);
-  /// `partitions`: ascending.
+  /// Assigns a new producer id when the epochs are exhausted. `keep_last_epoch`: the producer has sent its epoch and
+  /// may retry with it.
+  TransactionRecord prepare_new_producer_id(ProducerId new_id, Duration timeout, bool keep_last_epoch, Instant now);
+  /// Adds `partitions`, which must be sorted.
   TransactionRecord prepare_partitions(const std::vector<TopicPartition>& partitions, std::int32_t version,
                                        Instant now);
-  /// Commit or abort. `next_id`: the producer id after this transaction, if the epochs of this one are used up.
-  /// `nothing_added`: an abort of nothing.
+  /// Prepares a commit or an abort. `next_id` is the producer id after this transaction if the epochs are exhausted.
+  /// `nothing_added` marks the abort of an empty transaction.
   TransactionRecord prepare_end(bool commit, std::int32_t version, ProducerId next_id, bool nothing_added, Instant now);
-  /// All markers will be written.
+  /// Returns the record to write after all markers are written.
   TransactionRecord prepare_complete(Instant now);
   TransactionRecord prepare_dead();
 
-  /// Before transaction.version 2: nobody else may use the present epoch from now on, logged or not.
+  /// Before transaction.version 2: bumps the epoch at once, before the write, so that the current producer is fenced.
   void fence();
   /// The fence's log write failed.
   void fence_failed() { failed_epoch_fence_ = true; }
 
-  /// The log has `next`.
-  void advance(TransactionRecord next);
-  /// The log does not have it.
-  void give_up() { pending_.reset(); }
-  /// Its marker is written.
+  /// The write of `next` has succeeded.
+  void complete_transition(TransactionRecord next);
+  /// The write has failed.
+  void cancel_transition() { pending_.reset(); }
+  /// Removes a partition whose marker is written.
   void remove(TopicPartition partition);
 
   friend bool operator==(const TransactionMetadata&, const TransactionMetadata&) = default;
-  FIELDS(now_, pending_, failed_epoch_fence_)
+  FIELDS(current_, pending_, failed_epoch_fence_)
 
  private:
   TransactionRecord prepare(TransactionState to);
 
-  TransactionRecord now_;
+  TransactionRecord current_;
   std::optional<TransactionState> pending_;
   bool failed_epoch_fence_ = false;
 };

@@ -151,7 +151,7 @@ class CompactedLog {
 
   void clean(const Json& step) {
     const Json& expected = step.at("expected");
-    core::Cleanable part = core::cleanable(log_, cleaned_, high_watermark_, now());
+    core::CleanableRange part = core::cleanable(log_, cleaned_, high_watermark_, now());
     const bool forced = step.value("force", false);  // from the beginning, dirty or not
     same("first_dirty", expected.at("first_dirty"), part.first_dirty.value());
     same("first_uncleanable", expected.at("first_uncleanable"), part.first_uncleanable.value());
@@ -159,7 +159,7 @@ class CompactedLog {
     if (forced) part.first_dirty = log_.log_start();
     // A broker leaves alone what has no cleanable byte; the recorder has called the Cleaner for it all the same.
     if (forced || part.first_dirty < part.first_uncleanable) {
-      core::Cleaning pass{log_, part, now()};
+      core::CompactionPass pass{log_, part, now()};
       while (!pass.done()) pass.write_next(log_);
     }
     cleaned_ = part.end;
@@ -172,7 +172,7 @@ class CompactedLog {
     const Json& expected = step.at("expected");
     const Json checkpoint = step.value("last_clean", Json());
     const Offset cleaned = checkpoint.is_null() ? cleaned_ : offset(checkpoint);
-    const core::Cleanable part = core::cleanable(log_, cleaned, high_watermark_, now());
+    const core::CleanableRange part = core::cleanable(log_, cleaned, high_watermark_, now());
     same("first_dirty", expected.at("first_dirty"), part.first_dirty.value());
     same("first_uncleanable", expected.at("first_uncleanable"), part.first_uncleanable.value());
     same("clean_bytes", expected.at("clean_bytes"), part.clean_bytes);

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "core/client/consumer/fetcher.hpp"
-#include "core/client/consumer/position_answers.hpp"
+#include "core/client/consumer/position_updates.hpp"
 #include "core/client/consumer/transport.hpp"
 #include "tests/golden/compare.hpp"
 #include "tests/golden/member_script.hpp"
@@ -137,7 +137,7 @@ class ReaderScript {
       const EpochEndOffset found{leader_epoch(end.at("leader_epoch")), offset(end.at("end_offset"))};
       const auto how = core::consumer::complete_validation(
           subscriptions_, id(event.at("tp")), position(event.at("request_position")), found, config_.auto_offset_reset);
-      comparison.same(op, !event.contains("returns"), how == core::consumer::Validated::truncated);
+      comparison.same(op, !event.contains("returns"), how == core::consumer::ValidationResult::truncated);
     }
     if (op == "maybe_seek_unvalidated")
       core::consumer::complete_reset(subscriptions_, id(event.at("tp")), spec(event.at("requested_reset_strategy")),

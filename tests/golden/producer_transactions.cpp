@@ -7,14 +7,14 @@
 #include <string_view>
 #include <vector>
 
-#include "core/client/producer/transactions.hpp"
+#include "core/client/producer/transaction_manager.hpp"
 #include "tests/golden/adapter.hpp"
 #include "tests/golden/compare.hpp"
 
 namespace kafkasim::golden {
 namespace {
 
-using core::Transactions;
+using core::TransactionManager;
 
 const Json& nested(const Json& event) {
   static const Json kNone = Json::array();
@@ -45,7 +45,7 @@ class ProducerScript {
   explicit ProducerScript(const Json& golden_case) {
     const Json& config = golden_case.at("config").at("transaction_manager");
     transactions_ =
-        Transactions{TransactionalId{0}, ms(config.at("transaction_timeout_ms")), ms(config.at("retry_backoff_ms"))};
+        TransactionManager{TransactionalId{0}, ms(config.at("transaction_timeout_ms")), ms(config.at("retry_backoff_ms"))};
   }
 
   void perform(const Json& event, Comparison& comparison, const std::string& where) {
@@ -77,7 +77,7 @@ class ProducerScript {
 
   // The application's call. It has waited for the call before, unless it makes the same one again or is refused for it.
   std::optional<ErrorCode> call(const std::string& op, const Json& event) {
-    using enum Transactions::Operation;
+    using enum TransactionManager::Operation;
     const bool ends = op == "begin_commit" || op == "begin_abort";
     const bool again = ends && !event.contains("throws") && nested(event).empty();
     const bool refused = event.value("throws", std::string{}) == "IllegalStateException";
@@ -136,10 +136,10 @@ class ProducerScript {
     const std::string of = event.at("of").get<std::string>();
     if (of == "FindCoordinator" || of == "AddPartitionsToTxn") return;
     const std::string error = event.at("error").get<std::string>();
-    Transactions copy = transactions_;
+    TransactionManager copy = transactions_;
     const std::optional<ErrorCode> seen = copy.take_result();
     // With a new epoch to come the application waits for that instead.
-    if (!seen && error == "NONE" && transactions_.state() == Transactions::State::initializing) return;
+    if (!seen && error == "NONE" && transactions_.state() == TransactionManager::State::initializing) return;
     const std::string expected = error == "NONE" ? "" : error;
     const std::string got = seen ? exception(*seen) : "nothing";
     comparison.same(where + " result of " + of, told_by_4_3(expected), told_by_4_3(got));
@@ -229,7 +229,7 @@ class ProducerScript {
       told.insert(told.end(), {request.at("generation_id"), request.at("member_id")});
     return told;
   }
-  static Json told(const Transactions::Next& next) {
+  static Json told(const TransactionManager::Next& next) {
     Json told = Json::array({std::string{api_name(next.request)}});
     const auto identity = [&](const auto& request) {
       told.insert(told.end(), {request.producer_id.value(), request.producer_epoch.value()});
@@ -262,8 +262,8 @@ class ProducerScript {
     for (const Json& one : nested(event)) follow(one);
   }
 
-  Transactions transactions_;
-  std::optional<Transactions::Next> next_;  // asked for, and not answered
+  TransactionManager transactions_;
+  std::optional<TransactionManager::Next> next_;  // asked for, and not answered
   std::int64_t batches_ = 0;                // without an answer
   bool disconnected_ = false;
   std::string last_call_;

@@ -109,7 +109,7 @@ class Script {
         appends_.pop_front();
         coordinator_.on_write_done(token, error, t);
       } else if (op == "markers_written") {
-        const core::MarkerOrder order = markers_.front();
+        const core::PendingMarker order = markers_.front();
         markers_.pop_front();
         for (const TopicPartition tp : order.marker.partitions) coordinator_.on_marker(order, tp, ErrorCode::NONE, t);
       } else if (op == "abort_timed_out") {
@@ -149,7 +149,7 @@ class Script {
     Turn t{now_ + Duration{++turns_}, now_, choices, out};  // so that each sweep is due
     step(t);
     for (const core::PendingWrite& write : coordinator_.take_writes()) appends_.push_back(write.token);
-    for (core::MarkerOrder& order : coordinator_.take_markers()) markers_.push_back(std::move(order));
+    for (core::PendingMarker& order : coordinator_.take_markers()) markers_.push_back(std::move(order));
     for (const Effect& effect : out.effects())
       if (const auto* reply = std::get_if<SendReply>(&effect)) replies_.push_back(seen(*reply));
   }
@@ -234,7 +234,7 @@ class Script {
     compare_.same(where + " replies", expected, seen);
     compare_.same(where + " appends", expect.value("appends_pending", 0), appends_.size());
     Json markers = Json::array();
-    for (const core::MarkerOrder& order : markers_)
+    for (const core::PendingMarker& order : markers_)
       markers.push_back({{"result", order.marker.commit ? "COMMIT" : "ABORT"},
                          {"pid", order.marker.producer_id.value()},
                          {"epoch", order.marker.producer_epoch.value()},
@@ -258,7 +258,7 @@ class Script {
   }
 
   Json present() const {
-    const TransactionRecord& now = metadata()->now();
+    const TransactionRecord& now = metadata()->current();
     const auto pending = metadata()->pending();
     Json partitions = Json::array();
     for (const TopicPartition tp : now.partitions) partitions.push_back("t-" + std::to_string(tp.partition));
@@ -282,7 +282,7 @@ class Script {
   core::TransactionCoordinator coordinator_;
   MetadataImage image_;
   std::deque<std::uint64_t> appends_;
-  std::deque<core::MarkerOrder> markers_;
+  std::deque<core::PendingMarker> markers_;
   std::vector<std::string> asked_;  // by number of the step
   std::int64_t turns_ = 0;
   std::int64_t epoch_ = -1;  // that the step names
@@ -301,7 +301,7 @@ Verdict judge_transitions(const Json& golden_case) {
   constexpr int kStates = static_cast<int>(TransactionState::prepare_epoch_fence) + 1;
   for (int from = 0; from < kStates; ++from)
     for (int to = 0; to < kStates; ++to)
-      if (core::may_follow(static_cast<TransactionState>(from), static_cast<TransactionState>(to)))
+      if (core::is_valid_transition(static_cast<TransactionState>(from), static_cast<TransactionState>(to)))
         seen.push_back({name(static_cast<TransactionState>(from)), name(static_cast<TransactionState>(to))});
   std::sort(expected.begin(), expected.end());
   std::sort(seen.begin(), seen.end());
@@ -340,7 +340,7 @@ Verdict judge_init(const Json& golden_case) {
     told = {{"error", "CONCURRENT_TRANSACTIONS"}};
   if (!told.contains("pid")) reply.erase("pid"), reply.erase("epoch");
   reply.erase("to");
-  const TransactionRecord& now = script.metadata()->now();
+  const TransactionRecord& now = script.metadata()->current();
   Json seen{{"reply", reply},
             {"state", name(now.state)},
             {"pid", now.producer_id.value()},

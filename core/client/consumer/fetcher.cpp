@@ -52,7 +52,7 @@ void Fetcher::add_buffered(std::vector<PayloadId>& all) const {
 void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subscriptions, ClientMetadata& metadata,
                            Transport& transport, Turn& turn) {
   // Who has a partition whose records wait here is not asked. So none of these is fetched: it is read from such a one.
-  Few<NodeId, 8> busy;
+  SmallVector<NodeId, 8> busy;
   const auto buffered = [&](TopicPartition tp) {
     if (const PartitionState* partition = subscriptions.find(tp); partition != nullptr && partition->fetchable())
       busy.push_back(read_replica(tp, subscriptions, metadata, turn.now));
@@ -60,7 +60,7 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
   if (in_line_) buffered(in_line_->partition);
   for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
 
-  Few<std::pair<NodeId, TopicPartition>, 8> wanted;  // by node, then in the order of fetching
+  SmallVector<std::pair<NodeId, TopicPartition>, 8> wanted;  // by node, then in the order of fetching
   for (const TopicPartition tp : subscriptions.order()) {
     const PartitionState& partition = *subscriptions.find(tp);
     if (!partition.fetchable()) continue;
@@ -122,7 +122,7 @@ void Fetcher::on_failure(const PendingRequest& request, SubscriptionState& subsc
 void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, SubscriptionState& subscriptions,
                        ClientMetadata& metadata, Turn& turn) {
   sessions_[request.node] = false;
-  Few<ErrorCode, 4> errors;
+  SmallVector<ErrorCode, 4> errors;
   for (FetchResponse::Partition& partition : response.partitions) {
     const TopicPartition tp = partition.partition;
     const FetchPosition& asked = asked_position(request, tp);

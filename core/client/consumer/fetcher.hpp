@@ -9,7 +9,7 @@
 
 #include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/client/consumer/transport.hpp"
@@ -106,7 +106,7 @@ class Fetcher {
   void hand_out(CompletedFetch& fetch, std::int32_t& remaining, SubscriptionState& subscriptions, Fetched& out);
 
   DenseMap<NodeId, bool> sessions_;        // whom it ever fetched from, and whether a fetch is under way there
-  Ring<CompletedFetch> completed_;         // not looked at yet, oldest first
+  RingBuffer<CompletedFetch> completed_;         // not looked at yet, oldest first
   std::optional<CompletedFetch> in_line_;  // being handed out
 };
 

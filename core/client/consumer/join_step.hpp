@@ -1,12 +1,16 @@
-// What a member of a group waits for while it joins.
+// The step that a group member is waiting in while it joins.
 #pragma once
 
 #include <cstdint>
 
 namespace kafkasim::core::consumer {
 
-/// commit: the answer to the commit that precedes it. join: JoinGroup, so for all others. sync: SyncGroup, so for the
-/// leader's assignment, and to take it. listener: its application, which was told what it loses or gets.
-enum class JoinStep : std::uint8_t { none, commit, join, sync, listener };
+enum class JoinStep : std::uint8_t {
+  none,
+  commit,    // the response to the offset commit before the join
+  join,      // the JoinGroup response, which waits for all other members
+  sync,      // the SyncGroup response with the leader's assignment, until the member applies it
+  listener,  // the application's rebalance listener
+};
 
 }  // namespace kafkasim::core::consumer

@@ -1,4 +1,4 @@
-// A rebalance listener that does something (ConsumerRebalanceListener; C-51): the thread that has called it waits.
+// The state of a rebalance listener (ConsumerRebalanceListener; C-51). The calling thread waits until it returns.
 #pragma once
 
 #include <optional>
@@ -9,19 +9,20 @@
 
 namespace kafkasim::core::consumer {
 
-/// Which events the application does something at; it hears of all.
-struct Listens {
-  bool revoked = false;  // or lost
+/// The callbacks in which the application does work. The application is notified of all events in any case.
+struct ListenerCallbacks {
+  bool revoked = false;  // also covers lost partitions
   bool assigned = false;
-  friend bool operator==(const Listens&, const Listens&) = default;
+  friend bool operator==(const ListenerCallbacks&, const ListenerCallbacks&) = default;
   FIELDS(revoked, assigned)
 };
 
+/// A callback that has not returned yet.
 struct RunningListener {
-  AssignmentChange change;               // what is still to be done of it
-  std::optional<ApplicationCall> outer;  // the call that waits, while the listener makes one of its own
-  bool unsubscribes = false;             // that called it: then the member leaves its group
-  bool closes = false;                   // close() was asked for meanwhile: it comes next
+  AssignmentChange change;  // the part that has not been applied yet
+  std::optional<ApplicationCall> outer;  // the suspended call, while the listener makes a call of its own
+  bool unsubscribes = false;  // unsubscribe() invoked the listener; the member leaves afterwards
+  bool closes = false;  // close() was requested meanwhile and runs next
   friend bool operator==(const RunningListener&, const RunningListener&) = default;
   FIELDS(change, outer, unsubscribes, closes)
 };

@@ -1,4 +1,5 @@
-// Joining, the application thread's side: preparation, JoinGroup, the new assignment (C-29 b, C-36, C-40, C-52, C-56).
+// The application thread's part of joining a group: preparation, JoinGroup and the new assignment (C-29 b, C-36, C-40,
+// C-52, C-56).
 #include "core/client/consumer/membership.hpp"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ bool cooperative(const ConsumerConfig& config) {
   });
 }
 
-/// Those of `from` that are not in `others`, in their order.
+/// Returns the partitions of `from` that are not in `others`, in their original order.
 std::vector<TopicPartition> without(const std::vector<TopicPartition>& from, std::vector<TopicPartition> others) {
   std::sort(others.begin(), others.end());
   std::vector<TopicPartition> rest;
@@ -41,8 +42,8 @@ bool same_topics(const std::vector<TopicId>& a, const std::vector<TopicId>& b) {
   return a == b || std::set<TopicId>(a.begin(), a.end()) == std::set<TopicId>(b.begin(), b.end());
 }
 
-/// Only newer metadata makes a new snapshot: a topic that nobody wants any more stays in the old one
-/// (maybeUpdateSubscriptionMetadata). A topic that metadata knows nothing of has no partitions, also after a
+/// Only newer metadata replaces the snapshot, so an unsubscribed topic stays in it until then
+/// (maybeUpdateSubscriptionMetadata). A topic that is missing from the metadata has no partitions, also after a
 /// rebootstrap (P-49).
 void ClassicMembership::see_metadata(const ClientMetadata& metadata, const ConsumerConfig& config,
                                      const std::vector<TopicId>& topics) {
@@ -52,11 +53,11 @@ void ClassicMembership::see_metadata(const ClientMetadata& metadata, const Consu
   std::set<TopicId> watched = group_topics_;
   watched.insert(topics.begin(), topics.end());
   for (const TopicId topic : watched) {
-    TopicSnapshot& seen = metadata_snapshot_[topic];
-    seen.partitions = metadata.partition_count(topic);
+    TopicSnapshot& snapshot = metadata_snapshot_[topic];
+    snapshot.partitions = metadata.partition_count(topic);
     if (config.client_rack.empty()) continue;
-    seen.racks = metadata.racks(topic);
-    for (std::vector<std::string>& racks : seen.racks) {
+    snapshot.racks = metadata.racks(topic);
+    for (std::vector<std::string>& racks : snapshot.racks) {
       std::sort(racks.begin(), racks.end());
       racks.erase(std::unique(racks.begin(), racks.end()), racks.end());
     }
@@ -111,7 +112,7 @@ Upkeep ClassicMembership::upkeep(MembershipHost& host) {
   return {{}, {}, true};
 }
 
-/// ConsumerCoordinator.onJoinPrepare up to the answer to its commit. False: that is not there yet.
+/// ConsumerCoordinator.onJoinPrepare, up to the response to its commit. Returns false while the member waits for it.
 bool ClassicMembership::committed_before_join(MembershipHost& host) {
   const Instant now = host.turn.now;
   if (join_prepare_deadline_ == kNever) {
@@ -131,8 +132,8 @@ bool ClassicMembership::committed_before_join(MembershipHost& host) {
     host.read_network();
     const std::optional<ErrorCode> result = commit_result_;
     if (result) commit_sent_ = false;
-    const bool over = now >= join_prepare_deadline_ || (result && !retriable(*result));
-    if (!over) return false;
+    const bool finished = now >= join_prepare_deadline_ || (result && !retriable(*result));
+    if (!finished) return false;
   }
   leader_ = false;
   group_topics_.clear();
@@ -141,8 +142,8 @@ bool ClassicMembership::committed_before_join(MembershipHost& host) {
   return true;
 }
 
-/// The rest of onJoinPrepare. An eager member gives up all it has; a cooperative one what it does not subscribe to any
-/// more. Who has lost its place has lost its partitions too.
+/// The rest of onJoinPrepare. An eager member revokes all partitions, and a cooperative member those of topics that it
+/// no longer subscribes to. A member that has lost its generation or member id has also lost its partitions.
 std::optional<AssignmentChange> ClassicMembership::give_up_before_join(MembershipHost& host) {
   const bool lost = !identity_.generation.known() || identity_.member_id.empty();
   std::vector<TopicPartition> owned = host.subscriptions.sorted();
@@ -163,7 +164,7 @@ void ClassicMembership::initiate_join(MembershipHost& host) {
   INVARIANT(!join_result_ && group_members_.empty(), "a join has ended before the next one begins");
   state_ = MemberState::preparing_rebalance;
   join_pending_ = true;
-  if (host.coordinator_unknown()) {  // lost while the commit before it was waited for
+  if (host.coordinator_unknown()) {  // the coordinator was lost during the commit before the join
     state_ = MemberState::unjoined;
     return end_join(ErrorCode::COORDINATOR_NOT_AVAILABLE);
   }
@@ -189,8 +190,8 @@ void ClassicMembership::initiate_join(MembershipHost& host) {
   host.ask_coordinator(std::move(request), timeout);
 }
 
-/// ConsumerCoordinator.onJoinComplete. A cooperative member that has to give something up joins again at once, so that
-/// others get it (C-56).
+/// ConsumerCoordinator.onJoinComplete. A cooperative member that must revoke partitions rejoins at once, so that other
+/// members can get them (C-56).
 std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment assignment, MembershipHost& host) {
   if (!leader_) assignment_snapshot_.reset();
   group_metadata_ = identity_;
@@ -224,13 +225,13 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
   return change;
 }
 
-/// The leader may know of a topic that its pattern matches before the member does (maybeUpdateJoinedSubscription).
+/// The group leader may learn of a topic that matches the pattern before this member (maybeUpdateJoinedSubscription).
 void ClassicMembership::follow_leader(const Assignment& assignment, std::vector<TopicId>& topics) {
   for (const TopicPartition tp : assignment)
-    for (std::vector<TopicId>* known : {&topics, &*joined_topics_})
-      if (const auto at = std::lower_bound(known->begin(), known->end(), tp.topic);
-          at == known->end() || *at != tp.topic)
-        known->insert(at, tp.topic);
+    for (std::vector<TopicId>* list : {&topics, &*joined_topics_})
+      if (const auto it = std::lower_bound(list->begin(), list->end(), tp.topic);
+          it == list->end() || *it != tp.topic)
+        list->insert(it, tp.topic);
 }
 
 void ClassicMembership::reset(bool forget_member_id) {

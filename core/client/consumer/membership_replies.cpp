@@ -1,4 +1,4 @@
-// Joining, the network's side: JoinGroup and SyncGroup replies, the leader's assignment (C-36, C-38, C-39, C-50).
+// Handles JoinGroup and SyncGroup responses, and computes the assignment in the group leader (C-36, C-38, C-39, C-50).
 #include <algorithm>
 #include <utility>
 
@@ -9,9 +9,9 @@
 namespace kafkasim::core::consumer {
 namespace {
 
-// What both handlers of AbstractCoordinator know.
+// The errors that both response handlers of AbstractCoordinator expect.
 bool expected_by_both(ErrorCode error) {
-  return error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::REQUEST_TIMED_OUT ||  // the client's own
+  return error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::REQUEST_TIMED_OUT ||  // raised by the client
          error == ErrorCode::COORDINATOR_NOT_AVAILABLE || error == ErrorCode::NOT_COORDINATOR ||
          error == ErrorCode::REBALANCE_IN_PROGRESS || error == ErrorCode::UNKNOWN_MEMBER_ID ||
          error == ErrorCode::FENCED_INSTANCE_ID;
@@ -23,27 +23,28 @@ bool expected_by_join(ErrorCode error) {
 }
 bool expected_by_sync(ErrorCode error) { return expected_by_both(error) || error == ErrorCode::ILLEGAL_GENERATION; }
 
-/// As an assignor sees a member: the sticky one by what it gave it last, others by what the member has.
-AssignorMember described(const JoinGroupResponse::Member& member, bool by_previous) {
-  AssignorMember seen{member.member_id, member.group_instance_id, member.subscription};
-  seen.owned = by_previous ? member.details.previous : member.details.owned;
-  seen.generation = by_previous ? member.details.previous_generation : member.subscription_generation;
-  seen.rack = member.details.rack;
-  return seen;
+/// The assignor's view of a member. The sticky assignor uses the previous assignment; the others use the owned
+/// partitions.
+AssignorMember assignor_member(const JoinGroupResponse::Member& member, bool by_previous) {
+  AssignorMember result{member.member_id, member.group_instance_id, member.subscription};
+  result.owned = by_previous ? member.details.previous : member.details.owned;
+  result.generation = by_previous ? member.details.previous_generation : member.subscription_generation;
+  result.rack = member.details.rack;
+  return result;
 }
 
 }  // namespace
 
 void ClassicMembership::on_reply(const PendingRequest& request, ErrorCode error, Response* reply,
                                  MembershipHost& host) {
-  // The default value stands for the reply that never came.
-  const auto as = [reply]<class Message>(Message empty) {
+  // An empty response replaces one that never arrived.
+  const auto reply_or = [reply]<class Message>(Message empty) {
     return reply == nullptr ? std::move(empty) : std::move(std::get<Message>(*reply));
   };
   if (std::holds_alternative<JoinGroupRequest>(request.request))
-    return on_join_reply(request, error, as(JoinGroupResponse{}), host);
+    return on_join_reply(request, error, reply_or(JoinGroupResponse{}), host);
   if (std::holds_alternative<SyncGroupRequest>(request.request))
-    return on_sync_reply(request, error, as(SyncGroupResponse{}), host);
+    return on_sync_reply(request, error, reply_or(SyncGroupResponse{}), host);
   INVARIANT(std::holds_alternative<HeartbeatRequest>(request.request), "a membership asks nothing else");
   on_heartbeat_reply(request, error, host);
 }
@@ -60,7 +61,7 @@ void ClassicMembership::on_join_reply(const PendingRequest& request, ErrorCode e
     case ErrorCode::MEMBER_ID_REQUIRED:  // join again with the id given here (KIP-394)
       identity_ = {Generation{}, response.member_id};
       break;
-    case ErrorCode::UNKNOWN_MEMBER_ID:  // a heartbeat may have said meanwhile that only the generation is gone
+    case ErrorCode::UNKNOWN_MEMBER_ID:  // a heartbeat may have reset only the generation meanwhile
       if (!changed_since(request)) on_removed(true, host.turn);
       break;
     default:
@@ -70,7 +71,7 @@ void ClassicMembership::on_join_reply(const PendingRequest& request, ErrorCode e
 }
 
 void ClassicMembership::joined(JoinGroupResponse&& response, MembershipHost& host) {
-  // Left or reset meanwhile: UnjoinedGroupException, retriable.
+  // The member has left or was reset meanwhile: UnjoinedGroupException, which is retriable.
   if (state_ != MemberState::preparing_rebalance) return end_join(ErrorCode::NETWORK_EXCEPTION);
   state_ = MemberState::completing_rebalance;
   identity_ = {response.generation, response.member_id};
@@ -95,14 +96,15 @@ void ClassicMembership::joined(JoinGroupResponse&& response, MembershipHost& hos
   after_network(host);
 }
 
-/// The leader assigns by fresh metadata: a refresh that is due or asked for comes first (ensureFreshMetadata).
+/// The leader assigns with fresh metadata, so it first waits for a refresh that is due or requested
+/// (ensureFreshMetadata).
 void ClassicMembership::after_network(MembershipHost& host) {
   if (group_members_.empty() || host.metadata.version() == stale_metadata_) return;
   const Assignor* assignor = find_assignor(protocol_);
   INVARIANT(assignor != nullptr, "the coordinator chooses among the assignors announced");
   std::vector<AssignorMember> members;
   for (const JoinGroupResponse::Member& member : group_members_)
-    members.push_back(described(member, protocol_ == "sticky"));
+    members.push_back(assignor_member(member, protocol_ == "sticky"));
   std::vector<AssignorTopic> topics;
   for (const TopicId topic : group_topics_)
     if (host.metadata.knows(topic))

@@ -6,7 +6,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/client/consumer.hpp"
-#include "core/client/consumer/member_host.hpp"
+#include "core/client/consumer/membership_host.hpp"
 
 namespace kafkasim::core {
 

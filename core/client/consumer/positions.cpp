@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/client/consumer.hpp"
-#include "core/client/consumer/position_answers.hpp"
+#include "core/client/consumer/position_updates.hpp"
 
 namespace kafkasim::core {
 

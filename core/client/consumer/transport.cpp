@@ -142,7 +142,7 @@ void Transport::take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn) {
 /// One look at the sockets brings one message from each (Selector.poll). A connection that ended before anybody saw it
 /// stand was never there (SocketChannel.finishConnect).
 void Transport::read(ClientMetadata& metadata, Turn& turn) {
-  Few<ChannelId, 8> seen;
+  SmallVector<ChannelId, 8> seen;
   for (std::size_t at = 0; at < inbox_.size();) {
     Arrival& arrival = inbox_[at];
     const auto behind = inbox_.begin() + static_cast<std::ptrdiff_t>(at);

@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/network/network_client.hpp"
@@ -33,7 +33,7 @@ struct RequestContext {
   CommitPurpose purpose = CommitPurpose::none;
   std::int32_t call = -1;                                      // of an application's commit
   std::int64_t lookup = 0;                                     // of FindCoordinator
-  Few<std::pair<TopicPartition, FetchPosition>, 2> positions;  // Fetch, OffsetForLeaderEpoch
+  SmallVector<std::pair<TopicPartition, FetchPosition>, 2> positions;  // Fetch, OffsetForLeaderEpoch
 
   friend bool operator==(const RequestContext&, const RequestContext&) = default;
   FIELDS(generation, member_id, purpose, call, lookup, positions)
@@ -160,7 +160,7 @@ class Transport {
   std::list<Outcome> pending_;  // oldest first
   std::size_t unwritten_ = 0;
   std::int64_t next_tag_ = 1;  // 0: metadata requests
-  Ring<Arrival> inbox_;
+  RingBuffer<Arrival> inbox_;
   std::list<Outcome> outcomes_;  // not taken yet
 };
 

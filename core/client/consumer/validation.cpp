@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/client/consumer.hpp"
-#include "core/client/consumer/position_answers.hpp"
+#include "core/client/consumer/position_updates.hpp"
 
 namespace kafkasim::core {
 
@@ -68,12 +68,12 @@ void Consumer::on_epoch_end_offsets(const consumer::PendingRequest& request, Err
 
 void Consumer::complete_validation(TopicPartition tp, const FetchPosition& asked, const EpochEndOffset& end,
                                    Turn& turn) {
-  const consumer::Validated how =
+  const consumer::ValidationResult how =
       consumer::complete_validation(subscriptions_, tp, asked, end, config_.auto_offset_reset);
-  if (how == consumer::Validated::ignored || how == consumer::Validated::fits) return;
+  if (how == consumer::ValidationResult::ignored || how == consumer::ValidationResult::valid) return;
   turn.out.note(Decided{.decision = Decision::truncation_detected, .partition = tp, .observed = asked.offset.value()});
-  if (how == consumer::Validated::truncated) pending_throw_ = {ErrorCode::NONE, "LogTruncationException"};
-  if (how == consumer::Validated::cut_back) turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
+  if (how == consumer::ValidationResult::truncated) pending_throw_ = {ErrorCode::NONE, "LogTruncationException"};
+  if (how == consumer::ValidationResult::moved_back) turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
 }
 
 }  // namespace kafkasim::core

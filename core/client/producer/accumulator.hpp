@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/partition_choice.hpp"
 #include "core/client/producer/producer_batch.hpp"
 #include "core/client/producer/sequences.hpp"
 #include "core/client/producer/sticky_partitioner.hpp"
-#include "core/client/producer/transactions.hpp"
+#include "core/client/producer/transaction_manager.hpp"
 #include "core/protocol/config.hpp"
 
 namespace kafkasim::core {
@@ -51,7 +51,7 @@ class Accumulator {
 
   // --- readiness (P-12, P-13) ---------------------------------------------------------------------------------------
   struct Ready {
-    Few<NodeId, 8> nodes;          // leaders with something to send, by id
+    SmallVector<NodeId, 8> nodes;          // leaders with something to send, by id
     Instant next_check = kNever;   // when a linger or back-off ends
     bool unknown_leaders = false;  // of partitions with queued data (P-16)
   };
@@ -62,7 +62,7 @@ class Accumulator {
   /// `sequences` is given.
   /// `transactions`: those of a transactional producer, or none; a partition sends once it has joined.
   std::vector<ProducerBatch> drain(NodeId node, const ClientMetadata& metadata, Sequences* sequences, Instant now,
-                                   const Transactions* transactions = nullptr);
+                                   const TransactionManager* transactions = nullptr);
   /// Whether a node that is ready can take its batches (partitioner.availability.timeout.ms). One that has not for so
   /// long gets no new keyless records.
   void see_node(NodeId node, bool takes, Instant now) {
@@ -130,7 +130,7 @@ class Accumulator {
   struct Queue {
     /// Instead of a load: it has no leader, or one that takes nothing; ready() has not seen it yet.
     static constexpr std::int32_t kPassedOver = -1, kUnseen = -2;
-    Ring<ProducerBatch> batches;
+    RingBuffer<ProducerBatch> batches;
     std::int32_t load = kUnseen;  // how many batches it had when ready() last looked: draws go by it (P-56)
     // No state: what follows from the metadata seen last.
     std::uint32_t place = 0;  // among the queues
@@ -172,7 +172,7 @@ class Accumulator {
     Instant oldest = kNever;      // no head of a queue was created before
     std::int64_t leaders = -1;    // version of the metadata that Queue::leader is from
     /// Positions, ascending, of the queues that hold a batch, and of those with a load above 0.
-    Few<std::uint32_t, 8> busy{}, loaded{};
+    SmallVector<std::uint32_t, 8> busy{}, loaded{};
     bool load_stale = true;  // queues have grown or shrunk since ready() looked
     bool load_anew = true;   // ... or there are other queues or leaders
 
@@ -204,7 +204,7 @@ class Accumulator {
   bool silent(NodeId node) const;
   enum class Verdict : std::uint8_t { take, skip, stop };
   Verdict examine(const ProducerBatch& first, std::int64_t drained_bytes, const Sequences* sequences,
-                  const Transactions* transactions, Instant now) const;
+                  const TransactionManager* transactions, Instant now) const;
 
   ProducerConfig config_;
   PartitionMap<Queue> queues_;  // never removed: an empty queue counts for P-56

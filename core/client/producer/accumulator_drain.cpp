@@ -46,7 +46,7 @@ const Accumulator::Ready& Accumulator::ready(const ClientMetadata& metadata, boo
 }
 
 Accumulator::Verdict Accumulator::examine(const ProducerBatch& first, std::int64_t drained_bytes,
-                                          const Sequences* sequences, const Transactions* transactions,
+                                          const Sequences* sequences, const TransactionManager* transactions,
                                           Instant now) const {
   if (first.backing_off(now)) return Verdict::skip;
   if (drained_bytes > 0 && drained_bytes + first.size_bytes > config_.max_request_size) return Verdict::stop;
@@ -57,11 +57,11 @@ Accumulator::Verdict Accumulator::examine(const ProducerBatch& first, std::int64
 }
 
 std::vector<ProducerBatch> Accumulator::drain(NodeId node, const ClientMetadata& metadata, Sequences* sequences,
-                                              Instant now, const Transactions* transactions) {
+                                              Instant now, const TransactionManager* transactions) {
   std::vector<ProducerBatch> drained;
   if (seen_.leaders != metadata.version()) renew_leaders(metadata);
   // Of the node's partitions only those with a batch are looked at, in turn from the one that was examined last.
-  Few<Queue*, 8> waiting;
+  SmallVector<Queue*, 8> waiting;
   for (const std::uint32_t place : seen_.busy)
     if (Queue& queue = queues_.nth(place)->second; queue.leader.id == node) waiting.push_back(&queue);
   const std::size_t led = waiting.empty() ? metadata.led_by(node).size() : waiting.front()->led;

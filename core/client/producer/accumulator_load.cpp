@@ -1,4 +1,4 @@
-// Which partition the next keyless records go to: the shorter its queue, the likelier (P-55, P-56).
+// Adaptive partitioning of records without a key: a partition with a shorter queue is chosen more often (P-55, P-56).
 #include <algorithm>
 #include <limits>
 
@@ -10,8 +10,8 @@ namespace kafkasim::core {
 void Accumulator::learn_leader(Queue& queue, TopicPartition tp, const ClientMetadata& metadata) {
   queue.leader = metadata.leader(tp);
   const std::span<const ClientMetadata::Lead> led = metadata.led_by(queue.leader.id);
-  const auto its = std::lower_bound(led.begin(), led.end(), ClientMetadata::Lead{queue.leader.id, tp});
-  queue.led_at = static_cast<std::uint32_t>(its - led.begin());
+  const auto entry = std::lower_bound(led.begin(), led.end(), ClientMetadata::Lead{queue.leader.id, tp});
+  queue.led_at = static_cast<std::uint32_t>(entry - led.begin());
   queue.led = static_cast<std::uint32_t>(led.size());
 }
 
@@ -23,34 +23,35 @@ void Accumulator::renew_leaders(const ClientMetadata& metadata) {
   for (auto& [topic, sticky] : sticky_) sticky.partitions = metadata.partition_count(topic);
 }
 
-/// The draws go by the queues as ready() sees them now.
+/// Records the queue lengths as ready() sees them now. draw_partition() uses them as weights.
 void Accumulator::see_load() {
   seen_.load_stale = false;
   if (seen_.load_anew) return see_whole_load();
-  for (const std::uint32_t place : seen_.loaded) {
-    Queue& queue = queues_.nth(place)->second;
+  for (const std::uint32_t index : seen_.loaded) {
+    Queue& queue = queues_.nth(index)->second;
     queue.load = std::min(queue.load, 0);
   }
-  for (const std::uint32_t place : seen_.busy) {
-    Queue& queue = queues_.nth(place)->second;
+  for (const std::uint32_t index : seen_.busy) {
+    Queue& queue = queues_.nth(index)->second;
     if (queue.load != Queue::kPassedOver) queue.load = queue.length();
   }
   seen_.loaded = seen_.busy;
 }
 
 void Accumulator::see_whole_load() {
-  seen_.load_anew = config_.partitioner_availability_timeout > Duration::zero();  // time alone changes it
+  // then the load also changes with time
+  seen_.load_anew = config_.partitioner_availability_timeout > Duration::zero();
   seen_.loaded.clear();
   TopicId topic{};
-  std::int32_t left_over = 0;  // an empty queue behind one that is passed over counts as that one, as in Kafka
+  std::int32_t skipped_length = 0;  // as in Kafka, an empty queue after a skipped one gets the length of that one
   for (auto& [tp, queue] : queues_) {
-    if (tp.topic != std::exchange(topic, tp.topic)) left_over = 0;
+    if (tp.topic != std::exchange(topic, tp.topic)) skipped_length = 0;
     queue.load = Queue::kPassedOver;
     if (!queue.leader.id.known()) continue;
-    const bool passed_over = queue.length() > 0 && silent(queue.leader.id);
-    if (!passed_over) queue.load = queue.length() > 0 ? queue.length() : left_over;
+    const bool skipped = queue.length() > 0 && silent(queue.leader.id);
+    if (!skipped) queue.load = queue.length() > 0 ? queue.length() : skipped_length;
     if (queue.load > 0) seen_.loaded.push_back(queue.place);
-    left_over = passed_over ? queue.length() : 0;
+    skipped_length = skipped ? queue.length() : 0;
   }
 }
 
@@ -69,37 +70,37 @@ bool Accumulator::silent(NodeId node) const {
 
 std::int32_t Accumulator::draw_partition(TopicId topic, std::int32_t partitions, const ClientMetadata& metadata,
                                          Turn& turn) const {
-  const auto below = [&](std::int32_t bound) {
+  const auto random_below = [&](std::int32_t bound) {
     return static_cast<std::int32_t>(turn.choices.below(Choice::sticky_partition, static_cast<std::uint64_t>(bound)));
   };
-  std::int32_t seen = 0, open = 0, shortest = std::numeric_limits<std::int32_t>::max(), longest = 0, batches = 0;
+  std::int32_t seen = 0, eligible = 0, shortest = std::numeric_limits<std::int32_t>::max(), longest = 0, batches = 0;
   const auto first = queues_.lower_bound({topic, 0});
-  for (auto at = first; at != queues_.end() && at->first.topic == topic; ++at) {
-    const std::int32_t load = at->second.load;
+  for (auto it = first; it != queues_.end() && it->first.topic == topic; ++it) {
+    const std::int32_t load = it->second.load;
     seen += load == Queue::kUnseen ? 0 : 1;
     if (load < 0) continue;
-    ++open;
+    ++eligible;
     shortest = std::min(shortest, load);
     longest = std::max(longest, load);
     batches += load;
   }
-  // Until every partition has had a batch the draw is uniform, and so it is when their queues are alike.
-  const bool known = config_.partitioner_adaptive && open > 0 && partitions > 1 && seen >= partitions;
-  if (known && (shortest != longest || open != partitions)) {
-    std::int32_t drawn = below(open * (longest + 1) - batches);
-    for (auto at = first;; ++at) {
-      if (at->second.load < 0) continue;
-      const std::int32_t weight = longest + 1 - at->second.load;
-      if (drawn < weight) return at->first.partition;
+  // The choice is uniform until every partition has had a batch, and while all queues have the same length.
+  const bool known = config_.partitioner_adaptive && eligible > 0 && partitions > 1 && seen >= partitions;
+  if (known && (shortest != longest || eligible != partitions)) {
+    std::int32_t drawn = random_below(eligible * (longest + 1) - batches);
+    for (auto it = first;; ++it) {
+      if (it->second.load < 0) continue;
+      const std::int32_t weight = longest + 1 - it->second.load;
+      if (drawn < weight) return it->first.partition;
       drawn -= weight;
     }
   }
   const auto available = metadata.available(topic);
   if (!available.empty())
-    return available[static_cast<std::size_t>(below(static_cast<std::int32_t>(available.size())))];
+    return available[static_cast<std::size_t>(random_below(static_cast<std::int32_t>(available.size())))];
   const std::int32_t count = metadata.partition_count(topic);
   INVARIANT(count > 0, "a partition is drawn only for a known topic");
-  return below(count);
+  return random_below(count);
 }
 
 }  // namespace kafkasim::core

@@ -94,7 +94,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
   }
   const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done && !batch.refused;
   const bool retried = !splits && may_retry(batch, reply, turn.now);
-  Ruling ruling;
+  LocalDecision ruling;
   if (splits)
     ruling = {Decision::batch_split, config_.batch_size, batch.size_bytes};
   else if (!retried && !batch.done && retriable(error) && batch.attempts >= config_.retries)

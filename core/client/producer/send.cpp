@@ -8,7 +8,7 @@ namespace kafkasim::core {
 namespace {
 
 // The limit behind an error of send(). Errors of transactions have none.
-Ruling limit_of_send(const RecordRun& record, ErrorCode error, const ProducerConfig& config) {
+LocalDecision limit_of_send(const RecordRun& record, ErrorCode error, const ProducerConfig& config) {
   const std::int64_t bytes = Accumulator::upper_bound(record.record_bytes);
   switch (error) {
     case ErrorCode::MESSAGE_TOO_LARGE:
@@ -48,8 +48,8 @@ ErrorCode Producer::never_fits(const RecordRun& record) const {
 /// send() throws IllegalStateException, and the sender leaves the queued batches alone. In an error state and during an
 /// abort the sender drops them at once, so there it makes no difference that send() appends first.
 bool Producer::outside_transaction() const {
-  return transactions_.on() && !transactions_.has_error() && transactions_.state() != Transactions::State::aborting &&
-         transactions_.refuses_send() != ErrorCode::NONE;
+  return transactions_.on() && !transactions_.has_error() && transactions_.state() != TransactionManager::State::aborting &&
+         transactions_.send_error() != ErrorCode::NONE;
 }
 
 /// P-67: send() appends a record before it checks the transaction. The records fail for the application now, and stay
@@ -79,7 +79,7 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   INVARIANT(run.timestamp(run.count - 1) <= turn.now, "records are handed over at or before now");
   const bool outside = outside_transaction();
   if (transactions_.on() && !outside)
-    if (const ErrorCode error = transactions_.refuses_send(); error != ErrorCode::NONE) {
+    if (const ErrorCode error = transactions_.send_error(); error != ErrorCode::NONE) {
       reject(run, topic, choice, error, turn);
       return run.count;
     }
@@ -193,7 +193,7 @@ void Producer::unblock(Turn& turn) {
 void Producer::reject(const RecordRun& run, TopicId topic, PartitionChoice choice, ErrorCode error, Turn& turn) {
   const bool named = choice.kind == PartitionChoice::Kind::partition;
   const TopicPartition partition{topic, named ? choice.value : -1};
-  if (const Ruling ruling = limit_of_send(run, error, config_)) turn.out.note(decided_on(partition, ruling));
+  if (const LocalDecision ruling = limit_of_send(run, error, config_)) turn.out.note(decided_on(partition, ruling));
   turn.out.note(RecordsRejected{partition, run, error});
 }
 

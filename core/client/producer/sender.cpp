@@ -159,7 +159,7 @@ bool Producer::expire_batches(Turn& turn) {
     fail(batch, ErrorCode::REQUEST_TIMED_OUT, false, turn);
     if (!transactions_.on()) return;
     // P-67: between transactions there is none to abort, and the invalid state transition is fatal.
-    const bool between = transactions_.state() == Transactions::State::ready;
+    const bool between = transactions_.state() == TransactionManager::State::ready;
     transactions_.on_batch_failed(between ? ErrorCode::ILLEGAL_STATE : ErrorCode::REQUEST_TIMED_OUT);
   };
   for (ProducerBatch& batch : accumulator_.take_expired(turn.now)) expire(batch);

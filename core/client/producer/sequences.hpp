@@ -9,7 +9,7 @@
 
 #include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/client/producer/producer_batch.hpp"
@@ -82,7 +82,7 @@ class Sequences {
     std::int32_t next = 0;
     std::int32_t last_acked = -1;
     Offset last_acked_offset;
-    Few<Slot, 5> in_flight;  // ascending; queued again counts as in flight
+    SmallVector<Slot, 5> in_flight;  // ascending; queued again counts as in flight
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(producer_id, epoch, next, last_acked, last_acked_offset, in_flight)
   };

@@ -81,7 +81,7 @@ UncleanedByReason awaiting_retention(const core::Log& log, const BrokerConfig& b
 }
 
 // The reason why the cleaner has not reached the record at `newer`, which replaces an older one.
-UncleanedFact compaction_obstacle(const core::Partition& leader, const core::Cleanable& cleanable,
+UncleanedFact compaction_obstacle(const core::Partition& leader, const core::CleanableRange& cleanable,
                                   const BrokerConfig& broker, Offset newer) {
   using enum UncleanedFact::Reason;
   const TopicConfig& config = leader.log().config();
@@ -102,7 +102,7 @@ UncleanedFact compaction_obstacle(const core::Partition& leader, const core::Cle
 UncleanedByReason awaiting_compaction(const core::Partition& leader, Offset cleaned, const BrokerConfig& broker,
                                       Instant wall) {
   const core::Log& log = leader.log();
-  const core::Cleanable cleanable = core::cleanable(log, cleaned, leader.high_watermark(), wall);
+  const core::CleanableRange cleanable = core::cleanable(log, cleaned, leader.high_watermark(), wall);
   UncleanedByReason counts;
   std::set<KeyHash> keys;
   for (const Batch& batch : log.batches()) {

@@ -290,7 +290,7 @@ void Recording::mark_fatal_failures() {
       stopped = driver.gave_up;
     } else if (const core::Producer* producer = client.producer()) {
       stopped = consumer_driver(*driver.member).work.pipeline.over ||
-                producer->transactions().state() == core::Transactions::State::fatal_error;
+                producer->transactions().state() == core::TransactionManager::State::fatal_error;
     }
     if (stopped && !std::exchange(hosts_[failure.host].process.failed_fatally, true)) failure.fatal = true;
   }

@@ -7,9 +7,9 @@ namespace kafkasim::sim {
 namespace {
 
 bool is_ending(const core::TransactionMetadata& transaction) {
-  const TransactionState state = transaction.pending().value_or(transaction.now().state);
-  return transaction.now().state == TransactionState::prepare_commit ||
-         transaction.now().state == TransactionState::prepare_abort || state == TransactionState::prepare_commit ||
+  const TransactionState state = transaction.pending().value_or(transaction.current().state);
+  return transaction.current().state == TransactionState::prepare_commit ||
+         transaction.current().state == TransactionState::prepare_abort || state == TransactionState::prepare_commit ||
          state == TransactionState::prepare_abort || state == TransactionState::prepare_epoch_fence;
 }
 
@@ -84,7 +84,7 @@ void WaitReader::expand_coordinator_log(const Wait& wait, const Host& leader) {
   if (add(replication(leader, wait.partition)) || wait.partition != state_partition(wait.host)) return;
   const core::TransactionMetadata* transaction = transaction_of(wait.host);
   if (transaction == nullptr || !is_ending(*transaction)) return;
-  for (const TopicPartition tp : transaction->now().partitions) {  // partitions that still lack their marker
+  for (const TopicPartition tp : transaction->current().partitions) {  // partitions that still lack their marker
     if (add(outage(leader.index, tp, true))) continue;
     const Host& target = *leader_of(tp);
     if (!blame(network_partition_between(leader.index, target.index))) add(replication(target, tp));
@@ -114,9 +114,9 @@ std::optional<Wait> WaitReader::blocking_transaction(TopicPartition tp, const co
   Wait wait{.kind = WaitKind::transaction, .host = *producer, .partition = tp};
   const ProducerSpec& spec = world_->scenario().producers[world_->producers[clients_[*producer].driver].spec];
   const core::TransactionMetadata* transaction = transaction_of(*producer);
-  wait.limit = (transaction != nullptr ? transaction->now().timeout : spec.config.transaction_timeout).count();
+  wait.limit = (transaction != nullptr ? transaction->current().timeout : spec.config.transaction_timeout).count();
   if (transaction == nullptr || transaction->pending() || is_ending(*transaction) || !replica.is_leader()) return wait;
-  const std::vector<TopicPartition>& partitions = transaction->now().partitions;
+  const std::vector<TopicPartition>& partitions = transaction->current().partitions;
   if (std::binary_search(partitions.begin(), partitions.end(), tp)) return wait;
   return Wait{.kind = WaitKind::hanging_transaction, .host = *producer, .partition = tp};
 }

@@ -80,7 +80,7 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
   };
   for (const core::Producer::SentRequest& sent : producer.requests())
     for (const core::ProducerBatch& batch : sent.batches) collect(batch, sent.node);
-  producer.accumulator().each_queue([&](const Ring<core::ProducerBatch>& batches) {
+  producer.accumulator().each_queue([&](const RingBuffer<core::ProducerBatch>& batches) {
     for (const core::ProducerBatch& batch : batches)
       if (collect(batch, NodeId{})) return;
   });
@@ -205,7 +205,7 @@ void WaitReader::expand_connection(const Wait& wait, const core::Producer& produ
   const core::ProducerBatch* head = producer.accumulator().head(wait.partition);
   const auto connection = producer.network().connections().find(node);
   if (head != nullptr && head->serial == 0 && connection != producer.network().connections().end()) {
-    const Ring<core::InFlight>& in_flight = connection->second.in_flight;
+    const RingBuffer<core::InFlight>& in_flight = connection->second.in_flight;
     const std::int32_t limit = producer.config().max_in_flight;
     if (std::ssize(in_flight) >= limit && ready_time(*head, producer.config().linger) < in_flight.front().sent) {
       next.kind = WaitKind::in_flight_limit;

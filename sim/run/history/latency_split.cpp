@@ -68,7 +68,7 @@ void LatencySplits::on(HostIndex who, const HighWatermarkMoved& note, Instant no
   if (leader == appended_.end()) return;
   const auto found = leader->second.find(note.partition);
   if (found == leader->second.end()) return;
-  Ring<Waiting>& waiting = found->second;
+  RingBuffer<Waiting>& waiting = found->second;
   for (; !waiting.empty() && waiting.front().to <= note.to; waiting.pop_front())
     if (Way* const way = way_of(waiting.front().payload, history)) way->committed = now;
 }

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "core/base/dense_map.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/kernel/slab.hpp"
@@ -112,7 +112,7 @@ class LatencySplits {
   // Of requests that are being served, or parked.
   boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
   // By a leader, above its high watermark: what is acknowledged when that has passed it.
-  DenseMap<HostIndex, PartitionMap<Ring<Waiting>>> appended_;
+  DenseMap<HostIndex, PartitionMap<RingBuffer<Waiting>>> appended_;
   Last last_;
   bool left_out_ = false;
 };

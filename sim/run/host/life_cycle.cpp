@@ -73,7 +73,7 @@ void overtake_by_reset(World& world, Connection& on) {
   if (given_up == on.unread.end()) return;
   std::uint64_t served = 2 + world.luck.of(on.to_server.luck).below(Choice::service_time, 2);
   if (on.muted) --served;  // one is being worked on
-  Ring<std::uint32_t> left;
+  RingBuffer<std::uint32_t> left;
   for (auto at = on.unread.begin(); at != given_up; ++at) {
     const bool answered = gets_answer(std::get<Request>(world.network.envelopes().at(*at).body));
     if (answered && served == 0)

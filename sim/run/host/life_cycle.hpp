@@ -33,6 +33,6 @@ void on_writeback(World& world, Host& host);
 /// The process object for a start of that host, from what is on its disk. `formed`: at time 0.
 Program make_program(World& world, Host& host, bool formed);
 /// At which events that member's rebalance listener does something.
-core::consumer::Listens listens(const MemberSpec& member);
+core::consumer::ListenerCallbacks listens(const MemberSpec& member);
 
 }  // namespace kafkasim::sim

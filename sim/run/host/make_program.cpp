@@ -43,7 +43,7 @@ Program make_consumer(World& world, Host& host) {
 
 }  // namespace
 
-core::consumer::Listens listens(const MemberSpec& member) {
+core::consumer::ListenerCallbacks listens(const MemberSpec& member) {
   return {member.on_revoked.acts() || member.pipeline.transactional(),
           member.on_assigned.acts() || keeps_own_offsets(member)};
 }

@@ -29,7 +29,7 @@ const TransactionRecord* kept_of(const Asked& asked) {
     const TransactionalId id = view.transactional_id(producer.transactional_id);
     const core::TransactionCoordinator* coordinator = view.coordinator(id);
     const core::TransactionMetadata* known = coordinator == nullptr ? nullptr : coordinator->transaction(id);
-    return known == nullptr ? nullptr : &known->now();
+    return known == nullptr ? nullptr : &known->current();
   }
   return nullptr;
 }

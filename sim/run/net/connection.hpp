@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/kernel/luck.hpp"
 #include "sim/run/net/topology.hpp"
@@ -89,7 +89,7 @@ struct Connection {
   Lane to_client;
 
   // The server's side of it: one request at a time (R6.2).
-  Ring<std::uint32_t> unread{};  // request envelopes in the socket buffer
+  RingBuffer<std::uint32_t> unread{};  // request envelopes in the socket buffer
   bool muted = false;            // a request is being worked on
   Instant readable_from{};       // the network thread is done with the last response
   std::uint16_t network_thread = 0;

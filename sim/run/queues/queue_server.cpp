@@ -299,8 +299,8 @@ void fall(World& world, QueueServer& server) {
   const bool power = !host.powered;
   std::vector<queue::Message> lost;
   if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
-    lost = rabbit->fall(power ? world.now() - world.scenario().cluster.disk.writeback : kNever);
-  if (auto* stream = std::get_if<queue::RedisServer>(&server.store)) lost = stream->fall(world.now(), power);
+    lost = rabbit->crash(power ? world.now() - world.scenario().cluster.disk.writeback : kNever);
+  if (auto* stream = std::get_if<queue::RedisServer>(&server.store)) lost = stream->crash(world.now(), power);
   const auto number = static_cast<std::size_t>(&server - world.queues.servers.data());
   for (const queue::Message& message : lost) {
     QueueSender& sender = world.queues.senders[static_cast<std::size_t>(message.sender)];

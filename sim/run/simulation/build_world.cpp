@@ -293,7 +293,7 @@ struct Builder {
       const TopicId id{next++};
       const bool transactions = name == kTransactionsTopic;
       if (transactions ? scenario.cluster.lacks_transactions_topic : scenario.cluster.lacks_offsets_topic) return;
-      make_coordinators_topic(settings, config, transactions);
+      configure_internal_topic(settings, config, transactions);
       const auto factor = std::min<std::int32_t>(replicas, scenario.cluster.brokers);
       add_topic(id, settings, placed(name, partitions, factor));
     };
@@ -409,7 +409,7 @@ struct Builder {
         world.history.from_the_start(tp, registration.leader, log->log_end());
   }
 
-  // A broker whose next heartbeat is due at T was last heard of one interval before (README-crash fact 1).
+  // A broker whose next heartbeat is due at T was last heard of one interval before.
   void form_controller(Host& host, const MetadataImage& image, const std::map<BrokerId, Duration>& first_heartbeat) {
     host.program = make_program(world, host, true);
     auto& controller = std::get<core::Controller>(host.program);

@@ -36,7 +36,7 @@ void poll_or_call(World& world, ConsumerDriver& driver) {
     poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
 }
 
-std::int64_t records_in(const Ring<PolledRecords>& ranges) {
+std::int64_t records_in(const RingBuffer<PolledRecords>& ranges) {
   std::int64_t count = 0;
   for (const PolledRecords& range : ranges) count += range.count;
   return count;

@@ -16,7 +16,7 @@ namespace kafkasim::sim {
 namespace {
 
 using Step = ConsumerDriver::Step;
-using State = core::Transactions::State;
+using State = core::TransactionManager::State;
 
 constexpr Duration kBeforeNextAttempt = 1s;  // of an output that failed
 

@@ -151,7 +151,7 @@ void call_producer(World& world, ProducerDriver& driver, const ProducerCall& cal
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const std::int32_t number = call.entry ? static_cast<std::int32_t>(*call.entry) : kOwnCall;
   on_producer(world, driver, [&](core::Producer& producer, Turn& turn) {
-    using enum core::Transactions::Operation;
+    using enum core::TransactionManager::Operation;
     if (call.call == Verb::flush) producer.flush(number, turn);
     if (call.call == Verb::start) producer.call_transaction(init, number, turn);
     if (call.call == Verb::commit) producer.call_transaction(commit, number, turn);

@@ -146,7 +146,7 @@ bool waits_for_records(const World& world, const ProducerDriver& driver, const M
   const SendSpec& send = world.scenario().timeline[*next.entry].send;
   const core::Producer* producer = world.hosts[driver.host].producer();
   const bool sends =
-      producer != nullptr && producer->transactions().state() == core::Transactions::State::in_transaction;
+      producer != nullptr && producer->transactions().state() == core::TransactionManager::State::in_transaction;
   return sends && send.commits && send.wait &&
          std::any_of(driver.answers_wanted.begin(), driver.answers_wanted.end(),
                      [&](const auto& wanted) { return wanted.second == *next.entry; });

@@ -16,7 +16,7 @@ const std::optional<TransactionSpec>& loop_of(const World& world, const Producer
   return world.scenario().producers[driver.spec].transaction;
 }
 
-const core::Transactions& state_of(const World& world, const ProducerDriver& driver) {
+const core::TransactionManager& state_of(const World& world, const ProducerDriver& driver) {
   const core::Producer* producer = world.hosts[driver.host].producer();
   INVARIANT(producer != nullptr, "only a running process makes calls");
   return producer->transactions();
@@ -111,7 +111,7 @@ void loop_call_returned(World& world, ProducerDriver& driver, Verb call, ErrorCo
   }
   if (error == ErrorCode::REQUEST_TIMED_OUT) return;  // the same call again
   // After a commit that failed the transaction can be aborted, unless nothing helps any more.
-  const bool abortable = state_of(world, driver).state() == core::Transactions::State::abortable_error;
+  const bool abortable = state_of(world, driver).state() == core::TransactionManager::State::abortable_error;
   if (call == Verb::abort || !abortable) give_up(driver);
 }
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/history/record_work.hpp"
 #include "sim/run/kernel/distribution.hpp"
@@ -47,9 +47,9 @@ struct ConsumerDriver {
   Instant poll_began{};
   Instant processing_began{};
   Duration sleep{};                               // to be slept between two polls
-  Ring<PolledRecords> to_process;                 // handed out, not worked through
+  RingBuffer<PolledRecords> to_process;                 // handed out, not worked through
   std::int64_t done_of_front = 0;                 // records of the front range already counted as processed
-  Ring<std::pair<std::int64_t, Instant>> finish;  // (records, instant) when each part of this round is done
+  RingBuffer<std::pair<std::int64_t, Instant>> finish;  // (records, instant) when each part of this round is done
   Duration per_record{};                          // of a part with several: they are done that far apart
   Instant able_from = kStart;                     // a frozen process has worked through nothing until then
   boost::container::deque<std::size_t> calls;     // timeline entries whose call comes before the next poll

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/ids.hpp"
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 #include "core/protocol/record_run.hpp"
 #include "sim/run/history/record_work.hpp"
 #include "sim/run/net/topology.hpp"
@@ -121,8 +121,8 @@ struct ProducerDriver {
   std::int64_t loops_from = 0;    // ... and the index of the first record that such a loop has sent
   bool full_speed = false;        // rate: max
   Instant sleeps_until = kNever;  // after send() has failed at once; kNever: it is awake
-  Ring<HandOver> queue;           // held up by a blocked send(), or to be sent again (on.failure: resend)
-  Ring<ManualRecord> manual;
+  RingBuffer<HandOver> queue;           // held up by a blocked send(), or to be sent again (on.failure: resend)
+  RingBuffer<ManualRecord> manual;
   bool batch_open = false;              // an own_batch record was handed over and its batch has not left yet
   std::optional<ProducerCall> calling;  // what it is inside of, unless that is send()
   bool initialized = false;             // initTransactions() was called, or need not be

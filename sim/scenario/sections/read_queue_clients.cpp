@@ -133,7 +133,7 @@ void read_receiver(Context& context, const Field& field, std::vector<QueueGroupS
   read_number_of_members(context, section, group);
   section.read("process", group.process);
   if (section.read("prefetch", group.prefetch) && kind == QueueKind::sqs &&
-      *group.prefetch > queue::SqsQueue::kMostPerCall)
+      *group.prefetch > queue::SqsQueue::kMaxMessagesPerCall)
     section.error("prefetch", "an SQS queue returns at most 10 messages per call");
   if (section.has("prefetch") && kind == QueueKind::service)
     context.warning(section.field("prefetch")->place,

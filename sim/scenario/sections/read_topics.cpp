@@ -120,7 +120,7 @@ void read_topic(Context& context, const Field& field, const ClusterSpec& cluster
   topic.config = context.topic_defaults;
   const bool transactions = topic.name == "__transaction_state";
   if (transactions || topic.name == "__consumer_offsets")
-    make_coordinators_topic(topic.config, cluster.config, transactions);
+    configure_internal_topic(topic.config, cluster.config, transactions);
   check_compaction(context, read_config(context, section.map("config"), Section::topic, topic.config), topic);
   read_preload(context, section.map("preload"), shown, topic);
 }

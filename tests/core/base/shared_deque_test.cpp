@@ -49,7 +49,7 @@ TEST_CASE("it is a deque, and so are its copies, each by itself", "[base][shared
       model.erase(model.begin(), model.begin() + static_cast<std::ptrdiff_t>(count));
     } else if (draw % 3 == 0) {
       const std::size_t size = model.size() - std::min<std::size_t>(model.size(), draw / 128 % 40);
-      queue.cut_to(size);
+      queue.truncate(size);
       model.resize(size);
     }
     if (step % 50 == 0)

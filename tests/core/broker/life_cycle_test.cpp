@@ -1,4 +1,4 @@
-// Registration, heartbeats, restart and controlled shutdown (R3.11-R3.14, R3.18; README-crash facts 9, 10, 15).
+// Registration, heartbeats, restart and controlled shutdown (R3.11-R3.14, R3.18).
 #include <algorithm>
 #include <map>
 

@@ -68,11 +68,11 @@ struct Asking {
     Turn turn = steps.at(ms);
     ProduceRequest request;
     request.adds_partitions = true;
-    TransactionVerifier::Held held{
+    TransactionVerifier::HeldRequest held{
         {static_cast<std::uint32_t>(id), 0}, std::move(request), {{ErrorCode::NONE, 1}}, turn.now};
     const AddPartitionsToTxnRequest::Transaction about{
         TransactionalId{id}, ProducerId{1000 + id}, ProducerEpoch{0}, false, {kOrders}};
-    verifier.ask(std::move(held), {about, kTwo}, turn);
+    verifier.verify(std::move(held), {about, kTwo}, turn);
   }
   void greet(std::int64_t ms) {
     connect(verifier, kVerificationChannels, steps, ms);
@@ -153,7 +153,7 @@ TEST_CASE("each batch whose transaction before is still ending is looked at agai
     CHECK(broker.wakes(TransactionTimer::verification) == at_ms(at));
     Turn turn = broker.steps.at(at);
     broker.verifier.on_timer(kAgain, turn);
-    CHECK(broker.verifier.take_again().size() == 1);
+    CHECK(broker.verifier.take_retries().size() == 1);
   }
 }
 

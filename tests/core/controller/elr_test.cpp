@@ -85,7 +85,7 @@ TEST_CASE("R09: last replica standing, without and with ELR") {
   }
 }
 
-TEST_CASE("README-crash 17: RF 1 with ELR, the killed broker comes back as last known leader") {
+TEST_CASE("RF 1 with ELR, the killed broker comes back as last known leader") {
   Story story{image_of(1, {bs({1})}), true};
   CHECK(story.fence(1) == "leader -1 epoch 1 elr 1 known 1");
   CHECK(story.registers(1, false) == "leader -1 epoch 1 known 1");

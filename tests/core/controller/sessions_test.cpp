@@ -1,4 +1,4 @@
-// When brokers are fenced, and when they may come back (R3.12, R3.15, README-crash facts 1, 2, 9).
+// When brokers are fenced, and when they may come back (R3.12, R3.15).
 #include "tests/core/controller/host.hpp"
 #include "tests/support/catch.hpp"
 
@@ -58,7 +58,7 @@ TEST_CASE("heartbeats keep a session alive") {
 }
 
 TEST_CASE(
-    "of two sessions that ended before the same check one is fenced 10 ms later, in open order (README-crash 2)") {
+    "of two sessions that ended before the same check one is fenced 10 ms later, in open order") {
   for (const std::uint64_t pick : {0u, 1u}) {
     Host host{image_of(3, {bs({1, 2, 3})}, 2)};
     host.alive = {b(3)};
@@ -85,7 +85,7 @@ TEST_CASE("after a run that fenced somebody the pause is counted from the run 10
   CHECK(host.timers.at({TimerKind::stale_broker_check}) == at(10135ms + 1125ms));
 }
 
-TEST_CASE("one write holds the partition changes and then the registration change (README-crash 3)") {
+TEST_CASE("one write holds the partition changes and then the registration change") {
   Host host{image_of(4, {bs({1, 2, 3}), bs({2, 1, 3}), bs({2, 3, 4}), bs({1, 4, 2})})};
   host.alive = {b(2), b(3), b(4)};
   host.start();

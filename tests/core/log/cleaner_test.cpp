@@ -80,7 +80,7 @@ std::string segments(const Log& log) {
 
 /// Returns where the next pass begins.
 Offset clean(Log& log, Offset cleaned = {}, Instant wall = kStart) {
-  Cleaning pass{log, cleanable(log, cleaned, log.log_end(), wall), wall};
+  CompactionPass pass{log, cleanable(log, cleaned, log.log_end(), wall), wall};
   while (!pass.done()) pass.write_next(log);
   return pass.end();
 }
@@ -154,13 +154,13 @@ TEST_CASE("a log is due when enough of it is dirty; the active segment does not 
   for (const Row& row : {Row{1396, 1332, false}, Row{1396, 1998, true}, Row{1000, 1000, false}, Row{0, 0, false},
                          Row{0, 1, true}, Row{9'000'000'000'000 / 2, 9'000'000'000'000 / 2 + 10'000'000, true}}) {
     INFO(row.clean << " " << row.dirty);
-    Cleanable part;
+    CleanableRange part;
     part.clean_bytes = row.clean;
     part.cleanable_bytes = row.dirty;
     CHECK(part.due(config) == row.due);
   }
   const Log log = log_of("a, b | c | d");
-  const Cleanable part = cleanable(log, Offset{2}, log.log_end(), kStart);
+  const CleanableRange part = cleanable(log, Offset{2}, log.log_end(), kStart);
   CHECK(part.clean_bytes == 2 * 73);
   CHECK(part.cleanable_bytes == 73);
   CHECK(part.dirty_ratio() == 333'333);
@@ -184,7 +184,7 @@ TEST_CASE("young records, open transactions and what is not replicated end the p
                          Row{"and now it is not", 3min - 1ms, 8, 4, 4}, Row{"the high watermark is lower", 1h, 5, 5, 4},
                          Row{"nothing is replicated", 1h, 0, 0, 0}}) {
     INFO(row.what);
-    const Cleanable part = cleanable(log, {}, Offset{row.high_watermark}, kStart + row.wall);
+    const CleanableRange part = cleanable(log, {}, Offset{row.high_watermark}, kStart + row.wall);
     CHECK(part.first_uncleanable == Offset{row.first_uncleanable});
     CHECK(part.end == Offset{row.end});
   }
@@ -354,10 +354,10 @@ TEST_CASE("a pass over several groups shows each as soon as it is written", "[cl
   TopicConfig config;
   config.segment_bytes = 146;  // two batches
   Log log = log_of("a, b | a, b | a, b |", config);
-  Cleaning pass{log, cleanable(log, {}, log.log_end(), kStart), kStart};
+  CompactionPass pass{log, cleanable(log, {}, log.log_end(), kStart), kStart};
   pass.write_next(log);
   CHECK(records(log) == "2a 3b 4a 5b");
-  const Cleaning::Written second = pass.write_next(log);
+  const CompactionPass::Written second = pass.write_next(log);
   CHECK(records(log) == "4a 5b");
   CHECK(second.upto == Offset{4});
   CHECK(second.bytes == 146);

@@ -107,7 +107,7 @@ TEST_CASE("which producers a log remembers after a start, and after a cut (R4.6,
     const char* what;
     std::int64_t log_start;
     std::optional<Offset> recovery_point;  // none: a clean stop
-    std::int64_t cut_to;                   // 4: no cut
+    std::int64_t truncate;                   // 4: no cut
     const char* left;
   };
   const Case cases[] = {
@@ -126,8 +126,8 @@ TEST_CASE("which producers a log remembers after a start, and after a cut (R4.6,
   for (const Case& row : cases) {
     INFO(row.what);
     core::Log log = log_from(row.log_start);
-    if (row.cut_to < 4)
-      log.truncate_to(Offset{row.cut_to});
+    if (row.truncate < 4)
+      log.truncate_to(Offset{row.truncate});
     else
       log.load(row.recovery_point);
     CHECK(known(log) == row.left);

@@ -40,7 +40,7 @@ Log of_two_transactions() {
 TEST_CASE("a cut opens the transactions whose markers it takes, and no others; a start opens none (R4.20)", "[log]") {
   struct Case {
     const char* what;
-    std::int64_t cut_to;  // 4: no cut, but a start
+    std::int64_t truncate;  // 4: no cut, but a start
     std::optional<Offset> recovery_point;
     std::int64_t stable;
     std::size_t aborted;
@@ -53,12 +53,12 @@ TEST_CASE("a cut opens the transactions whose markers it takes, and no others; a
       {"a start after a crash", 4, Offset{0}, 4, 1},
   };
   for (const Case& row : cases)
-    for (const std::int64_t retired : {std::int64_t{0}, row.cut_to}) {  // what left the memory counts as before
+    for (const std::int64_t retired : {std::int64_t{0}, row.truncate}) {  // what left the memory counts as before
       INFO(row.what << ", retired below " << retired);
       Log log = of_two_transactions();
       log.retire_below(Offset{retired});
-      if (row.cut_to < 4)
-        log.truncate_to(Offset{row.cut_to});
+      if (row.truncate < 4)
+        log.truncate_to(Offset{row.truncate});
       else
         log.load(row.recovery_point);
       log.on_high_watermark(log.log_end());

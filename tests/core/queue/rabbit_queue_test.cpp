@@ -161,7 +161,7 @@ TEST_CASE("a power loss takes what a classic queue had not written back (RQ-4)",
     RabbitQueue queue = filled(1000, {.quorum = row.quorum});
     queue.consume(kFirst, 10);
     CHECK(queue.deliver(kStart).size() == 10);
-    CHECK(queue.fall(kStart + row.written_until).size() == static_cast<std::size_t>(1000 - row.left));
+    CHECK(queue.crash(kStart + row.written_until).size() == static_cast<std::size_t>(1000 - row.left));
     CHECK(queue.ready() == row.left);
     CHECK(queue.unacknowledged() == 0);
   }

@@ -11,7 +11,7 @@ constexpr WorkerId kFirst{1}, kSecond{2};
 constexpr std::int32_t kBilling = 0, kAudit = 1;
 
 /// 100 orders a second for ten seconds, from a minute on.
-RedisServer after_a_sale(RedisSaving saving, Duration last_save) {
+RedisServer after_a_sale(RedisPersistence saving, Duration last_save) {
   RedisServer server{saving, kStart + last_save};
   for (std::int64_t i = 0; i < 1000; ++i) server.change(kStart + 1min + i * 10ms).add(order(i));
   return server;
@@ -52,23 +52,23 @@ TEST_CASE("what a dead consumer had stays its own until somebody claims it (RS-4
 TEST_CASE("what a Redis server has left after a power loss (RS-8)", "[queue]") {
   struct Case {
     const char* what;
-    RedisSaving saving;
+    RedisPersistence saving;
     Duration last_save;
     bool power;
     std::int64_t least, most;  // of 1,000 orders
   };
   const Case cases[] = {
-      {"snapshots, the last one just before", RedisSaving::snapshots, 59s, true, 0, 0},
-      {"snapshots, the last one long ago", RedisSaving::snapshots, -10min, true, 100, 110},
-      {"the same, only the process dies", RedisSaving::snapshots, -10min, false, 100, 110},
-      {"every second", RedisSaving::every_second, 0s, true, 900, 1000},
-      {"the same, only the process dies", RedisSaving::every_second, 0s, false, 1000, 1000},
-      {"always", RedisSaving::always, 0s, true, 1000, 1000},
+      {"snapshots, the last one just before", RedisPersistence::snapshots, 59s, true, 0, 0},
+      {"snapshots, the last one long ago", RedisPersistence::snapshots, -10min, true, 100, 110},
+      {"the same, only the process dies", RedisPersistence::snapshots, -10min, false, 100, 110},
+      {"every second", RedisPersistence::every_second, 0s, true, 900, 1000},
+      {"the same, only the process dies", RedisPersistence::every_second, 0s, false, 1000, 1000},
+      {"always", RedisPersistence::always, 0s, true, 1000, 1000},
   };
   for (const Case& row : cases) {
     INFO(row.what);
     RedisServer server = after_a_sale(row.saving, row.last_save);
-    const std::size_t lost = server.fall(kStart + 70s, row.power).size();
+    const std::size_t lost = server.crash(kStart + 70s, row.power).size();
     CHECK(server.stream().length() >= row.least);
     CHECK(server.stream().length() <= row.most);
     CHECK(server.stream().length() + static_cast<std::int64_t>(lost) == 1000);
@@ -76,11 +76,11 @@ TEST_CASE("what a Redis server has left after a power loss (RS-8)", "[queue]") {
 }
 
 TEST_CASE("groups come back as they were saved (RS-8)", "[queue]") {
-  RedisServer server{RedisSaving::every_second};
+  RedisServer server{RedisPersistence::every_second};
   server.change(kStart).add(order(0));
   server.change(kStart).create_group(kBilling, true);
   CHECK(server.change(kStart + 2s).read(kBilling, kFirst, 1, kStart + 2s).size() == 1);
-  CHECK(server.fall(kStart + 2500ms, true).empty());
+  CHECK(server.crash(kStart + 2500ms, true).empty());
   CHECK(server.stream().unread(kBilling) == 1);  // it was read after the last flush
 }
 

@@ -116,7 +116,7 @@ class Bench {
   }
   /// A partition has answered the newest marker.
   bool marked(TopicPartition partition, ErrorCode error = ErrorCode::NONE) {
-    for (MarkerOrder& one : coordinator.take_markers()) order = std::move(one);
+    for (PendingMarker& one : coordinator.take_markers()) order = std::move(one);
     bool again = false;
     turn([&](Turn& t) { again = coordinator.on_marker(order, partition, error, t); });
     return again;
@@ -136,13 +136,13 @@ class Bench {
 
   TransactionCoordinator coordinator;
   Instant now = kStart;
-  MarkerOrder order;  // the newest marker that marked() saw
+  PendingMarker order;  // the newest marker that marked() saw
   /// "Ongoing 1000/0": state, producer id and epoch; "unknown": the coordinator knows nothing of it.
   std::string state() const {
     const TransactionMetadata* const known = coordinator.transaction(kTransfers);
     if (known == nullptr) return "unknown";
-    return std::string{name(known->now().state)} + " " + std::to_string(known->now().producer_id.value()) + "/" +
-           std::to_string(known->now().producer_epoch.value());
+    return std::string{name(known->current().state)} + " " + std::to_string(known->current().producer_id.value()) + "/" +
+           std::to_string(known->current().producer_epoch.value());
   }
 
  private:

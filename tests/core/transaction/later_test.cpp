@@ -57,9 +57,9 @@ TEST_CASE("a transaction is over when all its partitions have the marker and the
     bench.marked(kStock);
     bench.answer_log(ErrorCode::NOT_ENOUGH_REPLICAS);
     CHECK(bench.state() == "PrepareCommit 1000/1");
-    REQUIRE(bench.coordinator.has_unlogged_endings());
+    REQUIRE(bench.coordinator.has_unlogged_completions());
     bench.logs_at_once = true;
-    bench.turn([&](Turn& t) { bench.coordinator.log_endings_again(t); });
+    bench.turn([&](Turn& t) { bench.coordinator.retry_completions(t); });
   }
   bench.marked(kStock);
   CHECK(bench.state() == "CompleteCommit 1000/1");
@@ -75,7 +75,7 @@ TEST_CASE("the next coordinator ends the abort of nothing that is decided, once 
   bench.answer_log(ErrorCode::NOT_ENOUGH_REPLICAS);
   bench.resign();
   bench.load();
-  bench.turn([&](Turn& t) { bench.coordinator.log_endings_again(t); });  // that was due before it resigned
+  bench.turn([&](Turn& t) { bench.coordinator.retry_completions(t); });  // that was due before it resigned
   REQUIRE(bench.held() == 1);
   bench.answer_log(ErrorCode::NONE);
   CHECK(bench.state() == "CompleteAbort 1000/1");
@@ -87,9 +87,9 @@ TEST_CASE("what another coordinator has ended at one partition gets no more mark
   bench.begin({kOrders, kStock});
   bench.end(true);
   CHECK(bench.marked(kOrders, ErrorCode::NOT_LEADER_OR_FOLLOWER));
-  CHECK(bench.coordinator.wants(bench.order));
+  CHECK(bench.coordinator.needs_marker(bench.order));
   CHECK_FALSE(bench.marked(kOrders, ErrorCode::TRANSACTION_COORDINATOR_FENCED));
-  CHECK_FALSE(bench.coordinator.wants(bench.order));
+  CHECK_FALSE(bench.coordinator.needs_marker(bench.order));
 }
 
 TEST_CASE("each transaction that times out raises the epoch once, also when the log refuses that at first (R4.16)",

@@ -1,5 +1,5 @@
 // How batches and calls end: delivery time-out, errors, splitting, epochs, blocking, close (P-2, P-3, P-11, P-23, P-30,
-// P-38..P-42; README-crash fact 14).
+// P-38..P-42).
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,4 +1,4 @@
-// Retries and the order of what they leave in the log (P-24..P-28, P-37; README-crash facts 6 and 8).
+// Retries and the order of what they leave in the log (P-24..P-28, P-37).
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,5 +1,5 @@
 // A producer's transactions as a conversation: what it asks next, and what the answers do to it (P-60..P-66).
-#include "core/client/producer/transactions.hpp"
+#include "core/client/producer/transaction_manager.hpp"
 
 #include <cstdint>
 #include <string>
@@ -13,7 +13,7 @@
 namespace kafkasim::core::transactions_test {
 namespace {
 
-using Operation = Transactions::Operation;
+using Operation = TransactionManager::Operation;
 constexpr TopicPartition kOrders{TopicId{0}, 0}, kStock{TopicId{0}, 1};
 
 /// The producer, whose identity is 7/0 at first, and whoever answers it; all at one instant.
@@ -21,7 +21,7 @@ class Talk {
  public:
   /// initTransactions() has returned.
   explicit Talk(std::int32_t transaction_version) : producer{TransactionalId{0}, 60s, 100ms} {
-    producer.see_version(transaction_version);
+    producer.set_transaction_version(transaction_version);
     REQUIRE(call(Operation::init) == "NONE");
     REQUIRE(next() == "FindCoordinator");
     producer.on_response(FindCoordinatorResponse{ErrorCode::NONE, BrokerId{2}}, kStart);
@@ -63,7 +63,7 @@ class Talk {
     answer_partitions({kOrders});
   }
 
-  Transactions producer;
+  TransactionManager producer;
 };
 
 }  // namespace
@@ -153,7 +153,7 @@ TEST_CASE("with transaction.version 2 the end of a transaction brings the epoch 
   CHECK(talk.next() == "EndTxn->2");
   talk.producer.on_response(EndTxnResponse{ErrorCode::NONE, ProducerId{7}, ProducerEpoch{1}}, kStart);
   CHECK(talk.producer.take_reset());
-  CHECK(talk.producer.identity() == Transactions::Identity{ProducerId{7}, ProducerEpoch{1}});
+  CHECK(talk.producer.identity() == TransactionManager::Identity{ProducerId{7}, ProducerEpoch{1}});
   CHECK(talk.result() == "NONE");
 }
 
@@ -211,7 +211,7 @@ TEST_CASE("an abort goes on though a partition could not join; a commit fails of
 }
 
 TEST_CASE("initTransactions() that failed after its time-out is not made again (P-60)") {
-  Transactions producer{TransactionalId{0}, 60s, 100ms};
+  TransactionManager producer{TransactionalId{0}, 60s, 100ms};
   REQUIRE(producer.start(Operation::init) == ErrorCode::NONE);
   REQUIRE(producer.next(false, kStart));
   producer.on_response(FindCoordinatorResponse{ErrorCode::NONE, BrokerId{2}}, kStart);

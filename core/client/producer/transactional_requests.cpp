@@ -1,4 +1,5 @@
-// What a transaction asks of the producer's network thread: Sender.maybeSendAndPollTransactionalRequest (P-62).
+// The producer's transactional calls, and how its sender thread sends their requests
+// (Sender.maybeSendAndPollTransactionalRequest; P-62).
 #include <algorithm>
 #include <utility>
 
@@ -9,13 +10,13 @@ namespace kafkasim::core {
 
 // --- the application's thread ---------------------------------------------------------------------------------------
 
-void Producer::call_transaction(Transactions::Operation operation, std::int32_t call, Turn& turn) {
+void Producer::call_transaction(TransactionManager::Operation operation, std::int32_t call, Turn& turn) {
   enter_call(transactions_.start(operation), call, turn);
 }
 
 void Producer::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets, const GroupMembership& group,
                             std::int32_t call, Turn& turn) {
-  if (offsets.empty()) return turn.out.add(CallReturned{call, ErrorCode::NONE, ""});  // nobody is asked
+  if (offsets.empty()) return turn.out.add(CallReturned{call, ErrorCode::NONE, ""});  // no request is needed
   enter_call(transactions_.send_offsets(offsets, group), call, turn);
 }
 
@@ -40,20 +41,20 @@ void Producer::finish_call(Turn& turn) {
 
 // --- the network thread ---------------------------------------------------------------------------------------------
 
-/// While a request of the transaction is on its way, or waits for its turn, no batch is sent.
+/// No batch is sent while a transactional request is in flight or waiting to be sent.
 bool Producer::transaction_allows_sending(Turn& turn) {
   sequences_.resolve();
   if (sequences_.take_hole()) transactions_.on_unresolved();
-  if (transactions_.state() == Transactions::State::fatal_error) {
+  if (transactions_.state() == TransactionManager::State::fatal_error) {
     drop_batches(true, transactions_.last_error(), turn);
     return false;
   }
   while (!transactions_.busy()) {
-    if (transactions_.state() == Transactions::State::abortable_error)
+    if (transactions_.state() == TransactionManager::State::abortable_error)
       drop_batches(false, transactions_.last_error(), turn);
-    else if (transactions_.state() == Transactions::State::aborting)
+    else if (transactions_.state() == TransactionManager::State::aborting)
       drop_batches(false, ErrorCode::TRANSACTION_ABORTED, turn);
-    // What delivery.timeout.ms has ended is complete, whatever its request still brings.
+    // A batch that has expired by delivery.timeout.ms is complete, even if its request is still in flight.
     const bool incomplete =
         !accumulator_.empty() || std::any_of(requests_.begin(), requests_.end(), [](const SentRequest& sent) {
           return std::any_of(sent.batches.begin(), sent.batches.end(),
@@ -90,20 +91,20 @@ void Producer::on_coordinator_lost(Turn& turn) {
 void Producer::on_coordinator_response(const Response& response, Turn& turn) {
   transactions_.on_response(response, turn.now);
   if (!transactions_.take_reset()) return;
-  const Transactions::Identity& now = transactions_.identity();
-  sequences_.begin_anew(now.producer_id, now.epoch);
-  turn.out.note(ProducerIdentity{now.producer_id, now.epoch});
+  const TransactionManager::Identity& identity = transactions_.identity();
+  sequences_.begin_anew(identity.producer_id, identity.epoch);
+  turn.out.note(ProducerIdentity{identity.producer_id, identity.epoch});
 }
 
-/// Their transaction will not be committed. `all`: also those that were sent, whatever becomes of them.
-void Producer::drop_batches(bool all, ErrorCode error, Turn& turn) {
-  for (ProducerBatch& batch : accumulator_.take_back(all)) fail(batch, error, false, turn);
-  if (!all) return;
+/// Fails the batches of a transaction that will not be committed. `including_sent` also fails those in flight.
+void Producer::drop_batches(bool including_sent, ErrorCode error, Turn& turn) {
+  for (ProducerBatch& batch : accumulator_.take_back(including_sent)) fail(batch, error, false, turn);
+  if (!including_sent) return;
   for (SentRequest& request : requests_)
     for (ProducerBatch& batch : request.batches) {
       if (batch.done) continue;
       ProducerBatch failed = batch;
-      failed.pool_bytes = 0;  // it comes back with the answer
+      failed.pool_bytes = 0;  // the buffer memory is released when the response arrives
       fail(failed, error, false, turn);
       batch.done = true;
     }
@@ -111,20 +112,20 @@ void Producer::drop_batches(bool all, ErrorCode error, Turn& turn) {
 
 void Producer::close_hole(const ProducerBatch& batch) {
   if (!batch.has_sequence()) return;
-  std::vector<ProducerBatch*> behind = accumulator_.sequenced(batch.partition);
+  std::vector<ProducerBatch*> later_batches = accumulator_.sequenced(batch.partition);
   for (SentRequest& request : requests_)
-    for (ProducerBatch& one : request.batches)
-      if (one.partition == batch.partition && !one.done) behind.push_back(&one);
-  sequences_.close_hole(batch, behind);
+    for (ProducerBatch& sent : request.batches)
+      if (sent.partition == batch.partition && !sent.done) later_batches.push_back(&sent);
+  sequences_.close_hole(batch, later_batches);
 }
 
-/// close() aborts what is open, and waits for that.
+/// close() aborts an open transaction and waits for the abort.
 bool Producer::transaction_over(Turn& turn) {
-  using enum Transactions::State;
+  using enum TransactionManager::State;
   if (!transactions_.on()) return true;
-  const Transactions::State state = transactions_.state();
+  const TransactionManager::State state = transactions_.state();
   if (state == in_transaction || state == abortable_error) {
-    if (transactions_.start(Transactions::Operation::abort) != ErrorCode::NONE) return true;
+    if (transactions_.start(TransactionManager::Operation::abort) != ErrorCode::NONE) return true;
     transaction_allows_sending(turn);
   }
   return !transactions_.completing();

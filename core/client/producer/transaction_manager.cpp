@@ -1,4 +1,4 @@
-#include "core/client/producer/transactions.hpp"
+#include "core/client/producer/transaction_manager.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -9,25 +9,25 @@ namespace kafkasim::core {
 
 namespace {
 
-constexpr Duration kFirstPartitionsBackoff = 20ms;  // the transaction before is still ending (P-63)
+constexpr Duration kFirstPartitionsBackoff = 20ms;  // the previous transaction is still completing (P-63)
 
 bool fenced(ErrorCode error) {
   return error == ErrorCode::INVALID_PRODUCER_EPOCH || error == ErrorCode::PRODUCER_FENCED;
 }
-bool moved(ErrorCode error) {
+bool coordinator_moved(ErrorCode error) {
   return error == ErrorCode::COORDINATOR_NOT_AVAILABLE || error == ErrorCode::NOT_COORDINATOR;
 }
 
 }  // namespace
 
-std::string_view name(Transactions::State state) {
+std::string_view name(TransactionManager::State state) {
   constexpr std::string_view kNames[] = {
       "UNINITIALIZED",          "INITIALIZING",         "READY",           "IN_TRANSACTION",
       "COMMITTING_TRANSACTION", "ABORTING_TRANSACTION", "ABORTABLE_ERROR", "FATAL_ERROR"};
   return kNames[static_cast<std::size_t>(state)];
 }
 
-bool Transactions::may_go_to(State to) const {
+bool TransactionManager::is_valid_transition(State to) const {
   using enum State;
   switch (to) {
     case initializing:
@@ -47,23 +47,23 @@ bool Transactions::may_go_to(State to) const {
 
 // --- the application's calls -----------------------------------------------------------------------------------------
 
-ErrorCode Transactions::fail_with_error() const {
+ErrorCode TransactionManager::pending_error() const {
   if (!has_error()) return ErrorCode::NONE;
-  const bool told = last_error_ == ErrorCode::PRODUCER_FENCED || last_error_ == ErrorCode::INVALID_PRODUCER_EPOCH ||
+  const bool thrown_unwrapped = last_error_ == ErrorCode::PRODUCER_FENCED || last_error_ == ErrorCode::INVALID_PRODUCER_EPOCH ||
                     last_error_ == ErrorCode::ILLEGAL_STATE;
-  return told ? last_error_ : ErrorCode::KAFKA_EXCEPTION;
+  return thrown_unwrapped ? last_error_ : ErrorCode::KAFKA_EXCEPTION;
 }
 
-ErrorCode Transactions::start(Operation operation) {
-  if (operation == Operation::init)  // also when it is the first call that failed, after its time-out
-    if (const ErrorCode error = fail_with_error(); error != ErrorCode::NONE) return error;
+ErrorCode TransactionManager::start(Operation operation) {
+  if (operation == Operation::init)  // also if the first call failed after its timeout
+    if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
   if (call_ && call_->seen) call_.reset();
   if (call_) return call_->operation == operation ? ErrorCode::NONE : ErrorCode::ILLEGAL_STATE;
   const bool abort = operation == Operation::abort;
   if (!abort || state_ != State::abortable_error)
-    if (const ErrorCode error = fail_with_error(); error != ErrorCode::NONE) return error;
+    if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
   const State to = operation == Operation::init ? State::initializing : abort ? State::aborting : State::committing;
-  if (!may_go_to(to)) return ErrorCode::ILLEGAL_STATE;
+  if (!is_valid_transition(to)) return ErrorCode::ILLEGAL_STATE;
   state_ = to;
   last_error_ = ErrorCode::NONE;
   call_ = Call{operation, std::nullopt, false};
@@ -78,23 +78,23 @@ ErrorCode Transactions::start(Operation operation) {
   return ErrorCode::NONE;
 }
 
-ErrorCode Transactions::begin() {
+ErrorCode TransactionManager::begin() {
   if (call_ && !call_->seen) return ErrorCode::ILLEGAL_STATE;
   call_.reset();
-  if (const ErrorCode error = fail_with_error(); error != ErrorCode::NONE) return error;
-  if (!may_go_to(State::in_transaction)) return ErrorCode::ILLEGAL_STATE;
+  if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
+  if (!is_valid_transition(State::in_transaction)) return ErrorCode::ILLEGAL_STATE;
   state_ = State::in_transaction;
   return ErrorCode::NONE;
 }
 
-ErrorCode Transactions::refuses_send() const {
-  if (const ErrorCode error = fail_with_error(); error != ErrorCode::NONE) return error;
+ErrorCode TransactionManager::send_error() const {
+  if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
   const bool waits = call_ && !call_->seen;
   return waits || state_ != State::in_transaction ? ErrorCode::ILLEGAL_STATE : ErrorCode::NONE;
 }
 
-ErrorCode Transactions::add(TopicPartition tp) {
-  if (const ErrorCode error = refuses_send(); error != ErrorCode::NONE) return error;
+ErrorCode TransactionManager::add(TopicPartition tp) {
+  if (const ErrorCode error = send_error(); error != ErrorCode::NONE) return error;
   if (version_2()) {
     partitions_.insert(tp);
     started_ = true;
@@ -104,10 +104,10 @@ ErrorCode Transactions::add(TopicPartition tp) {
   return ErrorCode::NONE;
 }
 
-ErrorCode Transactions::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets,
+ErrorCode TransactionManager::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets,
                                      const GroupMembership& group) {
   if (call_ && !call_->seen) return ErrorCode::ILLEGAL_STATE;
-  if (const ErrorCode error = refuses_send(); error != ErrorCode::NONE) return error;
+  if (const ErrorCode error = send_error(); error != ErrorCode::NONE) return error;
   call_ = Call{Operation::send_offsets, std::nullopt, false};
   if (version_2()) started_ = true;
   enqueue({.kind = version_2() ? Kind::commit_offsets : Kind::add_offsets,
@@ -117,7 +117,7 @@ ErrorCode Transactions::send_offsets(const std::vector<OffsetCommitRequest::Part
   return ErrorCode::NONE;
 }
 
-std::optional<ErrorCode> Transactions::take_result() {
+std::optional<ErrorCode> TransactionManager::take_result() {
   if (!call_ || !call_->result || call_->seen) return std::nullopt;
   call_->seen = true;
   return call_->result;
@@ -125,46 +125,46 @@ std::optional<ErrorCode> Transactions::take_result() {
 
 // --- the network thread ---------------------------------------------------------------------------------------------
 
-void Transactions::enqueue(Item item) {
+void TransactionManager::enqueue(QueuedRequest item) {
   const auto after = std::upper_bound(queue_.begin(), queue_.end(), item,
-                                      [](const Item& a, const Item& b) { return a.kind < b.kind; });
+                                      [](const QueuedRequest& a, const QueuedRequest& b) { return a.kind < b.kind; });
   queue_.insert(after, std::move(item));
 }
 
-void Transactions::enqueue_partitions() {
+void TransactionManager::enqueue_partitions() {
   if (new_partitions_.empty()) return;
   pending_partitions_.insert(new_partitions_.begin(), new_partitions_.end());
   new_partitions_.clear();
   enqueue({.kind = Kind::add_partitions, .identity = identity_});
 }
 
-std::optional<Transactions::Next> Transactions::next(bool incomplete, Instant now) {
+std::optional<TransactionManager::Next> TransactionManager::next(bool incomplete, Instant now) {
   INVARIANT(!in_flight_, "one transactional request at a time (P-62)");
   enqueue_partitions();
   while (!queue_.empty()) {
     const Kind kind = queue_.front().kind;
     if (kind == Kind::end && incomplete) return std::nullopt;
-    Item item = std::move(queue_.front());
+    QueuedRequest item = std::move(queue_.front());
     queue_.erase(queue_.begin());
     const bool looks_up = kind == Kind::find_coordinator || kind == Kind::find_group_coordinator;
     if (has_error() && !(state_ == State::abortable_error && looks_up)) {
-      // Only who waits for this very request fails with it: a commit, when its own end is taken back.
+      // A call fails only with the request that it waits for. A commit fails when its own EndTxn is dropped.
       const bool offsets_wanted = call_ && call_->operation == Operation::send_offsets;
-      const bool of_offsets = kind == Kind::add_offsets || kind == Kind::commit_offsets;
-      if (offsets_wanted ? !of_offsets : kind != Kind::init && kind < Kind::end) continue;
+      const bool for_offsets = kind == Kind::add_offsets || kind == Kind::commit_offsets;
+      if (offsets_wanted ? !for_offsets : kind != Kind::init && kind < Kind::end) continue;
       fail_call(last_error_);
       return std::nullopt;
     }
-    if (kind == Kind::end && !started_) {  // nothing was sent: nobody need hear of it
+    if (kind == Kind::end && !started_) {  // nothing was sent, so the coordinator needs no EndTxn
       reset_transaction();
       if (state_ == State::ready) finish_call(ErrorCode::NONE);
       continue;
     }
-    const bool of_group = kind == Kind::commit_offsets;
-    const BrokerId node = looks_up ? BrokerId{} : of_group ? group_coordinator_ : coordinator_;
+    const bool to_group_coordinator = kind == Kind::commit_offsets;
+    const BrokerId node = looks_up ? BrokerId{} : to_group_coordinator ? group_coordinator_ : coordinator_;
     if (!looks_up && !node.known()) {
       queue_.insert(queue_.begin(), std::move(item));
-      look_up(of_group ? Kind::find_group_coordinator : Kind::find_coordinator);
+      look_up(to_group_coordinator ? Kind::find_group_coordinator : Kind::find_coordinator);
       continue;
     }
     Next next{request_of(item), node, std::max(item.not_before, now)};
@@ -174,7 +174,7 @@ std::optional<Transactions::Next> Transactions::next(bool incomplete, Instant no
   return std::nullopt;
 }
 
-Request Transactions::request_of(const Item& item) const {
+Request TransactionManager::request_of(const QueuedRequest& item) const {
   const ProducerId id = item.identity.producer_id;
   const ProducerEpoch epoch = item.identity.epoch;
   switch (item.kind) {
@@ -200,35 +200,35 @@ Request Transactions::request_of(const Item& item) const {
   return EndTxnRequest{id_, id, epoch, item.commit, version_2()};
 }
 
-// A coordinator is asked for before anything that needs it.
-void Transactions::look_up(Kind kind) {
+// Queues a FindCoordinator request, which goes before all requests that need the coordinator.
+void TransactionManager::look_up(Kind kind) {
   (kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = BrokerId{};
-  Item item{.kind = kind};
-  for (const Item& waiting : queue_)
+  QueuedRequest item{.kind = kind};
+  for (const QueuedRequest& waiting : queue_)
     if (waiting.kind == Kind::commit_offsets) item.group = waiting.group;
   enqueue(std::move(item));
 }
 
-void Transactions::again(Instant now, Duration wait) {
-  Item item = std::move(*in_flight_);
+void TransactionManager::retry(Instant now, Duration wait) {
+  QueuedRequest item = std::move(*in_flight_);
   in_flight_.reset();
   item.not_before = later(now, wait);
   enqueue(std::move(item));
 }
 
-void Transactions::on_lost(Instant now) {
+void TransactionManager::on_lost(Instant now) {
   INVARIANT(in_flight_, "what is lost was on its way");
   const Kind kind = in_flight_->kind;
-  again(now, retry_backoff_);
+  retry(now, retry_backoff_);
   if (kind == Kind::find_coordinator || kind == Kind::find_group_coordinator) return;
   look_up(kind == Kind::commit_offsets ? Kind::find_group_coordinator : Kind::find_coordinator);
 }
 
-void Transactions::on_response(const Response& response, Instant now) {
+void TransactionManager::on_response(const Response& response, Instant now) {
   INVARIANT(in_flight_, "an answer belongs to a request");
   if (const auto* added = std::get_if<AddPartitionsToTxnResponse>(&response)) return on_partitions(*added, now);
-  const Item item = *in_flight_;
-  const auto passed = [&](ErrorCode error) {
+  const QueuedRequest item = *in_flight_;
+  const auto succeeded = [&](ErrorCode error) {
     if (error != ErrorCode::NONE) {
       on_error(item, error, now);
       return false;
@@ -237,32 +237,32 @@ void Transactions::on_response(const Response& response, Instant now) {
     return true;
   };
   if (const auto* found = std::get_if<FindCoordinatorResponse>(&response)) {
-    if (passed(found->error)) (item.kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = found->node;
-  } else if (const auto* given = std::get_if<InitProducerIdResponse>(&response)) {
-    if (passed(given->error)) on_identity(item, given->producer_id, given->producer_epoch);
+    if (succeeded(found->error)) (item.kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = found->node;
+  } else if (const auto* initialized = std::get_if<InitProducerIdResponse>(&response)) {
+    if (succeeded(initialized->error)) on_identity(item, initialized->producer_id, initialized->producer_epoch);
   } else if (const auto* offsets = std::get_if<AddOffsetsToTxnResponse>(&response)) {
-    if (!passed(offsets->error)) return;
+    if (!succeeded(offsets->error)) return;
     started_ = true;
-    Item commit = item;
+    QueuedRequest commit = item;
     commit.kind = Kind::commit_offsets;
     commit.not_before = {};
     enqueue(std::move(commit));
   } else if (const auto* committed = std::get_if<TxnOffsetCommitResponse>(&response)) {
-    if (!passed(committed->error)) return;
-    if (call_ && call_->operation == Operation::send_offsets) finish_call(ErrorCode::NONE);  // else it gave up waiting
+    if (!succeeded(committed->error)) return;
+    if (call_ && call_->operation == Operation::send_offsets) finish_call(ErrorCode::NONE);  // unless it timed out
   } else {
     const auto& ended = std::get<EndTxnResponse>(response);
-    if (!passed(ended.error)) return;
+    if (!succeeded(ended.error)) return;
     if (ended.producer_id.known()) {
       identity_ = {ended.producer_id, ended.producer_epoch};
       reset_ = true;
     }
     reset_transaction();
-    if (state_ == State::ready) finish_call(ErrorCode::NONE);  // else with the epoch that is asked for next
+    if (state_ == State::ready) finish_call(ErrorCode::NONE);  // otherwise it finishes after the epoch bump
   }
 }
 
-void Transactions::on_identity(const Item& item, ProducerId id, ProducerEpoch epoch) {
+void TransactionManager::on_identity(const QueuedRequest& item, ProducerId id, ProducerEpoch epoch) {
   identity_ = {id, epoch};
   state_ = State::ready;
   last_error_ = ErrorCode::NONE;
@@ -271,62 +271,62 @@ void Transactions::on_identity(const Item& item, ProducerId id, ProducerEpoch ep
   finish_call(ErrorCode::NONE);
 }
 
-void Transactions::on_partitions(const AddPartitionsToTxnResponse& response, Instant now) {
-  const Item item = *in_flight_;
+void TransactionManager::on_partitions(const AddPartitionsToTxnResponse& response, Instant now) {
+  const QueuedRequest item = *in_flight_;
   bool failed = false;
   for (const auto& part : response.transactions.front().partitions) {
     const ErrorCode error = part.error;
     if (error == ErrorCode::NONE) continue;
-    const bool known = moved(error) || retriable(error) || fenced(error) || error == ErrorCode::INVALID_TXN_STATE ||
+    const bool known = coordinator_moved(error) || retriable(error) || fenced(error) || error == ErrorCode::INVALID_TXN_STATE ||
                        error == ErrorCode::INVALID_PRODUCER_ID_MAPPING || error == ErrorCode::TRANSACTION_ABORTABLE ||
                        error == ErrorCode::UNKNOWN_PRODUCER_ID;
     if (known) return on_error(item, error, now);
     failed = true;
   }
   in_flight_.reset();
-  const auto& answered = response.transactions.front().partitions;
-  for (const auto& part : answered) pending_partitions_.erase(part.partition);  // others may have come meanwhile
+  const auto& results = response.transactions.front().partitions;
+  for (const auto& part : results) pending_partitions_.erase(part.partition);  // others may have been added meanwhile
   if (failed) return abortable(ErrorCode::KAFKA_EXCEPTION);
-  for (const auto& part : answered) partitions_.insert(part.partition);
+  for (const auto& part : results) partitions_.insert(part.partition);
   started_ = true;
 }
 
-void Transactions::on_error(const Item& item, ErrorCode error, Instant now) {
-  const bool of_offsets = item.kind == Kind::commit_offsets;
+void TransactionManager::on_error(const QueuedRequest& item, ErrorCode error, Instant now) {
+  const bool commits_offsets = item.kind == Kind::commit_offsets;
   const bool looks_up = item.kind == Kind::find_coordinator || item.kind == Kind::find_group_coordinator;
-  if (!looks_up && (moved(error) || (of_offsets && error == ErrorCode::REQUEST_TIMED_OUT))) {
-    again(now, retry_backoff_);
-    return look_up(of_offsets ? Kind::find_group_coordinator : Kind::find_coordinator);
+  if (!looks_up && (coordinator_moved(error) || (commits_offsets && error == ErrorCode::REQUEST_TIMED_OUT))) {
+    retry(now, retry_backoff_);
+    return look_up(commits_offsets ? Kind::find_group_coordinator : Kind::find_coordinator);
   }
   if (retriable(error)) {
     const bool first =
         item.kind == Kind::add_partitions && error == ErrorCode::CONCURRENT_TRANSACTIONS && partitions_.empty();
-    return again(now, first ? std::min(retry_backoff_, kFirstPartitionsBackoff) : retry_backoff_);
+    return retry(now, first ? std::min(retry_backoff_, kFirstPartitionsBackoff) : retry_backoff_);
   }
   in_flight_.reset();
   if (fenced(error) && !looks_up) return fatal(ErrorCode::PRODUCER_FENCED);
-  // Only who waits for this very answer fails with it: an abort under way goes on whatever partitions and offsets got.
+  // A call fails only with the response that it waits for. An abort continues despite errors for partitions or offsets.
   const bool waits_for_offsets = call_ && call_->operation == Operation::send_offsets;
-  const bool awaited = waits_for_offsets ? of_offsets || item.kind == Kind::add_offsets
+  const bool awaited = waits_for_offsets ? commits_offsets || item.kind == Kind::add_offsets
                                          : item.kind == Kind::init || item.kind >= Kind::end;
-  const auto only_an_abort_helps = [&](ErrorCode why) {
-    if (awaited) fail_call(why);
-    abortable(why);
+  const auto require_abort = [&](ErrorCode cause) {
+    if (awaited) fail_call(cause);
+    abortable(cause);
   };
   if (error == ErrorCode::TRANSACTION_ABORTABLE) {
-    const bool aborts = item.kind == Kind::end && !item.commit;  // an abort that only an abort could end
-    return aborts ? fatal(ErrorCode::KAFKA_EXCEPTION) : only_an_abort_helps(error);
+    const bool aborts = item.kind == Kind::end && !item.commit;  // aborting again would not help
+    return aborts ? fatal(ErrorCode::KAFKA_EXCEPTION) : require_abort(error);
   }
-  if (of_offsets) {
-    if (error == ErrorCode::FENCED_INSTANCE_ID) return only_an_abort_helps(error);
+  if (commits_offsets) {
+    if (error == ErrorCode::FENCED_INSTANCE_ID) return require_abort(error);
     if (error == ErrorCode::UNKNOWN_MEMBER_ID || error == ErrorCode::ILLEGAL_GENERATION)
-      return only_an_abort_helps(ErrorCode::COMMIT_FAILED);
+      return require_abort(ErrorCode::COMMIT_FAILED);
     return fatal(ErrorCode::KAFKA_EXCEPTION);
   }
-  const bool tells = item.kind == Kind::add_partitions || item.kind == Kind::add_offsets || item.kind == Kind::end;
-  if (tells && (error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING))
+  const bool updates_transaction = item.kind == Kind::add_partitions || item.kind == Kind::add_offsets || item.kind == Kind::end;
+  if (updates_transaction && (error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING))
     return fatal(error);
-  if (tells && error == ErrorCode::UNKNOWN_PRODUCER_ID) {
+  if (updates_transaction && error == ErrorCode::UNKNOWN_PRODUCER_ID) {
     if (awaited) fail_call(error);
     return abortable_with_bump(error);
   }
@@ -335,30 +335,30 @@ void Transactions::on_error(const Item& item, ErrorCode error, Instant now) {
 
 // --- errors and ends ------------------------------------------------------------------------------------------------
 
-void Transactions::finish_call(ErrorCode result) {
+void TransactionManager::finish_call(ErrorCode result) {
   if (call_ && !call_->result) call_->result = result;
 }
 
-void Transactions::fail_call(ErrorCode error) { finish_call(error); }
+void TransactionManager::fail_call(ErrorCode error) { finish_call(error); }
 
-void Transactions::abortable(ErrorCode error) {
-  if (state_ == State::aborting || state_ == State::fatal_error) return;  // it ends in any case
+void TransactionManager::abortable(ErrorCode error) {
+  if (state_ == State::aborting || state_ == State::fatal_error) return;  // the transaction ends in any case
   state_ = State::abortable_error;
   last_error_ = error;
 }
 
-void Transactions::abortable_with_bump(ErrorCode error) {
+void TransactionManager::abortable_with_bump(ErrorCode error) {
   if (!version_2()) bump_wanted_ = true;
   abortable(error);
 }
 
-void Transactions::fatal(ErrorCode error) {
+void TransactionManager::fatal(ErrorCode error) {
   state_ = State::fatal_error;
   last_error_ = error;
   fail_call(error);
 }
 
-void Transactions::reset_transaction() {
+void TransactionManager::reset_transaction() {
   if (state_ == State::fatal_error) return;
   state_ = std::exchange(bump_wanted_, false) ? State::initializing : State::ready;
   last_error_ = ErrorCode::NONE;
@@ -368,19 +368,19 @@ void Transactions::reset_transaction() {
   partitions_.clear();
 }
 
-void Transactions::on_batch_failed(ErrorCode error) {
+void TransactionManager::on_batch_failed(ErrorCode error) {
   if (error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING ||
       error == ErrorCode::ILLEGAL_STATE)
     return fatal(error);
-  const bool tried_enough = retriable(error) || error == ErrorCode::INVALID_TXN_STATE;
+  const bool retries_exhausted = retriable(error) || error == ErrorCode::INVALID_TXN_STATE;
   if (!version_2() && !completing()) bump_wanted_ = true;
   if (state_ == State::aborting || state_ == State::fatal_error) return;
   state_ = State::abortable_error;
-  last_error_ = tried_enough ? ErrorCode::TRANSACTION_ABORTABLE : error;
+  last_error_ = retries_exhausted ? ErrorCode::TRANSACTION_ABORTABLE : error;
 }
 
-/// A call under way goes on: the abort, most of all.
-void Transactions::on_unresolved() {
+/// A call in progress continues, in particular an abort.
+void TransactionManager::on_unresolved() {
   if (!version_2()) bump_wanted_ = true;
   if (state_ == State::aborting || state_ == State::fatal_error) return;
   state_ = State::abortable_error;

@@ -1,4 +1,4 @@
-// The consumer as its membership sees it.
+// Implements MembershipHost, the interface through which the group membership uses its consumer.
 #pragma once
 
 #include <utility>
@@ -9,9 +9,9 @@ namespace kafkasim::core {
 
 class Consumer::ForMembership final : public consumer::MembershipHost {
  public:
-  ForMembership(Consumer& self, Turn& now)
+  ForMembership(Consumer& self, Turn& current_turn)
       : MembershipHost{self.config_,   *self.catalogue_,    self.group_, self.client_id_, self.topics_, self.matching_,
-                       self.metadata_, self.subscriptions_, now},
+                       self.metadata_, self.subscriptions_, current_turn},
         self_{self} {}
 
   bool coordinator_unknown() override { return self_.coordinator_unknown(turn); }

@@ -1,4 +1,4 @@
-// The transactional side of a producer: Kafka's TransactionManager (P-60..P-66).
+// The transactional state of a producer (Kafka's TransactionManager; P-60..P-66).
 #pragma once
 
 #include <cstdint>
@@ -17,8 +17,8 @@
 
 namespace kafkasim::core {
 
-/// Whose offsets a transaction commits: ConsumerGroupMetadata (KIP-447). Without a membership the generation is
-/// unknown.
+/// The consumer whose offsets a transaction commits (ConsumerGroupMetadata, KIP-447). The generation is unknown if the
+/// consumer is not a group member.
 struct GroupMembership {
   GroupId group;
   Generation generation;
@@ -28,9 +28,9 @@ struct GroupMembership {
   FIELDS(group, generation, member, instance_id)
 };
 
-/// States, the queue of requests, and what each answer means. Value; it knows nothing of connections. Errors are told
-/// as codes whose exception_name() is what the application sees.
-class Transactions {
+/// Holds the transaction state and the queue of transactional requests, and interprets their responses. It is a value
+/// and has no connections. It reports errors as codes; the application sees their exception_name().
+class TransactionManager {
  public:
   enum class State : std::uint8_t {
     uninitialized,
@@ -39,37 +39,37 @@ class Transactions {
     in_transaction,
     committing,
     aborting,
-    abortable_error,  // only an abort helps
-    fatal_error,      // only close() is left
+    abortable_error,  // the application must abort
+    fatal_error,  // the application can only close the producer
   };
 
-  Transactions() = default;
-  Transactions(TransactionalId id, Duration timeout, Duration retry_backoff)
+  TransactionManager() = default;
+  TransactionManager(TransactionalId id, Duration timeout, Duration retry_backoff)
       : id_{id}, timeout_{timeout}, retry_backoff_{retry_backoff} {}
 
   bool on() const { return id_.known(); }
   TransactionalId id() const { return id_; }
   State state() const { return state_; }
   ErrorCode last_error() const { return last_error_; }
-  /// transaction.version 2: partitions join with their first batch, each transaction has its own epoch (KIP-890).
+  /// With transaction.version 2, the first batch adds a partition, and each transaction has its own epoch (KIP-890).
   bool version_2() const { return version_ >= 2; }
-  void see_version(std::int32_t version) { version_ = version; }
+  void set_transaction_version(std::int32_t version) { version_ = version; }
 
   // --- the application's calls --------------------------------------------------------------------------------------
 
   enum class Operation : std::uint8_t { init, commit, abort, send_offsets };
-  /// What the call throws at once; NONE: it began, and result() will tell. A call that timed out is made again the same
-  /// way, and nothing else may be (P-60).
+  /// Starts a call and returns the error that it throws at once. After NONE, take_result() gives the outcome. After a
+  /// timeout, the application may repeat the same call but may not make another one (P-60).
   ErrorCode start(Operation operation);
   ErrorCode send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets, const GroupMembership& group);
   ErrorCode begin();
-  /// send(): the partition of a record joins. What it throws instead; NONE: it does not.
+  /// Adds the partition of a record in send(). Returns the error that send() throws, or NONE.
   ErrorCode add(TopicPartition tp);
-  /// What a send() would throw before it looks at the record.
-  ErrorCode refuses_send() const;
-  /// Of the call under way; none: it is not over. The application has seen it then.
+  /// The error that send() throws before it looks at the record, or NONE.
+  ErrorCode send_error() const;
+  /// Returns the result of the current call once, and marks it as seen by the application. Empty while the call runs.
   std::optional<ErrorCode> take_result();
-  /// max.block.ms is over. The same call may be made again, but for that of offsets, which is forgotten.
+  /// max.block.ms has expired. The application may repeat the call, but a send_offsets call is forgotten.
   void stop_waiting() {
     if (call_ && call_->operation == Operation::send_offsets) call_.reset();
   }
@@ -83,7 +83,7 @@ class Transactions {
     FIELDS(producer_id, epoch)
   };
   const Identity& identity() const { return identity_; }
-  /// The sequences begin anew: a new identity. Read once.
+  /// Returns true once after the producer id or epoch has changed. The sequence numbers must then start again.
   bool take_reset() { return std::exchange(reset_, false); }
   bool may_send_to(TopicPartition tp) const { return state_ != State::fatal_error && partitions_.contains(tp); }
   bool completing() const { return state_ == State::committing || state_ == State::aborting; }
@@ -92,39 +92,38 @@ class Transactions {
   struct Next {
     Request request;
     BrokerId node;         // unknown: any broker
-    Instant not_before{};  // a repetition waits, and the whole thread with it
+    Instant not_before{};  // the backoff of a retry, which blocks the whole sender thread
     friend bool operator==(const Next&, const Next&) = default;
     FIELDS(request, node, not_before)
   };
-  /// What is to be sent now; none: nothing, and batches may be. Everything else waits for the answer. `incomplete`:
-  /// batches without an answer hold back the end of a transaction.
+  /// Returns the request to send now; all other requests wait for its response. If there is none, batches may be sent.
+  /// `incomplete` says that some batches are not acknowledged yet, which delays EndTxn.
   std::optional<Next> next(bool incomplete, Instant now);
   bool busy() const { return in_flight_.has_value(); }
-  /// While busy(): the group whose coordinator it needs. Unknown if it needs the transaction coordinator.
+  /// While busy(): the group whose coordinator the request needs. Unknown if it needs the transaction coordinator.
   GroupId awaited_group() const {
     const bool offsets =
         in_flight_ && (in_flight_->kind == Kind::commit_offsets || in_flight_->kind == Kind::find_group_coordinator);
     return offsets ? in_flight_->group.group : GroupId{};
   }
-  /// The broker that it believes to be that coordinator; unknown while it looks for it.
+  /// The broker that the producer believes to be that coordinator. Unknown during the lookup.
   BrokerId awaited_coordinator() const { return awaited_group().known() ? group_coordinator_ : coordinator_; }
-  /// The request that next() gave cannot be sent, or its connection is lost.
+  /// The request from next() cannot be sent, or its connection is lost.
   void on_lost(Instant now);
   void on_response(const Response& response, Instant now);
 
-  /// A batch failed with that error.
   void on_batch_failed(ErrorCode error);
-  /// Sequences are missing that nobody will send any more (P-41).
+  /// Some sequence numbers are missing and will never be sent (P-41).
   void on_unresolved();
-  /// close() without waiting.
+  /// Fails the current call, because the producer is closed without waiting.
   void give_up() { fail_call(ErrorCode::KAFKA_EXCEPTION); }
 
-  friend bool operator==(const Transactions&, const Transactions&) = default;
+  friend bool operator==(const TransactionManager&, const TransactionManager&) = default;
   FIELDS(id_, timeout_, retry_backoff_, version_, state_, last_error_, identity_, reset_, started_, bump_wanted_,
          new_partitions_, pending_partitions_, partitions_, queue_, in_flight_, coordinator_, group_coordinator_, call_)
 
  private:
-  /// In the order in which they go first.
+  /// The kinds of requests, highest priority first.
   enum class Kind : std::uint8_t {
     find_coordinator,
     find_group_coordinator,
@@ -135,14 +134,14 @@ class Transactions {
     end,
     bump_epoch,
   };
-  struct Item {
+  struct QueuedRequest {
     Kind kind = Kind::init;
     Instant not_before{};
-    Identity identity{};  // as it was when the request was made
+    Identity identity{};  // at the time when the request was queued
     bool commit = false;
     std::vector<OffsetCommitRequest::Partition> offsets{};
     GroupMembership group{};
-    friend bool operator==(const Item&, const Item&) = default;
+    friend bool operator==(const QueuedRequest&, const QueuedRequest&) = default;
     FIELDS(kind, not_before, identity, commit, offsets, group)
   };
   struct Call {
@@ -153,12 +152,12 @@ class Transactions {
     FIELDS(operation, result, seen)
   };
 
-  bool may_go_to(State to) const;
-  ErrorCode fail_with_error() const;
-  void enqueue(Item item);
+  bool is_valid_transition(State to) const;
+  ErrorCode pending_error() const;
+  void enqueue(QueuedRequest item);
   void enqueue_partitions();
-  Request request_of(const Item& item) const;
-  void again(Instant now, Duration wait);
+  Request request_of(const QueuedRequest& item) const;
+  void retry(Instant now, Duration wait);
   void look_up(Kind kind);
   void finish_call(ErrorCode result);
   void fail_call(ErrorCode error);
@@ -166,9 +165,9 @@ class Transactions {
   void abortable_with_bump(ErrorCode error);
   void fatal(ErrorCode error);
   void reset_transaction();
-  void on_error(const Item& item, ErrorCode error, Instant now);
+  void on_error(const QueuedRequest& item, ErrorCode error, Instant now);
   void on_partitions(const AddPartitionsToTxnResponse& response, Instant now);
-  void on_identity(const Item& item, ProducerId id, ProducerEpoch epoch);
+  void on_identity(const QueuedRequest& item, ProducerId id, ProducerEpoch epoch);
 
   TransactionalId id_;
   Duration timeout_{};
@@ -178,19 +177,19 @@ class Transactions {
   ErrorCode last_error_ = ErrorCode::NONE;
   Identity identity_;
   bool reset_ = false;
-  bool started_ = false;      // the coordinator knows of this transaction, or will: it has to be ended there
-  bool bump_wanted_ = false;  // before version 2: the epoch is raised with the abort (KIP-360)
+  bool started_ = false;  // the coordinator knows or will know this transaction, so it needs an EndTxn
+  bool bump_wanted_ = false;  // before version 2: bump the epoch after the abort (KIP-360)
   std::set<TopicPartition> new_partitions_;
   std::set<TopicPartition> pending_partitions_;  // in an AddPartitionsToTxn
   std::set<TopicPartition> partitions_;
-  std::vector<Item> queue_;        // by kind, then as they came
-  std::optional<Item> in_flight_;  // at most one
+  std::vector<QueuedRequest> queue_;  // ordered by kind, then by arrival
+  std::optional<QueuedRequest> in_flight_;  // at most one
   BrokerId coordinator_;
   BrokerId group_coordinator_;
   std::optional<Call> call_;
 };
 
-/// "IN_TRANSACTION", as Kafka's client prints it.
-std::string_view name(Transactions::State state);
+/// The name that Kafka's client prints, such as "IN_TRANSACTION".
+std::string_view name(TransactionManager::State state);
 
 }  // namespace kafkasim::core

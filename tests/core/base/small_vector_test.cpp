@@ -1,5 +1,5 @@
 // A vector that holds its first elements itself, beside a std::vector.
-#include "core/base/few.hpp"
+#include "core/base/small_vector.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -15,9 +15,9 @@
 namespace kafkasim::few_test {
 
 // Numbers are copied as bytes, shared values one by one: the sanitizers see a holder that is counted wrongly.
-TEMPLATE_TEST_CASE("a few are a vector, inside and outside, copied and moved", "[base][few]", std::int64_t,
+TEMPLATE_TEST_CASE("a SmallVector behaves like a vector, inline and on the heap", "[base][small_vector]", std::int64_t,
                    SharedValue<std::int64_t>) {
-  std::vector<std::pair<Few<TestType, 3>, std::vector<TestType>>> all(4);
+  std::vector<std::pair<SmallVector<TestType, 3>, std::vector<TestType>>> all(4);
   sim::Stream draws{11};
   int inside = 0, outside = 0;
   for (std::int64_t step = 0; step < 5000; ++step) {
@@ -35,7 +35,7 @@ TEMPLATE_TEST_CASE("a few are a vector, inside and outside, copied and moved", "
       few.erase(few.begin() + at);
       model.erase(model.begin() + at);
     } else if (what == 7) {
-      few.cut_to(static_cast<std::size_t>(at));
+      few.truncate(static_cast<std::size_t>(at));
       model.resize(static_cast<std::size_t>(at));
     } else if (what < 10) {
       few = other;
@@ -52,8 +52,8 @@ TEMPLATE_TEST_CASE("a few are a vector, inside and outside, copied and moved", "
   CHECK(outside > 500);
 }
 
-TEST_CASE("a few lie in the object itself", "[base][few]") {
-  Few<int, 2> few{1, 2};
+TEST_CASE("a short SmallVector stores its elements inline", "[base][small_vector]") {
+  SmallVector<int, 2> few{1, 2};
   const auto within = [&few] {
     const void* const first = few.data();
     return first >= &few && first < &few + 1;
@@ -61,7 +61,7 @@ TEST_CASE("a few lie in the object itself", "[base][few]") {
   CHECK(within());
   few.push_back(3);
   CHECK_FALSE(within());
-  CHECK(few == Few<int, 2>{1, 2, 3});
+  CHECK(few == SmallVector<int, 2>{1, 2, 3});
   CHECK_THROWS_AS(few.at(3), InvariantViolation);
 }
 

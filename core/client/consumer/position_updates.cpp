@@ -1,26 +1,26 @@
-#include "core/client/consumer/position_answers.hpp"
+#include "core/client/consumer/position_updates.hpp"
 
 namespace kafkasim::core::consumer {
 
-Validated complete_validation(SubscriptionState& subscriptions, TopicPartition tp, const FetchPosition& asked,
+ValidationResult complete_validation(SubscriptionState& subscriptions, TopicPartition tp, const FetchPosition& requested,
                               const EpochEndOffset& end, OffsetReset policy) {
   PartitionState* partition = subscriptions.find(tp);
-  if (partition == nullptr || partition->state != FetchState::await_validation) return Validated::ignored;
-  if (partition->position != asked) return Validated::ignored;
+  if (partition == nullptr || partition->state != FetchState::await_validation) return ValidationResult::ignored;
+  if (partition->position != requested) return ValidationResult::ignored;
   const bool undefined = !end.epoch.known() || !end.end_offset.known();
-  if (!undefined && end.end_offset >= asked.offset) {
+  if (!undefined && end.end_offset >= requested.offset) {
     partition->state = FetchState::fetching;
-    return Validated::fits;
+    return ValidationResult::valid;
   }
-  if (policy == OffsetReset::none) return Validated::truncated;
+  if (policy == OffsetReset::none) return ValidationResult::truncated;
   if (undefined) {
     subscriptions.request_reset(tp, looked_up(policy));
-    return Validated::reset;
+    return ValidationResult::reset;
   }
   partition->position.offset = end.end_offset;
   partition->position.offset_epoch = end.epoch;
   partition->state = FetchState::fetching;
-  return Validated::cut_back;
+  return ValidationResult::moved_back;
 }
 
 bool complete_reset(SubscriptionState& subscriptions, TopicPartition tp, OffsetSpec spec, const FetchPosition& found) {

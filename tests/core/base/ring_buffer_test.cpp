@@ -1,5 +1,5 @@
 // A queue in a ring of memory, beside a std::deque.
-#include "core/base/ring.hpp"
+#include "core/base/ring_buffer.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -15,8 +15,8 @@
 
 namespace kafkasim::ring_test {
 
-TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring]") {
-  Ring<std::string> ring;
+TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring_buffer]") {
+  RingBuffer<std::string> ring;
   std::deque<std::string> model;
   sim::Stream draws{7};
   std::size_t longest = 0;
@@ -45,7 +45,7 @@ TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring]") {
       ring.erase_if(odd);
       std::erase_if(model, odd);
     } else if (what < 96) {
-      const Ring<std::string> copy = ring;
+      const RingBuffer<std::string> copy = ring;
       REQUIRE(copy == ring);
       ring = copy;
     }
@@ -56,19 +56,19 @@ TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring]") {
   CHECK(sim::hash_state(ring) == sim::hash_state(model));
 }
 
-TEST_CASE("a ring lets go of an element when it leaves, and of none twice", "[base][ring]") {
+TEST_CASE("a ring lets go of an element when it leaves, and of none twice", "[base][ring_buffer]") {
   const auto held = std::make_shared<int>();
   {
-    Ring<std::shared_ptr<int>> ring;
+    RingBuffer<std::shared_ptr<int>> ring;
     for (int i = 0; i < 5; ++i) ring.push_back(held);
     ring.pop_front();
     ring.erase(2);
     CHECK(held.use_count() == 4);
-    const Ring<std::shared_ptr<int>> moved = std::move(ring);
+    const RingBuffer<std::shared_ptr<int>> moved = std::move(ring);
     CHECK(held.use_count() == 4);
   }
   CHECK(held.use_count() == 1);
-  CHECK_THROWS_AS(Ring<int>{}.pop_front(), InvariantViolation);
+  CHECK_THROWS_AS(RingBuffer<int>{}.pop_front(), InvariantViolation);
 }
 
 }  // namespace kafkasim::ring_test
