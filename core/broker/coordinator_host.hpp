@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/broker/marker_sender.hpp"
-#include "core/broker/replica_manager.hpp"
+#include "core/broker/transaction/marker_sender.hpp"
+#include "core/broker/replica/replica_manager.hpp"
 #include "core/coordinator/coordinator_log.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/protocol/effects.hpp"

@@ -1,3 +1,4 @@
+# The clients: the producer, the consumer and the admin client.
 kafkasim_module(client HOT PCH effects
   DEPENDS network group
   SOURCES admin.cpp client_metadata.cpp consumer.cpp consumer/application.cpp consumer/commits.cpp
@@ -7,4 +8,4 @@ kafkasim_module(client HOT PCH effects
     consumer/validation.cpp producer.cpp producer/accumulator.cpp producer/accumulator_drain.cpp
     producer/accumulator_load.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp
-    producer/transactional_requests.cpp producer/transaction_manager.cpp producer/wake.cpp)
+    producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp)

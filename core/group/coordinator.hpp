@@ -10,7 +10,7 @@
 #include "core/base/fields.hpp"
 #include "core/coordinator/pending_write.hpp"
 #include "core/coordinator/shards.hpp"
-#include "core/group/classic_group.hpp"
+#include "core/group/classic/classic_group.hpp"
 #include "core/group/deadlines.hpp"
 #include "core/group/group_shard.hpp"
 #include "core/group/offsets.hpp"

@@ -8,7 +8,7 @@
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
-#include "core/group/classic_group.hpp"
+#include "core/group/classic/classic_group.hpp"
 #include "core/group/offsets.hpp"
 #include "core/protocol/effects.hpp"
 #include "core/protocol/transaction_records.hpp"

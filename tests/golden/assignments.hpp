@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 #include "tests/golden/adapter.hpp"
 
 namespace kafkasim::golden {

@@ -6,7 +6,7 @@
 #include <iterator>
 
 #include "core/base/invariant.hpp"
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 
 namespace kafkasim::core::consumer {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/client/consumer/membership.hpp"
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 
 namespace kafkasim::core::consumer {
 namespace {

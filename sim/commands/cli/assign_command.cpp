@@ -3,7 +3,7 @@
 #include <map>
 #include <ostream>
 
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"

@@ -1,7 +1,7 @@
 // Records rebalances, and the reasons why members stop consuming.
 #include <algorithm>
 
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 #include "sim/record/recorder/recording.hpp"
 
 namespace kafkasim::sim {

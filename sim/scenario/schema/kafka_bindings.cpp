@@ -7,7 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/broker/channels.hpp"
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 #include "sim/scenario/literals/iso_duration.hpp"
 #include "sim/scenario/literals/java_double.hpp"
 #include "sim/scenario/literals/number_parser.hpp"

@@ -3,7 +3,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/broker/fetcher_thread.hpp"
+#include "core/broker/fetcher/fetcher_thread.hpp"
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
 #include "tests/core/network/steady.hpp"

@@ -1,4 +1,4 @@
-#include "core/broker/partition_table.hpp"
+#include "core/broker/replica/partition_table.hpp"
 
 #include <map>
 #include <random>

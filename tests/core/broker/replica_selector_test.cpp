@@ -1,5 +1,5 @@
 // Which replica a leader sends a reader to (RackAwareReplicaSelector).
-#include "core/broker/replica_selector.hpp"
+#include "core/broker/replica/replica_selector.hpp"
 
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"

@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
-#include "core/broker/broker_sender.hpp"
+#include "core/broker/transaction/broker_sender.hpp"
 #include "core/broker/channels.hpp"
-#include "core/broker/marker_sender.hpp"
-#include "core/broker/transaction_verifier.hpp"
+#include "core/broker/transaction/marker_sender.hpp"
+#include "core/broker/transaction/transaction_verifier.hpp"
 #include "tests/core/network/steady.hpp"
 #include "tests/core/transaction/bench.hpp"
 #include "tests/support/catch.hpp"

@@ -1,4 +1,4 @@
-#include "core/group/assignor.hpp"
+#include "core/group/assignor/assignor.hpp"
 
 #include <algorithm>
 #include <map>

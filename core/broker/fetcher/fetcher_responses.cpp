@@ -1,0 +1,97 @@
+// What a fetcher thread does with answers (R2.5-R2.7, R2.36).
+#include <algorithm>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "core/broker/fetcher/fetcher_thread.hpp"
+
+namespace kafkasim::core {
+
+void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in) {
+  SmallVector<TopicPartition, 8> to_the_end;
+  std::size_t asked = response.partitions.empty() ? requested_.size() : first_answered(response);
+  untouched_ = std::min(untouched_, asked);
+  for (const FetchResponse::Partition& answer : response.partitions) {
+    const TopicPartition tp = answer.partition;
+    while (asked < requested_.size() && requested_[asked].partition != tp) ++asked;
+    INVARIANT(asked < requested_.size(), "a leader answers in the order of the request");
+    // Its next one is another.
+    const FetchRequest::Partition request = std::exchange(requested_[asked], {});
+    if (!has(tp)) continue;  // removed while the fetch was under way (R2.6)
+    const FollowerStep step = in.replicas.follow(answer, request, in.turn);
+    if (step.appended_bytes > 0) to_the_end.push_back(tp);
+    settle(tp, step, request, in.turn);
+  }
+  if (named_) *named_ += to_the_end.size();  // their next offsets
+  for (const TopicPartition tp : to_the_end) {
+    const auto at = std::find(partitions_.rbegin(), partitions_.rend(), tp);
+    INVARIANT(at != partitions_.rend(), "what brought data is still copied");
+    for (auto place = at.base(); place != partitions_.end(); ++place) std::iter_swap(place - 1, place);
+  }
+  if (out_of_range_.empty()) {
+    run(in);
+  } else {
+    ask_offsets(in);
+  }
+}
+
+// Its place in the request. What brings data stands last there.
+std::size_t FetcherThread::first_answered(const FetchResponse& response) const {
+  const TopicPartition first = response.partitions.front().partition;
+  std::size_t behind = requested_.size();
+  while (behind > 0 && requested_[behind - 1].partition != first) --behind;
+  INVARIANT(behind > 0, "a leader answers what was asked");
+  return behind - 1;
+}
+
+void FetcherThread::settle(TopicPartition tp, const FollowerStep& step, const FetchRequest::Partition& requested,
+                           Turn& turn) {
+  switch (step.outcome) {
+    case FollowerStep::Outcome::ignored:
+    case FollowerStep::Outcome::appended:
+    case FollowerStep::Outcome::truncated:
+      return;
+    case FollowerStep::Outcome::out_of_range:
+      out_of_range_.push_back(requested);
+      return;
+    case FollowerStep::Outcome::back_off:
+      delay(tp, turn);
+      return;
+    case FollowerStep::Outcome::failed:
+      remove(tp);
+      return;
+  }
+}
+
+void FetcherThread::ask_offsets(FetcherTurn& in) {
+  ListOffsetsRequest request;
+  request.replica_id = self_;
+  for (const FetchRequest::Partition& part : out_of_range_) {
+    request.partitions.push_back({part.partition, part.current_leader_epoch, OffsetSpec::earliest});
+    request.partitions.push_back({part.partition, part.current_leader_epoch, OffsetSpec::latest});
+  }
+  state_ = State::asking_offsets;
+  client_.send(leader_, std::move(request), config_.replica_socket_timeout, 0, in.turn);
+  arm(in.turn);
+}
+
+void FetcherThread::on_offsets_response(const ListOffsetsResponse& response, FetcherTurn& in) {
+  const std::vector<FetchRequest::Partition> asked = std::exchange(out_of_range_, {});
+  INVARIANT(response.partitions.size() == 2 * asked.size(), "a leader answers for every partition asked for");
+  for (std::size_t i = 0; i < asked.size(); ++i) {
+    const TopicPartition tp = asked[i].partition;
+    const auto& earliest = response.partitions[2 * i];
+    const auto& latest = response.partitions[2 * i + 1];
+    if (!has(tp)) continue;
+    if (earliest.error != ErrorCode::NONE || latest.error != ErrorCode::NONE) {
+      delay(tp, in.turn);
+      continue;
+    }
+    const FollowerStep step =
+        in.replicas.follow_leader_offsets(tp, earliest.offset, latest.offset, asked[i].current_leader_epoch, in.turn);
+    settle(tp, step, asked[i], in.turn);
+  }
+  run(in);
+}
+
+}  // namespace kafkasim::core

@@ -1,0 +1,140 @@
+// Requests that wait for something, found again by partition or by deadline (R6.3).
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/base/invariant.hpp"
+#include "core/base/ring_buffer.hpp"
+#include "core/broker/replica/fetched_partitions.hpp"
+#include "core/protocol/effects.hpp"
+
+namespace kafkasim::core {
+
+/// Of a few partitions: each has a `partition`.
+template <class Partitions>
+std::uint64_t mask_of_all(const Partitions& partitions) {
+  std::uint64_t mask = 0;
+  for (const auto& part : partitions) mask |= mask_of(part.partition);
+  return mask;
+}
+template <class Partitions>
+bool names(const Partitions& partitions, TopicPartition tp) {
+  for (const auto& part : partitions)
+    if (part.partition == tp) return true;
+  return false;
+}
+inline std::uint64_t mask_of_all(const FetchedPartitions& partitions) { return partitions.mask(); }
+inline bool names(const FetchedPartitions& partitions, TopicPartition tp) { return partitions.find(tp) != nullptr; }
+
+/// Parked operations of one kind. An Operation has `token` (RequestToken), `deadline` and `partitions`, whose elements
+/// have a `partition`. It sets its timer lazily: the timer may ring with nothing due, never too late.
+template <class Operation>
+class Purgatory {
+ public:
+  using Number = std::uint64_t;
+
+  Purgatory() = default;
+  explicit Purgatory(TimerKind timer) : timer_{timer, 0} {}
+
+  void park(Operation&& operation, Turn& turn) {
+    arm(operation.deadline, turn);
+    const std::uint64_t mask = mask_of_all(operation.partitions);
+    parked_.emplace_back(next_++, mask, std::move(operation));
+  }
+
+  /// Of the next operation that is parked.
+  Number next_number() const { return next_; }
+
+  /// answered(operation) for those that wait for this partition, in order of arrival; true: it waits no more.
+  template <class Answered>
+  void check(TopicPartition tp, Answered&& answered) {
+    const std::uint64_t bit = mask_of(tp);
+    for (std::size_t at = 0; at < parked_.size();) {
+      Parked& parked = parked_[at];
+      if ((parked.mask & bit) != 0 && names(parked.operation.partitions, tp) && answered(parked.operation))
+        parked_.erase(at);
+      else
+        ++at;
+    }
+  }
+
+  /// Null when it is gone already.
+  Operation* find(Number number) {
+    const auto at = locate(number);
+    return at == parked_.end() ? nullptr : &at->operation;
+  }
+
+  Operation take(Number number) {
+    const auto at = locate(number);
+    INVARIANT(at != parked_.end(), "only a parked operation is taken");
+    Operation operation = std::move(at->operation);
+    parked_.erase(at.index());
+    return operation;
+  }
+
+  /// The timer rang: those whose time is over, oldest deadline first. Arms the timer again.
+  std::vector<Operation> expire(Turn& turn) {
+    std::vector<Operation> expired;
+    Instant next = kNever;
+    for (Parked& parked : parked_) {
+      if (parked.operation.deadline <= turn.now)
+        expired.push_back(std::move(parked.operation));  // its deadline stays
+      else
+        next = std::min(next, parked.operation.deadline);
+    }
+    parked_.erase_if([&](const Parked& parked) { return parked.operation.deadline <= turn.now; });
+    if (expired.size() > 1)
+      std::stable_sort(expired.begin(), expired.end(),
+                       [](const Operation& a, const Operation& b) { return a.deadline < b.deadline; });
+    armed_ = kNever;
+    arm(next, turn);
+    return expired;
+  }
+
+  /// The peer is gone: nobody waits for the answers.
+  void forget(std::uint32_t connection) {
+    parked_.erase_if([connection](const Parked& parked) { return parked.operation.token.connection == connection; });
+  }
+
+  std::size_t size() const { return parked_.size(); }
+  /// visit(operation), in order of arrival.
+  template <class Visit>
+  void each(Visit&& visit) const {
+    for (const Parked& parked : parked_) visit(parked.operation);
+  }
+
+  friend bool operator==(const Purgatory&, const Purgatory&) = default;
+  FIELDS(timer_, parked_, next_, armed_)
+
+ private:
+  struct Parked {
+    Parked(Number its, std::uint64_t bits, Operation&& what) : number{its}, mask{bits}, operation{std::move(what)} {}
+    Number number = 0;
+    std::uint64_t mask = 0;  // of its partitions: most of the others need not be compared
+    Operation operation;
+    friend bool operator==(const Parked&, const Parked&) = default;
+    FIELDS(number, operation)
+    NOT_STATE(mask)  // of the operation
+  };
+
+  auto locate(Number number) {
+    const auto at = std::lower_bound(parked_.begin(), parked_.end(), number,
+                                     [](const Parked& parked, Number wanted) { return parked.number < wanted; });
+    return at != parked_.end() && at->number == number ? at : parked_.end();
+  }
+
+  void arm(Instant at, Turn& turn) {
+    if (at < armed_) turn.out.timer(timer_, armed_ = at);
+  }
+
+  TimerKey timer_;
+  RingBuffer<Parked> parked_;  // by number
+  Number next_ = 0;
+  Instant armed_ = kNever;  // no deadline lies before
+};
+
+}  // namespace kafkasim::core

@@ -1,0 +1,265 @@
+// Fetch: read or wait (R2.10-R2.14); ListOffsets and OffsetForLeaderEpoch.
+#include <algorithm>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "core/broker/replica/replica_manager.hpp"
+#include "core/broker/replica/replica_selector.hpp"
+
+namespace kafkasim::core {
+
+namespace {
+
+// What is left of a response's bytes; the first partition with data may exceed it by one batch (R1.38).
+struct Budget {
+  std::int64_t left;
+  std::int64_t used = 0;
+  bool at_least_one() const { return used == 0; }
+  void spend(std::int64_t bytes) {
+    used += bytes;
+    left = std::max<std::int64_t>(0, left - bytes);
+  }
+};
+
+// The follower is elsewhere than the last time: that may move the high watermark.
+bool moves(const FetchRequest::Partition& request, BrokerId replica, const Partition& partition) {
+  const auto known = partition.followers().find(replica);
+  return known == partition.followers().end() || known->second.log_end != request.fetch_offset;
+}
+
+bool hinted(ErrorCode error) {
+  return error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::FENCED_LEADER_EPOCH;
+}
+
+}  // namespace
+
+void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& turn) {
+  ParkedFetch fetch;
+  fetch.token = from;
+  fetch.deadline = later(turn.now, request.max_wait);
+  fetch.replica_id = request.replica_id;
+  fetch.max_bytes = std::min(request.max_bytes, config_.fetch_max_bytes);
+  fetch.min_bytes = static_cast<std::int32_t>(std::min<std::int64_t>(request.min_bytes, fetch.max_bytes));
+  fetch.read_committed = request.read_committed;
+  fetch.rack_id = std::move(request.rack_id);
+  const bool by_follower = request.replica_id.known();
+  FetchSession* const session = by_follower ? &continue_session(from, request, turn) : nullptr;
+  fetch.partitions = by_follower ? session->partitions : FetchedPartitions{std::move(request.partitions)};
+
+  FetchResponse response;
+  Budget budget{fetch.max_bytes};
+  SmallVector<TopicPartition, 8> moved;
+  bool at_once = request.max_wait <= Duration::zero() || fetch.partitions.empty();
+  const bool may_be_idle = by_follower && !stale_epoch(request.replica_id, request.replica_epoch, image());
+  const View now = view(turn);
+  for (std::size_t i = may_be_idle ? session->quiet : 0; i < fetch.partitions.size(); ++i) {
+    const FetchRequest::Partition& part = fetch.partitions[i];
+    Partition* partition = find(part.partition);
+    if (by_follower && partition != nullptr && moves(part, request.replica_id, *partition))
+      disturb(part.partition, turn);
+    FetchEffects effects;
+    const bool idle = may_be_idle && partition != nullptr &&
+                      partition->idle_fetch(part, request.replica_id, request.replica_epoch, now, effects);
+    if (idle) {
+      // Each fetch of one that is not in sync is a chance to join (R2.20).
+      const std::vector<BrokerId>& isr = partition->isr();
+      // Where this fetch has moved the high watermark the next one says something else. What it asks for anew is
+      // lively.
+      const bool quiet = i < request.as_before && !effects.hw_moved;
+      if (quiet && session->quiet == i && std::find(isr.begin(), isr.end(), request.replica_id) != isr.end())
+        session->add_quiet();
+    } else {
+      if (response.partitions.empty()) response.partitions.reserve(std::min<std::size_t>(fetch.partitions.size(), 8));
+      FetchResponse::Partition& answer = response.partitions.emplace_back();
+      if (partition == nullptr) {
+        answer.partition = part.partition;
+        answer.error = missing(part.partition);
+      } else if (by_follower) {
+        effects = partition->fetch_by_follower(part, request.replica_id, request.replica_epoch, budget.left,
+                                               budget.at_least_one(), now, answer);
+      } else {
+        effects = read_for_consumer(*partition, part, fetch, budget.left, budget.at_least_one(), answer, turn);
+        at_once |= answer.preferred_read_replica.known();
+        // A follower may know of a lower high watermark than the leader has told (DelayedFetch, case F).
+        at_once |= part.fetch_offset > (request.read_committed ? answer.last_stable_offset : answer.high_watermark);
+      }
+      budget.spend(effects.size_bytes);
+      at_once |= answer.error != ErrorCode::NONE || answer.diverging_epoch.has_value();
+      if (hinted(answer.error)) answer.current_leader = leader_hint(part.partition);
+    }
+    if (effects.hw_moved) moved.push_back(part.partition);
+    if (effects.isr_proposed) propose_isr(*partition, turn);
+  }
+  for (const TopicPartition tp : moved) on_high_watermark(partitions_.at(tp), turn);
+  if (by_follower && deletes_.size() > 0)
+    for (const FetchRequest::Partition& part : fetch.partitions) recheck_deletes(part.partition, turn);
+  if (at_once || budget.used >= fetch.min_bytes) {
+    turn.out.reply(from, std::move(response));
+  } else {
+    if (fetch.min_bytes > 1)
+      for (const FetchRequest::Partition& part : fetch.partitions)
+        fetch.segments.push_back(find(part.partition)->log().segment_base(part.fetch_offset));
+    fetches_.park(std::move(fetch), turn);
+  }
+}
+
+/// A leader that knows of a closer replica names it and reads nothing (KIP-392).
+FetchEffects ReplicaManager::read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
+                                               const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
+                                               FetchResponse::Partition& answer, const Turn& turn) {
+  const bool selects = config_.rack_aware_selector && fetch.rack_id;
+  if (selects) disturb(part.partition, turn);  // it goes by when followers last had all
+  const BrokerId closer =
+      selects ? closest_replica(partition, *fetch.rack_id, part.fetch_offset, view(turn)) : BrokerId{};
+  if (!closer.known())
+    return partition.read_for_consumer(part, max_bytes, at_least_one, answer, false, fetch.read_committed);
+  FetchRequest::Partition nothing = part;
+  nothing.fetch_offset = fetch.read_committed ? partition.last_stable_offset() : partition.high_watermark();
+  const FetchEffects effects = partition.read_for_consumer(nothing, 0, false, answer, false, fetch.read_committed);
+  if (answer.error == ErrorCode::NONE) answer.preferred_read_replica = closer;
+  return effects;
+}
+
+void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
+  FetchResponse response;
+  Budget budget{fetch.max_bytes};
+  const bool by_follower = fetch.replica_id.known();
+  for (std::size_t i = by_follower ? quiet_in(fetch) : 0; i < fetch.partitions.size(); ++i) {
+    const FetchRequest::Partition& part = fetch.partitions[i];
+    const Partition* here = partition(part.partition);
+    if (by_follower && here != nullptr && here->nothing_to_tell(part, fetch.replica_id)) continue;
+    if (response.partitions.empty()) response.partitions.reserve(std::min<std::size_t>(fetch.partitions.size(), 8));
+    FetchResponse::Partition& answer = response.partitions.emplace_back();
+    FetchEffects effects;
+    if (here == nullptr) {
+      answer.partition = part.partition;
+      answer.error = missing(part.partition);
+    } else if (by_follower) {
+      effects = here->read_for_follower(part, fetch.replica_id, budget.left, budget.at_least_one(), answer);
+    } else {
+      effects = read_for_consumer(*here, part, fetch, budget.left, budget.at_least_one(), answer, turn);
+    }
+    budget.spend(effects.size_bytes);
+    if (hinted(answer.error)) answer.current_leader = leader_hint(part.partition);
+  }
+  turn.out.reply(fetch.token, std::move(response));
+}
+
+void ReplicaManager::recheck_fetches(TopicPartition tp, Turn& turn) {
+  fetches_.check(tp, [&](const ParkedFetch& fetch) {
+    if (!satisfied(fetch, tp)) return false;
+    answer_fetch(fetch, turn);
+    return true;
+  });
+}
+
+// With min.bytes = 1 the touched partition decides alone: the others did not satisfy the fetch when they last changed.
+bool ReplicaManager::satisfied(const ParkedFetch& fetch, TopicPartition touched) const {
+  std::int64_t bytes = 0;
+  const auto completes = [&](const FetchRequest::Partition& part) {
+    const ParkedFacts now = facts(fetch, part);
+    if (judge_parked(now) != ParkedVerdict::wait) return true;
+    bytes += countable_bytes(now);
+    return bytes >= fetch.min_bytes;
+  };
+  if (fetch.min_bytes > 1) return std::any_of(fetch.partitions.begin(), fetch.partitions.end(), completes);
+  const FetchRequest::Partition* const part = fetch.partitions.find(touched);
+  return part != nullptr && completes(*part);
+}
+
+ParkedFacts ReplicaManager::facts(const ParkedFetch& fetch, const FetchRequest::Partition& part) const {
+  if (const Partition* here = partition(part.partition)) {
+    const auto number = static_cast<std::size_t>(&part - fetch.partitions.begin());
+    const Offset segment = number < fetch.segments.size() ? fetch.segments[number] : Offset{};
+    return here->parked_facts(part, fetch.replica_id, false, fetch.read_committed, segment);
+  }
+  ParkedFacts gone;
+  gone.error = missing(part.partition);
+  return gone;
+}
+
+ListOffsetsResponse ReplicaManager::list_offsets(const ListOffsetsRequest& request) const {
+  ListOffsetsResponse response;
+  for (const auto& part : request.partitions) {
+    if (const Partition* here = partition(part.partition)) {
+      response.partitions.push_back(here->list_offset(part, request.replica_id.known(), request.read_committed));
+    } else {
+      response.partitions.push_back({part.partition, missing(part.partition), Offset{}, LeaderEpoch{}});
+    }
+  }
+  return response;
+}
+
+OffsetForLeaderEpochResponse ReplicaManager::offsets_for_leader_epochs(
+    const OffsetForLeaderEpochRequest& request) const {
+  OffsetForLeaderEpochResponse response;
+  for (const auto& part : request.partitions) {
+    if (const Partition* here = partition(part.partition)) {
+      response.partitions.push_back(here->offset_for_leader_epoch(part));
+    } else {
+      response.partitions.push_back({part.partition, missing(part.partition), EpochEndOffset{}});
+    }
+  }
+  return response;
+}
+
+void ReplicaManager::on_connection_closed(std::uint32_t connection, const Turn& turn) {
+  produces_.forget(connection);
+  fetches_.forget(connection);
+  deletes_.forget(connection);
+  const auto session = std::find_if(sessions_.begin(), sessions_.end(),
+                                    [connection](const FetchSession& one) { return one.connection == connection; });
+  if (session == sessions_.end()) return;
+  disturb_from(*session, 0, turn);
+  sessions_.erase(session);
+}
+
+/// The session as this fetch, which is the latest one now, leaves it.
+FetchSession& ReplicaManager::continue_session(RequestToken from, FetchRequest& request, const Turn& turn) {
+  auto session = std::find_if(sessions_.begin(), sessions_.end(),
+                              [from](const FetchSession& one) { return one.connection == from.connection; });
+  if (session == sessions_.end()) session = sessions_.insert(sessions_.end(), FetchSession{from.connection});
+  const bool same = session->replica == request.replica_id && session->epoch == request.replica_epoch;
+  disturb_from(*session, same ? request.as_before : 0, turn);
+  session->partitions.renew(request.as_before, std::move(request.partitions));
+  session->replica = request.replica_id;
+  session->epoch = request.replica_epoch;
+  session->fetched = turn.now;
+  return *session;
+}
+
+std::size_t ReplicaManager::quiet_in(const ParkedFetch& fetch) const {
+  for (const FetchSession& session : sessions_)
+    if (session.connection == fetch.token.connection) return session.quiet;
+  return 0;
+}
+
+void ReplicaManager::disturb(FetchSession& session, TopicPartition tp, const Turn& turn) {
+  if (const FetchRequest::Partition* const part = session.partitions.find(tp))
+    disturb_from(session, static_cast<std::size_t>(part - session.partitions.begin()), turn);
+}
+
+void ReplicaManager::disturb_all(const Turn& turn) {
+  ++unrest_;
+  for (FetchSession& session : sessions_) disturb_from(session, 0, turn);
+}
+
+/// Makes up for the last fetch of those that are quiet no more: it says all that the ones before it said.
+void ReplicaManager::disturb_from(FetchSession& session, std::size_t to, const Turn& turn) {
+  if (to >= session.quiet) return;
+  const View then{session.fetched, image(), turn.wall};
+  for (std::size_t i = to; i < session.quiet; ++i) {
+    FetchEffects effects;
+    const FetchRequest::Partition& part = session.partitions[i];
+    Partition& partition = partitions_.at(part.partition);
+    // The follower may have gone on over another connection.
+    if (partition.followers().at(session.replica).last_fetch_time > session.fetched) continue;
+    const bool idle = partition.idle_fetch(part, session.replica, session.epoch, then, effects);
+    INVARIANT(idle, "nothing has happened to a quiet partition");
+    INVARIANT(!effects.hw_moved, "a quiet partition has nothing to tell");
+  }
+  session.quiet = to;
+  if (to == 0) session.mask = 0;
+}
+
+}  // namespace kafkasim::core

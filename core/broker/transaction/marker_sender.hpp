@@ -1,0 +1,47 @@
+// Sends a transaction coordinator's markers to the partition leaders (Kafka's TransactionMarkerChannelManager).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/broker/transaction/broker_sender.hpp"
+#include "core/transaction/coordinator.hpp"
+
+namespace kafkasim::core {
+
+/// Sends each marker to the leader that this broker knows. It retries without backoff until the partition has the
+/// marker or the coordinator no longer needs it (R4.14). The thread wakes at every event and at least every 30 s, so a
+/// partition without a leader may wait that long.
+class MarkerSender {
+ public:
+  MarkerSender();
+
+  /// Whether run() is due, because an event has woken the thread or there are new markers.
+  bool awake(const TransactionCoordinator& coordinator) const { return awake_ || coordinator.has_markers(); }
+  /// Runs one iteration of the thread: sends the markers that are due.
+  void run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn);
+
+  bool owns(ChannelId channel) const { return sender_.owns(channel); }
+  void on_connected(ChannelId channel, Turn& turn) { sender_.on_connected(channel, turn); }
+  void on_disconnected(ChannelId channel, bool refused, Turn& turn);
+  void on_response(ChannelId channel, Correlation correlation, const WriteTxnMarkersResponse* response,
+                   TransactionCoordinator& coordinator, Turn& turn);
+  void on_timer(TimerKey key, Turn& turn);
+
+  friend bool operator==(const MarkerSender&, const MarkerSender&) = default;
+  FIELDS(sender_, waiting_, in_flight_, next_tag_, wake_at_, awake_)
+
+ private:
+  void requeue(const std::vector<std::int64_t>& tags);
+
+  BrokerSender sender_;
+  std::vector<PendingMarker> waiting_;  // each lists only the partitions that still need the marker
+  std::map<std::int64_t, std::vector<PendingMarker>> in_flight_;
+  std::int64_t next_tag_ = 1;
+  Instant wake_at_ = kNever;
+  bool awake_ = false;
+};
+
+}  // namespace kafkasim::core
