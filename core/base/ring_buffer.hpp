@@ -102,7 +102,9 @@ class RingBuffer {
     while (size_ > 0) pop_back();
   }
 
-  friend bool operator==(const RingBuffer& a, const RingBuffer& b) { return std::equal(a.begin(), a.end(), b.begin(), b.end()); }
+  friend bool operator==(const RingBuffer& a, const RingBuffer& b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end());
+  }
 
  private:
   void swap(RingBuffer& other) noexcept {

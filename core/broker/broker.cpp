@@ -101,10 +101,11 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
   } else if (const auto* alter = std::get_if<IncrementalAlterConfigsRequest>(&request);
              alter != nullptr && !takes(*alter)) {
     turn.out.reply(from, IncrementalAlterConfigsResponse{ErrorCode::INVALID_REQUEST});
-  } else if (Forwarder::forwards(request)) {
+  } else if (api_handler(request) == ApiHandler::forwarded) {
     forwarder_.submit(from, std::move(request), turn);
   } else {
-    INVARIANT(CoordinatorHost::serves(request), "requests of brokers to the controller go to the controller");
+    INVARIANT(api_handler(request) == ApiHandler::coordinator,
+              "requests of brokers to the controller go to the controller");
     ProducerIds ids{*this};
     coordinators_.on_request(from, std::move(request), image(), ids, turn);
   }

@@ -12,8 +12,9 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
   bool adds_partitions = false;
   const auto begin_partition = [&](TopicPartition tp, const Batch& batch) {
     const bool needs_verification = batch.transactional && (adds_partitions || verifies_);
-    const ReplicaManager::Verified verification =
-        needs_verification ? replicas_.begin_verification(tp, batch, adds_partitions, turn) : ReplicaManager::Verified{};
+    const ReplicaManager::Verified verification = needs_verification
+                                                      ? replicas_.begin_verification(tp, batch, adds_partitions, turn)
+                                                      : ReplicaManager::Verified{};
     if (verification.guard != 0) transaction.partitions.push_back(tp);
     transaction.producer_id = batch.producer_id;
     transaction.producer_epoch = batch.producer_epoch;

@@ -28,16 +28,6 @@ CoordinatorHost::CoordinatorHost(BrokerId self, CataloguePtr catalogue, const Br
       groups_{{catalogue, config}, CoordinatorLog{catalogue->offsets_topic}, TimerKind::group},
       transactions_{{catalogue, config}, CoordinatorLog{catalogue->transactions_topic}, TimerKind::transaction} {}
 
-bool CoordinatorHost::serves(const Request& request) {
-  return std::holds_alternative<JoinGroupRequest>(request) || std::holds_alternative<SyncGroupRequest>(request) ||
-         std::holds_alternative<HeartbeatRequest>(request) || std::holds_alternative<LeaveGroupRequest>(request) ||
-         std::holds_alternative<OffsetCommitRequest>(request) || std::holds_alternative<OffsetFetchRequest>(request) ||
-         std::holds_alternative<DeleteGroupsRequest>(request) ||
-         std::holds_alternative<InitProducerIdRequest>(request) ||
-         std::holds_alternative<AddPartitionsToTxnRequest>(request) ||
-         std::holds_alternative<AddOffsetsToTxnRequest>(request) || std::holds_alternative<EndTxnRequest>(request);
-}
-
 void CoordinatorHost::on_request(RequestToken from, Request&& request, const MetadataImage& image,
                                  ProducerIdSource& ids, Turn& turn) {
   GroupCoordinator& groups = groups_.coordinator;

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/broker/transaction/marker_sender.hpp"
 #include "core/broker/replica/replica_manager.hpp"
+#include "core/broker/transaction/marker_sender.hpp"
 #include "core/coordinator/coordinator_log.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/protocol/effects.hpp"
@@ -20,8 +20,6 @@ class CoordinatorHost {
   CoordinatorHost() = default;
   CoordinatorHost(BrokerId self, CataloguePtr catalogue, const BrokerConfig& config);
 
-  /// True for requests that a coordinator answers.
-  static bool serves(const Request& request);
   /// `ids`: new producer ids for transactional ids.
   void on_request(RequestToken from, Request&& request, const MetadataImage& image, ProducerIdSource& ids, Turn& turn);
   /// R5.1, from this broker's metadata: COORDINATOR_NOT_AVAILABLE without a live leader.

@@ -12,25 +12,21 @@ namespace {
 constexpr ControllerChannelTimes kForwardingTimes{50ms, 50ms, 30s, 60s};
 
 Response timed_out(const Request& request) {
-  constexpr ErrorCode kError = ErrorCode::REQUEST_TIMED_OUT;
-  if (std::holds_alternative<ElectLeadersRequest>(request)) return ElectLeadersResponse{kError, {}};
-  if (std::holds_alternative<CreateTopicsRequest>(request)) return CreateTopicsResponse{kError};
-  if (std::holds_alternative<CreatePartitionsRequest>(request)) return CreatePartitionsResponse{kError};
-  if (std::holds_alternative<AlterPartitionReassignmentsRequest>(request))
-    return AlterPartitionReassignmentsResponse{kError, {}};
-  return IncrementalAlterConfigsResponse{kError};
+  return std::visit(
+      []<class Message>(const Message&) {
+        Response response;
+        if constexpr (kApiTable[kApi<Message>].handler == ApiHandler::forwarded)
+          response.emplace<ResponseTo<Message>>().error = ErrorCode::REQUEST_TIMED_OUT;
+        else
+          INVARIANT(false, "only forwarded requests wait here");
+        return response;
+      },
+      request);
 }
 
 }  // namespace
 
 Forwarder::Forwarder(NodeId controller) : channel_{ControllerLink::forwarding, controller, kForwardingTimes} {}
-
-bool Forwarder::forwards(const Request& request) {
-  return std::holds_alternative<ElectLeadersRequest>(request) || std::holds_alternative<CreateTopicsRequest>(request) ||
-         std::holds_alternative<CreatePartitionsRequest>(request) ||
-         std::holds_alternative<AlterPartitionReassignmentsRequest>(request) ||
-         std::holds_alternative<IncrementalAlterConfigsRequest>(request);
-}
 
 void Forwarder::submit(RequestToken from, Request&& request, Turn& turn) {
   waiting_.push_back({from, std::move(request), turn.now, true});

@@ -16,9 +16,6 @@ class Forwarder {
   Forwarder() = default;
   explicit Forwarder(NodeId controller);
 
-  /// ElectLeaders, CreateTopics, CreatePartitions, IncrementalAlterConfigs.
-  static bool forwards(const Request& request);
-
   void submit(RequestToken from, Request&& request, Turn& turn);
   /// A client's connection is gone: nobody waits for its answer any more; what was sent is still carried out.
   void on_connection_closed(std::uint32_t connection);

@@ -35,18 +35,20 @@ ErrorCode error_of(const AlterPartitionReassignmentsResponse& response) {
   return failed == response.partitions.end() ? ErrorCode::NONE : *failed;
 }
 
+ErrorCode error_of(const WriteTxnMarkersResponse& response) {
+  return response.markers.front().partitions.front().error;
+}
+
+/// A response without an overload above must have one error code for the whole request.
+template <class Message>
+ErrorCode error_of(const Message& response) {
+  if constexpr (requires { response.error; }) return response.error;
+  INVARIANT(false, "the response to an admin request has an error code or an overload of error_of");
+  return ErrorCode::UNKNOWN_SERVER_ERROR;
+}
+
 ErrorCode outcome_of(const Response& response) {
-  if (const auto* moved = std::get_if<AlterPartitionReassignmentsResponse>(&response)) return error_of(*moved);
-  if (const auto* elected = std::get_if<ElectLeadersResponse>(&response)) return error_of(*elected);
-  if (const auto* created = std::get_if<CreateTopicsResponse>(&response)) return created->error;
-  if (const auto* grown = std::get_if<CreatePartitionsResponse>(&response)) return grown->error;
-  if (const auto* records = std::get_if<DeleteRecordsResponse>(&response)) return records->error;
-  if (const auto* group = std::get_if<DeleteGroupsResponse>(&response)) return group->error;
-  if (const auto* offsets = std::get_if<OffsetCommitResponse>(&response)) return offsets->error;
-  if (const auto* fenced = std::get_if<InitProducerIdResponse>(&response)) return fenced->error;
-  if (const auto* marked = std::get_if<WriteTxnMarkersResponse>(&response))
-    return marked->markers.front().partitions.front().error;
-  return std::get<IncrementalAlterConfigsResponse>(response).error;
+  return std::visit([](const auto& message) { return error_of(message); }, response);
 }
 
 /// The partition whose leader a request is for.

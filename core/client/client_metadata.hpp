@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/network/network_client.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"

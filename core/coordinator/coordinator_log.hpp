@@ -65,7 +65,7 @@ class CoordinatorLog {
 
  private:
   TopicId topic_;
-  std::map<std::int32_t, Load> loads_;  // in progress, by partition
+  std::map<std::int32_t, Load> loads_;                   // in progress, by partition
   std::map<std::int32_t, std::deque<Waiting>> waiting_;  // by partition, oldest first
 };
 

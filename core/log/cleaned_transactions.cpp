@@ -6,7 +6,8 @@ namespace kafkasim::core {
 
 void CleanedTransactions::enter(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to) {
   for (const CompletedTransaction& transaction : aborted)
-    if (transaction.marker >= from && transaction.first_offset < to) expected_.try_emplace(transaction.first_offset, transaction);
+    if (transaction.marker >= from && transaction.first_offset < to)
+      expected_.try_emplace(transaction.first_offset, transaction);
 }
 
 void CleanedTransactions::begin_up_to(Offset last) {

@@ -40,8 +40,8 @@ class CleanedTransactions {
   void begin_up_to(Offset last);
 
   std::map<Offset, CompletedTransaction> expected_;  // aborted, by first offset
-  std::map<ProducerId, Aborted> aborted_;  // aborted transactions whose marker is still ahead
-  std::set<ProducerId> committed_;  // other transactions whose marker is still ahead
+  std::map<ProducerId, Aborted> aborted_;            // aborted transactions whose marker is still ahead
+  std::set<ProducerId> committed_;                   // other transactions whose marker is still ahead
   std::vector<CompletedTransaction> kept_;
 };
 

@@ -85,7 +85,8 @@ Batch rewritten(const Batch& batch, RetainedRecords retained, Instant horizon) {
   result.max_timestamp = newest;
   result.delete_horizon = horizon;
   if (result.record_count <= result.last_offset_delta) result.kept = OffsetRunsPtr{std::move(retained.runs)};
-  if (result.contents) result.contents = RecordContentsPtr{std::visit(SelectRetained{retained.numbers}, *batch.contents)};
+  if (result.contents)
+    result.contents = RecordContentsPtr{std::visit(SelectRetained{retained.numbers}, *batch.contents)};
   result.size_bytes = bytes_written(result, retained.keys);
   if (result.keys) result.keys = RecordKeysPtr{std::move(retained.keys)};
   return result;
@@ -146,7 +147,8 @@ CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, 
   return range;
 }
 
-CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Instant wall) : wall_{wall}, end_{range.end} {
+CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Instant wall)
+    : wall_{wall}, end_{range.end} {
   INVARIANT(end_ <= log.segments().back().base, "the active segment stays as it is");
   build_offset_map(log, range.first_dirty);
   group_segments(log);
@@ -183,10 +185,11 @@ void CompactionPass::group_segments(const Log& log) {
     const std::int64_t segment_bytes = segments[i + 1].position - segment.position;
     const std::int64_t offset_index_bytes = std::int64_t{kOffsetEntry} * segment.offset_entries;
     const std::int64_t time_index_bytes = std::int64_t{kTimeEntry} * segment.time_entries;
-    const bool joins = !groups_.empty() && bytes + segment_bytes <= config.segment_bytes &&
-                       offset_index + offset_index_bytes <= config.segment_index_bytes &&
-                       time_index + time_index_bytes <= config.segment_index_bytes &&
-                       (segment_bytes == 0 || end - groups_.back().base - 1 <= std::numeric_limits<std::int32_t>::max());
+    const bool joins =
+        !groups_.empty() && bytes + segment_bytes <= config.segment_bytes &&
+        offset_index + offset_index_bytes <= config.segment_index_bytes &&
+        time_index + time_index_bytes <= config.segment_index_bytes &&
+        (segment_bytes == 0 || end - groups_.back().base - 1 <= std::numeric_limits<std::int32_t>::max());
     if (!joins) {
       groups_.push_back({segment.base, end});
       bytes = offset_index = time_index = 0;
@@ -199,7 +202,8 @@ void CompactionPass::group_segments(const Log& log) {
 }
 
 // R1.26, R1.27. A record without a key is always removed.
-std::int64_t CompactionPass::Written::*CompactionPass::removal(const Batch& batch, Offset offset, const RecordKey& key) const {
+std::int64_t CompactionPass::Written::*CompactionPass::removal(const Batch& batch, Offset offset,
+                                                               const RecordKey& key) const {
   if (key.key == kNoKey) return &Written::keyless;
   if (const auto newest = offset_map_.find(key.key); newest != offset_map_.end() && offset < newest->second)
     return &Written::superseded;
@@ -224,7 +228,8 @@ void CompactionPass::clean_batch(const Batch& batch, const Log& log, Batches& ou
       if (batch.payload.client >= 0) ++(written.*counter);
     });
   }
-  if (!removed.empty() && batch.payload.client >= 0) written.records.push_back({batch.payload, batch.base_offset, removed});
+  if (!removed.empty() && batch.payload.client >= 0)
+    written.records.push_back({batch.payload, batch.base_offset, removed});
   if (retained.count() == 0) {
     if (holds_producer_state(batch, log.producers().entries()) || batch.next_offset() == end_)
       output.push_back(empty_batch_of(batch));

@@ -22,7 +22,7 @@ namespace kafkasim::core {
 struct CleanableRange {
   Offset first_dirty;        // everything below was cleaned before
   Offset first_uncleanable;  // the start of an open transaction, the active segment or too recent records
-  Offset end;  // the base offset of its segment, because a pass cleans whole segments
+  Offset end;                // the base offset of its segment, because a pass cleans whole segments
   std::int64_t clean_bytes = 0;
   std::int64_t cleanable_bytes = 0;
   Duration overdue{};  // how long records have waited for a pass beyond max.compaction.lag.ms
@@ -56,8 +56,8 @@ class CompactionPass {
   Offset end() const { return end_; }
 
   struct Written {
-    Offset upto;  // the end of the new segment
-    std::int64_t bytes = 0;  // read and written; the first group includes the offset map's reads
+    Offset upto;                            // the end of the new segment
+    std::int64_t bytes = 0;                 // read and written; the first group includes the offset map's reads
     std::vector<CompactedRecords> records;  // the removed records of clients
     std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;  // `records` by reason
   };

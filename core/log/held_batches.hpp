@@ -22,7 +22,7 @@ class HeldBatches {
  public:
   struct Entry {
     SharedBatch batch;
-    Offset next;  // the batch's next offset, so that a search need not read the batch
+    Offset next;                // the batch's next offset, so that a search need not read the batch
     std::int64_t position = 0;  // the bytes in the log before the batch
     friend bool operator==(const Entry&, const Entry&) = default;
     FIELDS(batch, position)

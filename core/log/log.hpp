@@ -62,8 +62,8 @@ struct AppendResult {
   Offset last_offset;
   bool duplicate = false;  // nothing was written, the producer is told success (R4.2 a)
   bool rolled = false;
-  bool synced = false;  // by flush.messages: the append ended with the fsync
-  Offset flushed_to;    // known: an fsync up to here was made (roll, flush.messages); charge the disk
+  bool synced = false;             // by flush.messages: the append ended with the fsync
+  Offset flushed_to;               // known: an fsync up to here was made (roll, flush.messages); charge the disk
   Decision roll = Decision::none;  // if time decided the roll
   LocalDecision rejection{};
 

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/protocol/batch.hpp"
 
 namespace kafkasim::core {
@@ -29,10 +29,10 @@ struct BatchMetadata {
 
 struct ProducerEntry {
   ProducerEpoch epoch;
-  SmallVector<BatchMetadata, 5> batches;       // oldest first, at most kCachedBatches; none: a marker began the epoch
-  Instant last_timestamp{};            // of its newest batch
-  CoordinatorEpoch coordinator_epoch;  // of its newest marker
-  Offset transaction_start;            // known: its transaction is open here since that offset
+  SmallVector<BatchMetadata, 5> batches;  // oldest first, at most kCachedBatches; none: a marker began the epoch
+  Instant last_timestamp{};               // of its newest batch
+  CoordinatorEpoch coordinator_epoch;     // of its newest marker
+  Offset transaction_start;               // known: its transaction is open here since that offset
   /// -1: none yet, so that 0 comes next.
   std::int32_t last_sequence() const { return batches.empty() ? -1 : batches.back().last_sequence; }
   friend bool operator==(const ProducerEntry&, const ProducerEntry&) = default;

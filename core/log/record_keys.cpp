@@ -11,9 +11,15 @@ namespace {
 // The key of a coordinator's record consists of the record type and an id (R5.2, R4.8). A tombstone has the key of the
 // record that it deletes.
 struct CoordinatorKey {
-  RecordKey operator()(const OffsetCommitRecord& record) const { return {offset(record.group, record.partition), 0, false}; }
-  RecordKey operator()(const OffsetTombstone& record) const { return {offset(record.group, record.partition), 0, true}; }
-  RecordKey operator()(const GroupMetadataRecord& record) const { return {hash_of("group", record.group.value()), 0, false}; }
+  RecordKey operator()(const OffsetCommitRecord& record) const {
+    return {offset(record.group, record.partition), 0, false};
+  }
+  RecordKey operator()(const OffsetTombstone& record) const {
+    return {offset(record.group, record.partition), 0, true};
+  }
+  RecordKey operator()(const GroupMetadataRecord& record) const {
+    return {hash_of("group", record.group.value()), 0, false};
+  }
   RecordKey operator()(const GroupTombstone& record) const { return {hash_of("group", record.group.value()), 0, true}; }
   RecordKey operator()(const TransactionRecord& record) const { return {id(record.transactional_id), 0, false}; }
   RecordKey operator()(const TransactionTombstone& record) const { return {id(record.transactional_id), 0, true}; }

@@ -164,10 +164,10 @@ class NetworkClient {
     std::int32_t failed_attempts = 0;
     Instant setup_deadline = kNever;  // while connecting, and of the question while checking
     std::int32_t failed_setups = 0;
-    Instant last_active{};     // last write or read, while connected
+    Instant last_active{};           // last write or read, while connected
     RingBuffer<InFlight> in_flight;  // oldest first
-    std::int64_t unread = 0;   // bytes written that the peer may not have read yet
-    bool writing = false;      // the last request is not known to be in the socket as a whole
+    std::int64_t unread = 0;         // bytes written that the peer may not have read yet
+    bool writing = false;            // the last request is not known to be in the socket as a whole
 
     friend bool operator==(const Connection&, const Connection&) = default;
     FIELDS(state, last_attempt, backoff, failed_attempts, setup_deadline, failed_setups, last_active, in_flight, unread,

@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/index_iterator.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/shared_value.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/group_records.hpp"
 #include "core/protocol/record_key.hpp"

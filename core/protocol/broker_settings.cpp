@@ -52,7 +52,8 @@ constexpr DynamicRow kDynamicRows[] = {
     {"num.replica.fetchers", copy_broker_setting<&BrokerConfig::num_replica_fetchers>},
     {"num.recovery.threads.per.data.dir", copy_broker_setting<&BrokerConfig::num_recovery_threads_per_data_dir>},
     {"producer.id.expiration.ms", copy_broker_setting<&BrokerConfig::producer_id_expiration>},
-    {"log.cleanup.policy", copy_broker_setting<&BrokerConfig::log_deletes, &BrokerConfig::log_compacts>, "cleanup.policy"},
+    {"log.cleanup.policy", copy_broker_setting<&BrokerConfig::log_deletes, &BrokerConfig::log_compacts>,
+     "cleanup.policy"},
     {"transaction.partition.verification.enable",
      copy_broker_setting<&BrokerConfig::transaction_partition_verification_enable>},
 };

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/config.hpp"

@@ -62,7 +62,8 @@ using NoteMember = void (Outbox::*)(Kind&&);
 
 template <class... ReplyTypes>
 auto replies(const std::variant<ReplyTypes...>*) {
-  return std::tuple{ReplyMember<ReplyTypes>{&Outbox::reply<ReplyTypes>}..., ReplyMember<Response>{&Outbox::reply<Response>}};
+  return std::tuple{ReplyMember<ReplyTypes>{&Outbox::reply<ReplyTypes>}...,
+                    ReplyMember<Response>{&Outbox::reply<Response>}};
 }
 template <class... Notes>
 auto notes(const std::variant<Notes...>*) {

@@ -1,7 +1,5 @@
 #include "core/protocol/message.hpp"
 
-#include <array>
-
 namespace kafkasim {
 namespace {
 
@@ -42,40 +40,10 @@ std::int64_t size_of(const T& message) {
 CLOSED_VARIANT_MEMBERS(Request)
 CLOSED_VARIANT_MEMBERS(Response)
 
-std::string_view api_name(std::size_t alternative) {
-  static constexpr std::array<std::string_view, std::variant_size_v<Request::variant>> kNames = {
-      "Produce",
-      "Fetch",
-      "ListOffsets",
-      "OffsetForLeaderEpoch",
-      "Metadata",
-      "InitProducerId",
-      "FindCoordinator",
-      "JoinGroup",
-      "SyncGroup",
-      "Heartbeat",
-      "LeaveGroup",
-      "OffsetCommit",
-      "OffsetFetch",
-      "BrokerRegistration",
-      "BrokerHeartbeat",
-      "AlterPartition",
-      "AllocateProducerIds",
-      "MetadataFetch",
-      "ElectLeaders",
-      "CreateTopics",
-      "CreatePartitions",
-      "IncrementalAlterConfigs",
-      "ApiVersions",
-      "AddPartitionsToTxn",
-      "AddOffsetsToTxn",
-      "EndTxn",
-      "WriteTxnMarkers",
-      "TxnOffsetCommit",
-      "DeleteRecords",
-      "DeleteGroups",
-      "AlterPartitionReassignments"};
-  return kNames.at(alternative);
+std::string_view kafka_api_name(std::size_t api) {
+  std::size_t first_with_key = 0;
+  while (api_key(first_with_key) != api_key(api)) ++first_with_key;
+  return api_name(first_with_key);
 }
 
 std::int64_t wire_size(const Request& request) {

@@ -1,7 +1,9 @@
-// Every request and response that travels between processes.
+// Every request and response that travels between processes. The table in apis.inc lists them.
 #pragma once
 
 #include <boost/mp11/algorithm.hpp>
+#include <boost/mp11/list.hpp>
+#include <cstdint>
 #include <string_view>
 #include <variant>
 
@@ -14,42 +16,69 @@
 
 namespace kafkasim {
 
-struct Request
-    : std::variant<ProduceRequest, FetchRequest, ListOffsetsRequest, OffsetForLeaderEpochRequest, MetadataRequest,
-                   InitProducerIdRequest, FindCoordinatorRequest, JoinGroupRequest, SyncGroupRequest, HeartbeatRequest,
-                   LeaveGroupRequest, OffsetCommitRequest, OffsetFetchRequest, BrokerRegistrationRequest,
-                   BrokerHeartbeatRequest, AlterPartitionRequest, AllocateProducerIdsRequest, MetadataFetchRequest,
-                   ElectLeadersRequest, CreateTopicsRequest, CreatePartitionsRequest, IncrementalAlterConfigsRequest,
-                   ApiVersionsRequest, AddPartitionsToTxnRequest, AddOffsetsToTxnRequest, EndTxnRequest,
-                   WriteTxnMarkersRequest, TxnOffsetCommitRequest, DeleteRecordsRequest, DeleteGroupsRequest,
-                   AlterPartitionReassignmentsRequest> {
+/// The component that responds to the requests of an API.
+enum class ApiHandler : std::uint8_t {
+  broker,       // Broker::on_request
+  coordinator,  // CoordinatorHost::on_request, on the broker that is the group or transaction coordinator
+  controller,   // Controller::on_request; brokers send the request there
+  forwarded,    // Controller::on_request; a client sends the request to any broker, which forwards it (KIP-590)
+};
+
+struct ApiInfo {
+  std::string_view name;
+  std::int16_t key;
+  ApiHandler handler;
+};
+
+/// The rows of apis.inc. Row i describes alternative i of Request and of Response.
+inline constexpr ApiInfo kApiTable[] = {
+#define API(name, key, handler) {#name, key, ApiHandler::handler},
+#include "core/protocol/apis.inc"
+#undef API
+};
+
+// Each row adds a comma and a type, so both lists start with a placeholder that mp_pop_front removes.
+// clang-format off
+using RequestVariant = boost::mp11::mp_pop_front<std::variant<std::monostate
+#define API(name, key, handler) , name##Request
+#include "core/protocol/apis.inc"
+#undef API
+>>;
+using ResponseVariant = boost::mp11::mp_pop_front<std::variant<std::monostate
+#define API(name, key, handler) , name##Response
+#include "core/protocol/apis.inc"
+#undef API
+>>;
+// clang-format on
+
+struct Request : RequestVariant {
   CLOSED_VARIANT(Request);
 };
 
-/// Same order as Request: the response to alternative i is alternative i.
-struct Response
-    : std::variant<ProduceResponse, FetchResponse, ListOffsetsResponse, OffsetForLeaderEpochResponse, MetadataResponse,
-                   InitProducerIdResponse, FindCoordinatorResponse, JoinGroupResponse, SyncGroupResponse,
-                   HeartbeatResponse, LeaveGroupResponse, OffsetCommitResponse, OffsetFetchResponse,
-                   BrokerRegistrationResponse, BrokerHeartbeatResponse, AlterPartitionResponse,
-                   AllocateProducerIdsResponse, MetadataFetchResponse, ElectLeadersResponse, CreateTopicsResponse,
-                   CreatePartitionsResponse, IncrementalAlterConfigsResponse, ApiVersionsResponse,
-                   AddPartitionsToTxnResponse, AddOffsetsToTxnResponse, EndTxnResponse, WriteTxnMarkersResponse,
-                   TxnOffsetCommitResponse, DeleteRecordsResponse, DeleteGroupsResponse,
-                   AlterPartitionReassignmentsResponse> {
+struct Response : ResponseVariant {
   CLOSED_VARIANT(Response);
 };
 
-static_assert(std::variant_size_v<Request::variant> == std::variant_size_v<Response::variant>);
-
-/// Request::index() of one that holds a `Message`.
+/// The row of a request type in kApiTable, which is Request::index() of a Request that holds it.
 template <class Message>
-inline constexpr std::int32_t kApi = boost::mp11::mp_find<Request::variant, Message>::value;
+inline constexpr std::int32_t kApi = boost::mp11::mp_find<RequestVariant, Message>::value;
 
-/// "Produce", "Fetch", ... as Kafka's ApiKeys prints them.
-std::string_view api_name(std::size_t alternative);
+/// The response type of a request type.
+template <class Message>
+using ResponseTo = boost::mp11::mp_at<ResponseVariant, boost::mp11::mp_find<RequestVariant, Message>>;
+
+/// The name in the table: "Produce", "Fetch" and so on. `api` is a row of kApiTable.
+constexpr std::string_view api_name(std::size_t api) { return kApiTable[api].name; }
 inline std::string_view api_name(const Request& request) { return api_name(request.index()); }
 inline std::string_view api_name(const Response& response) { return api_name(response.index()); }
+
+/// Kafka's API key. Fetch and MetadataFetch have the same key.
+constexpr std::int16_t api_key(std::size_t api) { return kApiTable[api].key; }
+
+/// The name that Kafka has for the API key. It differs from api_name() only for MetadataFetch, where it is "Fetch".
+std::string_view kafka_api_name(std::size_t api);
+
+inline ApiHandler api_handler(const Request& request) { return kApiTable[request.index()].handler; }
 
 /// Bytes on the wire, framing included: what links and network threads are charged for.
 std::int64_t wire_size(const Request& request);

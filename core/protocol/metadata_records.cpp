@@ -19,7 +19,8 @@ void MetadataImage::replay(const MetadataRecord& record) {
     registration.offline_replicas = change->offline_replicas;
   } else if (const auto* topic = std::get_if<TopicRecord>(&record)) {
     const auto on_all = settings.find(BrokerId{});
-    topics[topic->topic] = on_all == settings.end() ? topic->config : with_cluster_defaults(topic->config, on_all->second);
+    topics[topic->topic] =
+        on_all == settings.end() ? topic->config : with_cluster_defaults(topic->config, on_all->second);
   } else if (const auto* part = std::get_if<PartitionRecord>(&record)) {
     INVARIANT(topics.contains(part->partition.topic), "a partition belongs to a topic");
     const auto [entry, fresh] = partitions.edit().try_emplace(part->partition, part->registration);

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/base/time.hpp"
 
 namespace kafkasim {

@@ -39,7 +39,7 @@ struct TransactionRecord {
   TransactionalId transactional_id;
   ProducerId producer_id;
   ProducerId previous_producer_id;  // the id before its epochs were exhausted
-  ProducerId next_producer_id;  // the id that the client uses after this transaction
+  ProducerId next_producer_id;      // the id that the client uses after this transaction
   ProducerEpoch producer_epoch;
   ProducerEpoch last_producer_epoch;  // a retried request may still carry it (KIP-360)
   Duration timeout{};                 // transaction.timeout.ms

@@ -44,7 +44,7 @@ class DirectCall {
   Message message_;
   State state_ = State::open;
   std::int32_t attempts_ = 1;  // including the current attempt
-  bool maybe_done_ = false;  // the outcome of some attempt was unknown
+  bool maybe_done_ = false;    // the outcome of some attempt was unknown
 };
 
 }  // namespace kafkasim::queue

@@ -78,7 +78,8 @@ Instant RabbitQueue::next_timeout() const {
   if (!settings_.quorum) return next;
   // A consumer's oldest delivery is its first.
   for (const Consumer& consumer : consumers_)
-    if (!consumer.unacked.empty()) next = std::min(next, later(consumer.unacked.front().since, settings_.consumer_timeout));
+    if (!consumer.unacked.empty())
+      next = std::min(next, later(consumer.unacked.front().since, settings_.consumer_timeout));
   return next;
 }
 
@@ -144,8 +145,8 @@ void RabbitQueue::move_to_back(WorkerId worker) {
 std::optional<RabbitQueue::Stored> RabbitQueue::take_from(WorkerId worker, std::int64_t tag) {
   const auto owner = find(worker);
   if (owner == consumers_.end()) return std::nullopt;
-  const auto held =
-      std::find_if(owner->unacked.begin(), owner->unacked.end(), [tag](const Unacked& candidate) { return candidate.stored.tag == tag; });
+  const auto held = std::find_if(owner->unacked.begin(), owner->unacked.end(),
+                                 [tag](const Unacked& candidate) { return candidate.stored.tag == tag; });
   if (held == owner->unacked.end()) return std::nullopt;
   const bool was_full = !owner->can_receive();
   std::optional<Stored> stored{held->stored};

@@ -71,7 +71,7 @@ class RabbitQueue {
     std::int64_t tag = -1;  // also its position in the queue
     Message message;
     Instant enqueued_at{};
-    std::int32_t times = 0;  // the number of deliveries
+    std::int32_t times = 0;    // the number of deliveries
     std::int32_t returns = 0;  // the requeues that count against the delivery limit
     friend bool operator==(const Stored&, const Stored&) = default;
     FIELDS(tag, message, enqueued_at, times, returns)
@@ -85,8 +85,8 @@ class RabbitQueue {
   struct Consumer {
     WorkerId worker;
     std::int32_t prefetch = 0;
-    bool cancelled = false;  // it may still acknowledge its deliveries
-    bool stopping = false;   // it has sent basic.cancel itself
+    bool cancelled = false;       // it may still acknowledge its deliveries
+    bool stopping = false;        // it has sent basic.cancel itself
     std::deque<Unacked> unacked;  // in order of delivery
     bool can_receive() const {
       return !cancelled && !stopping && (prefetch == 0 || unacked.size() < static_cast<std::size_t>(prefetch));
@@ -106,9 +106,9 @@ class RabbitQueue {
   RabbitSettings settings_;
   std::int64_t next_tag_ = 0;
   std::map<std::int64_t, Stored> ready_;  // by tag
-  std::deque<Stored> returned_;  // quorum: requeued messages, delivered first and in this order
-  std::vector<Consumer> consumers_;  // in the order of subscription
-  std::vector<WorkerId> round_robin_;  // the next consumer comes first
+  std::deque<Stored> returned_;           // quorum: requeued messages, delivered first and in this order
+  std::vector<Consumer> consumers_;       // in the order of subscription
+  std::vector<WorkerId> round_robin_;     // the next consumer comes first
   std::vector<Message> dead_letters_;
 };
 

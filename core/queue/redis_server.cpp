@@ -28,7 +28,8 @@ RedisStream& RedisServer::change(Instant now) {
 
 std::vector<Message> RedisServer::crash(Instant now, bool power_loss) {
   catch_up(now);
-  const bool survives = saving_ == RedisPersistence::always || (saving_ == RedisPersistence::every_second && !power_loss);
+  const bool survives =
+      saving_ == RedisPersistence::always || (saving_ == RedisPersistence::every_second && !power_loss);
   changes_ = 0;
   if (survives) {
     saved_ = stream_;

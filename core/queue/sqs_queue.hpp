@@ -121,12 +121,12 @@ class SqsQueue {
   SqsSettings settings_;
   std::int64_t next_position_ = 0;
   std::int64_t next_handle_ = 0;
-  std::map<std::int64_t, Stored> visible_;  // by position
+  std::map<std::int64_t, Stored> visible_;                // by position
   std::map<std::int64_t, Stored> in_flight_;              // by latest receipt handle
   std::set<std::pair<Instant, std::int64_t>> deadlines_;  // of `in_flight_`: end of the visibility timeout, handle
-  std::map<std::int64_t, std::int64_t> lapsed_;  // visible again: from the latest handle to the position
+  std::map<std::int64_t, std::int64_t> lapsed_;           // visible again: from the latest handle to the position
   std::map<std::int64_t, Group> groups_;                  // FIFO: by Message::group
-  std::set<std::int64_t> heads_;  // FIFO: first position of each group with nothing in flight
+  std::set<std::int64_t> heads_;                          // FIFO: first position of each group with nothing in flight
   std::map<std::pair<std::int32_t, std::int64_t>, Instant> sent_ids_;  // FIFO: MessageDeduplicationId
   Instant ids_swept_{};
   std::vector<Message> dead_letters_;

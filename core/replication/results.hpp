@@ -50,8 +50,8 @@ struct ProduceAppend {
   Offset required_offset;  // acks=all is satisfied when the high watermark gets there (R2.40)
   bool duplicate = false;
   bool hw_moved = false;
-  bool synced = false;  // the append waited for the fsync
-  Offset flushed_to;    // known: charge an fsync
+  bool synced = false;             // the append waited for the fsync
+  Offset flushed_to;               // known: charge an fsync
   Decision roll = Decision::none;  // if time decided a roll
   LocalDecision rejection{};
 };

@@ -58,7 +58,8 @@ void TransactionCoordinator::on_resigned(std::int32_t partition, Turn& turn) {
   for (const TransactionWrite& pending : std::exchange(shard->writes, {}))
     respond(pending.reply, ErrorCode::NOT_COORDINATOR, pending.records.front(), turn);
   const auto in_shard = [&](TransactionalId id) { return shard->transactions.contains(id); };
-  std::erase_if(markers_, [&](const PendingMarker& pending_marker) { return in_shard(pending_marker.transactional_id); });
+  std::erase_if(markers_,
+                [&](const PendingMarker& pending_marker) { return in_shard(pending_marker.transactional_id); });
   std::erase_if(unlogged_, in_shard);
   std::erase_if(writes_, [partition](const PendingWrite& write) { return write.partition == partition; });
   shards_.resign(partition);

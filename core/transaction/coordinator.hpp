@@ -34,7 +34,7 @@ struct TransactionReply {
   Api api = Api::none;
   RequestToken to;
   std::uint64_t adding = 0;  // add_partitions: the number of the request, which may have several transactions
-  std::size_t index = 0;  // add_partitions: the index of this transaction in the request
+  std::size_t index = 0;     // add_partitions: the index of this transaction in the request
   friend bool operator==(const TransactionReply&, const TransactionReply&) = default;
   FIELDS(api, to, adding, index)
 };
@@ -44,7 +44,7 @@ struct TransactionWrite {
   std::uint64_t token = 0;
   std::vector<TransactionRecord> records;
   TransactionReply reply;
-  bool fences = false;  // the epoch was bumped to fence the producer
+  bool fences = false;     // the epoch was bumped to fence the producer
   bool timed_out = false;  // transaction.timeout.ms caused it
   friend bool operator==(const TransactionWrite&, const TransactionWrite&) = default;
   FIELDS(token, records, reply, fences, timed_out)
@@ -55,8 +55,9 @@ struct TransactionShard {
   LeaderEpoch epoch;
   bool loading = true;
   std::map<TransactionalId, TransactionMetadata> transactions;
-  std::vector<TransactionWrite> writes;                  // oldest first
-  std::map<TransactionalId, TransactionRecord> completions;  // the Complete records, to log after all markers are written
+  std::vector<TransactionWrite> writes;  // oldest first
+  std::map<TransactionalId, TransactionRecord>
+      completions;  // the Complete records, to log after all markers are written
   friend bool operator==(const TransactionShard&, const TransactionShard&) = default;
   FIELDS(epoch, loading, transactions, writes, completions)
 };
@@ -129,8 +130,8 @@ class TransactionCoordinator {
   const TransactionMetadata* transaction(TransactionalId id) const;
 
   friend bool operator==(const TransactionCoordinator&, const TransactionCoordinator&) = default;
-  FIELDS(config_, shards_, pending_adds_, writes_, markers_, unlogged_, partitions_, next_token_, next_add_number_, abort_at_,
-         expire_at_, armed_)
+  FIELDS(config_, shards_, pending_adds_, writes_, markers_, unlogged_, partitions_, next_token_, next_add_number_,
+         abort_at_, expire_at_, armed_)
   NOT_STATE(catalogue_)
 
  private:
@@ -158,16 +159,17 @@ class TransactionCoordinator {
   static EndTxnCheck check_end_txn(const TransactionRecord& current, const EndTxnRequest& request);
   // The error code to respond with at once, which may be NONE. Empty: the response follows the write to the log.
   using ImmediateResult = std::optional<ErrorCode>;
-  ImmediateResult init(TransactionalId id, Duration timeout, std::optional<Identity> expected, const TransactionReply& reply,
-               ProducerIdSource& ids, Turn& turn);
-  ImmediateResult add(TransactionalId id, Identity producer, std::vector<TopicPartition> partitions, std::int32_t version,
-              const TransactionReply& reply, Turn& turn);
+  ImmediateResult init(TransactionalId id, Duration timeout, std::optional<Identity> expected,
+                       const TransactionReply& reply, ProducerIdSource& ids, Turn& turn);
+  ImmediateResult add(TransactionalId id, Identity producer, std::vector<TopicPartition> partitions,
+                      std::int32_t version, const TransactionReply& reply, Turn& turn);
   ImmediateResult end(const EndTxnRequest& request, TransactionRecord& repeated, const TransactionReply& reply,
-              ProducerIdSource& ids, Turn& turn);
+                      ProducerIdSource& ids, Turn& turn);
   /// Fences the producer of an open transaction and aborts the transaction.
-  ImmediateResult abort(const Route& target, TransactionMetadata& metadata, const TransactionReply& reply, bool timed_out,
-                ProducerIdSource& ids, Turn& turn);
-  void verify(const AddPartitionsToTxnRequest::Transaction& transaction, AddPartitionsToTxnResponse::Transaction& result);
+  ImmediateResult abort(const Route& target, TransactionMetadata& metadata, const TransactionReply& reply,
+                        bool timed_out, ProducerIdSource& ids, Turn& turn);
+  void verify(const AddPartitionsToTxnRequest::Transaction& transaction,
+              AddPartitionsToTxnResponse::Transaction& result);
 
   void write(const Route& target, TransactionWrite&& transition, Turn& turn);
   void on_write_succeeded(const Route& target, const TransactionWrite& transition, Turn& turn);
@@ -186,12 +188,12 @@ class TransactionCoordinator {
   Shards<TransactionShard> shards_;
   std::map<std::uint64_t, PendingAdd> pending_adds_;
   std::vector<PendingWrite> writes_;       // not taken yet; empty between turns
-  std::vector<PendingMarker> markers_;       // not taken yet
+  std::vector<PendingMarker> markers_;     // not taken yet
   std::vector<TransactionalId> unlogged_;  // all markers are written, but the Complete record is not
   std::int32_t partitions_ = 0;            // of __transaction_state
   std::uint64_t next_token_ = 1;
   std::uint64_t next_add_number_ = 1;
-  Instant abort_at_ = kNever;  // the next check for timed-out transactions
+  Instant abort_at_ = kNever;   // the next check for timed-out transactions
   Instant expire_at_ = kNever;  // the next check for expired transactional ids
   Instant armed_ = kNever;
 };

@@ -15,7 +15,7 @@ bool is_prepared(const TransactionMetadata& metadata) {
 }
 
 void set_all_errors(AddPartitionsToTxnResponse::Transaction& result, const std::vector<TopicPartition>& partitions,
-                ErrorCode error) {
+                    ErrorCode error) {
   for (const TopicPartition tp : partitions) result.partitions.push_back({tp, error});
 }
 
@@ -39,9 +39,9 @@ void TransactionCoordinator::on_init_producer_id(RequestToken from, const InitPr
 }
 
 TransactionCoordinator::ImmediateResult TransactionCoordinator::init(TransactionalId id, Duration timeout,
-                                                             std::optional<Identity> expected,
-                                                             const TransactionReply& reply, ProducerIdSource& ids,
-                                                             Turn& turn) {
+                                                                     std::optional<Identity> expected,
+                                                                     const TransactionReply& reply,
+                                                                     ProducerIdSource& ids, Turn& turn) {
   if (timeout > config_.transaction_max_timeout)
     turn.out.note(Decided{.decision = Decision::transaction_timeout_too_large,
                           .transactional_id = id,
@@ -100,7 +100,8 @@ void TransactionCoordinator::on_add_partitions(RequestToken from, const AddParti
   PendingAdd& adding = pending_adds_[number];
   adding.to = from;
   adding.open = request.transactions.size();
-  for (const auto& transaction : request.transactions) adding.response.transactions.push_back({transaction.transactional_id, {}});
+  for (const auto& transaction : request.transactions)
+    adding.response.transactions.push_back({transaction.transactional_id, {}});
   for (std::size_t index = 0; index < request.transactions.size(); ++index) {
     const AddPartitionsToTxnRequest::Transaction& transaction = request.transactions[index];
     const TransactionReply reply{TransactionReply::Api::add_partitions, from, number, index};
@@ -136,9 +137,9 @@ void TransactionCoordinator::on_add_offsets(RequestToken from, const AddOffsetsT
 }
 
 TransactionCoordinator::ImmediateResult TransactionCoordinator::add(TransactionalId id, Identity producer,
-                                                            std::vector<TopicPartition> partitions,
-                                                            std::int32_t version, const TransactionReply& reply,
-                                                            Turn& turn) {
+                                                                    std::vector<TopicPartition> partitions,
+                                                                    std::int32_t version, const TransactionReply& reply,
+                                                                    Turn& turn) {
   const Route target = route(id);
   if (target.shard == nullptr) return target.error;
   const auto found = target.shard->transactions.find(id);
@@ -151,7 +152,8 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::add(Transactiona
   if (current.producer_epoch != producer.epoch) return ErrorCode::PRODUCER_FENCED;
   if (is_prepared(metadata)) return ErrorCode::CONCURRENT_TRANSACTIONS;
   partitions = ascending(std::move(partitions));
-  const bool all_added = std::includes(current.partitions.begin(), current.partitions.end(), partitions.begin(), partitions.end());
+  const bool all_added =
+      std::includes(current.partitions.begin(), current.partitions.end(), partitions.begin(), partitions.end());
   if (current.state == TransactionState::ongoing && all_added) return ErrorCode::NONE;
   TransactionWrite transition;
   transition.reply = reply;
@@ -195,12 +197,12 @@ void TransactionCoordinator::on_end_txn(RequestToken from, const EndTxnRequest& 
 // Decides whether an EndTxn is a retry after a lost response or ends the next transaction (KIP-890). With one epoch for
 // each transaction, the state alone does not show this.
 TransactionCoordinator::EndTxnCheck TransactionCoordinator::check_end_txn(const TransactionRecord& current,
-                                                              const EndTxnRequest& request) {
+                                                                          const EndTxnRequest& request) {
   const bool same = request.producer_epoch == current.producer_epoch;
   if (!request.bumps_epoch) return {current.producer_id == request.producer_id, same, false};
   const bool behind = current.producer_epoch.value() == request.producer_epoch.value() + 1;
-  const bool rotated = current.previous_producer_id == request.producer_id && current.producer_epoch == ProducerEpoch{0} &&
-                       request.producer_epoch.value() == 0x7fff - 1;
+  const bool rotated = current.previous_producer_id == request.producer_id &&
+                       current.producer_epoch == ProducerEpoch{0} && request.producer_epoch.value() == 0x7fff - 1;
   EndTxnCheck check{current.producer_id == request.producer_id || rotated, same, behind || rotated};
   if (current.state == TransactionState::prepare_commit || current.state == TransactionState::prepare_abort)
     check.valid_epoch = behind;
@@ -209,9 +211,10 @@ TransactionCoordinator::EndTxnCheck TransactionCoordinator::check_end_txn(const 
   return check;
 }
 
-TransactionCoordinator::ImmediateResult TransactionCoordinator::end(const EndTxnRequest& request, TransactionRecord& repeated,
-                                                            const TransactionReply& reply, ProducerIdSource& ids,
-                                                            Turn& turn) {
+TransactionCoordinator::ImmediateResult TransactionCoordinator::end(const EndTxnRequest& request,
+                                                                    TransactionRecord& repeated,
+                                                                    const TransactionReply& reply,
+                                                                    ProducerIdSource& ids, Turn& turn) {
   const Route target = route(request.transactional_id);
   if (target.shard == nullptr) return target.error;
   const auto found = target.shard->transactions.find(request.transactional_id);
@@ -235,7 +238,7 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::end(const EndTxn
     case prepare_commit:
     case prepare_abort:
       return commit == (current.state == prepare_commit) ? ErrorCode::CONCURRENT_TRANSACTIONS
-                                                     : ErrorCode::INVALID_TXN_STATE;
+                                                         : ErrorCode::INVALID_TXN_STATE;
     case complete_commit:
     case complete_abort:
       if (same_result && (check.repeated || !request.bumps_epoch)) {
@@ -265,9 +268,10 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::end(const EndTxn
   return std::nullopt;
 }
 
-TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Route& target, TransactionMetadata& metadata,
-                                                              const TransactionReply& reply, bool timed_out,
-                                                              ProducerIdSource& ids, Turn& turn) {
+TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Route& target,
+                                                                      TransactionMetadata& metadata,
+                                                                      const TransactionReply& reply, bool timed_out,
+                                                                      ProducerIdSource& ids, Turn& turn) {
   const std::int32_t version = config_.transaction_version;
   ProducerId next;
   if (!bumps_epoch(version)) {

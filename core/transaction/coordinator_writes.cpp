@@ -34,7 +34,8 @@ void TransactionCoordinator::write(const Route& target, TransactionWrite&& trans
   }
   const std::int32_t size = batch_size(records, *catalogue_, config_.transaction_version);
   const Duration limit = expiry ? kExpiryTimeout : transition.records.front().timeout;
-  writes_.push_back({target.partition, RecordContentsPtr{std::move(records)}, size, transition.token, later(turn.current, limit)});
+  writes_.push_back(
+      {target.partition, RecordContentsPtr{std::move(records)}, size, transition.token, later(turn.now, limit)});
   target.shard->writes.push_back(std::move(transition));
   arm(turn);
 }
@@ -47,7 +48,8 @@ void TransactionCoordinator::on_write_done(std::uint64_t token, ErrorCode error,
     const TransactionWrite transition = std::move(*found);
     shard.writes.erase(found);
     const Route target{partition, &shard, ErrorCode::NONE};
-    return error == ErrorCode::NONE ? on_write_succeeded(target, transition, turn) : on_write_failed(target, transition, write_error(error), turn);
+    return error == ErrorCode::NONE ? on_write_succeeded(target, transition, turn)
+                                    : on_write_failed(target, transition, write_error(error), turn);
   }
 }
 
@@ -74,7 +76,8 @@ void TransactionCoordinator::on_write_succeeded(const Route& target, const Trans
   complete_if_markers_written(target, record.transactional_id, turn);
 }
 
-void TransactionCoordinator::on_write_failed(const Route& target, const TransactionWrite& transition, ErrorCode error, Turn& turn) {
+void TransactionCoordinator::on_write_failed(const Route& target, const TransactionWrite& transition, ErrorCode error,
+                                             Turn& turn) {
   for (const TransactionRecord& record : transition.records) {
     const TransactionalId id = record.transactional_id;
     TransactionMetadata& metadata = target.shard->transactions.at(id);
@@ -90,7 +93,7 @@ void TransactionCoordinator::on_write_failed(const Route& target, const Transact
 }
 
 void TransactionCoordinator::respond(const TransactionReply& reply, ErrorCode error, const TransactionRecord& record,
-                                    Turn& turn) {
+                                     Turn& turn) {
   const bool succeeded = error == ErrorCode::NONE;
   const ProducerId id = succeeded ? record.producer_id : ProducerId{};
   const ProducerEpoch epoch = succeeded ? record.producer_epoch : ProducerEpoch{};

@@ -77,8 +77,8 @@ std::optional<TransactionRecord> TransactionMetadata::prepare_next_epoch(Duratio
   return record;
 }
 
-TransactionRecord TransactionMetadata::prepare_new_producer_id(ProducerId new_id, Duration timeout, bool keep_last_epoch,
-                                                               Instant now) {
+TransactionRecord TransactionMetadata::prepare_new_producer_id(ProducerId new_id, Duration timeout,
+                                                               bool keep_last_epoch, Instant now) {
   TransactionRecord record = prepare(TransactionState::empty);
   record.producer_id = new_id;
   record.producer_epoch = ProducerEpoch{0};
@@ -138,7 +138,8 @@ TransactionRecord TransactionMetadata::prepare_dead() {
 
 void TransactionMetadata::fence() {
   INVARIANT(current_.state == TransactionState::ongoing, "only the producer of an open transaction is fenced");
-  if (!failed_epoch_fence_ && !highest(current_.producer_epoch)) current_.producer_epoch = next(current_.producer_epoch);
+  if (!failed_epoch_fence_ && !highest(current_.producer_epoch))
+    current_.producer_epoch = next(current_.producer_epoch);
   current_.last_producer_epoch = kNoEpoch;
 }
 

@@ -24,6 +24,6 @@ kafkasim_unit_tests(core
     group/refusals_test.cpp group/static_members_test.cpp
   SOURCES log/cleaner_test.cpp log/epoch_cache_test.cpp log/gaps_test.cpp log/later_test.cpp log/log_dir_test.cpp
     log/log_test.cpp log/producer_state_test.cpp log/retention_test.cpp log/transactions_test.cpp
-    network/network_client_test.cpp protocol/topic_settings_test.cpp
+    network/network_client_test.cpp protocol/apis_test.cpp protocol/topic_settings_test.cpp
   SOURCES replication/fetch_test.cpp replication/follower_test.cpp replication/isr_test.cpp replication/later_test.cpp
     replication/partition_test.cpp)

@@ -44,8 +44,8 @@ class ProducerScript {
  public:
   explicit ProducerScript(const Json& golden_case) {
     const Json& config = golden_case.at("config").at("transaction_manager");
-    transactions_ =
-        TransactionManager{TransactionalId{0}, ms(config.at("transaction_timeout_ms")), ms(config.at("retry_backoff_ms"))};
+    transactions_ = TransactionManager{TransactionalId{0}, ms(config.at("transaction_timeout_ms")),
+                                       ms(config.at("retry_backoff_ms"))};
   }
 
   void perform(const Json& event, Comparison& comparison, const std::string& where) {
@@ -264,7 +264,7 @@ class ProducerScript {
 
   TransactionManager transactions_;
   std::optional<TransactionManager::Next> next_;  // asked for, and not answered
-  std::int64_t batches_ = 0;                // without an answer
+  std::int64_t batches_ = 0;                      // without an answer
   bool disconnected_ = false;
   std::string last_call_;
   Instant now_{};

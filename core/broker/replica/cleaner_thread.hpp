@@ -13,9 +13,9 @@ namespace kafkasim::core {
 struct CleanerThread {
   /// A log on this broker may need compaction. Until then the thread would find no work, so it is not simulated.
   bool awake = false;
-  std::optional<Instant> since;  // the start of the thread; empty: long before the run
+  std::optional<Instant> since;        // the start of the thread; empty: long before the run
   std::optional<CompactionPass> pass;  // the pass in progress
-  TopicPartition log;  // the partition that `pass` compacts
+  TopicPartition log;                  // the partition that `pass` compacts
   friend bool operator==(const CleanerThread&, const CleanerThread&) = default;
   FIELDS(awake, since, pass, log)
 };

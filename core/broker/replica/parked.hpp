@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/base/error_code.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/broker/replica/fetched_partitions.hpp"
 #include "core/broker/replica/purgatory.hpp"
 #include "core/protocol/batch.hpp"

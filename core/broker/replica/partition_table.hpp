@@ -50,7 +50,7 @@ class PartitionTable {
   std::size_t size() const { return partitions_.size(); }
 
   FIELDS(partitions_)
-  NOT_STATE(places_)  // an index of partitions_
+  NOT_STATE(places_)                            // an index of partitions_
   template <std::same_as<PartitionTable> Self>  // a template, so that only the tests that compare compile it
   friend bool operator==(const Self& a, const Self& b) {
     return a.partitions_ == b.partitions_;

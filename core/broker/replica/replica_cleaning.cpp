@@ -81,10 +81,11 @@ std::int64_t ReplicaManager::write_segment(Turn& turn) {
   disturb(tp, turn);
   CompactionPass::Written written = cleaner_.pass->write_next(partition->log());
   const std::int64_t tombstone_limit = nanoseconds(partition->log().config().delete_retention);
-  for (const LocalDecision& decision : {LocalDecision{Decision::compacted_superseded, 0, written.superseded},
-                               LocalDecision{Decision::compacted_aborted, 0, written.aborted},
-                               LocalDecision{Decision::compacted_tombstones, tombstone_limit, written.tombstones},
-                               LocalDecision{Decision::compacted_keyless, 0, written.keyless}})
+  for (const LocalDecision& decision :
+       {LocalDecision{Decision::compacted_superseded, 0, written.superseded},
+        LocalDecision{Decision::compacted_aborted, 0, written.aborted},
+        LocalDecision{Decision::compacted_tombstones, tombstone_limit, written.tombstones},
+        LocalDecision{Decision::compacted_keyless, 0, written.keyless}})
     if (decision.observed > 0) turn.out.note(decided_on(tp, decision));
   turn.out.note(LogCompacted{tp, written.upto, partition->is_leader(), std::move(written.records)});
   if (cleaner_.pass->done()) {

@@ -30,7 +30,8 @@ void ReplicaManager::start_flusher(bool formed, Turn& turn) {
   const bool has_flush_interval = std::any_of(topics.begin(), topics.end(), [this](const auto& topic) {
     return topic_config(topic.first).flush_interval != kEndless;
   });
-  if (has_flush_interval || flusher_repeats(config_)) turn.out.timer(kFlushTimer, later(turn.now, config_.log_initial_task_delay));
+  if (has_flush_interval || flusher_repeats(config_))
+    turn.out.timer(kFlushTimer, later(turn.now, config_.log_initial_task_delay));
 }
 
 void ReplicaManager::flush_old_records(Turn& turn) {

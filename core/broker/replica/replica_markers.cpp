@@ -8,7 +8,7 @@ namespace kafkasim::core {
 
 namespace {
 
-constexpr Duration kMarkerTimeout = 30s;    // request.timeout.ms of a broker
+constexpr Duration kMarkerTimeout = 30s;               // request.timeout.ms of a broker
 constexpr std::uint64_t kTicketsPerRequest = 1 << 20;  // ticket = parked request * this + partition index
 
 }  // namespace

@@ -10,9 +10,10 @@ namespace kafkasim::core {
 
 namespace {
 
-constexpr Duration kVerificationBackoff = 20ms;  // add.partitions.to.txn.retry.backoff.ms
+constexpr Duration kVerificationBackoff = 20ms;        // add.partitions.to.txn.retry.backoff.ms
 constexpr Duration kMaxVerificationRetryTime = 100ms;  // add.partitions.to.txn.retry.backoff.max.ms
-constexpr TimerKey kVerificationRetry{TimerKind::transaction, static_cast<std::int32_t>(TransactionTimer::verification)};
+constexpr TimerKey kVerificationRetry{TimerKind::transaction,
+                                      static_cast<std::int32_t>(TransactionTimer::verification)};
 constexpr TimerKey kVerifierNetwork{TimerKind::transaction,
                                     static_cast<std::int32_t>(TransactionTimer::verification_network)};
 
@@ -33,8 +34,9 @@ void TransactionVerifier::verify(HeldRequest&& held, Verification&& verification
   pending_.emplace(number, Pending{std::move(held), std::move(verification.transaction)});
   if (!verification.coordinator.known()) return settle(number, ErrorCode::COORDINATOR_NOT_AVAILABLE, turn);
   Numbers& waiting = waiting_[verification.coordinator];
-  const auto same_id = std::find_if(waiting.begin(), waiting.end(),
-                                 [&](std::uint64_t waiting_number) { return pending_.at(waiting_number).transaction.transactional_id == id; });
+  const auto same_id = std::find_if(waiting.begin(), waiting.end(), [&](std::uint64_t waiting_number) {
+    return pending_.at(waiting_number).transaction.transactional_id == id;
+  });
   if (same_id != waiting.end()) {  // one entry for each transactional id: the newer request wins
     const ProducerEpoch waiting_epoch = pending_.at(*same_id).transaction.producer_epoch;
     if (waiting_epoch > epoch) return settle(number, ErrorCode::INVALID_PRODUCER_EPOCH, turn);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
-#include "core/broker/transaction/broker_sender.hpp"
 #include "core/broker/replica/replica_manager.hpp"
+#include "core/broker/transaction/broker_sender.hpp"
 
 namespace kafkasim::core {
 

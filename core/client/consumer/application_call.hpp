@@ -20,7 +20,7 @@ inline constexpr Duration kCloseTimeout = 30s;
 
 /// The group coordinator, and the FindCoordinator request that looks it up.
 struct CoordinatorLookup {
-  BrokerId coordinator;  // unknown: not found yet
+  BrokerId coordinator;      // unknown: not found yet
   std::int64_t last_id = 0;  // the id of the latest request
   std::int64_t current = 0;  // findCoordinatorFuture; 0: none
   std::optional<ErrorCode> current_result;
@@ -42,27 +42,27 @@ struct WaitingCommit {
 struct ApplicationCall {
   enum class Kind : std::uint8_t { none, poll, commit_sync, lookup, close } kind = Kind::none;
   enum class Stage : std::uint8_t {
-    begin,  // the start of an iteration
+    begin,         // the start of an iteration
     coordinator,   // ensureCoordinatorReady
     topics,        // a subscription by pattern: waiting for fresh metadata
-    upkeep,  // the next step of the group membership
+    upkeep,        // the next step of the group membership
     committed,     // fetchCommittedOffsets
     positions,     // updateFetchPositions
     fetch,         // pollForFetches: collect, send
     await,         // pollForFetches: waiting for the network
-    commit,  // commitOffsetsSync: about to send
+    commit,        // commitOffsetsSync: about to send
     commit_reply,  // commitOffsetsSync: waiting
-    leave,  // close: the partitions are revoked, but the member has not left yet
+    leave,         // close: the partitions are revoked, but the member has not left yet
     drain,         // close: requests to the coordinator
     sessions,      // close: fetch sessions
-    lookup,  // offsetsForTimes: about to send
+    lookup,        // offsetsForTimes: about to send
     lookup_reply,  // offsetsForTimes: waiting
     lookup_stale,  // offsetsForTimes: waiting for new metadata
   } stage = Stage::begin;
   Instant deadline = kNever;
-  Instant wake = kNever;  // the end of stage `await`
+  Instant wake = kNever;                 // the end of stage `await`
   Instant sleep_until = Instant::min();  // Timer.sleep: the thread reads nothing before
-  std::int32_t number = -1;  // the caller's id for this call
+  std::int32_t number = -1;              // the caller's id for this call
   std::int32_t attempts = 0;
   bool woken = false;  // stage `await`: a network event has occurred
   // ensureCoordinatorReady

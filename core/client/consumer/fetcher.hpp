@@ -106,7 +106,7 @@ class Fetcher {
   void hand_out(CompletedFetch& fetch, std::int32_t& remaining, SubscriptionState& subscriptions, Fetched& out);
 
   DenseMap<NodeId, bool> sessions_;        // whom it ever fetched from, and whether a fetch is under way there
-  RingBuffer<CompletedFetch> completed_;         // not looked at yet, oldest first
+  RingBuffer<CompletedFetch> completed_;   // not looked at yet, oldest first
   std::optional<CompletedFetch> in_line_;  // being handed out
 };
 

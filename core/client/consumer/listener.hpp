@@ -19,10 +19,10 @@ struct ListenerCallbacks {
 
 /// A callback that has not returned yet.
 struct RunningListener {
-  AssignmentChange change;  // the part that has not been applied yet
+  AssignmentChange change;               // the part that has not been applied yet
   std::optional<ApplicationCall> outer;  // the suspended call, while the listener makes a call of its own
-  bool unsubscribes = false;  // unsubscribe() invoked the listener; the member leaves afterwards
-  bool closes = false;  // close() was requested meanwhile and runs next
+  bool unsubscribes = false;             // unsubscribe() invoked the listener; the member leaves afterwards
+  bool closes = false;                   // close() was requested meanwhile and runs next
   friend bool operator==(const RunningListener&, const RunningListener&) = default;
   FIELDS(change, outer, unsubscribes, closes)
 };

@@ -229,8 +229,7 @@ std::optional<AssignmentChange> ClassicMembership::take_assignment(Assignment as
 void ClassicMembership::follow_leader(const Assignment& assignment, std::vector<TopicId>& topics) {
   for (const TopicPartition tp : assignment)
     for (std::vector<TopicId>* list : {&topics, &*joined_topics_})
-      if (const auto it = std::lower_bound(list->begin(), list->end(), tp.topic);
-          it == list->end() || *it != tp.topic)
+      if (const auto it = std::lower_bound(list->begin(), list->end(), tp.topic); it == list->end() || *it != tp.topic)
         list->insert(it, tp.topic);
 }
 

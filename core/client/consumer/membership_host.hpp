@@ -10,8 +10,8 @@ namespace kafkasim::core {
 class Consumer::ForMembership final : public consumer::MembershipHost {
  public:
   ForMembership(Consumer& self, Turn& current_turn)
-      : MembershipHost{self.config_,   *self.catalogue_,    self.group_, self.client_id_, self.topics_, self.matching_,
-                       self.metadata_, self.subscriptions_, current_turn},
+      : MembershipHost{self.config_,   *self.catalogue_, self.group_,         self.client_id_, self.topics_,
+                       self.matching_, self.metadata_,   self.subscriptions_, current_turn},
         self_{self} {}
 
   bool coordinator_unknown() override { return self_.coordinator_unknown(turn); }

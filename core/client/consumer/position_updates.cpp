@@ -2,8 +2,8 @@
 
 namespace kafkasim::core::consumer {
 
-ValidationResult complete_validation(SubscriptionState& subscriptions, TopicPartition tp, const FetchPosition& requested,
-                              const EpochEndOffset& end, OffsetReset policy) {
+ValidationResult complete_validation(SubscriptionState& subscriptions, TopicPartition tp,
+                                     const FetchPosition& requested, const EpochEndOffset& end, OffsetReset policy) {
   PartitionState* partition = subscriptions.find(tp);
   if (partition == nullptr || partition->state != FetchState::await_validation) return ValidationResult::ignored;
   if (partition->position != requested) return ValidationResult::ignored;

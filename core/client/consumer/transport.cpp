@@ -11,8 +11,8 @@ namespace {
 // ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
 constexpr std::int32_t kMaxInFlight = 100;
 constexpr std::int64_t kMetadataTag = 0;
-// Asynchronous commits pile up by the thousand while the coordinator is slow. They wait for one connection and expire in
-// their order, so a scan stops after this many. Requests of the data link are placed before such a backlog.
+// Asynchronous commits pile up by the thousand while the coordinator is slow. They wait for one connection and expire
+// in their order, so a scan stops after this many. Requests of the data link are placed before such a backlog.
 constexpr std::int32_t kScannedBacklog = 64;
 
 auto ends(ChannelId channel) {

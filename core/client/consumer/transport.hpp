@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/network/network_client.hpp"
@@ -31,8 +31,8 @@ struct RequestContext {
   Generation generation;  // when it was sent
   MemberId member_id;
   CommitPurpose purpose = CommitPurpose::none;
-  std::int32_t call = -1;                                      // of an application's commit
-  std::int64_t lookup = 0;                                     // of FindCoordinator
+  std::int32_t call = -1;                                              // of an application's commit
+  std::int64_t lookup = 0;                                             // of FindCoordinator
   SmallVector<std::pair<TopicPartition, FetchPosition>, 2> positions;  // Fetch, OffsetForLeaderEpoch
 
   friend bool operator==(const RequestContext&, const RequestContext&) = default;

@@ -73,7 +73,8 @@ void Consumer::complete_validation(TopicPartition tp, const FetchPosition& asked
   if (how == consumer::ValidationResult::ignored || how == consumer::ValidationResult::valid) return;
   turn.out.note(Decided{.decision = Decision::truncation_detected, .partition = tp, .observed = asked.offset.value()});
   if (how == consumer::ValidationResult::truncated) pending_throw_ = {ErrorCode::NONE, "LogTruncationException"};
-  if (how == consumer::ValidationResult::moved_back) turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
+  if (how == consumer::ValidationResult::moved_back)
+    turn.out.note(PositionSet{tp, end.end_offset, PositionSet::Why::truncated});
 }
 
 }  // namespace kafkasim::core

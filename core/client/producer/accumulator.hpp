@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/partition_choice.hpp"
 #include "core/client/producer/producer_batch.hpp"
@@ -51,7 +51,7 @@ class Accumulator {
 
   // --- readiness (P-12, P-13) ---------------------------------------------------------------------------------------
   struct Ready {
-    SmallVector<NodeId, 8> nodes;          // leaders with something to send, by id
+    SmallVector<NodeId, 8> nodes;  // leaders with something to send, by id
     Instant next_check = kNever;   // when a linger or back-off ends
     bool unknown_leaders = false;  // of partitions with queued data (P-16)
   };

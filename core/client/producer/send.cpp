@@ -48,8 +48,8 @@ ErrorCode Producer::never_fits(const RecordRun& record) const {
 /// send() throws IllegalStateException, and the sender leaves the queued batches alone. In an error state and during an
 /// abort the sender drops them at once, so there it makes no difference that send() appends first.
 bool Producer::outside_transaction() const {
-  return transactions_.on() && !transactions_.has_error() && transactions_.state() != TransactionManager::State::aborting &&
-         transactions_.send_error() != ErrorCode::NONE;
+  return transactions_.on() && !transactions_.has_error() &&
+         transactions_.state() != TransactionManager::State::aborting && transactions_.send_error() != ErrorCode::NONE;
 }
 
 /// P-67: send() appends a record before it checks the transaction. The records fail for the application now, and stay

@@ -9,9 +9,9 @@
 
 #include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
-#include "core/base/small_vector.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/client/producer/producer_batch.hpp"
 #include "core/protocol/data_messages.hpp"
 

@@ -49,8 +49,9 @@ bool TransactionManager::is_valid_transition(State to) const {
 
 ErrorCode TransactionManager::pending_error() const {
   if (!has_error()) return ErrorCode::NONE;
-  const bool thrown_unwrapped = last_error_ == ErrorCode::PRODUCER_FENCED || last_error_ == ErrorCode::INVALID_PRODUCER_EPOCH ||
-                    last_error_ == ErrorCode::ILLEGAL_STATE;
+  const bool thrown_unwrapped = last_error_ == ErrorCode::PRODUCER_FENCED ||
+                                last_error_ == ErrorCode::INVALID_PRODUCER_EPOCH ||
+                                last_error_ == ErrorCode::ILLEGAL_STATE;
   return thrown_unwrapped ? last_error_ : ErrorCode::KAFKA_EXCEPTION;
 }
 
@@ -105,7 +106,7 @@ ErrorCode TransactionManager::add(TopicPartition tp) {
 }
 
 ErrorCode TransactionManager::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets,
-                                     const GroupMembership& group) {
+                                           const GroupMembership& group) {
   if (call_ && !call_->seen) return ErrorCode::ILLEGAL_STATE;
   if (const ErrorCode error = send_error(); error != ErrorCode::NONE) return error;
   call_ = Call{Operation::send_offsets, std::nullopt, false};
@@ -237,7 +238,8 @@ void TransactionManager::on_response(const Response& response, Instant now) {
     return true;
   };
   if (const auto* found = std::get_if<FindCoordinatorResponse>(&response)) {
-    if (succeeded(found->error)) (item.kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = found->node;
+    if (succeeded(found->error))
+      (item.kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = found->node;
   } else if (const auto* initialized = std::get_if<InitProducerIdResponse>(&response)) {
     if (succeeded(initialized->error)) on_identity(item, initialized->producer_id, initialized->producer_epoch);
   } else if (const auto* offsets = std::get_if<AddOffsetsToTxnResponse>(&response)) {
@@ -277,9 +279,9 @@ void TransactionManager::on_partitions(const AddPartitionsToTxnResponse& respons
   for (const auto& part : response.transactions.front().partitions) {
     const ErrorCode error = part.error;
     if (error == ErrorCode::NONE) continue;
-    const bool known = coordinator_moved(error) || retriable(error) || fenced(error) || error == ErrorCode::INVALID_TXN_STATE ||
-                       error == ErrorCode::INVALID_PRODUCER_ID_MAPPING || error == ErrorCode::TRANSACTION_ABORTABLE ||
-                       error == ErrorCode::UNKNOWN_PRODUCER_ID;
+    const bool known = coordinator_moved(error) || retriable(error) || fenced(error) ||
+                       error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING ||
+                       error == ErrorCode::TRANSACTION_ABORTABLE || error == ErrorCode::UNKNOWN_PRODUCER_ID;
     if (known) return on_error(item, error, now);
     failed = true;
   }
@@ -323,7 +325,8 @@ void TransactionManager::on_error(const QueuedRequest& item, ErrorCode error, In
       return require_abort(ErrorCode::COMMIT_FAILED);
     return fatal(ErrorCode::KAFKA_EXCEPTION);
   }
-  const bool updates_transaction = item.kind == Kind::add_partitions || item.kind == Kind::add_offsets || item.kind == Kind::end;
+  const bool updates_transaction =
+      item.kind == Kind::add_partitions || item.kind == Kind::add_offsets || item.kind == Kind::end;
   if (updates_transaction && (error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING))
     return fatal(error);
   if (updates_transaction && error == ErrorCode::UNKNOWN_PRODUCER_ID) {

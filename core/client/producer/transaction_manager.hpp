@@ -40,7 +40,7 @@ class TransactionManager {
     committing,
     aborting,
     abortable_error,  // the application must abort
-    fatal_error,  // the application can only close the producer
+    fatal_error,      // the application can only close the producer
   };
 
   TransactionManager() = default;
@@ -177,12 +177,12 @@ class TransactionManager {
   ErrorCode last_error_ = ErrorCode::NONE;
   Identity identity_;
   bool reset_ = false;
-  bool started_ = false;  // the coordinator knows or will know this transaction, so it needs an EndTxn
+  bool started_ = false;      // the coordinator knows or will know this transaction, so it needs an EndTxn
   bool bump_wanted_ = false;  // before version 2: bump the epoch after the abort (KIP-360)
   std::set<TopicPartition> new_partitions_;
   std::set<TopicPartition> pending_partitions_;  // in an AddPartitionsToTxn
   std::set<TopicPartition> partitions_;
-  std::vector<QueuedRequest> queue_;  // ordered by kind, then by arrival
+  std::vector<QueuedRequest> queue_;        // ordered by kind, then by arrival
   std::optional<QueuedRequest> in_flight_;  // at most one
   BrokerId coordinator_;
   BrokerId group_coordinator_;

@@ -26,10 +26,10 @@ AssignorRacks::AssignorRacks(const std::vector<std::string>& members,
   for (const std::vector<std::string>* racks : partitions)
     if (racks != nullptr) replica_racks.merge(known_racks(*racks));
   const bool overlap = std::any_of(replica_racks.begin(), replica_racks.end(),
-                                [&](const std::string& rack) { return numbers.contains(rack); });
-  const bool same_everywhere = std::all_of(partitions.begin(), partitions.end(), [&](const std::vector<std::string>* racks) {
-    return racks != nullptr && known_racks(*racks) == replica_racks;
-  });
+                                   [&](const std::string& rack) { return numbers.contains(rack); });
+  const bool same_everywhere = std::all_of(
+      partitions.begin(), partitions.end(),
+      [&](const std::vector<std::string>* racks) { return racks != nullptr && known_racks(*racks) == replica_racks; });
   if (!overlap || same_everywhere) return;
 
   members_in_.resize(numbers.size());

@@ -27,9 +27,9 @@ class AssignorRacks {
 
  private:
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
-  std::vector<std::size_t> member_racks_;  // by member; empty if racks are not used
+  std::vector<std::size_t> member_racks_;           // by member; empty if racks are not used
   std::vector<std::vector<bool>> partition_racks_;  // by partition and rack
-  std::vector<std::size_t> members_in_;  // the number of members in each rack
+  std::vector<std::size_t> members_in_;             // the number of members in each rack
 };
 
 }  // namespace kafkasim::core

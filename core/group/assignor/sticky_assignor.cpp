@@ -10,7 +10,7 @@ namespace kafkasim::core {
 namespace {
 
 GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& topics,
-                          bool cooperative) {
+                                  bool cooperative) {
   GroupAssignment result;
   for (const AssignorMember& member : members) result.emplace_back(member.member_id, Assignment{});
   StickyInput input{members, topics};
@@ -18,7 +18,8 @@ GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, co
   if (!cooperative)  // the eager assignor gets the previous assignment grouped by topic
     for (std::vector<std::size_t>& owned : input.owned)
       stable_order(owned, [&input](std::size_t a, std::size_t b) { return input.topic_of[a] < input.topic_of[b]; });
-  StickyResult assignment = input.equal_subscriptions ? assign_equal_subscriptions(input) : assign_different_subscriptions(input);
+  StickyResult assignment =
+      input.equal_subscriptions ? assign_equal_subscriptions(input) : assign_different_subscriptions(input);
   if (cooperative)
     for (const auto& [partition, member] : assignment.in_transit) std::erase(assignment.by_member[member], partition);
   for (std::size_t member = 0; member < assignment.by_member.size(); ++member)

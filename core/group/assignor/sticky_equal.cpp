@@ -94,7 +94,8 @@ class ConstrainedAssignmentBuilder {
       rack_cursor_ = index;
       if (result_.by_member[member].size() >= min_quota_) {
         below_min_.erase(below_min_.begin() + static_cast<std::ptrdiff_t>(index));
-        if (result_.by_member[member].size() < max_quota() && members_at_max_ < expected_at_max_) at_min_.push_back(member);
+        if (result_.by_member[member].size() < max_quota() && members_at_max_ < expected_at_max_)
+          at_min_.push_back(member);
       } else {
         ++rack_cursor_;
       }
@@ -138,10 +139,10 @@ class ConstrainedAssignmentBuilder {
   std::size_t members_at_max_ = 0;
   std::vector<bool> kept_;                 // by partition
   std::vector<std::size_t> revoked_from_;  // by partition
-  std::vector<std::size_t> below_min_;  // members below the minimum quota
-  std::deque<std::size_t> at_min_;  // members at the minimum quota that may get one more
-  std::size_t rack_cursor_ = 0;  // the next index in below_min_ for rack-aware assignment
-  std::size_t cursor_ = 0;  // the next index in below_min_ for the remaining partitions
+  std::vector<std::size_t> below_min_;     // members below the minimum quota
+  std::deque<std::size_t> at_min_;         // members at the minimum quota that may get one more
+  std::size_t rack_cursor_ = 0;            // the next index in below_min_ for rack-aware assignment
+  std::size_t cursor_ = 0;                 // the next index in below_min_ for the remaining partitions
   StickyResult result_;
 };
 

@@ -32,16 +32,16 @@ struct StickyInput {
     return {topics[topic_of[partition]]->id, static_cast<std::int32_t>(number(partition))};
   }
 
-  std::vector<std::size_t> member_index;  // by member: its index in the constructor's argument
-  std::vector<const AssignorTopic*> topics;  // the topics that have a subscriber and partitions
-  std::vector<std::size_t> first_partition;  // by topic
-  std::vector<std::size_t> topic_of;  // by partition
+  std::vector<std::size_t> member_index;      // by member: its index in the constructor's argument
+  std::vector<const AssignorTopic*> topics;   // the topics that have a subscriber and partitions
+  std::vector<std::size_t> first_partition;   // by topic
+  std::vector<std::size_t> topic_of;          // by partition
   std::vector<std::vector<bool>> subscribed;  // by member and topic
-  std::vector<std::size_t> subscribers;  // by topic: the number of subscribers
-  bool equal_subscriptions = true;  // all members subscribe to the same topics
+  std::vector<std::size_t> subscribers;       // by topic: the number of subscribers
+  bool equal_subscriptions = true;            // all members subscribe to the same topics
 
   std::vector<std::vector<std::size_t>> claimed;  // by member: the partitions that it claims to own
-  std::vector<std::vector<std::size_t>> owned;  // by member: its claims that no newer claim overrides
+  std::vector<std::vector<std::size_t>> owned;    // by member: its claims that no newer claim overrides
   std::vector<bool> contested;  // by partition: two members of one generation claim it, so neither keeps it
   std::vector<Claim> previous;  // by partition: the newest claim from before the latest generation
   AssignorRacks racks;

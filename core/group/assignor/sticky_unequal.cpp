@@ -51,7 +51,8 @@ class GeneralAssignmentBuilder {
 
   StickyResult run() {
     std::vector<std::size_t> unassigned = keep();
-    for (std::size_t member = 0; member < assigned_.size(); ++member) by_load_.emplace(assigned_[member].size(), member);
+    for (std::size_t member = 0; member < assigned_.size(); ++member)
+      by_load_.emplace(assigned_[member].size(), member);
     const bool is_first_assignment = by_load_.rbegin()->first == 0;
     assign_remaining(unassigned);
     balance(unassigned, is_first_assignment);
@@ -65,7 +66,8 @@ class GeneralAssignmentBuilder {
   std::vector<std::size_t> keep() {
     std::vector<std::size_t> topics(input_.topics.size());
     std::iota(topics.begin(), topics.end(), std::size_t{0});
-    stable_order(topics, [this](std::size_t a, std::size_t b) { return input_.subscribers[a] < input_.subscribers[b]; });
+    stable_order(topics,
+                 [this](std::size_t a, std::size_t b) { return input_.subscribers[a] < input_.subscribers[b]; });
     for (const std::size_t topic : topics)
       for (std::size_t i = 0; i < static_cast<std::size_t>(input_.topics[topic]->partitions); ++i)
         movable_.push_back(input_.first_partition[topic] + i);
@@ -97,7 +99,8 @@ class GeneralAssignmentBuilder {
 
   std::size_t least_loaded(std::size_t partition, bool in_rack) const {
     for (const auto& [load, member] : by_load_)
-      if (input_.subscribes_to(member, input_.topic_of[partition]) && !(in_rack && input_.racks.misplaced(member, partition)))
+      if (input_.subscribes_to(member, input_.topic_of[partition]) &&
+          !(in_rack && input_.racks.misplaced(member, partition)))
         return member;
     return kNoMember;
   }
@@ -133,7 +136,8 @@ class GeneralAssignmentBuilder {
   bool takes_part(std::size_t member) const {
     std::size_t max_partitions = 0;
     for (std::size_t topic = 0; topic < input_.topics.size(); ++topic)
-      if (input_.subscribes_to(member, topic)) max_partitions += static_cast<std::size_t>(input_.topics[topic]->partitions);
+      if (input_.subscribes_to(member, topic))
+        max_partitions += static_cast<std::size_t>(input_.topics[topic]->partitions);
     return assigned_[member].size() < max_partitions ||
            std::any_of(assigned_[member].begin(), assigned_[member].end(),
                        [this](std::size_t partition) { return input_.subscribers[input_.topic_of[partition]] >= 2; });
@@ -173,7 +177,8 @@ class GeneralAssignmentBuilder {
   std::size_t better_owner(std::size_t partition) const {
     const std::size_t load = assigned_[owner_[partition]].size();
     const std::size_t before = input_.previous[partition].member;
-    if (before != kNoMember && load > assigned_[before].size() + 1 && by_load_.contains({assigned_[before].size(), before}))
+    if (before != kNoMember && load > assigned_[before].size() + 1 &&
+        by_load_.contains({assigned_[before].size(), before}))
       return before;
     const std::size_t other = least_loaded(partition, false);
     return other != kNoMember && load > assigned_[other].size() + 1 ? other : kNoMember;
@@ -208,16 +213,17 @@ class GeneralAssignmentBuilder {
     for (std::size_t member = 0; member < input_.claimed.size(); ++member)
       for (const std::size_t partition : input_.claimed[member]) claims.emplace(partition, member);
     for (const auto& [partition, member] : claims)
-      if (owner[partition] != kNoMember && owner[partition] != member && !claims.contains({partition, owner[partition]}))
+      if (owner[partition] != kNoMember && owner[partition] != member &&
+          !claims.contains({partition, owner[partition]}))
         assignment.in_transit.emplace_back(partition, owner[partition]);
   }
 
   const StickyInput& input_;
-  std::vector<std::vector<std::size_t>> assigned_;            // by member
-  std::vector<std::size_t> owner_;                        // by partition
+  std::vector<std::vector<std::size_t>> assigned_;         // by member
+  std::vector<std::size_t> owner_;                         // by partition
   std::set<std::pair<std::size_t, std::size_t>> by_load_;  // load and member, for the members that take part
-  std::vector<std::size_t> movable_;                           // partitions that may move
-  bool must_revoke_ = false;  // a member must revoke a partition that it may no longer own
+  std::vector<std::size_t> movable_;                       // partitions that may move
+  bool must_revoke_ = false;                               // a member must revoke a partition that it may no longer own
   bool balance_known_ = false;
   bool balanced_ = false;
   Movements movements_;

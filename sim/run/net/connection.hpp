@@ -90,8 +90,8 @@ struct Connection {
 
   // The server's side of it: one request at a time (R6.2).
   RingBuffer<std::uint32_t> unread{};  // request envelopes in the socket buffer
-  bool muted = false;            // a request is being worked on
-  Instant readable_from{};       // the network thread is done with the last response
+  bool muted = false;                  // a request is being worked on
+  Instant readable_from{};             // the network thread is done with the last response
   std::uint16_t network_thread = 0;
   RequestStream requests{};
   // The client's side: responses handled one after the other, in the order of their requests.

@@ -46,17 +46,17 @@ struct ConsumerDriver {
   std::int32_t awaited_call = 0;
   Instant poll_began{};
   Instant processing_began{};
-  Duration sleep{};                               // to be slept between two polls
+  Duration sleep{};                                     // to be slept between two polls
   RingBuffer<PolledRecords> to_process;                 // handed out, not worked through
-  std::int64_t done_of_front = 0;                 // records of the front range already counted as processed
+  std::int64_t done_of_front = 0;                       // records of the front range already counted as processed
   RingBuffer<std::pair<std::int64_t, Instant>> finish;  // (records, instant) when each part of this round is done
-  Duration per_record{};                          // of a part with several: they are done that far apart
-  Instant able_from = kStart;                     // a frozen process has worked through nothing until then
-  boost::container::deque<std::size_t> calls;     // timeline entries whose call comes before the next poll
-  std::optional<std::size_t> calling;             // the entry whose call is being made
-  std::map<std::int32_t, std::size_t> unheard;    // commitAsync() of the timeline without an answer: call -> entry
-  bool first_of_poll = false;                     // process.poll is still to be spent
-  bool asleep = false;                            // process: manual: inside a `sleep`
+  Duration per_record{};                                // of a part with several: they are done that far apart
+  Instant able_from = kStart;                           // a frozen process has worked through nothing until then
+  boost::container::deque<std::size_t> calls;           // timeline entries whose call comes before the next poll
+  std::optional<std::size_t> calling;                   // the entry whose call is being made
+  std::map<std::int32_t, std::size_t> unheard;  // commitAsync() of the timeline without an answer: call -> entry
+  bool first_of_poll = false;                   // process.poll is still to be spent
+  bool asleep = false;                          // process: manual: inside a `sleep`
   bool commit_due = false;          // `commit: before`: what was handed out is committed, then worked through
   std::int32_t unanswered = 0;      // commits it asked for
   bool joins_later = false;         // its host waits for a `join`

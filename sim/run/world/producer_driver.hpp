@@ -121,7 +121,7 @@ struct ProducerDriver {
   std::int64_t loops_from = 0;    // ... and the index of the first record that such a loop has sent
   bool full_speed = false;        // rate: max
   Instant sleeps_until = kNever;  // after send() has failed at once; kNever: it is awake
-  RingBuffer<HandOver> queue;           // held up by a blocked send(), or to be sent again (on.failure: resend)
+  RingBuffer<HandOver> queue;     // held up by a blocked send(), or to be sent again (on.failure: resend)
   RingBuffer<ManualRecord> manual;
   bool batch_open = false;              // an own_batch record was handed over and its batch has not left yet
   std::optional<ProducerCall> calling;  // what it is inside of, unless that is send()

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "core/broker/transaction/broker_sender.hpp"
 #include "core/broker/channels.hpp"
+#include "core/broker/transaction/broker_sender.hpp"
 #include "core/broker/transaction/marker_sender.hpp"
 #include "core/broker/transaction/transaction_verifier.hpp"
 #include "tests/core/network/steady.hpp"

@@ -57,8 +57,7 @@ TEST_CASE("heartbeats keep a session alive") {
   CHECK(host.notes.empty());
 }
 
-TEST_CASE(
-    "of two sessions that ended before the same check one is fenced 10 ms later, in open order") {
+TEST_CASE("of two sessions that ended before the same check one is fenced 10 ms later, in open order") {
   for (const std::uint64_t pick : {0u, 1u}) {
     Host host{image_of(3, {bs({1, 2, 3})}, 2)};
     host.alive = {b(3)};

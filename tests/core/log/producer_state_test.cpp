@@ -107,7 +107,7 @@ TEST_CASE("which producers a log remembers after a start, and after a cut (R4.6,
     const char* what;
     std::int64_t log_start;
     std::optional<Offset> recovery_point;  // none: a clean stop
-    std::int64_t truncate;                   // 4: no cut
+    std::int64_t truncate;                 // 4: no cut
     const char* left;
   };
   const Case cases[] = {

@@ -141,8 +141,8 @@ class Bench {
   std::string state() const {
     const TransactionMetadata* const known = coordinator.transaction(kTransfers);
     if (known == nullptr) return "unknown";
-    return std::string{name(known->current().state)} + " " + std::to_string(known->current().producer_id.value()) + "/" +
-           std::to_string(known->current().producer_epoch.value());
+    return std::string{name(known->current().state)} + " " + std::to_string(known->current().producer_id.value()) +
+           "/" + std::to_string(known->current().producer_epoch.value());
   }
 
  private:

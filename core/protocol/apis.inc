@@ -1,0 +1,40 @@
+// The table of all APIs. message.hpp derives Request, Response and their properties from it.
+//
+// A row is API(name, key, handler):
+// - name: Kafka's name. The structs <name>Request and <name>Response must be declared in a *_messages.hpp file.
+// - key: Kafka's API key.
+// - handler: the component that responds; see ApiHandler.
+//
+// Add new rows at the end. The position of a row is the index of its messages in the variants, which is part of the
+// fingerprint of a run.
+API(Produce, 0, broker)
+API(Fetch, 1, broker)
+API(ListOffsets, 2, broker)
+API(OffsetForLeaderEpoch, 23, broker)
+API(Metadata, 3, broker)
+API(InitProducerId, 22, coordinator)  // without a transactional id, the broker responds itself
+API(FindCoordinator, 10, broker)
+API(JoinGroup, 11, coordinator)
+API(SyncGroup, 14, coordinator)
+API(Heartbeat, 12, coordinator)
+API(LeaveGroup, 13, coordinator)
+API(OffsetCommit, 8, coordinator)
+API(OffsetFetch, 9, coordinator)
+API(BrokerRegistration, 62, controller)
+API(BrokerHeartbeat, 63, controller)
+API(AlterPartition, 56, controller)
+API(AllocateProducerIds, 67, controller)
+API(MetadataFetch, 1, controller)  // in Kafka, this is a Fetch of the metadata log
+API(ElectLeaders, 43, forwarded)
+API(CreateTopics, 19, forwarded)
+API(CreatePartitions, 37, forwarded)
+API(IncrementalAlterConfigs, 44, forwarded)
+API(ApiVersions, 18, broker)
+API(AddPartitionsToTxn, 24, coordinator)
+API(AddOffsetsToTxn, 25, coordinator)
+API(EndTxn, 26, coordinator)
+API(WriteTxnMarkers, 27, broker)
+API(TxnOffsetCommit, 28, coordinator)  // the broker verifies the transaction first
+API(DeleteRecords, 21, broker)
+API(DeleteGroups, 42, coordinator)
+API(AlterPartitionReassignments, 45, forwarded)
