@@ -21,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from browser import Browser
-from hands import try_out
+from interactions import try_out
 
 MOST_BYTES = 3_000_000
 MOST_CAUSES = 16

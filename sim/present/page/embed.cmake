@@ -1,33 +1,42 @@
-# Writes the page's sources and d3 into one C++ file.
+# Joins the scripts and styles of the HTML report with d3, and writes them as a C++ file or as an HTML template.
 #   cmake -D OUT=FILE.cpp -D D3=d3.min.js -P embed.cmake
-#   cmake -D TEMPLATE=FILE.html -D D3=d3.min.js -P embed.cmake     the page as HTML, with marks for title, data and engine
-# The modules become one script, each in a scope of its own: a page that is opened from a file cannot import others.
-set(here ${CMAKE_CURRENT_LIST_DIR}/app)
-# A module stands behind those that it imports.
-set(MODULES dom ask bet reading words findings frame lanes pauses ropes series tracks machines promises stage closeup player legend answer why verdict latency story find scenario poster card address engine
-    switches draft bar lessons again main)
-set(STYLES page stage pictures again bet)
+#   cmake -D TEMPLATE=FILE.html -D D3=d3.min.js -P embed.cmake     keeps the placeholders for title, data and engine
+# A page that is opened from a file cannot import modules. They therefore become one script, each in its own scope.
+set(app ${CMAKE_CURRENT_LIST_DIR}/app)
+# A module must be listed after the modules that it imports. File names must be unique across the folders.
+set(MODULES
+    common/dom common/cause_links
+    model/state model/text model/search
+    charts/frame charts/lanes charts/pauses charts/log_offsets charts/series charts/time_charts charts/closeup
+    charts/latency
+    panels/quiz panels/findings panels/player panels/legend panels/headline panels/why_panel panels/results_table
+    panels/event_list panels/scenario panels/poster panels/summary
+    snapshot/machines snapshot/producers snapshot/snapshot
+    live/url_fragment live/engine live/switches live/editor live/controls live/lessons live/rerun
+    main)
+set(STYLES page snapshot charts live quiz)
 
 set(program "")
 foreach(module ${MODULES})
-  file(READ ${here}/${module}.js text)
+  file(READ ${app}/${module}.js text)
+  get_filename_component(name ${module} NAME)
   string(REGEX MATCHALL "\nexport (const|async function|function|class) [A-Za-z_]+" exports "${text}")
   list(TRANSFORM exports REPLACE "^.* " "")
   list(JOIN exports ", " exports)
-  string(REGEX REPLACE "\nimport ({[^}]*}) from \"\\./([a-z_]+)\\.js\";" "\nconst \\1 = in_\\2;" text "${text}")
+  string(REGEX REPLACE "\nimport ({[^}]*}) from \"[./a-z]*/([a-z_]+)\\.js\";" "\nconst \\1 = in_\\2;" text "${text}")
   string(REGEX REPLACE "\nexport " "\n" text "${text}")
-  string(APPEND program "const in_${module} = (() => {\n${text}return { ${exports} };\n})();\n")
+  string(APPEND program "const in_${name} = (() => {\n${text}return { ${exports} };\n})();\n")
 endforeach()
 if(program MATCHES "\n(import|export) ")
-  message(FATAL_ERROR "an import or export of the page is written in a way that embed.cmake does not know")
+  message(FATAL_ERROR "embed.cmake cannot rewrite an import or export; see README.md for the supported forms")
 endif()
 set(style "")
 foreach(sheet ${STYLES})
-  file(READ ${here}/${sheet}.css text)
+  file(READ ${app}/styles/${sheet}.css text)
   string(APPEND style "${text}")
 endforeach()
-file(READ ${here}/page.html page)
-file(READ ${here}/d3.license license)
+file(READ ${app}/page.html page)
+file(READ ${app}/d3.license license)
 if(D3)
   file(READ ${D3} d3)
   set(library "/*\n${license}*/\n${d3}")

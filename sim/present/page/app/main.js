@@ -1,28 +1,28 @@
 // Puts the page together: verdict, story, one or several runs, slow motion, scenario.
-import { byId, make, unit } from "./dom.js";
-import { sum, tally, telling } from "./reading.js";
-import { clock, count, observations, seconds } from "./words.js";
-import { listFindings } from "./findings.js";
-import { rebalance, rebalances } from "./lanes.js";
-import { wayBack } from "./pauses.js";
-import { Tracks } from "./tracks.js";
-import { Stage } from "./stage.js";
-import { closeup, holders } from "./closeup.js";
-import { Player, keysOn } from "./player.js";
-import { Legend, explain } from "./legend.js";
-import { answer, proof, worst } from "./answer.js";
-import { questionOf } from "./ask.js";
-import { Betting } from "./bet.js";
-import { Why } from "./why.js";
-import { verdict } from "./verdict.js";
-import { latency } from "./latency.js";
-import { Story, inWords, linesOf } from "./story.js";
-import { find } from "./find.js";
-import { expectations, scenario } from "./scenario.js";
-import { showPoster } from "./poster.js";
-import { showCard } from "./card.js";
-import { read } from "./address.js";
-import { Again } from "./again.js";
+import { byId, make, unit } from "./common/dom.js";
+import { sum, tally, telling } from "./model/state.js";
+import { clock, count, observations, seconds } from "./model/text.js";
+import { listFindings } from "./panels/findings.js";
+import { rebalance, rebalances } from "./charts/lanes.js";
+import { wayBack } from "./charts/pauses.js";
+import { Tracks } from "./charts/time_charts.js";
+import { Stage } from "./snapshot/snapshot.js";
+import { closeup, holders } from "./charts/closeup.js";
+import { Player, keysOn } from "./panels/player.js";
+import { Legend, explain } from "./panels/legend.js";
+import { answer, proof, worst } from "./panels/headline.js";
+import { questionOf } from "./common/cause_links.js";
+import { Betting } from "./panels/quiz.js";
+import { Why } from "./panels/why_panel.js";
+import { verdict } from "./panels/results_table.js";
+import { latency } from "./charts/latency.js";
+import { Story, inWords, linesOf } from "./panels/event_list.js";
+import { find } from "./model/search.js";
+import { expectations, scenario } from "./panels/scenario.js";
+import { showPoster } from "./panels/poster.js";
+import { showCard } from "./panels/summary.js";
+import { read } from "./live/url_fragment.js";
+import { Again } from "./live/rerun.js";
 
 const MOST = 8;  // runs that stand beside each other
 const data = /** @type {PageData} */ (JSON.parse(byId("data").textContent || ""));
@@ -66,7 +66,7 @@ const why = new Why(data, runs, {
 
 /**
  * Why it happened, with the run in which it did in view.
- * @param {import("./ask.js").Question} asks @param {EventTarget | null} target what was pressed
+ * @param {import("./common/cause_links.js").Question} asks @param {EventTarget | null} target what was pressed
  */
 function explainIt({ run, cause, t }, target) {
   const part = target instanceof Element ? target.closest("[id]") : null;

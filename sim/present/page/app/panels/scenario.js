@@ -1,0 +1,40 @@
+// The scenario itself and how to run it again: whoever gets the page in a chat has all of it.
+import { copyButton, make } from "../common/dom.js";
+
+/** @param {HTMLElement} root @param {PageData} data */
+export function scenario(root, data) {
+  root.hidden = !data.sources.length;
+  if (!data.sources.length) return;
+  const box = make(root, "details");
+  make(box, "summary", "", "Scenario and command");
+  const line = make(box, "p");
+  make(line, "code", "code", data.command);
+  copyButton(line, "copy the command", () => data.command);
+  for (const { file, text } of data.sources) {
+    const head = make(box, "h3", "", file);
+    copyButton(head, "copy the file", () => text);
+    make(box, "pre", "source", text);
+  }
+}
+
+/** @param {HTMLElement} root @param {Run[]} runs */
+export function expectations(root, runs) {
+  const all = runs.flatMap(run => run.expectations.map(e => ({ ...e, label: run.label })));
+  root.hidden = !all.length && !runs.some(run => run.shown.length);
+  if (all.length) make(root, "h2", "", "Expectations");
+  const table = make(make(root, "div", "wide"), "table");
+  for (const text of new Set(all.map(e => e.text))) {
+    const values = all.filter(e => e.text === text), holds = values.every(e => e.holds), row = make(table, "tr", holds ? "" : "bad");
+    make(row, "td", "", holds ? "✓ passed" : "✕ failed");
+    make(row, "td", "code", text);
+    const same = values.every(e => e.value === values[0].value) && (values.length === runs.length || runs.length === 1);
+    make(row, "td", "", same ? values[0].value : values.map(e => `${e.label}: ${e.value}`).join(", "));
+  }
+  const shown = runs.flatMap(run => run.shown.map(([label, value]) => ({ label, value, run: run.label })));
+  for (const label of new Set(shown.map(s => s.label))) {
+    const row = make(table, "tr");
+    make(row, "td", "", "value");
+    make(row, "td", "", label);
+    make(row, "td", "", shown.filter(s => s.label === label).map(s => (runs.length > 1 ? s.run + ": " : "") + s.value).join(", "));
+  }
+}
