@@ -1,116 +1,116 @@
-// Puts the page together: verdict, story, one or several runs, slow motion, scenario.
-import { byId, make, unit } from "./common/dom.js";
-import { sum, tally, telling } from "./model/state.js";
-import { clock, count, observations, seconds } from "./model/text.js";
+// The entry point of the report. It reads the data, creates the views and connects them to the player.
+import { byId, make, fontScale } from "./common/dom.js";
+import { sum, recordCounts, mostEventfulPartitions } from "./model/state.js";
+import { formatSeconds, formatCount, observations, formatDuration } from "./model/text.js";
 import { listFindings } from "./panels/findings.js";
-import { rebalance, rebalances } from "./charts/lanes.js";
-import { wayBack } from "./charts/pauses.js";
-import { Tracks } from "./charts/time_charts.js";
-import { Stage } from "./snapshot/snapshot.js";
-import { closeup, holders } from "./charts/closeup.js";
-import { Player, keysOn } from "./panels/player.js";
-import { Legend, explain } from "./panels/legend.js";
-import { answer, proof, worst } from "./panels/headline.js";
-import { questionOf } from "./common/cause_links.js";
-import { Betting } from "./panels/quiz.js";
-import { Why } from "./panels/why_panel.js";
-import { verdict } from "./panels/results_table.js";
-import { latency } from "./charts/latency.js";
-import { Story, inWords, linesOf } from "./panels/event_list.js";
-import { find } from "./model/search.js";
-import { expectations, scenario } from "./panels/scenario.js";
+import { drawRebalance, rebalances } from "./charts/lanes.js";
+import { drawPauses } from "./charts/pauses.js";
+import { TimeCharts } from "./charts/time_charts.js";
+import { SnapshotView } from "./snapshot/snapshot.js";
+import { drawCloseup, replicasAtAck } from "./charts/closeup.js";
+import { Player, shortcutsEnabled } from "./panels/player.js";
+import { Legend, addTooltips } from "./panels/legend.js";
+import { showHeadline, showLostRecords, worstRunIndex } from "./panels/headline.js";
+import { causeLinkAt } from "./common/cause_links.js";
+import { Quiz } from "./panels/quiz.js";
+import { WhyPanel } from "./panels/why_panel.js";
+import { showResultsTable } from "./panels/results_table.js";
+import { drawLatencyBreakdown } from "./charts/latency.js";
+import { EventList, showRunAsText, listedEvents } from "./panels/event_list.js";
+import { search } from "./model/search.js";
+import { showExpectations, showScenario } from "./panels/scenario.js";
 import { showPoster } from "./panels/poster.js";
-import { showCard } from "./panels/summary.js";
-import { read } from "./live/url_fragment.js";
-import { Again } from "./live/rerun.js";
+import { showSummary } from "./panels/summary.js";
+import { parseFragment } from "./live/url_fragment.js";
+import { RerunController } from "./live/rerun.js";
 
-const MOST = 8;  // runs that stand beside each other
+const MAX_RUNS = 8;  // a rerun beyond this number replaces an earlier rerun
 const data = /** @type {PageData} */ (JSON.parse(byId("data").textContent || ""));
 /** @type {Run[]} */
 const runs = [];
 const several = () => runs.length > 1;
-let asked = read(location.hash), chosen = 0, together = false, allLines = false, opens = true;
-/** @type {Run[] | null} of several runs these are compared; null: all */
+let fragment = parseFragment(location.hash), chosen = 0, sideBySide = false, showAllEvents = false, isOpening = true;
+/** @type {Run[] | null} The runs that are compared side by side. Null means all runs. */
 let pair = null;
-/** @type {Again | null} */
-let again = null;
-/** @type {{stage: Stage, tracks: Tracks}[]} */
+/** @type {RerunController | null} */
+let rerun = null;
+/** @type {{snapshot: SnapshotView, charts: TimeCharts}[]} */
 let panels = [];
-/** @type {Set<string> | null} partitions that the reader has chosen; null: those with most to tell */
-let picked = null;
+/** @type {Set<string> | null} The partitions that the user selected. Null means the most eventful ones. */
+let pickedPartitions = null;
 /** @type {Player} */
 let player;
 /** @type {number | undefined} */
-let settled;
+let urlTimer;
 
-const chooser = byId("partitions");
+const partitionChooser = byId("partitions");
 const legend = new Legend(byId("legend"), byId("numbers"));
-const story = new Story(byId("story"), t => player.seek(t), line => { ledTo(line); if (again) again.draft.point(line.id); });
+const eventList = new EventList(byId("story"), t => player.seek(t), event => { showMessagesBefore(event); if (rerun) rerun.editor.markEntry(event.id); });
 
-const betting = new Betting(byId("bet"), {
-  look: (run, t) => go(runs.indexOf(run), t),
-  uncover: run => {
-    chosen = run ? runs.indexOf(run) : worst(runs);
-    together = false;
-    opens = true;
+const quiz = new Quiz(byId("bet"), {
+  preview: (run, t) => goTo(runs.indexOf(run), t),
+  reveal: run => {
+    chosen = run ? runs.indexOf(run) : worstRunIndex(runs);
+    sideBySide = false;
+    isOpening = true;
     build();
-    dispatchEvent(new Event("resize"));  // what was covered had no width
+    dispatchEvent(new Event("resize"));  // hidden charts were drawn with a width of 0
   },
 });
 
-const why = new Why(data, runs, {
-  go: (run, t) => go(runs.indexOf(run), t),
-  command: run => again ? again.pastOf(run).command : data.command,
-  attempt: document.getElementById("engine") ? (run, set) => { if (again) again.attempt(run, set); } : null,
+const whyPanel = new WhyPanel(data, runs, {
+  goTo: (run, t) => goTo(runs.indexOf(run), t),
+  command: run => rerun ? rerun.provenanceOf(run).command : data.command,
+  tryChange: document.getElementById("engine") ? (run, set) => { if (rerun) rerun.tryChange(run, set); } : null,
 });
 
 /**
- * Why it happened, with the run in which it did in view.
- * @param {import("./common/cause_links.js").Question} asks @param {EventTarget | null} target what was pressed
+ * Opens the "why" panel for a cause, and selects its run.
+ * @param {import("./common/cause_links.js").CauseLink} asks @param {EventTarget | null} target the element that the user activated
  */
-function explainIt({ run, cause, t }, target) {
-  const part = target instanceof Element ? target.closest("[id]") : null;
-  if (t !== undefined) go(runs.indexOf(run), t); else if (together || run !== runs[chosen]) choose(runs.indexOf(run));
+function explainCause({ run, cause, t }, target) {
+  const origin = target instanceof Element ? target.closest("[id]") : null;
+  if (t !== undefined) goTo(runs.indexOf(run), t); else if (sideBySide || run !== runs[chosen]) choose(runs.indexOf(run));
   if (legend.open) legend.toggle();
-  why.open(run, cause, part ? part.id : "runs");
-  why.moved(player.t);
+  whyPanel.open(run, cause, origin ? origin.id : "runs");
+  whyPanel.markPastEvents(player.t);
 }
 
 /**
- * An instant of a run, from a figure or from the proof.
+ * Selects a run and moves the player to a time.
  * @param {number} index @param {number} t
  */
-function go(index, t) {
-  if (together || index !== chosen) choose(index);
+function goTo(index, t) {
+  if (sideBySide || index !== chosen) choose(index);
   player.seek(t + 5e-5);
-  if (byId("runs").getBoundingClientRect().top < -50) scrollTo(0, 0);  // from the proof, far below
+  if (byId("runs").getBoundingClientRect().top < -50) scrollTo(0, 0);  // the link may be far below the charts
 }
 
 /** @param {number} index */
 function choose(index) {
   if (index >= runs.length) return;
-  together = false;
+  sideBySide = false;
   chosen = index;
   build();
 }
 
 function compare() {
-  together = !together || !!pair;
+  sideBySide = !sideBySide || !!pair;
   pair = null;
   build();
 }
 
 /**
- * Partitions in view.
+ * The names of the partitions to show.
  * @param {Run} run
  */
-function partitions(run) {
-  return picked ? Object.keys(run.partitions).filter(name => /** @type {Set<string>} */ (picked).has(name)) : telling(run);
+function visiblePartitions(run) {
+  return pickedPartitions ? Object.keys(run.partitions).filter(name => /** @type {Set<string>} */ (pickedPartitions).has(name)) : mostEventfulPartitions(run);
 }
 
-/** Which partitions are shown, where there are many: a choice above the first run's logs. */
-function choice() {
-  const root = chooser, run = runs[chosen], names = Object.keys(run.partitions), shown = new Set(partitions(run));
+/** Shows the buttons that select partitions, if the run has more than six. */
+function showPartitionChooser() {
+  const root = partitionChooser, run = runs[chosen], names = Object.keys(run.partitions), shown = new Set(visiblePartitions(run));
   root.hidden = names.length <= 6;
   if (root.hidden) return;
   const unfolded = root.querySelector("details[open]");
@@ -124,159 +124,162 @@ function choice() {
     button.setAttribute("aria-pressed", String(shown.has(name)));
     button.onclick = () => {
       if (shown.has(name)) shown.delete(name); else shown.add(name);
-      picked = shown.size ? shown : null;
+      pickedPartitions = shown.size ? shown : null;
       build();
-      const same = [...chooser.querySelectorAll("button")].find(b => b.textContent === name);
-      if (same) same.focus();
+      const refocused = [...partitionChooser.querySelectorAll("button")].find(b => b.textContent === name);
+      if (refocused) refocused.focus();
     };
   }
-  if (picked) make(list, "button", "", "show the most eventful ones").onclick = () => { picked = null; build(); };
+  if (pickedPartitions) make(list, "button", "", "show the most eventful ones").onclick = () => { pickedPartitions = null; build(); };
 }
 
-function tell() {
-  const run = runs[chosen], lines = linesOf(runs, run, allLines);
-  story.show(run, lines, run.story.length - linesOf(runs, run, false).length, () => { allLines = !allLines; tell(); story.follow(player.t, run, false); }, allLines);
-  return lines;
+/** Shows the events of the selected run and returns them. */
+function showEvents() {
+  const run = runs[chosen], events = listedEvents(runs, run, showAllEvents);
+  eventList.show(run, events, run.story.length - listedEvents(runs, run, false).length, () => { showAllEvents = !showAllEvents; showEvents(); eventList.follow(player.t, run, false); }, showAllEvents);
+  return events;
 }
 
+/** Rebuilds the views that depend on the selected runs and partitions. */
 function build() {
-  const active = document.activeElement, held = active instanceof HTMLElement ? active.dataset.at : undefined, run = runs[chosen];
-  const shown = together ? pair || runs : [run];
-  verdict(byId("verdict"), runs, { chosen, together, seen: shown }, { choose, compare, go });
-  answer(byId("answer"), runs, run, choose);
-  listFindings(byId("findings"), run, t => go(runs.indexOf(run), t));
-  const same = held && document.querySelector(`#verdict .variant[data-at="${held}"]`);  // the button that was pressed is gone
-  if (same instanceof HTMLElement) same.focus();
-  document.body.classList.toggle("together", together);
-  if (why.run && (together || why.run !== run)) why.close(false);
+  const active = document.activeElement, focusedIndex = active instanceof HTMLElement ? active.dataset.at : undefined, run = runs[chosen];
+  const shown = sideBySide ? pair || runs : [run];
+  showResultsTable(byId("verdict"), runs, { chosen, sideBySide, visible: shown }, { choose, compare, goTo });
+  showHeadline(byId("answer"), runs, run, choose);
+  listFindings(byId("findings"), run, t => goTo(runs.indexOf(run), t));
+  const refocused = focusedIndex && document.querySelector(`#verdict .variant[data-at="${focusedIndex}"]`);  // the focused button was replaced
+  if (refocused instanceof HTMLElement) refocused.focus();
+  document.body.classList.toggle("together", sideBySide);
+  if (whyPanel.run && (sideBySide || whyPanel.run !== run)) whyPanel.close(false);
   const root = byId("runs");
   root.textContent = "";
-  panels = shown.map(one => {
+  panels = shown.map(shownRun => {
     const panel = make(root, "article", "run");
-    if (together) make(panel, "h2", "", one.label); else make(panel, "h2", "unseen", "The run at the selected time and over time");
-    const stage = new Stage(make(panel, "div", "stage"), one, partitions(one));
-    return { stage, tracks: new Tracks(make(panel, "div", "tracks"), one, { seek: t => player.seek(t), runs }) };
+    if (sideBySide) make(panel, "h2", "", shownRun.label); else make(panel, "h2", "unseen", "The run at the selected time and over time");
+    const snapshot = new SnapshotView(make(panel, "div", "stage"), shownRun, visiblePartitions(shownRun));
+    return { snapshot, charts: new TimeCharts(make(panel, "div", "tracks"), shownRun, { seek: t => player.seek(t), runs }) };
   });
-  choice();
+  showPartitionChooser();
   const above = root.querySelector(".logs");
-  if (above) above.before(chooser);
-  const lines = tell(), all = together ? runs.flatMap(r => linesOf(runs, r, false)).sort((x, y) => x.t - y.t) : lines;
-  const stops = all.filter((s, i) => !i || s.t - all[i - 1].t > 1e-3), end = Math.max(...shown.map(r => r.end));
-  if (!player) player = new Player(byId("player"), { end, faults: run.faults, stops, moved, zoomed: redraw }, { explain: () => legend.toggle(), present });
-  else player.change(stops, run.faults, end);
-  redraw(player.shown = player.range());
-  player.seek(opens ? (asked.run ? asked.t : opening(run)) : player.t);
-  opens = false;
-  explain(root);
-  if (again) again.show(run, runs);
+  if (above) above.before(partitionChooser);
+  const events = showEvents(), allEvents = sideBySide ? runs.flatMap(r => listedEvents(runs, r, false)).sort((x, y) => x.t - y.t) : events;
+  const stops = allEvents.filter((s, i) => !i || s.t - allEvents[i - 1].t > 1e-3), end = Math.max(...shown.map(r => r.end));
+  if (!player) player = new Player(byId("player"), { end, faults: run.faults, stops, onSeek: showTime, onZoom: redraw }, { explain: () => legend.toggle(), present: togglePresentation });
+  else player.setEvents(stops, run.faults, end);
+  redraw(player.visibleRange = player.range());
+  player.seek(isOpening ? (fragment.run ? fragment.t : openingTime(run)) : player.t);
+  isOpening = false;
+  addTooltips(root);
+  if (rerun) rerun.show(run, runs);
 }
 
-function present() {
+function togglePresentation() {
   document.documentElement.classList.toggle("present");
-  redraw(player.shown);
-  slowMotion();
+  redraw(player.visibleRange);
+  showCloseups();
 }
 
 /** @param {number} t */
-function moved(t) {
-  for (const { stage, tracks } of panels) { stage.show(t); tracks.show(t); }
-  legend.place();
-  story.follow(t, runs[chosen], !player.playing && !betting.waits);
-  why.moved(t);
-  clearTimeout(settled);
-  if (betting.waits) return;  // a link to an instant would uncover it
-  settled = setTimeout(() => history.replaceState(null, "", `#${together ? "all" : chosen + 1}@${t.toFixed(3)}${again && again.link ? "~" + again.link : ""}`), 300);
+function showTime(t) {
+  for (const { snapshot, charts } of panels) { snapshot.show(t); charts.show(t); }
+  legend.placeNumbers();
+  eventList.follow(t, runs[chosen], !player.playing && !quiz.isWaiting);
+  whyPanel.markPastEvents(t);
+  clearTimeout(urlTimer);
+  if (quiz.isWaiting) return;  // a URL with a time would skip the question
+  urlTimer = setTimeout(() => history.replaceState(null, "", `#${sideBySide ? "all" : chosen + 1}@${t.toFixed(3)}${rerun && rerun.link ? "~" + rerun.link : ""}`), 300);
 }
 
 /** @param {number[]} range */
 function redraw(range) {
-  panels.forEach(({ stage, tracks }) => {
-    stage.view(range, runs);
-    tracks.draw(range, stage.logs.map(log => log.name));
-    stage.show(player.t);
+  panels.forEach(({ snapshot, charts }) => {
+    snapshot.setRange(range, runs);
+    charts.draw(range, snapshot.logs.map(log => log.name));
+    snapshot.show(player.t);
   });
 }
 
 /**
- * Where to open the page: between the first blow and the answer to it, when truth and belief differ most.
+ * The time at which the report opens. It is between a fault and the cluster's reaction, when the actual state and the
+ * machines' beliefs differ most.
  * @param {Run} run
  */
-function opening(run) {
-  const lines = linesOf(runs, run, false), blows = run.faults;
-  const [elected, shared] = ["election", "group"].map(kind => lines.find(l => l.kind === kind && blows.some(f => f.start < l.t))), reply = elected || shared;
-  const blow = reply ? blows.filter(f => f.start < reply.t).pop() : blows[0];
-  const t = blow ? blow.start + 0.4 * ((reply ? reply.t : blow.end === null ? run.end : blow.end) - blow.start) : run.end / 2;
-  const calm = (/** @type {number} */ at) => !observations(run, at).length;
-  if (!calm(t)) return t;
-  // Nothing to see there: the longest while after the first event in which something is not as it should be.
-  const turns = [...lines.map(l => l.t), ...Object.values(run.groups).flatMap(g => g.states.map(s => s[0]))].sort((a, b) => a - b).filter(when => lines.length && when >= lines[0].t);
-  const whiles = turns.map((when, i) => ({ middle: when + 0.4 * ((i + 1 < turns.length ? turns[i + 1] : run.end) - when), length: (i + 1 < turns.length ? turns[i + 1] : run.end) - when }));
-  const [longest] = whiles.sort((a, b) => b.length - a.length).slice(0, 40).filter(one => !calm(one.middle));
+function openingTime(run) {
+  const events = listedEvents(runs, run, false), faults = run.faults;
+  const [election, groupEvent] = ["election", "group"].map(kind => events.find(l => l.kind === kind && faults.some(f => f.start < l.t))), reaction = election || groupEvent;
+  const fault = reaction ? faults.filter(f => f.start < reaction.t).pop() : faults[0];
+  const t = fault ? fault.start + 0.4 * ((reaction ? reaction.t : fault.end === null ? run.end : fault.end) - fault.start) : run.end / 2;
+  const isHealthy = (/** @type {number} */ at) => !observations(run, at).length;
+  if (!isHealthy(t)) return t;
+  // The cluster is healthy at that time. Use the longest period after the first event in which it is not.
+  const changeTimes = [...events.map(l => l.t), ...Object.values(run.groups).flatMap(g => g.states.map(s => s[0]))].sort((a, b) => a - b).filter(when => events.length && when >= events[0].t);
+  const periods = changeTimes.map((when, i) => ({ middle: when + 0.4 * ((i + 1 < changeTimes.length ? changeTimes[i + 1] : run.end) - when), length: (i + 1 < changeTimes.length ? changeTimes[i + 1] : run.end) - when }));
+  const [longest] = periods.sort((a, b) => b.length - a.length).slice(0, 40).filter(period => !isHealthy(period.middle));
   if (longest) return longest.middle;
-  const waits = (/** @type {number} */ at) => sum(Object.keys(run.producers).map(who => { const s = tally(run, who, at); return s.waiting + s.risk; }));
-  const times = Array.from({ length: 200 }, (_, i) => i / 200 * run.end), hardest = times.sort((a, b) => waits(b) - waits(a))[0];
-  return calm(hardest) ? t : hardest;
+  const recordsAtRisk = (/** @type {number} */ at) => sum(Object.keys(run.producers).map(producer => { const s = recordCounts(run, producer, at); return s.waiting + s.unreplicated; }));
+  const times = Array.from({ length: 200 }, (_, i) => i / 200 * run.end), worstTime = times.sort((a, b) => recordsAtRisk(b) - recordsAtRisk(a))[0];
+  return isHealthy(worstTime) ? t : worstTime;
 }
 
-function slowMotion() {
-  const root = byId("slow"), all = runs.flatMap(r => r.closeups.slice(0, several() ? 2 : 3).map(c => ({ r, c })));
+function showCloseups() {
+  const root = byId("slow"), closeups = runs.flatMap(r => r.closeups.slice(0, several() ? 2 : 3).map(closeup => ({ r, closeup })));
   root.textContent = "";
-  if (all.length) {
+  if (closeups.length) {
     make(root, "h2", "", "One batch in slow motion");
     make(root, "p", "", "The path of one batch from the producer to its acknowledgement, before any fault. An acknowledgement covers only the replicas that have the batch at that time.");
   }
-  const span = Math.max(...all.map(({ c }) => Math.max(0, ...c.marks.map(m => m[0]))));
-  for (const { r, c } of all) {
-    const title = make(root, "h3", "", `${several() ? r.label + ": " : ""}producer ${c.who}, acks=${(r.settings.values[c.who] || {}).acks}`), copies = holders(c), p = r.partitions[c.partition];
-    if (copies !== null && p) make(title, "small", "", `acknowledged when ${copies} of ${p.replicas.length} replicas had the batch`);
-    closeup(make(root, "div", "picture"), c, span);
+  const span = Math.max(...closeups.map(({ closeup }) => Math.max(0, ...closeup.marks.map(m => m[0]))));
+  for (const { r, closeup } of closeups) {
+    const title = make(root, "h3", "", `${several() ? r.label + ": " : ""}producer ${closeup.who}, acks=${(r.settings.values[closeup.who] || {}).acks}`), replicaCount = replicasAtAck(closeup), partition = r.partitions[closeup.partition];
+    if (replicaCount !== null && partition) make(title, "small", "", `acknowledged when ${replicaCount} of ${partition.replicas.length} replicas had the batch`);
+    drawCloseup(make(root, "div", "picture"), closeup, span);
   }
-  shareOut(root);
+  showRebalances(root);
   make(root, "div", "led");
   root.hidden = root.childElementCount < 2;
-  if (story.current) ledTo(story.current.line);
+  if (eventList.current) showMessagesBefore(eventList.current.event);
 }
 
 /**
- * Rebalances from close by: who waits for whom.
+ * Shows the longest rebalances in detail.
  * @param {HTMLElement} root
  */
-function shareOut(root) {
-  const run = runs[chosen], found = Object.entries(run.groups).flatMap(([name, group]) => rebalances(group).map(which => ({ name, which })));
-  const length = (/** @type {typeof found[0]} */ { which }) => (which.end || run.end) - which.begin, kind = (/** @type {typeof found[0]} */ one) => one.name + Math.round(2 * length(one));
-  const sorted = found.sort((a, b) => length(b) - length(a)), alike = new Set();
-  const longest = sorted.filter(one => !alike.has(kind(one)) && alike.add(kind(one))).slice(0, 3).sort((a, b) => a.which.begin - b.which.begin);
+function showRebalances(root) {
+  const run = runs[chosen], found = Object.entries(run.groups).flatMap(([name, group]) => rebalances(group).map(rebalance => ({ name, rebalance })));
+  const length = (/** @type {typeof found[0]} */ { rebalance }) => (rebalance.end || run.end) - rebalance.begin, kind = (/** @type {typeof found[0]} */ entry) => entry.name + Math.round(2 * length(entry));
+  const sorted = found.sort((a, b) => length(b) - length(a)), seenKinds = new Set();
+  const longest = sorted.filter(entry => !seenKinds.has(kind(entry)) && seenKinds.add(kind(entry))).slice(0, 3).sort((a, b) => a.rebalance.begin - b.rebalance.begin);
   if (longest.length) make(root, "h2", "", "Rebalances in detail");
-  for (const { name, which } of longest) {
-    const title = make(root, "h3", "", `group ${name}, at ${seconds(which.begin)}`);
-    make(title, "small", "", `${which.end === null ? "not completed" : seconds(which.end - which.begin)}; ${rebalance(make(root, "div", "picture"), run, name, which, unit())}`);
-    wayBack(make(root, "div", "picture"), run, name, which, unit());
+  for (const { name, rebalance } of longest) {
+    const title = make(root, "h3", "", `group ${name}, at ${formatDuration(rebalance.begin)}`);
+    make(title, "small", "", `${rebalance.end === null ? "not completed" : formatDuration(rebalance.end - rebalance.begin)}; ${drawRebalance(make(root, "div", "picture"), run, name, rebalance, fontScale())}`);
+    drawPauses(make(root, "div", "picture"), run, name, rebalance, fontScale());
   }
 }
 
-/** @param {Line} line */
-function ledTo(line) {
+/** @param {StoryEvent} event */
+function showMessagesBefore(event) {
   const root = /** @type {HTMLElement | null} */ (document.querySelector("#slow .led"));
   if (!root) return;
   root.textContent = "";
-  if (!line.led) return;
+  if (!event.led) return;
   make(root, "h2", "", "Messages that led to the event");
-  make(root, "p", "", `${clock(line.t)}: ${line.text}`);
-  closeup(make(root, "div", "picture"), line.led);
+  make(root, "p", "", `${formatSeconds(event.t)}: ${event.text}`);
+  drawCloseup(make(root, "div", "picture"), event.led);
 }
 
-function searching() {
+function setUpSearch() {
   const form = /** @type {HTMLFormElement} */ (byId("find")), input = /** @type {HTMLInputElement} */ (byId("question"));
-  const who = Object.keys(runs[0].producers)[0], where = Object.keys(runs[0].partitions)[0];
-  const ways = [who && `${who}#4711`, where && `${where} at 12 s`, "a keyword"].filter(Boolean);
-  input.placeholder = ways.slice(0, 2).join(", ").length < 24 ? ways.slice(0, 2).join(", ") : ways[0];
-  input.title = `Find a record, a partition at a given time, a machine or an event. Examples: ${ways.join(", ")}`;
+  const producer = Object.keys(runs[0].producers)[0], partition = Object.keys(runs[0].partitions)[0];
+  const examples = [producer && `${producer}#4711`, partition && `${partition} at 12 s`, "a keyword"].filter(Boolean);
+  input.placeholder = examples.slice(0, 2).join(", ").length < 24 ? examples.slice(0, 2).join(", ") : examples[0];
+  input.title = `Find a record, a partition at a given time, a machine or an event. Examples: ${examples.join(", ")}`;
   form.onsubmit = event => {
     event.preventDefault();
     if (!input.value.trim()) return;
-    const found = find(runs[chosen], input.value, player.t);
-    if (found.partition && !partitions(runs[chosen]).includes(found.partition)) {
-      picked = new Set([...partitions(runs[chosen]), found.partition]);
+    const found = search(runs[chosen], input.value, player.t);
+    if (found.partition && !visiblePartitions(runs[chosen]).includes(found.partition)) {
+      pickedPartitions = new Set([...visiblePartitions(runs[chosen]), found.partition]);
       build();
     }
     if (found.t !== undefined) player.seek(found.t);
@@ -284,86 +287,86 @@ function searching() {
   };
 }
 
-document.addEventListener("click", event => { const asks = questionOf(event.target); if (asks) explainIt(asks, event.target); });
-const isKey = (/** @type {EventTarget | null} */ on) => !(on instanceof HTMLElement && /^(SELECT|TEXTAREA)$|^INPUT$/.test(on.tagName) && !(on instanceof HTMLInputElement && /range|checkbox/.test(on.type)));
+document.addEventListener("click", event => { const link = causeLinkAt(event.target); if (link) explainCause(link, event.target); });
+const acceptsShortcuts = (/** @type {EventTarget | null} */ target) => !(target instanceof HTMLElement && /^(SELECT|TEXTAREA)$|^INPUT$/.test(target.tagName) && !(target instanceof HTMLInputElement && /range|checkbox/.test(target.type)));
 document.addEventListener("keydown", event => {
-  if (event.ctrlKey || event.metaKey || event.altKey || !isKey(event.target) || document.querySelector("dialog[open]")) return;
-  const asks = /^( |Enter)$/.test(event.key) && event.target instanceof SVGElement ? questionOf(event.target) : undefined;
-  if (asks) { event.preventDefault(); explainIt(asks, event.target); return; }
-  if (event.key.length === 1 && event.key !== " " && !keysOn()) return;
-  if (betting.waits) { betting.key(event.key); return; }
+  if (event.ctrlKey || event.metaKey || event.altKey || !acceptsShortcuts(event.target) || document.querySelector("dialog[open]")) return;
+  const link = /^( |Enter)$/.test(event.key) && event.target instanceof SVGElement ? causeLinkAt(event.target) : undefined;
+  if (link) { event.preventDefault(); explainCause(link, event.target); return; }
+  if (event.key.length === 1 && event.key !== " " && !shortcutsEnabled()) return;
+  if (quiz.isWaiting) { quiz.handleKey(event.key); return; }
   if (/^[1-9]$/.test(event.key) && several()) choose(Number(event.key) - 1);
   else if (event.key === "c" && several()) compare();
-  else player.key(event);
+  else player.handleKey(event);
 });
-let resized = 0;
-addEventListener("resize", () => { clearTimeout(resized); resized = setTimeout(() => { if (!runs.length) return; redraw(player.shown); slowMotion(); }, 150); });
-const onPaper = (/** @type {boolean} */ yes) => { document.body.classList.toggle("printing", yes); if (runs.length) slowMotion(); };
-addEventListener("beforeprint", () => { /** @type {HTMLDetailsElement} */ (byId("reason")).open = true; onPaper(true); });
-addEventListener("afterprint", () => onPaper(false));
+let resizeTimer = 0;
+addEventListener("resize", () => { clearTimeout(resizeTimer); resizeTimer = setTimeout(() => { if (!runs.length) return; redraw(player.visibleRange); showCloseups(); }, 150); });
+const setPrinting = (/** @type {boolean} */ printing) => { document.body.classList.toggle("printing", printing); if (runs.length) showCloseups(); };
+addEventListener("beforeprint", () => { /** @type {HTMLDetailsElement} */ (byId("reason")).open = true; setPrinting(true); });
+addEventListener("afterprint", () => setPrinting(false));
 
-/** What stands around the pictures: the same for all instants. */
-function frame() {
-  const first = runs[0], fresh = (/** @type {string} */ id) => { const node = byId(id); node.textContent = ""; return node; };
+/** Shows all sections of the report for the current runs. */
+function showReport() {
+  const first = runs[0], emptied = (/** @type {string} */ id) => { const node = byId(id); node.textContent = ""; return node; };
   byId("name").textContent = data.question || first.scenario;
   byId("about").textContent = first.about;
   byId("reason").hidden = !first.about;
-  byId("small").textContent = `Kafka ${first.kafka}, seed ${first.seed}, fingerprint${several() ? "s" : ""} ${runs.map(r => r.fingerprint).join(" ")}, kafkasim ${first.version}. Simulated time: ${count(Math.round(first.end))} s.`;
-  searching();
+  byId("small").textContent = `Kafka ${first.kafka}, seed ${first.seed}, fingerprint${several() ? "s" : ""} ${runs.map(r => r.fingerprint).join(" ")}, kafkasim ${first.version}. Simulated time: ${formatCount(Math.round(first.end))} s.`;
+  setUpSearch();
   build();
-  slowMotion();
-  latency(fresh("times"), runs);
-  proof(fresh("lost"), runs, go);
-  inWords(fresh("told"), () => runs[chosen]);
-  expectations(fresh("expected"), runs);
-  scenario(fresh("scenario"), data);
+  showCloseups();
+  drawLatencyBreakdown(emptied("times"), runs);
+  showLostRecords(emptied("lost"), runs, goTo);
+  showRunAsText(emptied("told"), () => runs[chosen]);
+  showExpectations(emptied("expected"), runs);
+  showScenario(emptied("scenario"), data);
 }
 
 /**
- * These and no others.
- * @param {Run[]} others
+ * Replaces all runs.
+ * @param {Run[]} newRuns
  */
-function open(others) {
-  runs.splice(0, runs.length, ...others);
-  chosen = worst(runs);
-  together = asked.run === "all" && several();
-  if (Number(asked.run) > 0) chosen = Math.min(runs.length, Number(asked.run)) - 1;
-  pair = picked = null;
-  opens = true;
+function open(newRuns) {
+  runs.splice(0, runs.length, ...newRuns);
+  chosen = worstRunIndex(runs);
+  sideBySide = fragment.run === "all" && several();
+  if (Number(fragment.run) > 0) chosen = Math.min(runs.length, Number(fragment.run)) - 1;
+  pair = pickedPartitions = null;
+  isOpening = true;
   if (player) player.reset();
-  frame();
-  if (asked.run || /^#(card|poster)$/.test(location.hash)) betting.end(); else betting.begin(runs);
-  asked = read("");
+  showReport();
+  if (fragment.run || /^#(card|poster)$/.test(location.hash)) quiz.end(); else quiz.begin(runs);
+  fragment = parseFragment("");
 }
 
 /**
- * One more run, next to the one that it was made of.
+ * Adds a rerun next to the run from which it was derived.
  * @param {Run} run @param {Run} old
  */
-function beside(run, old) {
+function addRun(run, old) {
   if (!old.label) old.label = "original";
-  const spare = runs.filter(one => one !== old && again && again.past.has(one))[0];
-  if (runs.length >= MOST && spare) runs.splice(runs.indexOf(spare), 1);
+  const oldestRerun = runs.filter(other => other !== old && rerun && rerun.provenance.has(other))[0];
+  if (runs.length >= MAX_RUNS && oldestRerun) runs.splice(runs.indexOf(oldestRerun), 1);
   runs.push(run);
   chosen = runs.length - 1;
-  together = innerWidth > 800;  // a phone shows the new one
+  sideBySide = innerWidth > 800;  // a narrow screen shows only the new run
   pair = [old, run];
-  betting.end();
-  frame();
+  quiz.end();
+  showReport();
   const head = document.querySelector("#verdict .variant[aria-pressed=true]");
   if (head) head.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
 
-const card = /** @type {HTMLDialogElement} */ (byId("card")), sheet = /** @type {HTMLDialogElement} */ (byId("poster"));
-byId("to-card").onclick = () => showCard(card, data, runs, runs[chosen], t => go(chosen, t));
-byId("to-poster").onclick = () => showPoster(sheet, runs, () => "kafkasim-poster");
+const summaryDialog = /** @type {HTMLDialogElement} */ (byId("card")), posterDialog = /** @type {HTMLDialogElement} */ (byId("poster"));
+byId("to-card").onclick = () => showSummary(summaryDialog, data, runs, runs[chosen], t => goTo(chosen, t));
+byId("to-poster").onclick = () => showPoster(posterDialog, runs, () => "kafkasim-poster");
 const engine = document.getElementById("engine");
 if (engine) {
-  again = new Again(data, JSON.parse(engine.textContent || ""), { open, beside, moved: () => { if (player) moved(player.t); },
-    choose: variant => { const at = runs.findIndex(run => run.variant === variant); if (at >= 0 && at !== chosen) choose(at); } });
+  rerun = new RerunController(data, JSON.parse(engine.textContent || ""), { open, addRun, linkChanged: () => { if (player) showTime(player.t); },
+    choose: variant => { const index = runs.findIndex(run => run.variant === variant); if (index >= 0 && index !== chosen) choose(index); } });
 }
 if (data.runs.length) open(data.runs.map(({ label, run, cures }) => ({ ...run, label, cures })));
-if (again) again.restore(read(location.hash).made);
+if (rerun) rerun.restore(parseFragment(location.hash).encodedSpec);
 if (location.hash === "#card") byId("to-card").click();
 if (location.hash === "#poster") byId("to-poster").click();
 document.body.dataset.ready = "yes";

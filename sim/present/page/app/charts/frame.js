@@ -1,47 +1,55 @@
-// What all pictures over time share: one scale of time, frames with a title, an axis below.
+// The parts that all charts over time share: the time scale, the figure with its title, the time axis and the grid.
 import { make, svg } from "../common/dom.js";
-import { stamp } from "../model/text.js";
+import { formatTime } from "../model/text.js";
 
 /**
  * @typedef {object} Frame
- * @property {Run} run @property {Run[]} runs all of the page: scales are common to them
- * @property {HTMLElement} root @property {Scale} x time to user units @property {number[]} range the span of time in view
- * @property {number} width in user units @property {number} unit size of one in pixels
+ * @property {Run} run
+ * @property {Run[]} runs All runs of the report. They share their scales.
+ * @property {HTMLElement} root
+ * @property {Scale} x Maps a time to SVG user units.
+ * @property {number[]} range The visible time range.
+ * @property {number} width The width in user units.
+ * @property {number} unit The size of one user unit in pixels.
  */
 export const LEFT = 74;
 export const RIGHT = 8;
 
-/** @param {Frame} frame @param {string} title "": none; " ": close to the one above @param {number} height @param {string} [label] for who cannot see it */
-export function figure(frame, title, height, label) {
+/**
+ * Appends a chart and shades the periods of faults in it. The title "" omits the title and the shading. The title " "
+ * places the chart close to the previous one. `label` is the text for screen readers.
+ * @param {Frame} frame @param {string} title @param {number} height @param {string} [label]
+ */
+export function addChart(frame, title, height, label) {
   const { run, root, x, range, width, unit } = frame, node = make(root, "figure", title === " " ? "close" : "");
   if (title.trim()) make(node, "figcaption", "", title);
-  const picture = svg(node, "svg", { width: width * unit, height: height * unit, viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": label || title });
+  const chart = svg(node, "svg", { width: width * unit, height: height * unit, viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": label || title });
   if (title) for (const fault of run.faults) {
     const from = x(Math.max(range[0], fault.start)), to = x(Math.min(range[1], fault.end === null ? run.end : fault.end));
-    if (to > from) svg(picture, "rect", { x: from, y: 0, width: to - from, height, class: "struck" });
+    if (to > from) svg(chart, "rect", { x: from, y: 0, width: to - from, height, class: "struck" });
   }
-  return picture;
+  return chart;
 }
 
-/** @param {Frame} frame @param {Element} picture @param {number} y */
-export function axis(frame, picture, y) {
-  const { range: [from, to], run, x, width } = frame, places = Math.max(3, width / 110), step = [60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, 86400, 604800].find(s => s >= (to - from) / places);
+/** @param {Frame} frame @param {Element} chart @param {number} y */
+export function drawTimeAxis(frame, chart, y) {
+  const { range: [from, to], run, x, width } = frame, tickCount = Math.max(3, width / 110), step = [60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, 86400, 604800].find(s => s >= (to - from) / tickCount);
   const minutes = run.end >= 600 && to - from >= 180 && step, first = minutes ? Math.ceil(from / minutes) : 0;
-  const ticks = minutes ? Array.from({ length: Math.floor(to / minutes) - first + 1 }, (_, i) => (first + i) * minutes) : x.ticks(places);
-  const name = (/** @type {number} */ tick) => minutes ? (minutes < 3600 ? `${tick / 60} min` : `${tick / 3600} h`) : run.end >= 600 ? stamp(tick, run.end, to - from < 10 ? 1 : 0) : `${tick} s`;
+  const ticks = minutes ? Array.from({ length: Math.floor(to / minutes) - first + 1 }, (_, i) => (first + i) * minutes) : x.ticks(tickCount);
+  const tickLabel = (/** @type {number} */ tick) => minutes ? (minutes < 3600 ? `${tick / 60} min` : `${tick / 3600} h`) : run.end >= 600 ? formatTime(tick, run.end, to - from < 10 ? 1 : 0) : `${tick} s`;
   for (const tick of ticks) {
-    const text = name(tick), last = x(tick) + 3.8 * text.length > width;  // it would make the page wider
-    svg(picture, "text", { x: last ? width : x(tick), y: y + 14, class: last ? "tick last" : "tick" }, text);
+    const text = tickLabel(tick), last = x(tick) + 3.8 * text.length > width;  // a centred label would widen the page
+    svg(chart, "text", { x: last ? width : x(tick), y: y + 14, class: last ? "tick last" : "tick" }, text);
   }
 }
 
 /**
- * Lines across, with their values.
- * @param {Frame} frame @param {Element} picture @param {Scale} y @param {number[]} ticks @param {(v: number) => string} format
+ * Draws horizontal grid lines with their values.
+ * @param {Frame} frame @param {Element} chart @param {Scale} y @param {number[]} ticks @param {(v: number) => string} format
  */
-export function grid(frame, picture, y, ticks, format) {
+export function drawGrid(frame, chart, y, ticks, format) {
   for (const tick of ticks) {
-    svg(picture, "line", { x1: LEFT, x2: frame.width - RIGHT, y1: y(tick), y2: y(tick), class: "grid" });
-    svg(picture, "text", { x: LEFT - 6, y: y(tick) + 4, class: "lane" }, format(tick));
+    svg(chart, "line", { x1: LEFT, x2: frame.width - RIGHT, y1: y(tick), y2: y(tick), class: "grid" });
+    svg(chart, "text", { x: LEFT - 6, y: y(tick) + 4, class: "lane" }, format(tick));
   }
 }

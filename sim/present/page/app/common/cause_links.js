@@ -1,24 +1,27 @@
-// Whatever tells of a harm leads to its cause: by click, and by key where a key can reach it.
+// Links elements that show a problem to its cause. A click or a key press on such an element opens the "why" panel.
 
-/** @typedef {{run: Run, cause: Cause, t?: number}} Question t: it is looked at, too */
+/** @typedef {{run: Run, cause: Cause, t?: number}} CauseLink `t` is the time to which the link moves the player. */
 
-/** @type {WeakMap<Element, Question>} */
-const questions = new WeakMap();
+/** @type {WeakMap<Element, CauseLink>} */
+const links = new WeakMap();
 
 /**
- * From now on it can be asked why. Nothing happens when nobody knows.
+ * Makes `node` a link to a cause and returns it. The node is unchanged if the cause is unknown.
  * @template {Element} Node
  * @param {Node} node @param {Run} run @param {Cause | undefined} cause @param {number} [t]
  */
-export function asks(node, run, cause, t) {
+export function linkToCause(node, run, cause, t) {
   if (!cause) return node;
-  questions.set(node, { run, cause, t });
+  links.set(node, { run, cause, t });
   node.classList.add("asks");
   return node;
 }
 
-/** @param {EventTarget | null} target @returns {Question | undefined} */
-export function questionOf(target) {
+/**
+ * Returns the link that contains the target of an event.
+ * @param {EventTarget | null} target @returns {CauseLink | undefined}
+ */
+export function causeLinkAt(target) {
   const node = target instanceof Element ? target.closest(".asks") : null;
-  return node ? questions.get(node) : undefined;
+  return node ? links.get(node) : undefined;
 }

@@ -1,18 +1,20 @@
-// Small helpers to make elements. Whatever a user wrote enters as text.
+// Helpers that create and update DOM elements. They insert strings as text, never as markup.
 
 /**
+ * Appends a new HTML element to `parent`.
  * @template {keyof HTMLElementTagNameMap} Tag
- * @param {Element} parent @param {Tag} tag @param {string} [kind] its class @param {string} [text]
+ * @param {Element} parent @param {Tag} tag @param {string} [className] @param {string} [text]
  * @returns {HTMLElementTagNameMap[Tag]}
  */
-export function make(parent, tag, kind, text) {
+export function make(parent, tag, className, text) {
   const node = parent.appendChild(document.createElement(tag));
-  if (kind) node.className = kind;
+  if (className) node.className = className;
   if (text !== undefined) node.textContent = text;
   return node;
 }
 
 /**
+ * Appends a new SVG element to `parent`.
  * @param {Element} parent @param {string} tag @param {Record<string, string | number>} [attributes] @param {string} [text]
  * @returns {SVGElement}
  */
@@ -24,15 +26,25 @@ export function svg(parent, tag, attributes = {}, text) {
 }
 
 /**
- * Only what differs is touched.
+ * Sets the text of a node. The DOM is not touched if the text is unchanged.
  * @param {Element} node @param {string} text
  */
-export function put(node, text) {
+export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
 
 /**
- * The element of the page with that id.
+ * Positions a bar. `from` and `to` are percentages.
+ * @param {HTMLElement} node @param {number} from @param {number} to
+ */
+export function setSpan(node, from, to) {
+  node.style.left = from + "%";
+  node.style.width = Math.max(0, to - from) + "%";
+  node.hidden = !(to > from);  // an empty bar would still show its border
+}
+
+/**
+ * Returns the element with this id, or throws if there is none.
  * @param {string} id @returns {HTMLElement}
  */
 export function byId(id) {
@@ -41,11 +53,11 @@ export function byId(id) {
   return node;
 }
 
-/** Pictures are drawn for a type size of 15 px and grow with it. */
-export const unit = () => parseFloat(getComputedStyle(document.documentElement).fontSize) / 15;
+/** The factor by which charts are scaled. They are laid out for a font size of 15 px. */
+export const fontScale = () => parseFloat(getComputedStyle(document.documentElement).fontSize) / 15;
 
 /**
- * A button that copies a text.
+ * Appends a button that copies a text to the clipboard.
  * @param {Element} parent @param {string} label @param {() => string} text
  */
 export function copyButton(parent, label, text) {
@@ -53,7 +65,7 @@ export function copyButton(parent, label, text) {
   button.onclick = async () => {
     try {
       await navigator.clipboard.writeText(text());
-    } catch (refused) {
+    } catch (error) {
       const area = make(document.body, "textarea", "unseen");
       area.value = text();
       area.select();

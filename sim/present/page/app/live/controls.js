@@ -1,39 +1,42 @@
-// The controls for another run: switches, seed, buttons, and the text with what can be taken along.
+// Creates the controls of a live report: the switches, the seed, the buttons and the editor.
 import { byId, copyButton, make } from "../common/dom.js";
-import { Draft } from "./editor.js";
+import { Editor } from "./editor.js";
 
 /**
- * @typedef {object} Pressed
- * @property {(seed: string) => void} seed @property {(all: boolean) => void} run all: every variant
- * @property {() => void} write the text is to be seen, or not @property {() => void} typed @property {() => string} command
+ * @typedef {object} Callbacks
+ * @property {(seed: string) => void} seed
+ * @property {(allVariants: boolean) => void} run
+ * @property {() => void} toggleEditor
+ * @property {() => void} edited
+ * @property {() => string} command Returns the command that reproduces the selected run.
  */
 
-/** @param {Pressed} acts */
-export function controls(acts) {
-  const root = byId("again"), bar = make(root, "div", "controls"), knobs = make(bar, "div", "switches"), label = make(bar, "label", "switch");
+/** @param {Callbacks} callbacks */
+export function createControls(callbacks) {
+  const root = byId("again"), bar = make(root, "div", "controls"), switches = make(bar, "div", "switches"), label = make(bar, "label", "switch");
   make(label, "span", "title", "seed");
-  const luck = make(label, "input"), buttons = make(bar, "div", "buttons");
-  Object.assign(luck, { type: "number", min: "0", step: "1", title: "The random seed. Another seed runs the same scenario with other random delays." });
-  luck.onchange = () => acts.seed(/^\d+$/.test(luck.value) ? luck.value : "1");
-  const button = (/** @type {string} */ text, /** @type {string} */ does, /** @type {string} */ title, /** @type {() => void} */ act) => {
+  const seedInput = make(label, "input"), buttons = make(bar, "div", "buttons");
+  Object.assign(seedInput, { type: "number", min: "0", step: "1", title: "The random seed. Another seed runs the same scenario with other random delays." });
+  seedInput.onchange = () => callbacks.seed(/^\d+$/.test(seedInput.value) ? seedInput.value : "1");
+  const addButton = (/** @type {string} */ text, /** @type {string} */ name, /** @type {string} */ title, /** @type {() => void} */ action) => {
     const node = make(buttons, "button", "", text);
-    node.dataset.do = does;
+    node.dataset.do = name;
     node.title = title;
-    node.onclick = act;
+    node.onclick = action;
     return node;
   };
-  const main = button("Run again", "again", "Show the new run next to this one", () => acts.run(false));
-  main.className = "main";
-  const every = button("all variants", "variants", "Run all variants again and replace the current runs", () => acts.run(true));
-  const paper = button("edit", "text", "Edit the scenario", acts.write);
-  const told = make(bar, "p", "told");
-  told.setAttribute("role", "status");
-  every.hidden = true;
+  const runButton = addButton("Run again", "again", "Show the new run next to this one", () => callbacks.run(false));
+  runButton.className = "main";
+  const variantsButton = addButton("all variants", "variants", "Run all variants again and replace the current runs", () => callbacks.run(true));
+  const editButton = addButton("edit", "text", "Edit the scenario", callbacks.toggleEditor);
+  const status = make(bar, "p", "told");
+  status.setAttribute("role", "status");
+  variantsButton.hidden = true;
   root.hidden = false;
 
-  const sheet = byId("draft"), draft = new Draft(sheet, { changed: acts.typed, run: () => acts.run(false) }), take = make(sheet, "p", "take", "Ctrl+Enter runs the scenario. Copy");
-  copyButton(take, "the scenario", () => draft.text);
-  copyButton(take, "the command", acts.command);
-  copyButton(take, "a link", () => location.href);
-  return { knobs, luck, main, every, paper, told, sheet, draft };
+  const editorPanel = byId("draft"), editor = new Editor(editorPanel, { changed: callbacks.edited, run: () => callbacks.run(false) }), copyRow = make(editorPanel, "p", "take", "Ctrl+Enter runs the scenario. Copy");
+  copyButton(copyRow, "the scenario", () => editor.text);
+  copyButton(copyRow, "the command", callbacks.command);
+  copyButton(copyRow, "a link", () => location.href);
+  return { switches, seedInput, runButton, variantsButton, editButton, status, editorPanel, editor };
 }

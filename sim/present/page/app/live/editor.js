@@ -1,15 +1,15 @@
-// The scenario's text: can be changed; what is wrong stands in its line, as `kafkasim check` says it.
+// The editor for the scenario file. It shows the diagnostics of `kafkasim check` in their lines.
 import { make } from "../common/dom.js";
 
-const WORDS = /("[^"]*"|'[^']*')|((?:^|\s)#.*$)|([A-Za-z_][\w./*-]*)(?=:(?:\s|$))/g;
+const TOKENS = /("[^"]*"|'[^']*')|((?:^|\s)#.*$)|([A-Za-z_][\w./*-]*)(?=:(?:\s|$))/g;
 
 /**
- * One line, its comments and keys in their colours.
+ * Appends one line, with its comment and keys highlighted.
  * @param {HTMLElement} row @param {string} line
  */
-function colour(row, line) {
+function highlight(row, line) {
   let end = 0;
-  for (const found of line.matchAll(WORDS)) {
+  for (const found of line.matchAll(TOKENS)) {
     const from = found.index || 0;
     if (found[1]) continue;
     row.append(line.slice(end, from));
@@ -20,43 +20,43 @@ function colour(row, line) {
 }
 
 /**
- * Where a column (in bytes, from 1) stands in a line, and how long the word there is.
+ * Converts a column (in bytes, from 1) to the number of characters before it, and returns the length of the word there.
  * @param {string} line @param {number} column
  */
-export function placeOf(line, column) {
+export function wordAt(line, column) {
   const before = new TextDecoder().decode(new TextEncoder().encode(line).slice(0, Math.max(0, column - 1))).length;
   const word = line.slice(before).match(/^("[^"]*"|'[^']*'|[^\s,:{}[\]]+)/);
   return { before, length: word ? word[0].length : 1 };
 }
 
-export class Draft {
-  /** @param {HTMLElement} root @param {{changed: () => void, run: () => void}} acts */
-  constructor(root, acts) {
+export class Editor {
+  /** @param {HTMLElement} root @param {{changed: () => void, run: () => void}} callbacks */
+  constructor(root, callbacks) {
     this.list = make(root, "ul", "mistakes");
     this.list.id = "mistakes";
     this.list.setAttribute("aria-live", "polite");
-    const paper = make(make(root, "div", "paper"), "div", "layers");
-    this.rows = make(paper, "div", "rows");
+    const layers = make(make(root, "div", "paper"), "div", "layers");
+    this.rows = make(layers, "div", "rows");
     this.rows.setAttribute("aria-hidden", "true");
-    this.area = make(paper, "textarea");
+    this.area = make(layers, "textarea");
     Object.assign(this.area, { spellcheck: false, wrap: "off", autocapitalize: "off" });
     this.area.setAttribute("aria-label", "Scenario file");
     this.area.setAttribute("aria-describedby", "mistakes");
     /** @type {Diagnostic[]} */
-    this.findings = [];
+    this.diagnostics = [];
     this.entry = "";
-    this.area.oninput = () => { this.draw(); acts.changed(); };
+    this.area.oninput = () => { this.draw(); callbacks.changed(); };
     this.area.onkeydown = event => {
       if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
       event.preventDefault();
-      acts.run();
+      callbacks.run();
     };
   }
 
   get text() { return this.area.value; }
   set text(text) {
     this.area.value = text;
-    this.findings = [];
+    this.diagnostics = [];
     this.list.textContent = "";
     this.draw();
   }
@@ -65,49 +65,49 @@ export class Draft {
     const lines = this.text.split("\n"), id = this.entry && new RegExp(`\\bid: *["']?${this.entry.replace(/\W/g, "\\$&")}["']?\\s*[,}]?`);
     this.rows.textContent = "";
     lines.forEach((line, i) => {
-      const row = make(this.rows, "div", id && id.test(line) ? "row struck-now" : "row"), wrong = this.findings.filter(f => f.line === i + 1);
-      colour(row, line);
-      if (!wrong.length) return;
-      row.classList.add(wrong.some(f => f.error) ? "error" : "warning");
-      for (const { column } of wrong) {
-        const { before, length } = placeOf(line, column), wave = make(row, "i", "wave");
-        wave.style.left = `calc(var(--numbers) + ${before}ch)`;
-        wave.style.width = length + "ch";
+      const row = make(this.rows, "div", id && id.test(line) ? "row struck-now" : "row"), diagnostics = this.diagnostics.filter(f => f.line === i + 1);
+      highlight(row, line);
+      if (!diagnostics.length) return;
+      row.classList.add(diagnostics.some(f => f.error) ? "error" : "warning");
+      for (const { column } of diagnostics) {
+        const { before, length } = wordAt(line, column), underline = make(row, "i", "wave");
+        underline.style.left = `calc(var(--numbers) + ${before}ch)`;
+        underline.style.width = length + "ch";
       }
-      make(row, "span", "says", wrong.map(f => f.message).join("; "));
+      make(row, "span", "says", diagnostics.map(f => f.message).join("; "));
     });
   }
 
-  /** @param {Diagnostics} findings */
-  tell(findings) {
-    const places = findings.places;
-    this.findings = places;
+  /** @param {Diagnostics} diagnostics */
+  showDiagnostics(diagnostics) {
+    const places = diagnostics.places;
+    this.diagnostics = places;
     this.draw();
     this.list.textContent = "";
-    if (!places.length && findings.text) make(this.list, "li", "error", findings.text);
+    if (!places.length && diagnostics.text) make(this.list, "li", "error", diagnostics.text);
     for (const { error, file, line, column, message } of places) {
       const item = make(this.list, "li", error ? "error" : "warning"), where = line ? `line ${line}` : file;
       const button = make(item, "button", "time", where);
-      button.onclick = () => this.go(line, column);
+      button.onclick = () => this.moveCursor(line, column);
       item.append(` ${message}`);
     }
   }
 
   /** @param {number} line @param {number} column */
-  go(line, column) {
-    const lines = this.text.split("\n"), at = lines.slice(0, Math.max(0, line - 1)).reduce((sum, l) => sum + l.length + 1, 0);
-    const place = at + placeOf(lines[line - 1] || "", column).before;
+  moveCursor(line, column) {
+    const lines = this.text.split("\n"), lineStart = lines.slice(0, Math.max(0, line - 1)).reduce((sum, l) => sum + l.length + 1, 0);
+    const cursor = lineStart + wordAt(lines[line - 1] || "", column).before;
     this.area.focus();
-    this.area.setSelectionRange(place, place);
+    this.area.setSelectionRange(cursor, cursor);
     const row = this.rows.children[line - 1];
     if (row) row.scrollIntoView({ block: "nearest" });
   }
 
   /**
-   * Marks the entry of the timeline of which the story speaks.
+   * Highlights the timeline entry with this id, which belongs to the current event.
    * @param {string} id
    */
-  point(id) {
+  markEntry(id) {
     if (id === this.entry) return;
     this.entry = id;
     this.draw();

@@ -1,290 +1,292 @@
-// Change it and run it again: the new run stands beside the old one.
+// Controls a live report and the playground. It reruns a scenario with the user's changes, and shows the new run next
+// to the old one.
 import { byId } from "../common/dom.js";
-import { many, seconds } from "../model/text.js";
-import { Runner } from "./engine.js";
-import { grips, switches, titleOf } from "./switches.js";
-import { controls } from "./controls.js";
-import { pack, read, unpack } from "./url_fragment.js";
-import { choosing, lessonOf, lessons, searcher } from "./lessons.js";
+import { pluralize, formatDuration } from "../model/text.js";
+import { EngineClient } from "./engine.js";
+import { drawTimeHandles, drawSwitches, titleOf } from "./switches.js";
+import { createControls } from "./controls.js";
+import { encodeSpec, parseFragment, decodeSpec } from "./url_fragment.js";
+import { setLessonListVisible, findLesson, showLessons, makeSearch } from "./lessons.js";
 
-/** @typedef {import("./url_fragment.js").Made} Made */
-/** @typedef {{made: Made, origin: Run, command: string}} Past what a run was made of */
+/** @typedef {import("./url_fragment.js").ScenarioSpec} ScenarioSpec */
+/** @typedef {{spec: ScenarioSpec, origin: Run, command: string}} Provenance The changes that produced a run, and the unchanged run. */
 /**
- * @typedef {object} Acts
- * @property {(runs: Run[]) => void} open they take the place of all
- * @property {(run: Run, old: Run) => void} beside one more run, next to the one that it was made of
- * @property {(variant: string) => void} choose the run of that variant is looked at
- * @property {() => void} moved the address changes
+ * @typedef {object} Callbacks
+ * @property {(runs: Run[]) => void} open Replaces all runs.
+ * @property {(run: Run, old: Run) => void} addRun Adds a run next to the run from which it was derived.
+ * @property {(variant: string) => void} choose Selects the run of a variant.
+ * @property {() => void} linkChanged Updates the URL fragment.
  */
 
 /** @param {PageData} page */
 const runsOf = page => page.runs.map(({ label, run }) => ({ ...run, label }));
 
-export class Again {
-  /** @param {PageData} data @param {Packed} packed @param {Acts} acts */
-  constructor(data, packed, acts) {
+export class RerunController {
+  /** @param {PageData} data @param {PackedEngine} packed @param {Callbacks} callbacks */
+  constructor(data, packed, callbacks) {
     this.data = data;
     this.live = data.live || { sets: [], data: [] };
-    this.acts = acts;
-    this.runner = new Runner(packed);
-    /** @type {WeakMap<Run, Past>} */
-    this.past = new WeakMap();
-    /** @type {Run | null} the one that is looked at */
+    this.callbacks = callbacks;
+    this.engine = new EngineClient(packed);
+    /** @type {WeakMap<Run, Provenance>} */
+    this.provenance = new WeakMap();
+    /** @type {Run | null} The selected run. */
     this.run = null;
     /** @type {Run[]} */
     this.runs = [];
-    /** @type {Map<string, string>} settings that differ from the origin's, by path */
+    /** @type {Map<string, string>} The settings that differ from the original run, by path. */
     this.changes = new Map();
     this.seed = this.file = this.link = "";
     this.running = false;
-    this.turn = this.waits = 0;
-    this.bar = controls({ seed: seed => { this.seed = seed; this.draw(); }, run: all => { if (this.running) this.runner.stop(); else this.go(all); },
-      write: () => this.write(this.bar.sheet.hidden), typed: () => this.check(), command: () => this.run ? this.pastOf(this.run).command : this.data.command });
-    this.draft = this.bar.draft;
+    this.lastRequestId = this.checkTimer = 0;
+    this.controls = createControls({ seed: seed => { this.seed = seed; this.draw(); }, run: allVariants => { if (this.running) this.engine.stop(); else this.rerun(allVariants); },
+      toggleEditor: () => this.setEditorVisible(this.controls.editorPanel.hidden), edited: () => this.scheduleCheck(),
+      command: () => this.run ? this.provenanceOf(this.run).command : this.data.command });
+    this.editor = this.controls.editor;
     document.body.classList.add("live");
-    if (data.lessons) this.teach(data.lessons);
+    if (data.lessons) this.setUpPlayground(data.lessons);
   }
 
-  /** @param {Lesson[]} all */
-  teach(all) {
-    const back = byId("ways").insertBefore(document.createElement("button"), byId("reason"));
-    back.textContent = "← all questions";
-    back.dataset.do = "lessons";
-    back.onclick = () => { this.runner.stop(); choosing(true); byId("words").focus(); history.pushState(null, "", "#"); };
-    const search = searcher(new Runner(this.runner.packed), all, this.data.synonyms || "");
-    lessons(byId("lessons"), all, search, lesson => { history.pushState(null, "", location.hash || "#"); this.learn(lesson); });
+  /** @param {Lesson[]} lessons */
+  setUpPlayground(lessons) {
+    const backButton = byId("ways").insertBefore(document.createElement("button"), byId("reason"));
+    backButton.textContent = "← all questions";
+    backButton.dataset.do = "lessons";
+    backButton.onclick = () => { this.engine.stop(); setLessonListVisible(true); byId("words").focus(); history.pushState(null, "", "#"); };
+    const search = makeSearch(new EngineClient(this.engine.packed), lessons, this.data.synonyms || "");
+    showLessons(byId("lessons"), lessons, search, lesson => { history.pushState(null, "", location.hash || "#"); this.openLesson(lesson); });
     addEventListener("popstate", () => {
-      const { made } = read(location.hash);
-      if (made && made === this.link) choosing(false); else if (/^$|~/.test(location.hash)) this.restore(made);
+      const { encodedSpec } = parseFragment(location.hash);
+      if (encodedSpec && encodedSpec === this.link) setLessonListVisible(false); else if (/^$|~/.test(location.hash)) this.restore(encodedSpec);
     });
   }
 
   /**
-   * The text is seen, or not.
-   * @param {boolean} yes
+   * Shows or hides the editor.
+   * @param {boolean} visible
    */
-  write(yes) {
-    this.bar.sheet.hidden = !yes;
-    document.body.classList.toggle("writing", yes);
-    this.bar.paper.setAttribute("aria-pressed", String(yes));
-    dispatchEvent(new Event("resize"));  // pictures have less room, or more
+  setEditorVisible(visible) {
+    this.controls.editorPanel.hidden = !visible;
+    document.body.classList.toggle("writing", visible);
+    this.controls.editButton.setAttribute("aria-pressed", String(visible));
+    dispatchEvent(new Event("resize"));  // the width of the charts changes
   }
 
   /**
-   * The file that a run came from.
+   * The scenario file of a run.
    * @param {Run} run
    */
-  source(run) {
-    const all = this.data.sources, stem = (/** @type {string} */ file) => file.replace(/\.\w+$/, "");
-    const own = all.filter(s => run.label.startsWith(stem(s.file))).sort((a, b) => b.file.length - a.file.length);
-    return all.length > 1 && own.length ? own[0] : all[0] || { file: "scenario.yaml", text: "" };
+  sourceOf(run) {
+    const sources = this.data.sources, stem = (/** @type {string} */ file) => file.replace(/\.\w+$/, "");
+    const matches = sources.filter(s => run.label.startsWith(stem(s.file))).sort((a, b) => b.file.length - a.file.length);
+    return sources.length > 1 && matches.length ? matches[0] : sources[0] || { file: "scenario.yaml", text: "" };
   }
 
-  /** @param {Run} run @returns {Past} */
-  pastOf(run) {
-    const made = { file: this.source(run).file, sets: [], seed: "", variant: run.variant };
-    return this.past.get(run) || { made, origin: run, command: this.data.command };
+  /** @param {Run} run @returns {Provenance} */
+  provenanceOf(run) {
+    const spec = { file: this.sourceOf(run).file, sets: [], seed: "", variant: run.variant };
+    return this.provenance.get(run) || { spec, origin: run, command: this.data.command };
   }
 
   /**
-   * A run is looked at: its settings stand there.
+   * Shows the settings of the selected run in the controls.
    * @param {Run} run @param {Run[]} runs
    */
   show(run, runs) {
     this.runs = runs;
     if (run !== this.run) {
-      const { made } = this.pastOf(run);
-      if (made.file !== this.file) this.draft.text = this.source(run).text;
+      const { spec } = this.provenanceOf(run);
+      if (spec.file !== this.file) this.editor.text = this.sourceOf(run).text;
       this.run = run;
-      this.file = made.file;
-      this.changes = new Map(made.sets);
+      this.file = spec.file;
+      this.changes = new Map(spec.sets);
       this.seed = run.seed;
     }
     this.draw();
   }
 
   /**
-   * What it is without any change; "": nobody has seen that.
-   * @param {Switch} one
+   * The value of a setting without the user's changes, or "" if no run with that value is known.
+   * @param {Switch} setting
    */
-  before(one) {
-    const run = /** @type {Run} */ (this.run), { origin, made } = this.pastOf(run), same = (origin.settings.switches || []).find(s => s.path === one.path);
-    return origin === run && made.sets.some(([path]) => path === one.path) ? "" : same ? same.value : one.value;
+  originalValue(setting) {
+    const run = /** @type {Run} */ (this.run), { origin, spec } = this.provenanceOf(run), original = (origin.settings.switches || []).find(s => s.path === setting.path);
+    return origin === run && spec.sets.some(([path]) => path === setting.path) ? "" : original ? original.value : setting.value;
   }
 
   draw() {
     const run = this.run;
     if (!run) return;
-    const all = (run.settings.switches || []).slice(0, 8), valueOf = (/** @type {Switch} */ one) => this.changes.get(one.path) || this.before(one) || one.value;
-    const turn = (/** @type {Switch} */ one, /** @type {string} */ value) => {
-      if (value === this.before(one)) this.changes.delete(one.path); else this.changes.set(one.path, value);
+    const settings = (run.settings.switches || []).slice(0, 8), valueOf = (/** @type {Switch} */ setting) => this.changes.get(setting.path) || this.originalValue(setting) || setting.value;
+    const onChange = (/** @type {Switch} */ setting, /** @type {string} */ value) => {
+      if (value === this.originalValue(setting)) this.changes.delete(setting.path); else this.changes.set(setting.path, value);
       this.draw();
     };
-    switches(this.bar.knobs, all, valueOf, one => this.before(one) || valueOf(one), turn);
-    grips(byId("grips"), all, run.end, valueOf, turn);
-    this.bar.luck.value = this.seed;
-    this.bar.every.hidden = !run.variant;
-    this.bar.main.classList.toggle("due", this.differs(run));
+    drawSwitches(this.controls.switches, settings, valueOf, setting => this.originalValue(setting) || valueOf(setting), onChange);
+    drawTimeHandles(byId("grips"), settings, run.end, valueOf, onChange);
+    this.controls.seedInput.value = this.seed;
+    this.controls.variantsButton.hidden = !run.variant;
+    this.controls.runButton.classList.toggle("due", this.hasChanges(run));
   }
 
   /**
-   * Does what is set differ from what is seen?
+   * Whether the controls or the editor differ from the run that is shown.
    * @param {Run} run
    */
-  differs(run) {
-    const { made } = this.pastOf(run), sorted = (/** @type {[string, string][]} */ sets) => JSON.stringify([...sets].sort());
-    return this.seed !== run.seed || sorted([...this.changes]) !== sorted(made.sets) || this.draft.text !== (made.text === undefined ? this.source(run).text : made.text);
+  hasChanges(run) {
+    const { spec } = this.provenanceOf(run), sorted = (/** @type {[string, string][]} */ sets) => JSON.stringify([...sets].sort());
+    return this.seed !== run.seed || sorted([...this.changes]) !== sorted(spec.sets) || this.editor.text !== (spec.text === undefined ? this.sourceOf(run).text : spec.text);
   }
 
-  /** @param {boolean} all every variant @returns {Order} */
-  order(all) {
-    const units = new Map(((this.run && this.run.settings.switches) || []).map(one => [one.path, one.unit || ""]));
+  /** @param {boolean} allVariants @returns {RunRequest} */
+  makeRequest(allVariants) {
+    const units = new Map(((this.run && this.run.settings.switches) || []).map(setting => [setting.path, setting.unit || ""]));
     const sets = [...this.changes].map(([path, value]) => `${path}=${value}${units.get(path) || ""}`);
-    return { file: this.file, text: this.draft.text, data: this.live.data, seed: this.seed, run: true,
-      sets: [...this.live.sets, ...sets], variant: all || !this.run ? "" : this.run.variant };
+    return { file: this.file, text: this.editor.text, data: this.live.data, seed: this.seed, run: true,
+      sets: [...this.live.sets, ...sets], variant: allVariants || !this.run ? "" : this.run.variant };
   }
 
-  /** What is wrong is said while one writes. */
-  check() {
+  /** Validates the scenario shortly after the user stops typing. */
+  scheduleCheck() {
     this.draw();
-    clearTimeout(this.waits);
-    this.waits = setTimeout(async () => {
+    clearTimeout(this.checkTimer);
+    this.checkTimer = setTimeout(async () => {
       if (this.running) return;
-      const text = this.draft.text, answer = await this.runner.ask({ ...this.order(false), run: false });
-      if (answer && text === this.draft.text) this.draft.tell(answer.findings);
+      const text = this.editor.text, response = await this.engine.send({ ...this.makeRequest(false), run: false });
+      if (response && text === this.editor.text) this.editor.showDiagnostics(response.diagnostics);
     }, 400);
   }
 
   /**
-   * Told to those who do not see the new pictures.
-   * @param {boolean} yes
+   * Hides the status line visually. Screen readers still announce it.
+   * @param {boolean} hidden
    */
-  quiet(yes) { this.bar.told.classList.toggle("seen", yes); }
+  hideStatus(hidden) { this.controls.status.classList.toggle("seen", hidden); }
 
   /**
-   * Runs what an order says; tells how far it is, and what is wrong with it.
-   * @param {Order} order @param {number} end
+   * Runs a request and shows its progress and diagnostics. Returns the data of the runs, or null if there are none.
+   * @param {RunRequest} request @param {number} end
    */
-  async ask(order, end) {
-    const turn = ++this.turn, { main, told } = this.bar, began = performance.now();
+  async simulate(request, end) {
+    const requestId = ++this.lastRequestId, { runButton, status } = this.controls, startTime = performance.now();
     this.running = true;
-    main.textContent = "Stop";
+    runButton.textContent = "Stop";
     document.body.classList.add("running");
-    this.quiet(false);
-    told.textContent = "Starting …";
-    const answer = await this.runner.ask(order, t => { told.textContent = `${seconds(t)}${end ? ` of ${seconds(end)}` : ""} simulated …`; });
-    if (turn !== this.turn) return null;  // stopped for another one
+    this.hideStatus(false);
+    status.textContent = "Starting …";
+    const response = await this.engine.send(request, t => { status.textContent = `${formatDuration(t)}${end ? ` of ${formatDuration(end)}` : ""} simulated …`; });
+    if (requestId !== this.lastRequestId) return null;  // a newer request has replaced this one
     this.running = false;
-    main.textContent = "Run again";
+    runButton.textContent = "Run again";
     document.body.classList.remove("running");
-    if (!answer) { told.textContent = "Stopped."; return null; }
-    this.draft.tell(answer.findings);
-    this.quiet(!!answer.page && answer.page.runs.length > 0);
-    if (answer.page && answer.page.runs.length) {
-      told.textContent = `Simulated in ${seconds((performance.now() - began) / 1000)}.`;
-      return answer.page;
+    if (!response) { status.textContent = "Stopped."; return null; }
+    this.editor.showDiagnostics(response.diagnostics);
+    this.hideStatus(!!response.page && response.page.runs.length > 0);
+    if (response.page && response.page.runs.length) {
+      status.textContent = `Simulated in ${formatDuration((performance.now() - startTime) / 1000)}.`;
+      return response.page;
     }
-    const wrong = answer.findings.places.filter(f => f.error).length;
-    told.textContent = wrong ? `The scenario has ${many(wrong, "error")} and was not run.` : "The scenario was not run.";
-    this.write(true);
+    const errorCount = response.diagnostics.places.filter(f => f.error).length;
+    status.textContent = errorCount ? `The scenario has ${pluralize(errorCount, "error")} and was not run.` : "The scenario was not run.";
+    this.setEditorVisible(true);
     return null;
   }
 
-  /** @param {boolean} all every variant, in the place of what is here */
-  async go(all) {
+  /** @param {boolean} allVariants Whether to run all variants and replace the current runs. */
+  async rerun(allVariants) {
     const old = this.run;
-    if (!old) { await this.learn({ topic: "", file: this.file, question: byId("name").textContent || "", text: this.draft.text }); return; }
-    const order = this.order(all), source = this.source(old), { origin } = this.pastOf(old);
-    /** @type {Made} */
-    const made = { file: this.file, text: order.text === source.text ? undefined : order.text, sets: [...this.changes], seed: this.seed === origin.seed ? "" : this.seed, variant: order.variant };
-    const page = await this.ask(order, old.end);
+    if (!old) { await this.openLesson({ topic: "", file: this.file, question: byId("name").textContent || "", text: this.editor.text }); return; }
+    const request = this.makeRequest(allVariants), source = this.sourceOf(old), { origin } = this.provenanceOf(old);
+    /** @type {ScenarioSpec} */
+    const spec = { file: this.file, text: request.text === source.text ? undefined : request.text, sets: [...this.changes], seed: this.seed === origin.seed ? "" : this.seed, variant: request.variant };
+    const page = await this.simulate(request, old.end);
     if (!page) return;
     const runs = runsOf(page), run = runs[0], { command } = page;
-    if (runs.length > 1 || all) {
-      const origins = this.runs.map(one => this.pastOf(one).origin);
-      for (const one of runs) this.past.set(one, { made: { ...made, variant: "" }, origin: origins.find(o => o.variant === one.variant) || one, command });
-      this.acts.open(runs);
+    if (runs.length > 1 || allVariants) {
+      const origins = this.runs.map(variantRun => this.provenanceOf(variantRun).origin);
+      for (const variantRun of runs) this.provenance.set(variantRun, { spec: { ...spec, variant: "" }, origin: origins.find(o => o.variant === variantRun.variant) || variantRun, command });
+      this.callbacks.open(runs);
     } else if (run.fingerprint === old.fingerprint) {
-      this.quiet(false);
-      this.bar.told.textContent = `The run is identical to the previous one (fingerprint ${run.fingerprint}).`;
+      this.hideStatus(false);
+      this.controls.status.textContent = `The run is identical to the previous one (fingerprint ${run.fingerprint}).`;
     } else {
-      run.label = [run.variant, ...this.names(made)].filter(Boolean).join(", ") || "rerun";
-      this.past.set(run, { made, origin, command });
-      if (innerWidth <= 800) this.write(false);  // little room: the result comes first
-      this.acts.beside(run, old);
+      run.label = [run.variant, ...this.describeChanges(spec)].filter(Boolean).join(", ") || "rerun";
+      this.provenance.set(run, { spec, origin, command });
+      if (innerWidth <= 800) this.setEditorVisible(false);  // a narrow screen cannot show both the editor and the result
+      this.callbacks.addRun(run, old);
     }
-    this.address();
+    this.updateLink();
   }
 
   /**
-   * One setting is changed and the run done again.
+   * Changes one setting and reruns the scenario.
    * @param {Run} run @param {string} set PATH=VALUE
    */
-  attempt(run, set) {
+  tryChange(run, set) {
     if (this.running) return;
-    const at = set.indexOf("=");
+    const separator = set.indexOf("=");
     this.show(run, this.runs);
-    this.changes.set(set.slice(0, at), set.slice(at + 1));
+    this.changes.set(set.slice(0, separator), set.slice(separator + 1));
     this.draw();
-    this.go(false);
+    this.rerun(false);
   }
 
   /**
-   * What was changed, in words.
-   * @param {Made} made
+   * A short label for each change.
+   * @param {ScenarioSpec} spec
    */
-  names(made) {
-    const all = (this.run && this.run.settings.switches) || [];
-    return [...made.sets.map(([path, value]) => {
-      const one = all.find(s => s.path === path);
-      return one ? `${titleOf(all, one)}${one.unit ? ` ${value} ${one.unit}` : `=${value}`}` : `${path}=${value}`;
-    }), made.seed && `seed ${made.seed}`, made.text !== undefined && "scenario edited"].filter(Boolean);
+  describeChanges(spec) {
+    const settings = (this.run && this.run.settings.switches) || [];
+    return [...spec.sets.map(([path, value]) => {
+      const setting = settings.find(s => s.path === path);
+      return setting ? `${titleOf(settings, setting)}${setting.unit ? ` ${value} ${setting.unit}` : `=${value}`}` : `${path}=${value}`;
+    }), spec.seed && `seed ${spec.seed}`, spec.text !== undefined && "scenario edited"].filter(Boolean);
   }
 
-  /** The link says which scenario this is. */
-  async address() {
+  /** Encodes the selected run's scenario for the URL fragment. */
+  async updateLink() {
     if (!this.run) return;
-    const past = this.past.get(this.run);
-    this.link = past || this.data.lessons ? await pack(past ? past.made : { file: this.file, sets: [], seed: "", variant: "" }) : "";
-    this.acts.moved();
+    const provenance = this.provenance.get(this.run);
+    this.link = provenance || this.data.lessons ? await encodeSpec(provenance ? provenance.spec : { file: this.file, sets: [], seed: "", variant: "" }) : "";
+    this.callbacks.linkChanged();
   }
 
   /**
-   * A scenario from its beginning: a lesson of the playground, or one's own.
+   * Runs a lesson or the user's own scenario, and replaces all runs. Returns whether it ran.
    * @param {Lesson} lesson
    */
-  async learn(lesson) {
-    this.runner.stop();
-    choosing(false);
-    this.write(!lesson.topic);  // whoever begins one wants to write
+  async openLesson(lesson) {
+    this.engine.stop();
+    setLessonListVisible(false);
+    this.setEditorVisible(!lesson.topic);  // the user's own scenario opens in the editor
     document.body.classList.add("empty");
     byId("name").textContent = lesson.question;
     byId("answer").textContent = "";
     this.run = null;
     this.file = lesson.file;
-    this.draft.text = lesson.text;
-    const page = await this.ask({ file: lesson.file, text: lesson.text, data: [], seed: "", sets: [], variant: "", run: true }, 0);
+    this.editor.text = lesson.text;
+    const page = await this.simulate({ file: lesson.file, text: lesson.text, data: [], seed: "", sets: [], variant: "", run: true }, 0);
     if (!page) return false;
     document.body.classList.remove("empty");
     Object.assign(this.data, page, { question: lesson.topic && lesson.question });
-    this.acts.open(runsOf(page));
-    this.address();
+    this.callbacks.open(runsOf(page));
+    this.updateLink();
     return true;
   }
 
   /**
-   * What a link says: it is run again.
-   * @param {string} word
+   * Runs the scenario that a URL fragment describes.
+   * @param {string} encodedSpec
    */
-  async restore(word) {
-    const made = word ? await unpack(word) : null, all = this.data.lessons;
-    const lesson = made && all && (lessonOf(all, made.file) || made.text !== undefined && { topic: "", file: made.file, question: made.file, text: made.text });
-    if (all && !lesson) { choosing(true); return; }
-    if (!made || lesson && !await this.learn(lesson) || made.text === undefined && !made.sets.length && !made.seed) return;
-    this.acts.choose(made.variant);
-    if (made.text !== undefined) this.draft.text = made.text;
-    this.changes = new Map(made.sets);
-    if (made.seed) this.seed = made.seed;
-    await this.go(!made.variant && !!this.run && !!this.run.variant);
+  async restore(encodedSpec) {
+    const spec = encodedSpec ? await decodeSpec(encodedSpec) : null, lessons = this.data.lessons;
+    const lesson = spec && lessons && (findLesson(lessons, spec.file) || spec.text !== undefined && { topic: "", file: spec.file, question: spec.file, text: spec.text });
+    if (lessons && !lesson) { setLessonListVisible(true); return; }
+    if (!spec || lesson && !await this.openLesson(lesson) || spec.text === undefined && !spec.sets.length && !spec.seed) return;
+    this.callbacks.choose(spec.variant);
+    if (spec.text !== undefined) this.editor.text = spec.text;
+    this.changes = new Map(spec.sets);
+    if (spec.seed) this.seed = spec.seed;
+    await this.rerun(!spec.variant && !!this.run && !!this.run.variant);
   }
 }

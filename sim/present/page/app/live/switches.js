@@ -1,97 +1,97 @@
-// The settings that matter, as switches: whoever turns one sees what it was.
+// The controls that change settings and the times of timeline entries. A changed control shows its original value.
 import { make } from "../common/dom.js";
 
-/** @typedef {(one: Switch, value: string) => void} Turn */
+/** @typedef {(setting: Switch, value: string) => void} OnChange */
 
 /**
- * What a switch is called; whose it is stands there where several have one.
- * @param {Switch[]} all @param {Switch} one
+ * The title of a switch. It includes the owner for a timeline entry, and for a name that several switches share.
+ * @param {Switch[]} settings @param {Switch} setting
  */
-export const titleOf = (all, one) => !one.unit && all.filter(s => s.name === one.name).length < 2 ? one.name : `${one.who} ${one.name}`;
+export const titleOf = (settings, setting) => !setting.unit && settings.filter(s => s.name === setting.name).length < 2 ? setting.name : `${setting.who} ${setting.name}`;
 
-/** @param {HTMLElement} root @param {Switch} one @param {string} title @param {string} value @param {Turn} turn */
-function choices(root, one, title, value, turn) {
+/** @param {HTMLElement} root @param {Switch} setting @param {string} title @param {string} value @param {OnChange} onChange */
+function addChoices(root, setting, title, value, onChange) {
   const group = make(root, "span", "choices");
   group.setAttribute("role", "group");
   group.setAttribute("aria-label", title);
-  for (const text of one.among || []) {
+  for (const text of setting.among || []) {
     const button = make(group, "button", "", text);
     button.setAttribute("aria-pressed", String(text === value));
-    button.onclick = () => turn(one, text);
+    button.onclick = () => onChange(setting, text);
   }
 }
 
-/** @param {HTMLElement} root @param {Switch} one @param {string} title @param {string} value @param {Turn} turn */
-function number(root, one, title, value, turn) {
+/** @param {HTMLElement} root @param {Switch} setting @param {string} title @param {string} value @param {OnChange} onChange */
+function addNumberInput(root, setting, title, value, onChange) {
   const input = make(root, "input");
-  Object.assign(input, { type: "number", min: "0", step: one.unit ? "0.1" : "1", value });
-  input.setAttribute("aria-label", title + (one.unit ? ", seconds" : ""));
-  input.onchange = () => turn(one, input.value || one.value);
-  if (one.unit) root.append(` ${one.unit}`);
+  Object.assign(input, { type: "number", min: "0", step: setting.unit ? "0.1" : "1", value });
+  input.setAttribute("aria-label", title + (setting.unit ? ", seconds" : ""));
+  input.onchange = () => onChange(setting, input.value || setting.value);
+  if (setting.unit) root.append(` ${setting.unit}`);
 }
 
 /**
- * @param {HTMLElement} root @param {Switch[]} all @param {(one: Switch) => string} valueOf @param {(one: Switch) => string} before
- * @param {Turn} turn
+ * @param {HTMLElement} root @param {Switch[]} settings @param {(setting: Switch) => string} valueOf @param {(setting: Switch) => string} originalOf
+ * @param {OnChange} onChange
  */
-export function switches(root, all, valueOf, before, turn) {
-  const active = document.activeElement, held = active instanceof HTMLElement && root.contains(active) ? active.closest("[data-path]") : null;
-  const path = held instanceof HTMLElement ? held.dataset.path : undefined;
+export function drawSwitches(root, settings, valueOf, originalOf, onChange) {
+  const active = document.activeElement, focused = active instanceof HTMLElement && root.contains(active) ? active.closest("[data-path]") : null;
+  const path = focused instanceof HTMLElement ? focused.dataset.path : undefined;
   root.textContent = "";
-  for (const one of all) {
-    const value = valueOf(one), title = titleOf(all, one), box = make(root, "span", "switch" + (value === before(one) ? "" : " turned"));
-    box.dataset.path = one.path;
+  for (const setting of settings) {
+    const value = valueOf(setting), title = titleOf(settings, setting), box = make(root, "span", "switch" + (value === originalOf(setting) ? "" : " turned"));
+    box.dataset.path = setting.path;
     make(box, "span", "title", title);
-    (one.among ? choices : number)(box, one, title, value, turn);
-    for (const button of box.querySelectorAll("button")) button.classList.toggle("before", button.textContent === before(one) && value !== before(one));
-    if (value !== before(one)) box.title = `Original value: ${before(one)}`;
-    if (one.path !== path) continue;
-    const again = box.querySelector("[aria-pressed=true], input");
-    if (again instanceof HTMLElement) again.focus();
+    (setting.among ? addChoices : addNumberInput)(box, setting, title, value, onChange);
+    for (const button of box.querySelectorAll("button")) button.classList.toggle("before", button.textContent === originalOf(setting) && value !== originalOf(setting));
+    if (value !== originalOf(setting)) box.title = `Original value: ${originalOf(setting)}`;
+    if (setting.path !== path) continue;
+    const control = box.querySelector("[aria-pressed=true], input");
+    if (control instanceof HTMLElement) control.focus();
   }
 }
 
 /**
- * Instants of the timeline as handles on the time line.
- * @param {HTMLElement} root @param {Switch[]} all @param {number} end @param {(one: Switch) => string} valueOf @param {Turn} turn
+ * Draws a draggable handle on the time slider for each timeline entry.
+ * @param {HTMLElement} root @param {Switch[]} settings @param {number} end @param {(setting: Switch) => string} valueOf @param {OnChange} onChange
  */
-export function grips(root, all, end, valueOf, turn) {
+export function drawTimeHandles(root, settings, end, valueOf, onChange) {
   root.textContent = "";
-  const movable = all.filter(s => s.unit), width = root.clientWidth || 1, at = (/** @type {Switch} */ one) => width * Number(valueOf(one)) / end;
-  for (const one of movable) {
-    const close = movable.some(other => at(other) > at(one) && at(other) - at(one) < 12 + 7 * one.who.length);  // its name would lie under the next one
-    const grip = make(root, "button", close ? "grip left" : "grip", one.who), place = (/** @type {number} */ t) => {
+  const movable = settings.filter(s => s.unit), width = root.clientWidth || 1, positionOf = (/** @type {Switch} */ setting) => width * Number(valueOf(setting)) / end;
+  for (const setting of movable) {
+    const crowded = movable.some(other => positionOf(other) > positionOf(setting) && positionOf(other) - positionOf(setting) < 12 + 7 * setting.who.length);  // the next handle would cover the label
+    const handle = make(root, "button", crowded ? "grip left" : "grip", setting.who), moveTo = (/** @type {number} */ t) => {
       const shown = Math.round(10 * Math.max(0, Math.min(end, t))) / 10;
-      grip.style.left = 100 * shown / end + "%";
-      grip.setAttribute("aria-valuenow", String(shown));
-      grip.setAttribute("aria-valuetext", `${shown} s`);
+      handle.style.left = 100 * shown / end + "%";
+      handle.setAttribute("aria-valuenow", String(shown));
+      handle.setAttribute("aria-valuetext", `${shown} s`);
       return String(shown);
     };
-    grip.dataset.path = one.path;
-    grip.title = `Drag to change the time of ${one.who}`;
-    grip.setAttribute("role", "slider");
-    grip.setAttribute("aria-label", `Time of ${one.who}`);
-    grip.setAttribute("aria-valuemax", String(end));
-    let value = place(Number(valueOf(one)));
-    grip.onpointerdown = event => {
-      grip.setPointerCapture(event.pointerId);
+    handle.dataset.path = setting.path;
+    handle.title = `Drag to change the time of ${setting.who}`;
+    handle.setAttribute("role", "slider");
+    handle.setAttribute("aria-label", `Time of ${setting.who}`);
+    handle.setAttribute("aria-valuemax", String(end));
+    let value = moveTo(Number(valueOf(setting)));
+    handle.onpointerdown = event => {
+      handle.setPointerCapture(event.pointerId);
       event.preventDefault();
     };
-    grip.onpointermove = event => {
-      if (!grip.hasPointerCapture(event.pointerId)) return;
+    handle.onpointermove = event => {
+      if (!handle.hasPointerCapture(event.pointerId)) return;
       const box = root.getBoundingClientRect();
-      value = place(end * (event.clientX - box.left) / box.width);
-      grip.textContent = `${one.who} ${value} s`;
+      value = moveTo(end * (event.clientX - box.left) / box.width);
+      handle.textContent = `${setting.who} ${value} s`;
     };
-    grip.onpointerup = () => turn(one, value);
-    grip.onkeydown = event => {
-      const way = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
-      if (!way) return;
+    handle.onpointerup = () => onChange(setting, value);
+    handle.onkeydown = event => {
+      const direction = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
+      if (!direction) return;
       event.preventDefault();
       event.stopPropagation();
-      turn(one, place(Number(value) + way * (event.shiftKey ? 0.1 : 1)));
-      const again = root.querySelector(`[data-path="${CSS.escape(one.path)}"]`);
-      if (again instanceof HTMLElement) again.focus();
+      onChange(setting, moveTo(Number(value) + direction * (event.shiftKey ? 0.1 : 1)));
+      const control = root.querySelector(`[data-path="${CSS.escape(setting.path)}"]`);
+      if (control instanceof HTMLElement) control.focus();
     };
   }
 }

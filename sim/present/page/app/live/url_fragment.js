@@ -1,36 +1,36 @@
-// What stands behind # in the address: run and instant, and behind a ~ which scenario was made of this page's.
+// Reads and writes the URL fragment, #RUN@TIME~SPEC. The optional SPEC identifies a lesson or a changed scenario.
 
-/** @typedef {{file: string, text?: string, sets: [string, string][], seed: string, variant: string}} Made */
+/** @typedef {{file: string, text?: string, sets: [string, string][], seed: string, variant: string}} ScenarioSpec A scenario file and the changes to it. */
 
 /** @param {Uint8Array} bytes */
-const letters = bytes => btoa(String.fromCharCode(...bytes)).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
+const toBase64Url = bytes => btoa(String.fromCharCode(...bytes)).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
 
-/** @param {string | Uint8Array} from @param {CompressionStream | DecompressionStream} through */
-const stream = async (from, through) => new Uint8Array(await new Response(new Blob([from]).stream().pipeThrough(through)).arrayBuffer());
+/** @param {string | Uint8Array} input @param {CompressionStream | DecompressionStream} transformer */
+const transform = async (input, transformer) => new Uint8Array(await new Response(new Blob([input]).stream().pipeThrough(transformer)).arrayBuffer());
 
 /**
- * A shipped scenario as it is goes by its name; of others the link carries what differs.
- * @param {Made} made
+ * Encodes an unchanged scenario as its name. Otherwise the result is a dot and the compressed changes.
+ * @param {ScenarioSpec} spec
  */
-export async function pack(made) {
-  if (made.text === undefined && !made.sets.length && !made.seed) return encodeURIComponent(made.file.replace(/\.yaml$/, ""));
-  return "." + letters(await stream(JSON.stringify(made), new CompressionStream("deflate-raw")));
+export async function encodeSpec(spec) {
+  if (spec.text === undefined && !spec.sets.length && !spec.seed) return encodeURIComponent(spec.file.replace(/\.yaml$/, ""));
+  return "." + toBase64Url(await transform(JSON.stringify(spec), new CompressionStream("deflate-raw")));
 }
 
-/** @param {string} word @returns {Promise<Made | null>} null: no such thing */
-export async function unpack(word) {
+/** @param {string} encoded @returns {Promise<ScenarioSpec | null>} Null if the text is invalid. */
+export async function decodeSpec(encoded) {
   try {
-    if (!word.startsWith(".")) return { file: decodeURIComponent(word) + ".yaml", sets: [], seed: "", variant: "" };
-    const bytes = Uint8Array.from(atob(word.slice(1).replace(/-/g, "+").replace(/_/g, "/")), c => c.charCodeAt(0));
-    const made = JSON.parse(new TextDecoder().decode(await stream(bytes, new DecompressionStream("deflate-raw"))));
-    return typeof made.file === "string" && Array.isArray(made.sets) ? made : null;
-  } catch (broken) {
+    if (!encoded.startsWith(".")) return { file: decodeURIComponent(encoded) + ".yaml", sets: [], seed: "", variant: "" };
+    const bytes = Uint8Array.from(atob(encoded.slice(1).replace(/-/g, "+").replace(/_/g, "/")), c => c.charCodeAt(0));
+    const spec = JSON.parse(new TextDecoder().decode(await transform(bytes, new DecompressionStream("deflate-raw"))));
+    return typeof spec.file === "string" && Array.isArray(spec.sets) ? spec : null;
+  } catch (error) {
     return null;
   }
 }
 
-/** @param {string} hash @returns {{run: string, t: number, made: string}} */
-export function read(hash) {
-  const [place, made = ""] = hash.replace(/^#/, "").split("~"), found = place.match(/^(\w+)@([\d.]+)$/);
-  return { run: found ? found[1] : "", t: found ? Number(found[2]) : NaN, made };
+/** @param {string} hash @returns {{run: string, t: number, encodedSpec: string}} */
+export function parseFragment(hash) {
+  const [position, encodedSpec = ""] = hash.replace(/^#/, "").split("~"), found = position.match(/^(\w+)@([\d.]+)$/);
+  return { run: found ? found[1] : "", t: found ? Number(found[2]) : NaN, encodedSpec };
 }

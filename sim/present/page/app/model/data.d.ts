@@ -1,11 +1,13 @@
-// The page's data: see README.md. Times in seconds.
+// The types of the report's data (page.json) and of the engine's interface. ../../README.md describes the data. Times
+// are in seconds.
 
-/** t, v, t, v, ...: read by linear interpolation. */
+/** A time series as [t, v, t, v, ...]. Values between two points are interpolated linearly. */
 type Curve = number[];
 
-interface Line {
+/** An entry of the event list. `lesser` marks a minor event, and `led` has the messages that led to the event. */
+interface StoryEvent {
   t: number; kind: string; text: string; why: string; id: string;
-  event: number; cause: number; lesser: boolean; led?: Picture;
+  event: number; cause: number; lesser: boolean; led?: MessageDiagram;
   /** Equal for events that differ only in their numbers. Absent for repeats and in data of earlier releases. */
   key?: string;
   /** Indices into `findings`. Absent if the event shows none. */
@@ -15,16 +17,16 @@ interface Fault { id: string; verb: string; label: string; start: number; end: n
 interface Partition {
   most: number;
   replicas: number[];
-  /** t, leader, epoch, in sync */
+  /** Steps of the controller's metadata: [t, leader, leader epoch, ISR, replicas after a reassignment]. */
   registration: [number, number, number, number[], number[]?][];
-  /** By machine: t, the leader in its metadata */
+  /** By machine, steps of the leader in its metadata: [t, leader]. */
   beliefs: Record<string, [number, number][]>;
   end: Record<string, Curve>;
   acknowledged: Record<string, Curve>;
   visible: Curve;
   cuts: { t: number; broker: number; from: number; to: number; lost: boolean }[];
   starts: [number, number][];
-  /** by broker: t, compacted up to that offset, records gone */
+  /** By broker, steps of log compaction: [t, end offset of the compacted part, records removed]. */
   compacted?: Record<string, [number, number, number][]>;
   offline: Record<string, [number, boolean][]>;
 }
@@ -48,7 +50,7 @@ interface Finding {
   text: string; why: string; evidence: number[];
 }
 /** The outcomes of single changes for one problem. */
-interface Cures { harm: string; of: string; changes: { set: string; helps: boolean; says: string }[]; confirmed: boolean; needs: string[]; danger: string }
+interface WhatIfResult { harm: string; of: string; changes: { set: string; helps: boolean; says: string }[]; confirmed: boolean; needs: string[]; danger: string }
 interface Counts {
   sent: number; acked: number; failed: number; lost: number; duplicated: number; reordered: number;
   reordered_by_key: number; split_keys: number;
@@ -58,28 +60,34 @@ interface Producer {
   handed: Curve; acknowledged: Curve; alone: Curve; lost: Curve;
 }
 interface Group {
-  /** t, state, generation, members */
+  /** Steps of [t, state, generation, number of members]. */
   states: [number, string, number, number][];
   owners: [number, string, string[]][];
   joins: [number, string][];
-  /** begin, end, partition, member that got it, seconds of each part: see pauses.js. Absent in data of earlier releases. */
+  /** [begin, end, partition, new owner, seconds of each part in charts/pauses.js]. Absent in data of earlier releases. */
   pauses?: [number, number, string, string | null, number[]][];
   position: Record<string, Curve>;
   committed: Record<string, Curve>;
 }
-interface Lost {
+/** A range of acknowledged records from producer `who`. They were acknowledged from `since` to `until` and lost at `gone`. */
+interface LostRecords {
   who: string; partition: string; broker: number | null; from: number; records: number; first: number;
   since: number; until: number; gone: number;
 }
-interface Stray { who: string; partition: string; kind: string; from: number; records: number; first: number; t: number }
-interface Picture {
+/** A range of records from producer `who` that were duplicated or reordered in the log. */
+interface MisplacedRecords { who: string; partition: string; kind: string; from: number; records: number; first: number; t: number }
+/** The data of a sequence diagram. Each lane is a machine, and each mark is [ms, machine, text]. */
+interface MessageDiagram {
   lanes: string[];
-  /** ms, from, ms, to, what */
+  /** [send time in ms, sender, arrival time in ms, receiver, label] */
   messages: [number, string, number, string, string][];
   marks: [number, string, string][];
 }
-interface Closeup extends Picture { who: string; t: number; records: number; partition: string }
-/** `harmed`: inputs with several outputs (2), or none (0), and what struck the process at work on them, at `t`. */
+interface Closeup extends MessageDiagram { who: string; t: number; records: number; partition: string }
+/**
+ * The outcome of a pipeline. `harmed` lists the inputs with several outputs (`outputs` is 2) or none (0). `blow` is the
+ * fault that hit the process which was processing them, at time `t`.
+ */
 interface Effects {
   group?: string;
   once: number; twice: number; missing: number;
@@ -91,13 +99,16 @@ interface Delivery {
   unprocessed?: number; pause?: number;
 }
 
-/** What can be changed before it is run again; `path` as --set has it. `among`: nothing else; `unit`: an instant. */
+/**
+ * A setting that a live report can change. `path` is the path for --set. `among` lists the only allowed values.
+ * `unit` is present if the value is the time of a timeline entry.
+ */
 interface Switch { path: string; who: string; name: string; value: string; among?: string[]; unit?: string }
 
-/** A question to bet on. `concerned`: this run has a say in it; `until`: the story is told up to there first. */
-interface Asked {
+/** An `ask` question. `concerned` says whether it applies to this run. The report shows the run up to `until` first. */
+interface QuizQuestion {
   question: string; concerned: boolean; until: number | null; overlooked: string; next: string;
-  /** figures: lines that make it true, with what was measured */
+  /** `figures` has the conditions that make an answer true, each with its measured value. */
   answers: { text: string; holds: boolean; figures: [string, string][] }[];
 }
 
@@ -107,17 +118,17 @@ interface Run {
   fingerprint: string; end: number;
   expectations: { text: string; holds: boolean; value: string }[];
   shown: [string, string][];
-  /** Absent where nothing is asked. */
-  asked?: Asked[];
+  /** Absent if the scenario has no questions. */
+  asked?: QuizQuestion[];
   delivery: Record<string, Delivery>;
   /** By pipeline; absent in data of earlier releases. */
   effects?: Record<string, Effects>;
-  story: Line[];
+  story: StoryEvent[];
   /** Absent in data of earlier releases. */
   causes?: Cause[];
   /** Absent in data of earlier releases. */
   findings?: Finding[];
-  cures?: Cures[];
+  cures?: WhatIfResult[];
   faults: Fault[];
   settings: {
     brokers: number[]; racks: Record<string, string>; producers: Record<string, string[]>;
@@ -132,14 +143,17 @@ interface Run {
   left_out: number;
   partitions: Record<string, Partition>;
   producers: Record<string, Producer>;
-  lost: Lost[];
-  strays: Stray[];
-  /** first, end, partition, offset */
+  lost: LostRecords[];
+  strays: MisplacedRecords[];
+  /** By producer, where its records were written: [first record, end record, partition, offset]. */
   places: Record<string, [number, number, string, number][]>;
   groups: Record<string, Group>;
-  /** By partition: from, to, whose transaction (null: its end is not known everywhere), last stable offset. Absent in data of earlier releases. */
+  /**
+   * By partition, the stalls of the last stable offset: [from, to, producer, last stable offset]. The producer is null
+   * if the transaction has ended but not all replicas have its marker. Absent in data of earlier releases.
+   */
   held?: Record<string, [number, number | null, string | null, number][]>;
-  /** Queues and their consumers; absent where there are none. */
+  /** Queues and their consumers. Absent if the scenario has no queues. */
   beside?: { who: string; what: string; most: number; curve: Curve }[];
   series: {
     step: number;
@@ -151,40 +165,40 @@ interface Run {
 }
 
 interface PageData {
-  /** Of a page with the engine: settings of the command line, and files that the scenarios read. */
+  /** Present in a live report: the --set options, and the files that the scenarios read. */
   live?: { sets: string[]; data: { file: string; text: string }[] };
-  /** Of the playground. */
+  /** Present in the playground. */
   lessons?: Lesson[];
   synonyms?: string;
   question?: string;
   format: number;
   command: string;
   sources: { file: string; text: string }[];
-  runs: { label: string; run: Omit<Run, "label">; cures?: Cures[] }[];
+  runs: { label: string; run: Omit<Run, "label">; cures?: WhatIfResult[] }[];
 }
 
 interface Lesson { topic: string; folder?: string; file: string; question: string; text: string }
 
-// --- the engine: see sim/commands/web/engine.cpp --------------------------------------------------------------------------------
+// The interface of the engine, which sim/commands/web/engine.cpp implements.
 
-/** gzip in base64 */
-interface Packed { version: string; script: string; wasm: string }
-interface Order {
+/** `script` and `wasm` are compressed with gzip and encoded in base64. */
+interface PackedEngine { version: string; script: string; wasm: string }
+interface RunRequest {
   file: string; text: string; data: { file: string; text: string }[]; seed: string; sets: string[]; variant: string; run: boolean;
 }
-interface SearchOrder { query: string; lessons?: Lesson[]; synonyms?: string }
+interface SearchRequest { query: string; lessons?: Lesson[]; synonyms?: string }
 interface Diagnostic { error: boolean; file: string; line: number; column: number; message: string }
 interface Diagnostics { text: string; places: Diagnostic[]; hits?: number[] }
-interface Answer { status: number; findings: Diagnostics; page: PageData | null }
+interface EngineResponse { status: number; diagnostics: Diagnostics; page: PageData | null }
 interface Engine {
   _malloc(size: number): number;
-  _free(place: number): void;
-  _kafkasim_obey(order: number): number;
+  _free(pointer: number): void;
+  _kafkasim_obey(request: number): number;
   _kafkasim_findings(): number;
   _kafkasim_page(): number;
   lengthBytesUTF8(text: string): number;
-  stringToUTF8(text: string, place: number, size: number): void;
-  UTF8ToString(place: number): string;
+  stringToUTF8(text: string, pointer: number, size: number): void;
+  UTF8ToString(pointer: number): string;
 }
 declare function Kafkasim(options: { wasmBinary: ArrayBuffer; progress: (seconds: number) => void }): Promise<Engine>;
 declare function importScripts(...addresses: string[]): void;

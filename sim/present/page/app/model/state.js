@@ -1,10 +1,10 @@
-// What was true, and what was believed, at an instant. Pure functions over the data; no drawing.
+// Pure functions that read the state of a run at a given time: the actual state, and what each machine believes.
 
 /**
- * Value of a curve at t.
+ * The value of a curve at time t, rounded down. It is 0 before the first point.
  * @param {Curve | undefined} curve @param {number} t
  */
-export function at(curve, t) {
+export function valueAt(curve, t) {
   if (!curve || !curve.length || t < curve[0]) return 0;
   let low = 0, high = curve.length / 2 - 1;
   while (low < high) {
@@ -18,10 +18,10 @@ export function at(curve, t) {
 }
 
 /**
- * When a curve first reaches a value; undefined: never.
+ * The time at which a curve first reaches a value, or undefined if it never does.
  * @param {Curve} curve @param {number} value
  */
-export function reaches(curve, value) {
+export function timeToReach(curve, value) {
   for (let i = 0; i < curve.length; i += 2) {
     if (curve[i + 1] < value) continue;
     if (!i || curve[i + 1] === curve[i - 1]) return curve[i];
@@ -31,74 +31,80 @@ export function reaches(curve, value) {
 }
 
 /**
- * The last step that began by t.
+ * The last step that starts at or before t.
  * @template {[number, ...any[]]} Step
  * @param {Step[] | undefined} steps @param {number} t @returns {Step | undefined}
  */
-export function since(steps, t) {
+export function stepAt(steps, t) {
   let found;
   for (const step of steps || []) if (step[0] <= t) found = step; else break;
   return found;
 }
 
-/** @param {number[]} values */
-export const most = values => values.reduce((a, b) => Math.max(a, b), 0);
+/**
+ * The largest value, or 0 if no value is positive.
+ * @param {number[]} values
+ */
+export const maxOf = values => values.reduce((a, b) => Math.max(a, b), 0);
 /** @param {number[]} values */
 export const sum = values => values.reduce((a, b) => a + b, 0);
 
 const DOWN = new Set(["crashed", "without power", "stopped", "starting", "not started"]);
-const WELL = new Set(["running", "stopping", "slow", "slow disk", "bad link", "wrong clock", "full disk", "failed disk",
+const WORKING = new Set(["running", "stopping", "slow", "slow disk", "bad link", "wrong clock", "full disk", "failed disk",
   "partly cut off"]);
 
 /**
- * In truth: is this machine running, crashed, frozen, cut off, ...? dead: it does nothing. well: it works, if badly.
+ * The actual state of a machine, such as running, crashed or frozen. A `dead` machine does nothing. A `working` machine
+ * operates, but it may be degraded.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function machine(run, name, t) {
-  const step = since(run.machines[name], t);
+export function machineState(run, name, t) {
+  const step = stepAt(run.machines[name], t);
   const state = step ? step[1] : "running";
-  return { state, since: step ? step[0] : 0, dead: DOWN.has(state) || state === "frozen", well: WELL.has(state) };
+  return { state, since: step ? step[0] : 0, dead: DOWN.has(state) || state === "frozen", working: WORKING.has(state) };
 }
 
 /**
- * Nothing that `from` sends arrives at `to`.
+ * Whether the network drops all messages from one machine to another.
  * @param {Run} run @param {string} from @param {string} to @param {number} t
  */
-export function blocked(run, from, to, t) {
-  const step = since(run.cuts, t);
+export function isBlocked(run, from, to, t) {
+  const step = stepAt(run.cuts, t);
   return !!step && step[1].some(([a, b]) => a === from && b === to);
 }
 
 /**
- * What those that watch a machine know: how long they have heard nothing (0: as usual), and whether it is fenced.
+ * A machine as the controller or the group coordinator sees it. `silence` is the time since its last heartbeat, or 0 if
+ * no heartbeat is overdue.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function heard(run, name, t) {
+export function heartbeatStatus(run, name, t) {
   const silence = (run.silences[name] || []).find(([from, to]) => from <= t && (to === null || t < to));
-  const number = name.startsWith("broker ") ? Number(name.slice(7)) : 0;
+  const brokerId = name.startsWith("broker ") ? Number(name.slice(7)) : 0;
   let fenced = false;
-  for (const [when, broker, is] of run.fenced) if (when <= t && broker === number) fenced = is;
+  for (const [time, broker, isFenced] of run.fenced) if (time <= t && broker === brokerId) fenced = isFenced;
   return { silence: silence ? t - silence[0] : 0, fenced };
 }
 
 /**
- * Whom this client, broker or the controller takes for the leader; null: for nobody, or it thinks nothing.
- * @param {Run} run @param {string} partition @param {string} who @param {number} t
+ * The leader of a partition in the metadata of a client, a broker or the controller. The result is null if the client
+ * or broker is down or knows no leader.
+ * @param {Run} run @param {string} partition @param {string} host @param {number} t
  */
-export function believes(run, partition, who, t) {
-  const p = run.partitions[partition];
-  if (who === "controller") return (since(p.registration, t) || p.registration[0])[1];
-  if (DOWN.has(machine(run, who, t).state)) return null;
-  const belief = since(p.beliefs[who], t);
+export function believedLeader(run, partition, host, t) {
+  const data = run.partitions[partition];
+  if (host === "controller") return (stepAt(data.registration, t) || data.registration[0])[1];
+  if (DOWN.has(machineState(run, host, t).state)) return null;
+  const belief = stepAt(data.beliefs[host], t);
   return belief && belief[1] > 0 ? belief[1] : null;
 }
 
 /**
- * Is this replica's disk out of service?
- * @param {Partition} p @param {number} broker @param {number} t
+ * Whether the log directory of a replica is offline.
+ * @param {Partition} partition @param {number} broker @param {number} t
  */
-export function offline(p, broker, t) {
-  const step = since(p.offline[broker], t);
+export function isOffline(partition, broker, t) {
+  const step = stepAt(partition.offline[broker], t);
   return !!step && step[1];
 }
 
@@ -109,93 +115,99 @@ export function offline(p, broker, t) {
 export const topicOf = partition => partition.replace(/-\d+$/, "");
 
 /**
- * Who leads in truth. kind: "fine", "unaware" (dead, nobody noticed), "alone" (cut off from its followers), "two",
- * "unheard" (elected, has not heard of it), "none", "unborn". leaders: those who take writes now. idle: in sync by the
- * book, yet they copy nothing.
+ * The actual leadership of a partition. `elected` is the leader in the controller's metadata, and `leaders` are the
+ * brokers that accept writes. `notReplicating` are the members of the ISR that cannot replicate. `kind` is one of:
+ * - "normal": the elected leader is the only leader.
+ * - "leader down": the elected leader is dead or its log is offline, and it has not been replaced yet.
+ * - "leader isolated": the leader is partitioned from all its followers.
+ * - "stale leader": a former leader still acts as leader.
+ * - "taking over": the elected leader has not learned of its election yet.
+ * - "none": the partition has no leader.
+ * - "not created": the partition does not exist yet.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function truth(run, name, t) {
-  const p = run.partitions[name];
-  const [, official, epoch, isr, replicas = p.replicas] = since(p.registration, t) || p.registration[0];
-  /** @param {number} b */
-  const node = b => "broker " + b;
-  const others = p.replicas.filter(b => b !== official && believes(run, name, node(b), t) === b
-    && !machine(run, node(b), t).dead && !offline(p, b, t));
-  const cutOff = (/** @type {number} */ b) => blocked(run, node(b), node(official), t) || blocked(run, node(official), node(b), t);
-  const idle = isr.filter(b => !machine(run, node(b), t).well || offline(p, b, t) || b !== official && cutOff(b));
-  const least = run.settings.min_isr[topicOf(name)] || 1;
-  const base = { official, epoch, isr, replicas, idle, others, least, underMinIsr: official > 0 && isr.length < least, state: machine(run, node(official), t) };
-  if (official <= 0) return { ...base, kind: epoch < 0 ? "unborn" : "none", leaders: others };
-  if (base.state.dead || offline(p, official, t)) return { ...base, kind: "unaware", leaders: others };
-  if (others.length) return { ...base, kind: "two", leaders: [official, ...others] };
-  const followers = replicas.filter(b => b !== official);
-  if (followers.length && followers.every(cutOff)) return { ...base, kind: "alone", leaders: [official] };
-  if (believes(run, name, node(official), t) !== official) return { ...base, kind: "unheard", leaders: [] };
-  return { ...base, kind: "fine", leaders: [official] };
+export function leadership(run, name, t) {
+  const partition = run.partitions[name];
+  const [, elected, epoch, isr, replicas = partition.replicas] = stepAt(partition.registration, t) || partition.registration[0];
+  /** @param {number} broker */
+  const brokerName = broker => "broker " + broker;
+  const staleLeaders = partition.replicas.filter(broker => broker !== elected && believedLeader(run, name, brokerName(broker), t) === broker
+    && !machineState(run, brokerName(broker), t).dead && !isOffline(partition, broker, t));
+  const isIsolated = (/** @type {number} */ broker) => isBlocked(run, brokerName(broker), brokerName(elected), t) || isBlocked(run, brokerName(elected), brokerName(broker), t);
+  const notReplicating = isr.filter(broker => !machineState(run, brokerName(broker), t).working || isOffline(partition, broker, t) || broker !== elected && isIsolated(broker));
+  const minIsr = run.settings.min_isr[topicOf(name)] || 1;
+  const base = { elected, epoch, isr, replicas, notReplicating, staleLeaders, minIsr, underMinIsr: elected > 0 && isr.length < minIsr, state: machineState(run, brokerName(elected), t) };
+  if (elected <= 0) return { ...base, kind: epoch < 0 ? "not created" : "none", leaders: staleLeaders };
+  if (base.state.dead || isOffline(partition, elected, t)) return { ...base, kind: "leader down", leaders: staleLeaders };
+  if (staleLeaders.length) return { ...base, kind: "stale leader", leaders: [elected, ...staleLeaders] };
+  const followers = replicas.filter(broker => broker !== elected);
+  if (followers.length && followers.every(isIsolated)) return { ...base, kind: "leader isolated", leaders: [elected] };
+  if (believedLeader(run, name, brokerName(elected), t) !== elected) return { ...base, kind: "taking over", leaders: [] };
+  return { ...base, kind: "normal", leaders: [elected] };
 }
 
 /**
- * The partitions with most to tell, at most `most`, in their usual order; the rest are like them.
+ * The names of the `limit` most eventful partitions, in their usual order.
  * @param {Run} run @param {number} [limit]
  */
-export function telling(run, limit = 6) {
-  const names = Object.keys(run.partitions), longest = 1 + most(names.map(n => run.partitions[n].most));
+export function mostEventfulPartitions(run, limit = 6) {
+  const names = Object.keys(run.partitions), longest = 1 + maxOf(names.map(n => run.partitions[n].most));
   const score = (/** @type {string} */ name) => {
-    const p = run.partitions[name];
-    const orphans = sum(Object.values(run.groups).map(g =>
+    const partition = run.partitions[name];
+    const failedOwners = sum(Object.values(run.groups).map(g =>
       g.owners.filter(o => o[2].includes(name) && (run.machines[o[1]] || []).length > 2).length));
-    return 100 * p.cuts.length + 10 * p.registration.length + 5 * orphans + p.most / longest;
+    return 100 * partition.cuts.length + 10 * partition.registration.length + 5 * failedOwners + partition.most / longest;
   };
   const best = new Set(names.slice().sort((a, b) => score(b) - score(a)).slice(0, limit));
   return names.filter(name => best.has(name));
 }
 
 /**
- * The offsets to show for a span of time: the same scale in every run, so that pictures compare.
+ * The range of offsets to show for a time range. All runs use the same range, so that their charts can be compared.
  * @param {Run[]} runs @param {string} name @param {number[]} span
  */
-export function scope(runs, name, [from, to]) {
+export function offsetRange(runs, name, [from, to]) {
   const logs = runs.map(r => r.partitions[name]).filter(Boolean);
-  const ends = (/** @type {number} */ t) => logs.flatMap(p => p.replicas.map(b => at(p.end[b], t)));
-  const places = (/** @type {number} */ t) => runs.flatMap(r => Object.values(r.groups).map(g => g.position[name] || []).filter(c => c.length).map(c => at(c, Math.max(t, c[0]))));
-  const start = from <= 0 ? Math.min(...ends(0), ...places(0)) : Math.min(...ends(from), ...logs.map(p => at(p.visible, from)));
-  const cuts = logs.flatMap(p => p.cuts.filter(c => c.t > from && c.t <= to).map(c => c.to));
-  const high = Math.max(start + 1, ...cuts, ...ends(from), ...ends((from + to) / 2), ...ends(to));
-  return [start > high / 20 ? start - (high - start) / 5 : 0, high];  // with room to see where the logs begin to differ
+  const ends = (/** @type {number} */ t) => logs.flatMap(partition => partition.replicas.map(b => valueAt(partition.end[b], t)));
+  const positions = (/** @type {number} */ t) => runs.flatMap(r => Object.values(r.groups).map(g => g.position[name] || []).filter(c => c.length).map(c => valueAt(c, Math.max(t, c[0]))));
+  const start = from <= 0 ? Math.min(...ends(0), ...positions(0)) : Math.min(...ends(from), ...logs.map(partition => valueAt(partition.visible, from)));
+  const truncatedEnds = logs.flatMap(partition => partition.cuts.filter(c => c.t > from && c.t <= to).map(c => c.to));
+  const high = Math.max(start + 1, ...truncatedEnds, ...ends(from), ...ends((from + to) / 2), ...ends(to));
+  return [start > high / 20 ? start - (high - start) / 5 : 0, high];  // the margin shows where the logs diverge
 }
 
 /**
- * The broker that alone holds acknowledged records of a partition, or null.
+ * The broker that has the only replica of some acknowledged records of a partition, or null.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function alone(run, name, t) {
-  const p = run.partitions[name];
-  if (p.replicas.length < 2) return null;
-  const others = (/** @type {number} */ b) => most(p.replicas.filter(o => o !== b).map(o => at(p.end[o], t)));
-  return p.replicas.find(b => Math.min(at(p.acknowledged[b], t), at(p.end[b], t)) > others(b) + p.most / 500) || null;
+export function soleHolder(run, name, t) {
+  const partition = run.partitions[name];
+  if (partition.replicas.length < 2) return null;
+  const longestOtherLog = (/** @type {number} */ b) => maxOf(partition.replicas.filter(o => o !== b).map(o => valueAt(partition.end[o], t)));
+  return partition.replicas.find(b => Math.min(valueAt(partition.acknowledged[b], t), valueAt(partition.end[b], t)) > longestOtherLog(b) + partition.most / 500) || null;
 }
 
 /**
- * From whom a broker copies, and whether anything comes.
- * @param {Run} run @param {string} name @param {number} b @param {number} t
+ * The broker from which a follower fetches, and whether its fetches succeed. Null if it does not fetch.
+ * @param {Run} run @param {string} name @param {number} broker @param {number} t
  */
-export function copies(run, name, b, t) {
-  const me = "broker " + b, from = believes(run, name, me, t);
-  if (!from || from === b || machine(run, me, t).dead || offline(run.partitions[name], b, t)) return null;
+export function replicationOf(run, name, broker, t) {
+  const follower = "broker " + broker, from = believedLeader(run, name, follower, t);
+  if (!from || from === broker || machineState(run, follower, t).dead || isOffline(run.partitions[name], broker, t)) return null;
   const source = "broker " + from;
-  return { from, flows: machine(run, me, t).well && machine(run, source, t).well && believes(run, name, source, t) === from
-    && !blocked(run, me, source, t) && !blocked(run, source, me, t) };
+  return { from, active: machineState(run, follower, t).working && machineState(run, source, t).working && believedLeader(run, name, source, t) === from
+    && !isBlocked(run, follower, source, t) && !isBlocked(run, source, follower, t) };
 }
 
 /**
- * Who owns a partition in a group now.
+ * The member of a group that owns a partition at time t, or null.
  * @param {Group} group @param {string} partition @param {number} t
  */
-export function owner(group, partition, t) {
-  let found = null;  // a dead member keeps its partitions until they are given to another
-  for (const [when, who, list] of group.owners)
-    if (when <= t) {
-      if (list.includes(partition)) found = who; else if (found === who) found = null;
+export function ownerOf(group, partition, t) {
+  let found = null;  // a dead member keeps its partitions until they are reassigned
+  for (const [time, member, assigned] of group.owners)
+    if (time <= t) {
+      if (assigned.includes(partition)) found = member; else if (found === member) found = null;
     }
   return found;
 }
@@ -206,37 +218,38 @@ export function owner(group, partition, t) {
  * @param {Run} run @param {Group} group @param {string} partition @param {number} t
  */
 export function ownerState(run, group, partition, t) {
-  const who = owner(group, partition, t), now = who && machine(run, who, t);
-  if (!who || !now) return "";
-  if (now.dead) return now.state;
-  const given = group.owners.filter(o => o[1] === who && o[0] <= t && o[2].includes(partition)).pop();
-  return given && (run.machines[who] || []).some(([when, state]) => when > given[0] && when <= t && DOWN.has(state)) ? "restarted" : "";
+  const member = ownerOf(group, partition, t), status = member && machineState(run, member, t);
+  if (!member || !status) return "";
+  if (status.dead) return status.state;
+  const assignment = group.owners.filter(o => o[1] === member && o[0] <= t && o[2].includes(partition)).pop();
+  return assignment && (run.machines[member] || []).some(([time, state]) => time > assignment[0] && time <= t && DOWN.has(state)) ? "restarted" : "";
 }
 
 /**
- * The high watermark; curves are thinned one by one, so it is held at the longest log.
- * @param {Partition} p @param {number} t
+ * The high watermark. Each curve is downsampled separately, so the result is capped at the end of the longest log.
+ * @param {Partition} partition @param {number} t
  */
-export const watermark = (p, t) => Math.min(at(p.visible, t), most(p.replicas.map(b => at(p.end[b], t))));
+export const highWatermark = (partition, t) => Math.min(valueAt(partition.visible, t), maxOf(partition.replicas.map(b => valueAt(partition.end[b], t))));
 
 /**
- * Where a group stands in a partition: position, committed offset (null: none yet), and how far behind.
+ * A group's position and committed offset in a partition (null if it has none yet), and its distance to the high
+ * watermark.
  * @param {Run} run @param {string} groupName @param {string} partition @param {number} t
  */
-export function reader(run, groupName, partition, t) {
-  const group = run.groups[groupName], visible = watermark(run.partitions[partition], t);
-  const position = group.position[partition], committed = group.committed[partition];
-  const place = position && t >= position[0] ? at(position, t) : null;
-  const commit = committed && committed.length && t >= committed[0] ? at(committed, t) : null;
-  const behind = Math.max(0, visible - (place === null ? commit || 0 : place));
-  return { place, commit, visible, behind: behind * 500 < run.partitions[partition].most ? 0 : behind };
+export function consumerProgress(run, groupName, partition, t) {
+  const group = run.groups[groupName], visible = highWatermark(run.partitions[partition], t);
+  const positions = group.position[partition], commits = group.committed[partition];
+  const position = positions && t >= positions[0] ? valueAt(positions, t) : null;
+  const commit = commits && commits.length && t >= commits[0] ? valueAt(commits, t) : null;
+  const behind = Math.max(0, visible - (position === null ? commit || 0 : position));
+  return { position, commit, visible, behind: behind * 500 < run.partitions[partition].most ? 0 : behind };
 }
 
 /**
- * Does a group ever read this partition?
+ * Whether a group consumes a partition at any time in the run.
  * @param {Group} group @param {string} partition
  */
-export const reads = (group, partition) => group.owners.some(o => o[2].includes(partition));
+export const consumes = (group, partition) => group.owners.some(o => o[2].includes(partition));
 
 /**
  * The longest pause of a group's partitions. Data of earlier releases has it only among the causes.
@@ -255,88 +268,89 @@ export function unprocessed(run, group) {
 }
 
 /**
- * Does it get committed records only?
+ * Whether a group uses isolation.level=read_committed.
  * @param {Run} run @param {string} group
  */
-export const careful = (run, group) => (run.settings.values[group] || {})["isolation.level"] === "read_committed";
+export const isReadCommitted = (run, group) => (run.settings.values[group] || {})["isolation.level"] === "read_committed";
 
 /**
- * What an open transaction keeps from readers of committed records now; null: nothing. who: whose transaction it is;
- * null: it has ended, and followers do not know yet.
+ * The records beyond the last stable offset, or null if there are none. `producer` has the open transaction. It is null
+ * if the transaction has ended but the followers do not have its marker yet.
  * @param {Run} run @param {string} name of a partition @param {number} t
  */
-export function held(run, name, t) {
-  const wait = ((run.held || {})[name] || []).find(([from, to]) => from <= t && (to === null || t < to));
-  const records = wait ? watermark(run.partitions[name], t) - wait[3] : 0;
-  return wait && records > 0 ? { since: wait[0], who: wait[2], from: wait[3], records } : null;
+export function unstableRecords(run, name, t) {
+  const stall = ((run.held || {})[name] || []).find(([from, to]) => from <= t && (to === null || t < to));
+  const records = stall ? highWatermark(run.partitions[name], t) - stall[3] : 0;
+  return stall && records > 0 ? { since: stall[0], producer: stall[2], from: stall[3], records } : null;
 }
 
 /**
  * The longest time for which the last stable offset stalled in a partition that these read_committed groups consume.
  * @param {Run} run @param {string[]} [groups]
  */
-export function longestHold(run, groups = Object.keys(run.groups)) {
-  const consumed = Object.entries(run.held || {}).filter(([name]) => groups.some(g => careful(run, g) && reads(run.groups[g], name)));
-  return most(consumed.flatMap(([, stalls]) => stalls.map(([from, to]) => (to ?? run.end) - from)));
+export function longestLsoStall(run, groups = Object.keys(run.groups)) {
+  const consumed = Object.entries(run.held || {}).filter(([name]) => groups.some(g => isReadCommitted(run, g) && consumes(run.groups[g], name)));
+  return maxOf(consumed.flatMap(([, stalls]) => stalls.map(([from, to]) => (to ?? run.end) - from)));
 }
 
 /**
- * The tally of a producer: handed to send(), acknowledged, of these on one broker only or lost, still waiting.
+ * A producer's records at time t: sent, acknowledged, and still waiting for a response. `unreplicated` (on one broker
+ * only) and `lost` are subsets of the acknowledged records.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function tally(run, name, t) {
-  const p = run.producers[name];
-  const told = at(p.acknowledged, t), handed = Math.max(at(p.handed, t), told);
-  const lost = Math.min(at(p.lost, t), told), risk = Math.max(0, Math.min(at(p.alone, t), told - lost));
-  const waiting = handed - told - (t >= run.end * 0.999 ? p.counts.failed : 0);
-  return { handed, told, risk, lost, waiting: Math.max(0, waiting), total: Math.max(1, p.counts.sent) };
+export function recordCounts(run, name, t) {
+  const producer = run.producers[name];
+  const acked = valueAt(producer.acknowledged, t), sent = Math.max(valueAt(producer.handed, t), acked);
+  const lost = Math.min(valueAt(producer.lost, t), acked), unreplicated = Math.max(0, Math.min(valueAt(producer.alone, t), acked - lost));
+  const waiting = sent - acked - (t >= run.end * 0.999 ? producer.counts.failed : 0);
+  return { sent, acked, unreplicated, lost, waiting: Math.max(0, waiting), total: Math.max(1, producer.counts.sent) };
 }
 
 /**
- * A count over all producers.
+ * The sum of a count over all producers.
  * @param {Run} run @param {keyof Counts} key
  */
-export const counted = (run, key) => sum(Object.values(run.producers).map(p => p.counts[key] || 0));
+export const totalCount = (run, key) => sum(Object.values(run.producers).map(producer => producer.counts[key] || 0));
 /**
- * The longest time a record waited for its answer.
+ * The maximum produce latency over all producers.
  * @param {Run} run
  */
-export const longestWait = run => most(Object.values(run.producers).map(p => p.longest));
+export const maxLatency = run => maxOf(Object.values(run.producers).map(producer => producer.longest));
 
 /**
  * Whether a client is the named one or an instance of it, as checkout/2 is of checkout.
  * @param {string} client @param {string} name
  */
-export const belongs = (client, name) => client === name || client.startsWith(name + "/");
+export const isInstanceOf = (client, name) => client === name || client.startsWith(name + "/");
 
-const KIN = { failed: ["failed", "uncertain"], skipped: ["skipped", "passed over"] };
+const RELATED_HARMS = { failed: ["failed", "uncertain"], skipped: ["skipped", "passed over"] };
 
 /**
- * Why these clients suffered such a harm: the worst of it.
- * @param {Run} run @param {string} harm @param {string[]} [names] producers or groups; none: any
+ * The cause of the largest problem of this kind that these clients had.
+ * @param {Run} run @param {string} harm @param {string[]} [names] producers or groups; the default is all clients
  * @returns {Cause | undefined}
  */
 export function causeOf(run, harm, names) {
-  const kin = /** @type {Record<string, string[]>} */ (KIN)[harm] || [harm];
-  return (run.causes || []).filter(c => kin.includes(c.harm) && (!names || names.some(name => belongs(name, c.of)))).sort((a, b) => b.amount - a.amount)[0];
+  const harms = /** @type {Record<string, string[]>} */ (RELATED_HARMS)[harm] || [harm];
+  return (run.causes || []).filter(c => harms.includes(c.harm) && (!names || names.some(name => isInstanceOf(name, c.of)))).sort((a, b) => b.amount - a.amount)[0];
 }
 
 /**
- * Why that happened of which a line of the story tells.
- * @param {Run} run @param {Line} line
+ * The cause of the problem that an event reports.
+ * @param {Run} run @param {StoryEvent} event
  */
-export function causeOfLine(run, line) {
-  const place = run.story.indexOf(line);
-  return (run.causes || []).find(c => c.lines.includes(place));
+export function causeOfEvent(run, event) {
+  const index = run.story.indexOf(event);
+  return (run.causes || []).find(c => c.lines.includes(index));
 }
 
 /**
- * When that harm can be seen in the pictures.
+ * The time at which the charts show a problem best.
  * @param {Run} run @param {Cause} cause @returns {number | undefined}
  */
-export function seenAt(run, cause) {
-  const gone = run.lost.filter(l => cause.harm === "lost" && l.broker && belongs(l.who, cause.of)).map(l => l.gone);
-  const line = run.story[cause.lines[0]];
-  if (cause.timed && cause.from !== null && cause.to !== null) return cause.from + 0.4 * (cause.to - cause.from);  // while it lasts
-  return gone.length ? Math.min(...gone) : line ? line.t : cause.from === null ? undefined : cause.from;
+export function timeToShow(run, cause) {
+  const lossTimes = run.lost.filter(l => cause.harm === "lost" && l.broker && isInstanceOf(l.who, cause.of)).map(l => l.gone);
+  const event = run.story[cause.lines[0]];
+  if (cause.timed && cause.from !== null && cause.to !== null) return cause.from + 0.4 * (cause.to - cause.from);  // a time within the period
+  return lossTimes.length ? Math.min(...lossTimes) : event ? event.t : cause.from === null ? undefined : cause.from;
 }

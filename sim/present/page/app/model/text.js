@@ -1,38 +1,38 @@
 // Describes the recorded state of a run in sentences. Causes are not stated here: they come from findings.js.
-import { alone, careful, truth, machine, heard, held, ownerState, tally, reader, reads, owner, since, sum } from "./state.js";
+import { soleHolder, isReadCommitted, leadership, machineState, heartbeatStatus, unstableRecords, ownerState, recordCounts, consumerProgress, consumes, ownerOf, stepAt, sum } from "./state.js";
 
-export const count = d3.format(",d");
+export const formatCount = d3.format(",d");
 /** @param {number} t */
-export const seconds = t => (t < 0.0995 ? d3.format(".0f")(t * 1000) + " ms" : t < 99.5 ? d3.format(".1f")(t) + " s"
+export const formatDuration = t => (t < 0.0995 ? d3.format(".0f")(t * 1000) + " ms" : t < 99.5 ? d3.format(".1f")(t) + " s"
   : t < 600 ? d3.format(".0f")(t) + " s" : t >= 7200 ? `${Math.floor(t / 3600)} h ${Math.floor(t / 60) % 60} min` : `${Math.floor(t / 60)} min ${Math.round(t % 60)} s`);
 /**
  * The CSS class with a broker's colour: c1 to c6. Further brokers reuse them with a stripe.
  * @param {number} broker
  */
-export const colour = broker => `c${(broker - 1) % 6 + 1}${broker > 6 ? " again" : ""}`;
+export const brokerColour = broker => `c${(broker - 1) % 6 + 1}${broker > 6 ? " again" : ""}`;
 /**
  * A time as the event list and the player show it. Only long runs show minutes.
  * @param {number} t @param {number} end of the run @param {number} digits
  */
-export function stamp(t, end, digits) {
+export function formatTime(t, end, digits) {
   if (end < 600) return d3.format(`.${digits}f`)(t);
-  const whole = Math.floor(t / 60), rest = Math.min(t - 60 * whole, 60 - 0.1 ** digits), two = (/** @type {string} */ text) => text.replace(/^\d(?!\d)/, "0$&");
-  return `${end < 7200 ? whole : `${Math.floor(whole / 60)}:${two(String(whole % 60))}`}:${two(d3.format(`.${digits}f`)(rest))}`;
+  const minutes = Math.floor(t / 60), rest = Math.min(t - 60 * minutes, 60 - 0.1 ** digits), padded = (/** @type {string} */ text) => text.replace(/^\d(?!\d)/, "0$&");
+  return `${end < 7200 ? minutes : `${Math.floor(minutes / 60)}:${padded(String(minutes % 60))}`}:${padded(d3.format(`.${digits}f`)(rest))}`;
 }
 /**
  * Keeps a number and its unit on one line.
  * @param {string} text
  */
-export const tight = text => text.replace(/(\d) (?=(ms|s|min|h|kB|MB)\b)/g, "$1\u00a0");
+export const keepUnitsAttached = text => text.replace(/(\d) (?=(ms|s|min|h|kB|MB)\b)/g, "$1\u00a0");
 /** @param {number} t */
-export const clock = t => d3.format(".3f")(t) + " s";
+export const formatSeconds = t => d3.format(".3f")(t) + " s";
 /** @param {(string | number)[]} names */
-export const list = names => names.length < 2 ? String(names.length ? names[0] : "")
+export const joinWithAnd = names => names.length < 2 ? String(names.length ? names[0] : "")
   : names.slice(0, -1).join(", ") + " and " + names[names.length - 1];
 /** @param {string[]} names */
-export const few = names => names.length > 3 ? `${names.length} partitions` : list(names);
+export const partitionList = names => names.length > 3 ? `${names.length} partitions` : joinWithAnd(names);
 /** @param {number} n @param {string} noun @param {string} [plural] */
-export const many = (n, noun, plural = noun + "s") => `${count(n)} ${n === 1 ? noun : plural}`;
+export const pluralize = (n, noun, plural = noun + "s") => `${formatCount(n)} ${n === 1 ? noun : plural}`;
 
 /**
  * Adds a capital letter and a full stop. An identifier such as acks=1 or a client's name keeps its first letter.
@@ -57,9 +57,9 @@ const STATES = {
 /** @param {string} state */
 export const stateLabel = state => STATES[state] ? STATES[state][0] : state;
 /** @param {string} state */
-export const phrase = state => STATES[state] ? STATES[state][1] : "is " + state;
-/** @param {Stray} stray */
-export const strayLabel = stray => stray.kind === "stored twice" ? "duplicated" : "reordered";
+export const statePredicate = state => STATES[state] ? STATES[state][1] : "is " + state;
+/** @param {MisplacedRecords} misplaced */
+export const misplacedLabel = misplaced => misplaced.kind === "stored twice" ? "duplicated" : "reordered";
 
 /**
  * A machine's name with its kind, if the name does not show it.
@@ -71,16 +71,16 @@ export const hostName = (run, host) => run.producers[host] ? "producer " + host 
  * The leader of a partition, in a few words.
  * @param {Run} run @param {string} name @param {number} t
  */
-export function leading(run, name, t) {
-  const now = truth(run, name, t), leader = `broker ${now.official}`;
-  switch (now.kind) {
+export function describeLeader(run, name, t) {
+  const status = leadership(run, name, t), leader = `broker ${status.elected}`;
+  switch (status.kind) {
     case "none": return "offline: no leader";
-    case "unborn": return "not created yet";
-    case "unaware": return `leader ${leader} is unavailable${now.leaders.length ? `; broker ${now.leaders[0]} still acts as leader` : ""}`;
-    case "two": return `${leader} is the leader; broker ${now.others[0]} is a stale leader`;
-    case "alone": return `leader ${leader} is isolated from its followers`;
-    case "unheard": return `${leader} is elected but has not taken over yet`;
-    default: return `${leader} is the leader` + (now.underMinIsr ? "; the ISR is below min.insync.replicas" : now.idle.length ? `; ${brokers(now.idle)} not replicating` : "");
+    case "not created": return "not created yet";
+    case "leader down": return `leader ${leader} is unavailable${status.leaders.length ? `; broker ${status.leaders[0]} still acts as leader` : ""}`;
+    case "stale leader": return `${leader} is the leader; broker ${status.staleLeaders[0]} is a stale leader`;
+    case "leader isolated": return `leader ${leader} is isolated from its followers`;
+    case "taking over": return `${leader} is elected but has not taken over yet`;
+    default: return `${leader} is the leader` + (status.underMinIsr ? "; the ISR is below min.insync.replicas" : status.notReplicating.length ? `; ${brokersAre(status.notReplicating)} not replicating` : "");
   }
 }
 
@@ -88,32 +88,32 @@ export function leading(run, name, t) {
  * "broker 2 is", "brokers 2 and 3 are"
  * @param {number[]} ids
  */
-const brokers = ids => ids.length > 1 ? `brokers ${list(ids)} are` : `broker ${ids[0]} is`;
+const brokersAre = ids => ids.length > 1 ? `brokers ${joinWithAnd(ids)} are` : `broker ${ids[0]} is`;
 
 /**
  * The age of a machine's last heartbeat as a further sentence, or "" if none is overdue.
  * @param {Run} run @param {string} host @param {number} t
  */
-function heartbeat(run, host, t) {
-  const { silence } = heard(run, host, t), timeout = run.patience[host], setting = host.startsWith("broker ") ? "broker.session.timeout.ms" : "session.timeout.ms";
-  return silence && timeout ? ` Its last heartbeat arrived ${seconds(silence)} ago (${setting} = ${timeout} s).` : "";
+function describeHeartbeat(run, host, t) {
+  const { silence } = heartbeatStatus(run, host, t), timeout = run.patience[host], setting = host.startsWith("broker ") ? "broker.session.timeout.ms" : "session.timeout.ms";
+  return silence && timeout ? ` Its last heartbeat arrived ${formatDuration(silence)} ago (${setting} = ${timeout} s).` : "";
 }
 
 /**
  * The state of partitions that share it.
- * @param {Run} run @param {ReturnType<typeof truth>} now @param {string} names @param {number} t
+ * @param {Run} run @param {ReturnType<typeof leadership>} status @param {string} names @param {number} t
  */
-function partitionState(run, now, names, t) {
-  const leader = `Broker ${now.official}`, overdue = heartbeat(run, "broker " + now.official, t);
-  switch (now.kind) {
-    case "unaware": return `${leader} ${now.state.dead ? phrase(now.state.state) : "has an offline log directory"} but is still the leader of ${names}.${overdue}`;
-    case "two": return `${leader} is the elected leader of ${names}, but broker ${now.others[0]} still acts as leader.`;
-    case "alone": return `${leader} is the leader of ${names} and is isolated from its followers.${overdue}`;
-    case "unheard": return `${leader} is the elected leader of ${names} but has not taken over yet.`;
+function describePartitionState(run, status, names, t) {
+  const leader = `Broker ${status.elected}`, overdue = describeHeartbeat(run, "broker " + status.elected, t);
+  switch (status.kind) {
+    case "leader down": return `${leader} ${status.state.dead ? statePredicate(status.state.state) : "has an offline log directory"} but is still the leader of ${names}.${overdue}`;
+    case "stale leader": return `${leader} is the elected leader of ${names}, but broker ${status.staleLeaders[0]} still acts as leader.`;
+    case "leader isolated": return `${leader} is the leader of ${names} and is isolated from its followers.${overdue}`;
+    case "taking over": return `${leader} is the elected leader of ${names} but has not taken over yet.`;
     case "none": return `There is no leader for ${names}.`;
-    default: return now.underMinIsr ? `The ISR of ${names} has ${many(now.isr.length, "replica")}, fewer than min.insync.replicas=${now.least}.`
-      : now.idle.length ? sentence(`${brokers(now.idle)} in the ISR of ${names} but not replicating`)
-        : `The ISR of ${names} has ${now.isr.length} of ${now.replicas.length} replicas.`;
+    default: return status.underMinIsr ? `The ISR of ${names} has ${pluralize(status.isr.length, "replica")}, fewer than min.insync.replicas=${status.minIsr}.`
+      : status.notReplicating.length ? sentence(`${brokersAre(status.notReplicating)} in the ISR of ${names} but not replicating`)
+        : `The ISR of ${names} has ${status.isr.length} of ${status.replicas.length} replicas.`;
   }
 }
 
@@ -121,65 +121,65 @@ function partitionState(run, now, names, t) {
  * Sentences about the partitions that are not healthy. `minor` has those that are only under-replicated.
  * @param {Run} run @param {number} t
  */
-function ofPartitions(run, t) {
-  /** @type {Record<string, {now: ReturnType<typeof truth>, names: string[]}>} */
+function describePartitions(run, t) {
+  /** @type {Record<string, {status: ReturnType<typeof leadership>, names: string[]}>} */
   const byState = {};
   for (const name of Object.keys(run.partitions)) {
-    const now = truth(run, name, t), replicating = now.kind === "fine" && !now.idle.length;
-    if (now.kind === "unborn" || replicating && !now.underMinIsr && now.isr.length === now.replicas.length) continue;
-    const key = [now.kind, now.kind === "fine" ? [now.idle, now.isr.length, now.replicas.length, now.least] : [now.official, now.others]].join();
-    (byState[key] = byState[key] || { now, names: [] }).names.push(name);
+    const status = leadership(run, name, t), replicating = status.kind === "normal" && !status.notReplicating.length;
+    if (status.kind === "not created" || replicating && !status.underMinIsr && status.isr.length === status.replicas.length) continue;
+    const key = [status.kind, status.kind === "normal" ? [status.notReplicating, status.isr.length, status.replicas.length, status.minIsr] : [status.elected, status.staleLeaders]].join();
+    (byState[key] = byState[key] || { status, names: [] }).names.push(name);
   }
-  const order = ["two", "unaware", "none", "alone", "unheard", "fine"], states = Object.values(byState).sort((a, b) => order.indexOf(a.now.kind) - order.indexOf(b.now.kind));
-  const down = states.filter(({ now }) => now.kind === "unaware"), merged = down.length > 1 ? down : [];
-  const major = merged.length ? [`Brokers ${list(down.map(({ now }) => now.official).sort((a, b) => a - b))} are unavailable but are still the leaders of ${few(down.flatMap(({ names }) => names))}.`] : [];
+  const order = ["stale leader", "leader down", "none", "leader isolated", "taking over", "normal"], states = Object.values(byState).sort((a, b) => order.indexOf(a.status.kind) - order.indexOf(b.status.kind));
+  const down = states.filter(({ status }) => status.kind === "leader down"), merged = down.length > 1 ? down : [];
+  const major = merged.length ? [`Brokers ${joinWithAnd(down.map(({ status }) => status.elected).sort((a, b) => a - b))} are unavailable but are still the leaders of ${partitionList(down.flatMap(({ names }) => names))}.`] : [];
   /** @type {string[]} */
   const minor = [];
-  for (const { now, names } of states.filter(state => !merged.includes(state)))
-    (now.kind === "fine" && !now.underMinIsr && !now.idle.length ? minor : major).push(partitionState(run, now, few(names), t));
+  for (const { status, names } of states.filter(state => !merged.includes(state)))
+    (status.kind === "normal" && !status.underMinIsr && !status.notReplicating.length ? minor : major).push(describePartitionState(run, status, partitionList(names), t));
   return { major, minor };
 }
 
 /** @param {Run} run @param {string} name @param {Group} group @param {number} t */
-function ofGroup(run, name, group, t) {
-  const state = since(group.states, t);
+function describeGroup(run, name, group, t) {
+  const state = stepAt(group.states, t);
   if (state && ["joining", "sharing out"].includes(state[1])) return [`Group ${name} is rebalancing.`];
-  const consumed = Object.keys(run.partitions).filter(p => reads(group, p)), stalled = consumed.filter(p => ownerState(run, group, p, t));
+  const consumed = Object.keys(run.partitions).filter(p => consumes(group, p)), stalled = consumed.filter(p => ownerState(run, group, p, t));
   if (stalled.length) {
-    const member = /** @type {string} */ (owner(group, stalled[0], t)), owned = stalled.filter(p => owner(group, p, t) === member);
-    return [`Consumer ${member}, the last owner of ${few(owned)}, ${phrase(ownerState(run, group, owned[0], t))}.${machine(run, member, t).state === "stopped" ? "" : heartbeat(run, member, t)}`];
+    const member = /** @type {string} */ (ownerOf(group, stalled[0], t)), owned = stalled.filter(p => ownerOf(group, p, t) === member);
+    return [`Consumer ${member}, the last owner of ${partitionList(owned)}, ${statePredicate(ownerState(run, group, owned[0], t))}.${machineState(run, member, t).state === "stopped" ? "" : describeHeartbeat(run, member, t)}`];
   }
-  const behind = sum(consumed.map(p => reader(run, name, p, t).behind));
-  return behind > 1000 ? [`Group ${name} is ${count(behind)} records behind the high watermark.`] : [];
+  const behind = sum(consumed.map(p => consumerProgress(run, name, p, t).behind));
+  return behind > 1000 ? [`Group ${name} is ${formatCount(behind)} records behind the high watermark.`] : [];
 }
 
 /**
  * The records above the last stable offset, in partitions that have a read_committed consumer.
  * @param {Run} run @param {number} t
  */
-function ofTransactions(run, t) {
+function describeTransactions(run, t) {
   /** @type {Map<string, {names: string[], records: number}>} */
   const byProducer = new Map();
   for (const name of Object.keys(run.held || {})) {
-    const now = held(run, name, t);
-    if (!now || !Object.keys(run.groups).some(g => careful(run, g) && reads(run.groups[g], name))) continue;
-    const { names, records } = byProducer.get(now.who || "") || { names: [], records: 0 };
-    byProducer.set(now.who || "", { names: [...names, name], records: records + now.records });
+    const unstable = unstableRecords(run, name, t);
+    if (!unstable || !Object.keys(run.groups).some(g => isReadCommitted(run, g) && consumes(run.groups[g], name))) continue;
+    const { names, records } = byProducer.get(unstable.producer || "") || { names: [], records: 0 };
+    byProducer.set(unstable.producer || "", { names: [...names, name], records: records + unstable.records });
   }
-  return [...byProducer].map(([producer, { names, records }]) => `${many(records, "record")} in ${few(names)} ${records > 1 ? "are" : "is"} beyond the last stable offset.`
+  return [...byProducer].map(([producer, { names, records }]) => `${pluralize(records, "record")} in ${partitionList(names)} ${records > 1 ? "are" : "is"} beyond the last stable offset.`
     + (producer ? ` Producer ${producer} has an open transaction.` : ""));
 }
 
 /** @param {Run} run @param {string} producer @param {number} t */
-function ofProducer(run, producer, t) {
-  const now = tally(run, producer, t), sentences = [];
-  const records = (/** @type {number} */ n) => `${many(n, "acknowledged record")} from producer ${producer} ${n > 1 ? "are" : "is"}`;
-  if (now.lost) sentences.push(`${records(now.lost)} lost.`);
-  else if (now.risk > now.total / 500) {
-    const holders = [...new Set(Object.keys(run.partitions).map(name => alone(run, name, t)).filter(Boolean))];
-    sentences.push(`${records(now.risk)} stored on ${holders.length === 1 ? "broker " + holders[0] : "one broker"} only.`);
+function describeProducer(run, producer, t) {
+  const counts = recordCounts(run, producer, t), sentences = [];
+  const records = (/** @type {number} */ n) => `${pluralize(n, "acknowledged record")} from producer ${producer} ${n > 1 ? "are" : "is"}`;
+  if (counts.lost) sentences.push(`${records(counts.lost)} lost.`);
+  else if (counts.unreplicated > counts.total / 500) {
+    const holders = [...new Set(Object.keys(run.partitions).map(name => soleHolder(run, name, t)).filter(Boolean))];
+    sentences.push(`${records(counts.unreplicated)} stored on ${holders.length === 1 ? "broker " + holders[0] : "one broker"} only.`);
   }
-  if (now.waiting > now.total / 100) sentences.push(`Producer ${producer} has ${many(now.waiting, "unacknowledged record")}.`);
+  if (counts.waiting > counts.total / 100) sentences.push(`Producer ${producer} has ${pluralize(counts.waiting, "unacknowledged record")}.`);
   return sentences;
 }
 
@@ -188,13 +188,13 @@ function ofProducer(run, producer, t) {
  * @param {Run} run @param {number} t
  */
 export function observations(run, t) {
-  const { major, minor } = ofPartitions(run, t);
-  major.push(...ofTransactions(run, t), ...Object.keys(run.producers).flatMap(producer => ofProducer(run, producer, t)));
-  for (const s of run.strays) if (s.t <= t) major.push(`${many(s.records, "record")} from producer ${s.who} ${s.records > 1 ? "are" : "is"} ${strayLabel(s)} in ${s.partition}.`);
-  for (const [name, group] of Object.entries(run.groups)) major.push(...ofGroup(run, name, group, t));
-  const impaired = Object.keys(run.machines).map(host => ({ host, ...machine(run, host, t) })).filter(({ state }) => !["running", "stopping", "stopped", "not started"].includes(state));
-  for (const found of [major.length ? undefined : impaired.find(({ well }) => !well), impaired.find(({ well }) => well)])
-    if (found) major.push(sentence(`${hostName(run, found.host)} ${phrase(found.state)}`, found.host.includes(" ") ? "" : found.host));
+  const { major, minor } = describePartitions(run, t);
+  major.push(...describeTransactions(run, t), ...Object.keys(run.producers).flatMap(producer => describeProducer(run, producer, t)));
+  for (const misplaced of run.strays) if (misplaced.t <= t) major.push(`${pluralize(misplaced.records, "record")} from producer ${misplaced.who} ${misplaced.records > 1 ? "are" : "is"} ${misplacedLabel(misplaced)} in ${misplaced.partition}.`);
+  for (const [name, group] of Object.entries(run.groups)) major.push(...describeGroup(run, name, group, t));
+  const impaired = Object.keys(run.machines).map(host => ({ host, ...machineState(run, host, t) })).filter(({ state }) => !["running", "stopping", "stopped", "not started"].includes(state));
+  for (const found of [major.length ? undefined : impaired.find(({ working }) => !working), impaired.find(({ working }) => working)])
+    if (found) major.push(sentence(`${hostName(run, found.host)} ${statePredicate(found.state)}`, found.host.includes(" ") ? "" : found.host));
   return [...new Set([...major, ...minor])];
 }
 
@@ -202,5 +202,5 @@ export function observations(run, t) {
  * The two most important observations.
  * @param {Run} run @param {number} t
  */
-export const caption = (run, t) => tight(observations(run, t).slice(0, 2).join(" "))
+export const caption = (run, t) => keepUnitsAttached(observations(run, t).slice(0, 2).join(" "))
   || (Object.keys(run.partitions).length ? "No machine is impaired, and all replicas are in sync." : "No machine is impaired.");

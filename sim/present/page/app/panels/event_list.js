@@ -1,93 +1,96 @@
 // The list of events. A click moves to an event, and the current event shows its reason.
-import { asks } from "../common/cause_links.js";
+import { linkToCause } from "../common/cause_links.js";
 import { byId, make } from "../common/dom.js";
-import { causeOfLine } from "../model/state.js";
-import { caption, many, seconds, stamp, tight } from "../model/text.js";
+import { causeOfEvent } from "../model/state.js";
+import { caption, pluralize, formatDuration, formatTime, keepUnitsAttached } from "../model/text.js";
 
 /**
  * The events to list. A minor event is included if it is a key event in another run, so that the runs can be compared.
- * @param {Run[]} runs @param {Run} run @param {boolean} all
+ * @param {Run[]} runs @param {Run} run @param {boolean} showAll
  */
-export function linesOf(runs, run, all) {
+export function listedEvents(runs, run, showAll) {
   const needed = new Set(runs.filter(other => other !== run).flatMap(other => other.story.filter(l => !l.lesser).map(l => l.key)));
-  return run.story.filter(l => all || !l.lesser || !!l.key && needed.has(l.key));
+  return run.story.filter(l => showAll || !l.lesser || !!l.key && needed.has(l.key));
 }
 
 /**
- * Text in which names like orders-0 are not torn apart at the end of a line.
+ * Appends a text, and prevents line breaks within names such as orders-0.
  * @param {HTMLElement} node @param {string} text
  */
-function whole(node, text) {
+function appendUnbroken(node, text) {
   for (const part of text.split(/(\S*-\S*)/)) if (part.includes("-") && part.length < 30) make(node, "span", "whole", part); else node.append(part);
 }
 
-/** @typedef {{t: number, item: HTMLElement, line: Line}} Item */
+/** @typedef {{t: number, item: HTMLElement, event: StoryEvent}} Item */
 
-export class Story {
-  /** @param {HTMLElement} root @param {(t: number) => void} seek @param {(line: Line) => void} turned */
-  constructor(root, seek, turned) {
+export class EventList {
+  /** @param {HTMLElement} root @param {(t: number) => void} seek @param {(line: StoryEvent) => void} onEvent */
+  constructor(root, seek, onEvent) {
     this.root = root;
     this.seek = seek;
-    this.turned = turned;
+    this.onEvent = onEvent;
     /** @type {Item[]} */
     this.items = [];
     /** @type {Item | null} */
     this.current = null;
   }
 
-  /** @param {Run} run @param {Line[]} lines @param {number} hidden how many lesser ones there are @param {() => void} more shows or hides them @param {boolean} all */
-  show(run, lines, hidden, more, all) {
+  /** @param {Run} run @param {StoryEvent[]} events @param {number} hiddenCount the number of minor events @param {() => void} toggleMinor @param {boolean} showAll */
+  show(run, events, hiddenCount, toggleMinor, showAll) {
     this.root.textContent = "";
     this.current = null;
     const list = make(this.root, "ol");
-    this.items = lines.map(line => {
-      const item = make(list, "li", line.kind + (line.lesser ? " lesser" : "")), button = make(item, "button");
-      make(button, "time", "", stamp(line.t, run.end, run.end < 600 ? 2 : 0));
-      whole(make(button, "span", "what"), tight(line.text));
-      const cause = causeOfLine(run, line);
-      if (cause) make(asks(button, run, cause), "span", "ask", "why?");
-      if (line.why) make(button, "span", "why", tight(line.why));
-      button.onclick = () => this.seek(line.t + 5e-5);
-      if (line.led) make(item, "a", "more", "show the messages that led to it").href = "#slow";
-      return { t: line.t, item, line };
+    this.items = events.map(event => {
+      const item = make(list, "li", event.kind + (event.lesser ? " lesser" : "")), button = make(item, "button");
+      make(button, "time", "", formatTime(event.t, run.end, run.end < 600 ? 2 : 0));
+      appendUnbroken(make(button, "span", "what"), keepUnitsAttached(event.text));
+      const cause = causeOfEvent(run, event);
+      if (cause) make(linkToCause(button, run, cause), "span", "ask", "why?");
+      if (event.why) make(button, "span", "why", keepUnitsAttached(event.why));
+      button.onclick = () => this.seek(event.t + 5e-5);
+      if (event.led) make(item, "a", "more", "show the messages that led to it").href = "#slow";
+      return { t: event.t, item, event };
     });
-    if (hidden) make(this.root, "button", "hidden", all ? "show key events only" : `show ${many(hidden, "more event")}`).onclick = more;
+    if (hiddenCount) make(this.root, "button", "hidden", showAll ? "show key events only" : `show ${pluralize(hiddenCount, "more event")}`).onclick = toggleMinor;
   }
 
-  /** @param {number} t @param {Run} run @param {boolean} aloud */
-  follow(t, run, aloud) {
-    const now = this.items.filter(l => l.t <= t + 1e-6).pop() || null;
-    if (now === this.current) return;
+  /**
+   * Highlights the last event up to time t and scrolls to it. `announce` also sends it to screen readers.
+   * @param {number} t @param {Run} run @param {boolean} announce
+   */
+  follow(t, run, announce) {
+    const latest = this.items.filter(l => l.t <= t + 1e-6).pop() || null;
+    if (latest === this.current) return;
     for (const l of this.items) l.item.classList.toggle("past", l.t <= t + 1e-6);
     if (this.current) this.current.item.removeAttribute("aria-current");
-    this.current = now;
-    if (!now) return;
-    now.item.setAttribute("aria-current", "step");
-    const box = this.root, top = now.item.offsetTop - box.offsetTop;
+    this.current = latest;
+    if (!latest) return;
+    latest.item.setAttribute("aria-current", "step");
+    const box = this.root, top = latest.item.offsetTop - box.offsetTop;
     if (box.scrollHeight > box.clientHeight) box.scrollTop = top - box.clientHeight / 3;
-    const told = this.items.filter(l => l.t > now.t - 1e-3 && l.t <= now.t).map(l => l.line.text);  // all of this instant
-    if (aloud) byId("spoken").textContent = `${seconds(t)}. ${told.join(". ")}. ${caption(run, t)}`;
-    this.turned(now.line);
+    const texts = this.items.filter(l => l.t > latest.t - 1e-3 && l.t <= latest.t).map(l => l.event.text);  // all events of this millisecond
+    if (announce) byId("spoken").textContent = `${formatDuration(t)}. ${texts.join(". ")}. ${caption(run, t)}`;
+    this.onEvent(latest.event);
   }
 }
 
 /**
- * The run as a text: for a screen reader, for print, to copy into a chat.
- * @param {HTMLElement} root @param {() => Run} chosen
+ * Shows the run as plain text, for screen readers, for printing and for copying.
+ * @param {HTMLElement} root @param {() => Run} selectedRun
  */
-export function inWords(root, chosen) {
+export function showRunAsText(root, selectedRun) {
   const box = make(root, "details");
   make(box, "summary", "", "The run as text");
   box.ontoggle = () => {
     if (!box.open) return;
     while (box.childElementCount > 1 && box.lastChild) box.lastChild.remove();
-    const run = chosen();
+    const run = selectedRun();
     if (run.label) make(make(box, "p"), "b", "", run.label);
     const list = make(box, "ol");
-    for (const line of run.story.filter(l => !l.lesser)) {
+    for (const event of run.story.filter(l => !l.lesser)) {
       const item = make(list, "li");
-      make(item, "b", "", `${seconds(line.t)}: ${line.text}. `);
-      item.append(`${line.why ? `Reason: ${line.why}. ` : ""}State afterwards: ${caption(run, line.t + 0.01)}`);
+      make(item, "b", "", `${formatDuration(event.t)}: ${event.text}. `);
+      item.append(`${event.why ? `Reason: ${event.why}. ` : ""}State afterwards: ${caption(run, event.t + 0.01)}`);
     }
   };
 }

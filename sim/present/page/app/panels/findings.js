@@ -1,7 +1,7 @@
 // The findings of the analysis. The report takes every cause from here and derives none from the recorded state.
 import { make } from "../common/dom.js";
-import { belongs } from "../model/state.js";
-import { many, seconds, sentence, tight } from "../model/text.js";
+import { isInstanceOf } from "../model/state.js";
+import { pluralize, formatDuration, sentence, keepUnitsAttached } from "../model/text.js";
 
 /** The kinds of problems, the most serious first. */
 const HARMS = ["lost", "failed", "removed", "passed over", "skipped", "reordered", "uncertain", "duplicated", "outage", "pause", "lag", "latency", "errors", "retained"];
@@ -15,12 +15,12 @@ const rank = finding => HARMS.indexOf(finding.harm);
  * A run's findings, each with its time in the event list and whether a key event shows it.
  * @param {Run} run
  */
-function dated(run) {
+function timedFindings(run) {
   const entries = (run.findings || []).map(finding => ({ finding, t: finding.from, key: false, listed: false }));
-  for (const line of run.story) for (const entry of (line.findings || []).map(index => entries[index]).filter(Boolean)) {
-    if (!LASTING.has(entry.finding.harm) && !entry.listed) entry.t = line.t;
+  for (const event of run.story) for (const entry of (event.findings || []).map(index => entries[index]).filter(Boolean)) {
+    if (!LASTING.has(entry.finding.harm) && !entry.listed) entry.t = event.t;
     entry.listed = true;
-    entry.key = entry.key || !line.lesser;
+    entry.key = entry.key || !event.lesser;
   }
   return entries;
 }
@@ -29,14 +29,14 @@ function dated(run) {
  * The problem and its cause, as sentences.
  * @param {Finding} finding
  */
-export const findingText = finding => tight([finding.text, finding.why].filter(Boolean).map(text => sentence(text, finding.of)).join(" "));
+export const findingText = finding => keepUnitsAttached([finding.text, finding.why].filter(Boolean).map(text => sentence(text, finding.of)).join(" "));
 
 /**
  * The finding to show at a time: the most serious one about records so far, unless a current wait began after it.
  * @param {Run} run @param {number} t @returns {Finding | undefined}
  */
 export function findingAt(run, t) {
-  const begun = dated(run).filter(entry => entry.key && entry.finding.harm !== "latency" && entry.t <= t + 1e-4)  // a percentile describes no single time
+  const begun = timedFindings(run).filter(entry => entry.key && entry.finding.harm !== "latency" && entry.t <= t + 1e-4)  // a percentile describes no single time
     .sort((a, b) => rank(a.finding) - rank(b.finding) || b.t - a.t || b.finding.amount - a.finding.amount);
   const records = begun.find(({ finding }) => !LASTING.has(finding.harm));
   const wait = begun.find(entry => LASTING.has(entry.finding.harm) && t <= entry.finding.to && (!records || entry.t > records.t));
@@ -47,15 +47,15 @@ export function findingAt(run, t) {
  * The findings that attribute parts of the same problem to other causes.
  * @param {Run} run @param {Cause} cause
  */
-export const otherCauses = (run, cause) => dated(run).filter(({ finding, listed }) => listed && finding.harm === cause.harm && belongs(finding.of, cause.of) && finding.cause !== cause.cause)
+export const otherCauses = (run, cause) => timedFindings(run).filter(({ finding, listed }) => listed && finding.harm === cause.harm && isInstanceOf(finding.of, cause.of) && finding.cause !== cause.cause)
   .map(({ finding }) => finding);
 
 /**
  * A table of a run's findings in time order. Each time is a link.
- * @param {HTMLElement} root @param {Run} run @param {(t: number) => void} go @param {boolean} [complete] also those that no key event shows
+ * @param {HTMLElement} root @param {Run} run @param {(t: number) => void} goTo @param {boolean} [complete] also those that no key event shows
  */
-export function listFindings(root, run, go, complete = false) {
-  const entries = dated(run), shown = entries.filter(entry => complete || entry.key).sort((a, b) => a.t - b.t);
+export function listFindings(root, run, goTo, complete = false) {
+  const entries = timedFindings(run), shown = entries.filter(entry => complete || entry.key).sort((a, b) => a.t - b.t);
   root.textContent = "";
   root.hidden = !entries.length;
   if (root.hidden) return;
@@ -65,8 +65,8 @@ export function listFindings(root, run, go, complete = false) {
   for (const { finding, t } of shown) {
     const row = make(table, "tr");
     row.dataset.cause = finding.cause;
-    make(make(row, "td"), "button", "time", seconds(t)).onclick = () => go(t);
-    for (const text of [finding.text, finding.why || "unknown"]) make(row, "td", "", tight(text));
+    make(make(row, "td"), "button", "time", formatDuration(t)).onclick = () => goTo(t);
+    for (const text of [finding.text, finding.why || "unknown"]) make(row, "td", "", keepUnitsAttached(text));
   }
-  if (shown.length < entries.length) make(root, "button", "", `show ${many(entries.length - shown.length, "minor finding")}`).onclick = () => listFindings(root, run, go, true);
+  if (shown.length < entries.length) make(root, "button", "", `show ${pluralize(entries.length - shown.length, "minor finding")}`).onclick = () => listFindings(root, run, goTo, true);
 }

@@ -1,7 +1,7 @@
-// What do I see? A number at each kind of thing on the living picture; its meaning takes the place of the story.
+// The legend. It puts a number on one example of each kind of element, and lists the meanings in place of the events.
 import { make } from "../common/dom.js";
 
-const KINDS = [
+const ENTRIES = [
   [".promise .bar", "A producer's records", "Grey records are acknowledged. Amber records are acknowledged but stored on one broker only. Red records are lost. Dashed records are not acknowledged."],
   [".machine .true", "Actual state", "The true state of the machine. No part of the cluster can see this directly."],
   [".machine .believed", "State as others see it", "The controller fences a broker after broker.session.timeout.ms (9 s by default) without a heartbeat. The group coordinator removes a consumer after session.timeout.ms (45 s by default)."],
@@ -19,11 +19,11 @@ const KINDS = [
 ];
 
 /**
- * Explains on hover what carries no explanation of its own.
+ * Adds the legend's text as a tooltip to each element that has none.
  * @param {HTMLElement} root
  */
-export function explain(root) {
-  for (const [selector, term, meaning] of KINDS) for (const node of root.querySelectorAll(selector))
+export function addTooltips(root) {
+  for (const [selector, term, meaning] of ENTRIES) for (const node of root.querySelectorAll(selector))
     if (node instanceof HTMLElement && !node.title) node.title = `${term}: ${meaning}`;
 }
 
@@ -33,42 +33,42 @@ export class Legend {
     this.list = list;
     this.numbers = numbers;
     this.open = false;
-    this.told = "";
+    this.listedEntries = "";
   }
 
   toggle() {
     this.open = !this.open;
     document.body.classList.toggle("explaining", this.open);
-    this.place();
+    this.placeNumbers();
     if (this.open) this.list.focus({ preventScroll: true });
   }
 
-  /** Puts each number at the most telling example in view: one that is wrong, if there is one. */
-  place() {
+  /** Puts each number on a visible example. An example that is marked as wrong is preferred. */
+  placeNumbers() {
     if (!this.open && !this.numbers.firstChild) return;
     this.numbers.textContent = "";
     if (!this.open) return;
     /** @type {string[][]} */
-    const seen = [];
-    for (const [selector, term, meaning] of KINDS) {
-      const all = [...document.querySelectorAll("#runs " + selector)].filter(n => n.getBoundingClientRect().width && (n.textContent || selector !== ".clients"));
-      const node = all.find(n => n.closest(".wrong")) || all[0];
+    const entries = [];
+    for (const [selector, term, meaning] of ENTRIES) {
+      const candidates = [...document.querySelectorAll("#runs " + selector)].filter(n => n.getBoundingClientRect().width && (n.textContent || selector !== ".clients"));
+      const node = candidates.find(n => n.closest(".wrong")) || candidates[0];
       if (!node) continue;
-      seen.push([term, meaning]);
-      const box = node.getBoundingClientRect(), badge = make(this.numbers, "b", "", String(seen.length));
+      entries.push([term, meaning]);
+      const box = node.getBoundingClientRect(), badge = make(this.numbers, "b", "", String(entries.length));
       badge.style.left = Math.max(24, box.left + scrollX) + "px";
       badge.style.top = box.top + scrollY + "px";
     }
-    if (this.told !== String(seen)) this.tell(seen);  // not at every frame: it may be scrolled
+    if (this.listedEntries !== String(entries)) this.showEntries(entries);  // a rebuild would reset the scroll position
   }
 
-  /** @param {string[][]} seen */
-  tell(seen) {
-    this.told = String(seen);
+  /** @param {string[][]} entries */
+  showEntries(entries) {
+    this.listedEntries = String(entries);
     this.list.textContent = "";
     make(this.list, "h2", "", "Legend");
     const list = make(this.list, "dl");
-    seen.forEach(([term, meaning], i) => {
+    entries.forEach(([term, meaning], i) => {
       const head = make(list, "dt");
       make(head, "b", "", String(i + 1));
       head.append(term);

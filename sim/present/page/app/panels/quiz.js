@@ -1,116 +1,116 @@
-// A question that stands before figures and story: whoever has bet looks closer.
+// Shows the scenario's `ask` questions, and hides the results and events until the user answers or skips.
 import { byId, make } from "../common/dom.js";
 
-/** @typedef {{asked: Asked, run: Run, right: number, figures: string[]}} Bet run: whose story is told first */
+/** @typedef {{asked: QuizQuestion, run: Run, correct: number, figures: string[]}} QuizItem `run` is shown with the question. */
 /**
- * @typedef {object} Acts
- * @property {(run: Run, t: number) => void} look at that instant, while the rest is covered
- * @property {(run: Run | null) => void} uncover everything; null: nobody has bet
+ * @typedef {object} Callbacks
+ * @property {(run: Run, t: number) => void} preview Shows a run up to a time, while the results are hidden.
+ * @property {(run: Run | null) => void} reveal Shows the results. `run` is null if the user skipped the question.
  */
 
 /**
- * Questions to which these runs know exactly one answer.
- * @param {Run[]} runs @returns {Bet[]}
+ * The questions that have exactly one correct answer in these runs.
+ * @param {Run[]} runs @returns {QuizItem[]}
  */
-export function betsOf(runs) {
-  return (runs[0].asked || []).flatMap(({ question }, place) => {
-    const say = runs.flatMap(run => {
-      const own = (run.asked || [])[place];
-      return own && own.question === question && own.concerned ? [{ run, own }] : [];
+export function quizItems(runs) {
+  return (runs[0].asked || []).flatMap(({ question }, index) => {
+    const relevant = runs.flatMap(run => {
+      const variant = (run.asked || [])[index];
+      return variant && variant.question === question && variant.concerned ? [{ run, variant }] : [];
     });
-    if (!say.length) return [];
-    const [{ run, own: asked }] = say, right = asked.answers.map((_, i) => i).filter(i => say.every(one => one.own.answers[i].holds));
-    if (right.length !== 1) return [];
-    const whose = (/** @type {Run} */ one) => say.length > 1 ? `${one.label}: ` : "";
-    return [{ asked, run, right: right[0], figures: say.flatMap(one => one.own.answers[right[0]].figures.map(([line, value]) => `${whose(one.run)}${line}: ${value}`)) }];
+    if (!relevant.length) return [];
+    const [{ run, variant: asked }] = relevant, correct = asked.answers.map((_, i) => i).filter(i => relevant.every(entry => entry.variant.answers[i].holds));
+    if (correct.length !== 1) return [];
+    const prefix = (/** @type {Run} */ entry) => relevant.length > 1 ? `${entry.label}: ` : "";
+    return [{ asked, run, correct: correct[0], figures: relevant.flatMap(entry => entry.variant.answers[correct[0]].figures.map(([line, value]) => `${prefix(entry.run)}${line}: ${value}`)) }];
   });
 }
 
-export class Betting {
-  /** @param {HTMLElement} root @param {Acts} acts */
-  constructor(root, acts) {
+export class Quiz {
+  /** @param {HTMLElement} root @param {Callbacks} callbacks */
+  constructor(root, callbacks) {
     this.root = root;
-    this.acts = acts;
-    /** @type {Bet[]} */
-    this.left = [];
-    /** @type {Set<string>} nothing is asked twice */
-    this.known = new Set();
+    this.callbacks = callbacks;
+    /** @type {QuizItem[]} */
+    this.remaining = [];
+    /** @type {Set<string>} The questions that were shown. No question is shown twice. */
+    this.seen = new Set();
     this.title = document.title;
     addEventListener("beforeprint", () => this.skip());
   }
 
-  /** Figures and story are covered. */
-  get waits() { return document.body.classList.contains("betting"); }
+  /** Whether a question is open and the results are hidden. */
+  get isWaiting() { return document.body.classList.contains("betting"); }
 
   /** @param {Run[]} runs */
   begin(runs) {
     this.end();
-    this.left = betsOf(runs).filter(bet => !this.known.has(bet.asked.question));
+    this.remaining = quizItems(runs).filter(item => !this.seen.has(item.asked.question));
     this.ask();
   }
 
   end() {
-    this.uncover();
+    this.reveal();
     this.root.hidden = true;
-    this.left = [];
+    this.remaining = [];
   }
 
-  uncover() {
+  reveal() {
     document.body.classList.remove("betting");
     document.title = this.title;
   }
 
   ask() {
-    const bet = this.left.shift();
-    if (!bet) return;
-    this.known.add(bet.asked.question);
+    const item = this.remaining.shift();
+    if (!item) return;
+    this.seen.add(item.asked.question);
     this.root.textContent = "";
     this.root.hidden = false;
     document.body.classList.add("betting");
-    document.title = bet.asked.question;  // the lesson's name says how it ends
-    byId("spoken").textContent = "";  // of an instant that is covered now
-    const title = make(this.root, "h2", "", bet.asked.question);
+    document.title = item.asked.question;  // the lesson's name would reveal the answer
+    byId("spoken").textContent = "";  // the text may describe a time that is hidden now
+    const title = make(this.root, "h2", "", item.asked.question);
     title.tabIndex = -1;
-    const offers = make(this.root, "p", "offers");
-    bet.asked.answers.forEach((answer, i) => { make(offers, "button", "offer", answer.text).onclick = () => this.tell(bet, i); });
+    const buttons = make(this.root, "p", "offers");
+    item.asked.answers.forEach((answer, i) => { make(buttons, "button", "offer", answer.text).onclick = () => this.showAnswer(item, i); });
     make(make(this.root, "p"), "button", "skip", "skip the question").onclick = () => this.skip();
-    this.acts.look(bet.run, bet.asked.until || 0);
+    this.callbacks.preview(item.run, item.asked.until || 0);
   }
 
   /**
-   * An answer by its number.
+   * Selects the answer whose number is the pressed key.
    * @param {string} key
    */
-  key(key) {
-    const offer = this.root.querySelectorAll("button.offer")[Number(key) - 1];
-    if (offer instanceof HTMLElement) offer.click();
+  handleKey(key) {
+    const button = this.root.querySelectorAll("button.offer")[Number(key) - 1];
+    if (button instanceof HTMLElement) button.click();
   }
 
   skip() {
-    if (!this.waits) return;
+    if (!this.isWaiting) return;
     this.end();
-    this.acts.uncover(null);
+    this.callbacks.reveal(null);
   }
 
-  /** @param {Bet} bet @param {number} chosen */
-  tell({ asked, run, right, figures }, chosen) {
-    const well = chosen === right;
-    this.uncover();
-    this.acts.uncover(run);
+  /** @param {QuizItem} bet @param {number} chosen */
+  showAnswer({ asked, run, correct, figures }, chosen) {
+    const isCorrect = chosen === correct;
+    this.reveal();
+    this.callbacks.reveal(run);
     this.root.textContent = "";
     const line = make(this.root, "p", "outcome");
     line.tabIndex = -1;
-    make(line, "b", well ? "well" : "bad", well ? "Correct: " : "Incorrect. The answer is: ");
-    line.append(asked.answers[right].text);
+    make(line, "b", isCorrect ? "well" : "bad", isCorrect ? "Correct: " : "Incorrect. The answer is: ");
+    line.append(asked.answers[correct].text);
     for (const figure of figures) make(this.root, "p", "code", figure);
     if (asked.overlooked) make(this.root, "p", "", asked.overlooked);
     if (asked.next) make(make(this.root, "p", "", "Next: "), "b", "", asked.next);
-    const offers = make(this.root, "p", "offers");
-    if (this.left.length) make(offers, "button", "", "next question").onclick = () => {
+    const buttons = make(this.root, "p", "offers");
+    if (this.remaining.length) make(buttons, "button", "", "next question").onclick = () => {
       this.ask();
-      /** @type {HTMLElement} */ (this.root.querySelector("h2")).focus();  // the button is gone
+      /** @type {HTMLElement} */ (this.root.querySelector("h2")).focus();  // the focused button was removed
     };
-    make(offers, "button", "", "close").onclick = () => { this.root.hidden = true; };
+    make(buttons, "button", "", "close").onclick = () => { this.root.hidden = true; };
     line.focus();
   }
 }

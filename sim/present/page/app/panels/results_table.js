@@ -1,101 +1,101 @@
-// The figures at the end: a column for each run, its head chooses it; of a single run a column for each producer.
-import { asks } from "../common/cause_links.js";
+// The table of final results. Each run has a column, whose header selects it. A single run has a column per producer.
+import { linkToCause } from "../common/cause_links.js";
 import { make } from "../common/dom.js";
-import { causeOf, longestHold, longestPause, most, seenAt, sum, unprocessed } from "../model/state.js";
-import { count, seconds } from "../model/text.js";
+import { causeOf, longestLsoStall, longestPause, maxOf, timeToShow, sum, unprocessed } from "../model/state.js";
+import { formatCount, formatDuration } from "../model/text.js";
 
 /** @typedef {{run: Run, index: number, names: string[], title: string}} Column */
-/** @typedef {{chosen: number, together: boolean, seen: Run[]}} Choice */
-/** @typedef {{choose: (index: number) => void, compare: () => void, go: (index: number, t: number) => void}} Acts */
+/** @typedef {{chosen: number, sideBySide: boolean, visible: Run[]}} Choice */
+/** @typedef {{choose: (index: number) => void, compare: () => void, goTo: (index: number, t: number) => void}} Callbacks */
 
-/** @param {HTMLElement} root @param {Run[]} runs @param {Choice} choice @param {Acts} acts */
-export function verdict(root, runs, choice, acts) {
+/** @param {HTMLElement} root @param {Run[]} runs @param {Choice} choice @param {Callbacks} callbacks */
+export function showResultsTable(root, runs, choice, callbacks) {
   root.textContent = "";
   const several = runs.length > 1, table = make(root, "table"), head = make(table, "tr");
   /** @type {Column[]} */
   const columns = several ? runs.map((run, index) => ({ run, index, names: Object.keys(run.producers), title: run.label }))
     : Object.keys(runs[0].producers).slice(0, 6).map(name => ({ run: runs[0], index: 0, names: [name], title: name }));
-  const writes = columns.some(c => c.names.length);
-  if (!columns.length) columns.push({ run: runs[0], index: 0, names: [], title: "" });  // nobody writes
+  const hasProducers = columns.some(column => column.names.length);
+  if (!columns.length) columns.push({ run: runs[0], index: 0, names: [], title: "" });  // the run has no producer
   make(head, "td", "", "at the end");
   for (const column of columns) {
     const cell = make(head, "th");
     cell.scope = "col";
     if (!several) { cell.textContent = column.title; continue; }
     const button = make(cell, "button", "variant", column.title);
-    button.setAttribute("aria-pressed", String(!choice.together && column.index === choice.chosen));
-    button.classList.toggle("seen", choice.together && choice.seen.includes(column.run));
+    button.setAttribute("aria-pressed", String(!choice.sideBySide && column.index === choice.chosen));
+    button.classList.toggle("seen", choice.sideBySide && choice.visible.includes(column.run));
     button.title = `Show this run (${column.index + 1})`;
     button.dataset.at = String(column.index);
-    button.onclick = () => acts.choose(column.index);
+    button.onclick = () => callbacks.choose(column.index);
   }
   if (several) {
     const button = make(make(head, "td", "compare"), "button", "variant", "side by side");
     button.dataset.at = "all";
-    button.setAttribute("aria-pressed", String(choice.together));
+    button.setAttribute("aria-pressed", String(choice.sideBySide));
     button.title = "Show all runs at the same time (c)";
-    button.onclick = acts.compare;
+    button.onclick = callbacks.compare;
   }
   /**
    * @param {string} title @param {(c: Column) => number | string} value
-   * @param {(c: Column) => number | undefined} [when] a greater figure than 0 is bad, and happens then
-   * @param {string} [harm] what it counts, as causes have it @param {string} [of] a group
+   * @param {(c: Column) => number | undefined} [timeOf] If present, a value above 0 is a problem that occurs at this time.
+   * @param {string} [harm] The kind of problem, as in `causes`. @param {string} [group] The group or pipeline that the row is about.
    */
-  const row = (title, value, when, harm, of) => {
-    const line = make(table, "tr");
-    make(line, "th", "", title).scope = "row";
-    for (const column of of && !several ? columns.slice(0, 1) : columns) {  // a group reads what all wrote
-      const v = value(column), bad = !!when && v > 0, cell = make(line, "td", bad ? "bad" : "");
-      if (of && !several) cell.colSpan = columns.length;
-      if (column.index === choice.chosen && several && !choice.together) cell.classList.add("chosen");
-      const text = typeof v === "number" ? count(v) : v, t = bad && when ? when(column) : undefined;
-      const cause = harm && text && text !== "0" ? causeOf(column.run, harm, of ? [of] : column.names) : undefined;
+  const addRow = (title, value, timeOf, harm, group) => {
+    const row = make(table, "tr");
+    make(row, "th", "", title).scope = "row";
+    for (const column of group && !several ? columns.slice(0, 1) : columns) {  // a group consumes the records of all producers
+      const cellValue = value(column), bad = !!timeOf && cellValue > 0, cell = make(row, "td", bad ? "bad" : "");
+      if (group && !several) cell.colSpan = columns.length;
+      if (column.index === choice.chosen && several && !choice.sideBySide) cell.classList.add("chosen");
+      const text = typeof cellValue === "number" ? formatCount(cellValue) : cellValue, t = bad && timeOf ? timeOf(column) : undefined;
+      const cause = harm && text && text !== "0" ? causeOf(column.run, harm, group ? [group] : column.names) : undefined;
       if (t === undefined && !cause) { cell.textContent = text; continue; }
-      const figure = make(cell, "button", "figure", text);
-      figure.dataset.at = String(column.index);
+      const button = make(cell, "button", "figure", text);
+      button.dataset.at = String(column.index);
       if (cause) {
-        figure.title = `Why? ${cause.says[0]}`;
-        asks(figure, column.run, cause, seenAt(column.run, cause));
+        button.title = `Why? ${cause.says[0]}`;
+        linkToCause(button, column.run, cause, timeToShow(column.run, cause));
       } else if (t !== undefined) {
-        figure.title = `Go to ${seconds(t)}`;
-        figure.onclick = () => acts.go(column.index, t);
+        button.title = `Go to ${formatDuration(t)}`;
+        button.onclick = () => callbacks.goTo(column.index, t);
       }
     }
-    return line;
+    return row;
   };
-  const counts = (/** @type {keyof Counts} */ key) => (/** @type {Column} */ c) => sum(c.names.map(n => c.run.producers[n].counts[key] || 0));
-  const first = (/** @type {number[]} */ times) => times.length ? Math.min(...times) : undefined;
-  const stray = (/** @type {string} */ kind) => (/** @type {Column} */ c) => first(c.run.strays.filter(s => s.kind === kind && c.names.includes(s.who)).map(s => s.t));
-  if (writes) {
-    row("acknowledged", counts("acked"));
-    row("lost", counts("lost"), c => {
-      const pieces = c.run.lost.filter(l => c.names.includes(l.who)), stored = pieces.filter(l => l.broker);
-      return first((stored.length ? stored : pieces).map(l => l.gone));
+  const counts = (/** @type {keyof Counts} */ key) => (/** @type {Column} */ column) => sum(column.names.map(n => column.run.producers[n].counts[key] || 0));
+  const earliest = (/** @type {number[]} */ times) => times.length ? Math.min(...times) : undefined;
+  const firstMisplaced = (/** @type {string} */ kind) => (/** @type {Column} */ column) => earliest(column.run.strays.filter(s => s.kind === kind && column.names.includes(s.who)).map(s => s.t));
+  if (hasProducers) {
+    addRow("acknowledged", counts("acked"));
+    addRow("lost", counts("lost"), column => {
+      const losses = column.run.lost.filter(l => column.names.includes(l.who)), stored = losses.filter(l => l.broker);
+      return earliest((stored.length ? stored : losses).map(l => l.gone));
     }, "lost");
   }
   /** @type {[keyof Counts, string, ((c: Column) => number | undefined)][]} */
-  const rows = [["duplicated", "duplicated", stray("stored twice")], ["reordered", "reordered", stray("out of order")],
+  const rows = [["duplicated", "duplicated", firstMisplaced("stored twice")], ["reordered", "reordered", firstMisplaced("out of order")],
     ["reordered_by_key", "reordered within a key", () => undefined], ["split_keys", "keys in several partitions", () => undefined], ["failed", "failed", () => undefined]];
-  for (const [key, title, when] of rows) if (columns.some(c => counts(key)(c) > 0)) row(title, counts(key), when, key === "reordered_by_key" ? "reordered" : key);
-  if (writes) row("max latency", c => { const wait = most(c.names.map(n => c.run.producers[n].longest)); return wait ? seconds(wait) : ""; }, undefined, "outage");
+  for (const [key, title, timeOf] of rows) if (columns.some(column => counts(key)(column) > 0)) addRow(title, counts(key), timeOf, key === "reordered_by_key" ? "reordered" : key);
+  if (hasProducers) addRow("max latency", column => { const latency = maxOf(column.names.map(n => column.run.producers[n].longest)); return latency ? formatDuration(latency) : ""; }, undefined, "outage");
   for (const group of new Set(runs.flatMap(r => Object.keys(r.delivery)))) {
     for (const [key, title, harm] of /** @type {["redelivered" | "skipped" | "unread", string, string][]} */ ([["redelivered", "redelivered", "duplicated"], ["skipped", "skipped", "skipped"], ["unread", "unread", "lag"]]))
       if (runs.some(r => r.delivery[group] && r.delivery[group][key]))
-        row(`${group}: ${title}`, c => c.run.delivery[group] ? c.run.delivery[group][key] : "", key === "unread" ? undefined : () => undefined, harm, group);
-    if (runs.some(r => unprocessed(r, group))) row(`${group}: committed, not processed`, c => unprocessed(c.run, group), () => undefined, "skipped", group);
+        addRow(`${group}: ${title}`, column => column.run.delivery[group] ? column.run.delivery[group][key] : "", key === "unread" ? undefined : () => undefined, harm, group);
+    if (runs.some(r => unprocessed(r, group))) addRow(`${group}: committed, not processed`, column => unprocessed(column.run, group), () => undefined, "skipped", group);
     /** @type {[string, string, (run: Run) => number][]} */
-    const times = [["last stable offset stalled", "outage", r => longestHold(r, [group])], ["longest pause", "pause", r => longestPause(r, group)]];
+    const times = [["last stable offset stalled", "outage", r => longestLsoStall(r, [group])], ["longest pause", "pause", r => longestPause(r, group)]];
     for (const [title, harm, length] of times)
-      if (runs.some(r => length(r) > 1)) row(`${group}: ${title}`, c => length(c.run) ? seconds(length(c.run)) : "", undefined, harm, group);
+      if (runs.some(r => length(r) > 1)) addRow(`${group}: ${title}`, column => length(column.run) ? formatDuration(length(column.run)) : "", undefined, harm, group);
   }
   for (const pipeline of new Set(runs.flatMap(r => Object.keys(r.effects || {})))) {
-    const effects = (/** @type {Column} */ c) => (c.run.effects || {})[pipeline];
-    row(`${pipeline}: processed once`, c => effects(c) ? effects(c).once : "", undefined, undefined, pipeline);
+    const effects = (/** @type {Column} */ column) => (column.run.effects || {})[pipeline];
+    addRow(`${pipeline}: processed once`, column => effects(column) ? effects(column).once : "", undefined, undefined, pipeline);
     for (const [key, title, outputs] of /** @type {["twice" | "missing", string, number][]} */ ([["twice", "processed more than once", 2], ["missing", "missing", 0]])) {
-      const harmed = (/** @type {Column} */ c) => (effects(c) && effects(c).harmed || []).filter(h => h.outputs === outputs);
-      row(`${pipeline}: ${title}`, c => effects(c) ? effects(c)[key] : "", c => first(harmed(c).flatMap(h => h.t === null ? [] : [h.t])), undefined, pipeline);
+      const affected = (/** @type {Column} */ column) => (effects(column) && effects(column).harmed || []).filter(h => h.outputs === outputs);
+      addRow(`${pipeline}: ${title}`, column => effects(column) ? effects(column)[key] : "", column => earliest(affected(column).flatMap(h => h.t === null ? [] : [h.t])), undefined, pipeline);
       if (runs.some(r => r.effects && r.effects[pipeline] && r.effects[pipeline][key]))
-        row("affected records", c => harmed(c).map(h => h.places.slice(0, 3).join(", ") + (h.places.length > 3 ? " and others" : "") + (h.blow ? `: ${h.blow}` : "")).join("; "), undefined, undefined, pipeline).className = "words";
+        addRow("affected records", column => affected(column).map(h => h.places.slice(0, 3).join(", ") + (h.places.length > 3 ? " and others" : "") + (h.blow ? `: ${h.blow}` : "")).join("; "), undefined, undefined, pipeline).className = "words";
     }
   }
 }

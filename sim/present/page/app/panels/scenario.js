@@ -1,8 +1,8 @@
-// The scenario itself and how to run it again: whoever gets the page in a chat has all of it.
+// Shows the scenario files, the command that reproduces the run, and the results of the expectations.
 import { copyButton, make } from "../common/dom.js";
 
 /** @param {HTMLElement} root @param {PageData} data */
-export function scenario(root, data) {
+export function showScenario(root, data) {
   root.hidden = !data.sources.length;
   if (!data.sources.length) return;
   const box = make(root, "details");
@@ -18,13 +18,13 @@ export function scenario(root, data) {
 }
 
 /** @param {HTMLElement} root @param {Run[]} runs */
-export function expectations(root, runs) {
-  const all = runs.flatMap(run => run.expectations.map(e => ({ ...e, label: run.label })));
-  root.hidden = !all.length && !runs.some(run => run.shown.length);
-  if (all.length) make(root, "h2", "", "Expectations");
+export function showExpectations(root, runs) {
+  const results = runs.flatMap(run => run.expectations.map(e => ({ ...e, label: run.label })));
+  root.hidden = !results.length && !runs.some(run => run.shown.length);
+  if (results.length) make(root, "h2", "", "Expectations");
   const table = make(make(root, "div", "wide"), "table");
-  for (const text of new Set(all.map(e => e.text))) {
-    const values = all.filter(e => e.text === text), holds = values.every(e => e.holds), row = make(table, "tr", holds ? "" : "bad");
+  for (const text of new Set(results.map(e => e.text))) {
+    const values = results.filter(e => e.text === text), holds = values.every(e => e.holds), row = make(table, "tr", holds ? "" : "bad");
     make(row, "td", "", holds ? "✓ passed" : "✕ failed");
     make(row, "td", "code", text);
     const same = values.every(e => e.value === values[0].value) && (values.length === runs.length || runs.length === 1);
