@@ -1,4 +1,4 @@
-"""One Chromium for all pages."""
+"""Drives a headless Chromium for the tests of the HTML report."""
 from __future__ import annotations
 
 import importlib.util
@@ -46,23 +46,23 @@ class Browser:
         self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [
             {"name": "prefers-color-scheme", "value": "dark" if dark else "light"}]})
 
-    def open(self, page: pathlib.Path, place: str = "", bets: bool = False) -> float:
+    def open(self, page: pathlib.Path, fragment: str = "", keep_quiz: bool = False) -> float:
         """Opens a page and returns the seconds until it is ready.
 
-        `place` is the URL fragment. With `bets`, the page's opening question is not skipped.
+        `fragment` is the URL fragment. With `keep_quiz`, the page's opening question is not skipped.
         """
-        self.driver.get("about:blank")  # or another place in the same page would not load it again
+        self.driver.get("about:blank")  # a change of only the fragment would not reload the page
         self.driver.get_log("browser")
-        began = time.monotonic()
-        self.driver.get(page.as_uri() + (f"#{place}" if place else ""))
+        start = time.monotonic()
+        self.driver.get(page.as_uri() + (f"#{fragment}" if fragment else ""))
         for _ in range(200):
             if self.run("return document.body.dataset.ready === 'yes'"):
                 break
             time.sleep(0.02)
-        took = time.monotonic() - began
-        if not bets:
+        elapsed = time.monotonic() - start
+        if not keep_quiz:
             self.run("const skip = document.querySelector('.betting .skip'); if (skip) skip.click()")
-        return took
+        return elapsed
 
     def run(self, script: str, *arguments: Any) -> Any:
         return self.driver.execute_script(script, *arguments)
@@ -76,11 +76,11 @@ class Browser:
     def keys(self, *keys: str) -> None:
         ActionChains(self.driver).send_keys(*keys).perform()
 
-    def complaints(self) -> list[str]:
+    def console_messages(self) -> list[str]:
         return [entry["message"][:300] for entry in self.driver.get_log("browser")]
 
-    def save(self, picture: pathlib.Path, whole: bool = False, width: int = 1280) -> None:
+    def save(self, file: pathlib.Path, whole: bool = False, width: int = 1280) -> None:
         if whole:
             self.size(width, int(self.run("return document.documentElement.scrollHeight")))
             time.sleep(0.4)
-        self.driver.save_screenshot(str(picture))
+        self.driver.save_screenshot(str(file))

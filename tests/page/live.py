@@ -4,7 +4,7 @@
 The playground's lessons must have the same fingerprints as the program. An invalid scenario must get the messages of
 `check`. The run of a changed scenario must appear beside the original run.
 
-Usage: live.py PROGRAM     left out (77) where preset `web` was not built
+Usage: live.py PROGRAM     exits with 77 (skipped) if the `web` preset was not built
 """
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ FLAGSHIP = "acks-and-a-leader-crash"
 LESSONS = [FLAGSHIP, "failed-yet-stored", "unclean-election-takes-the-first-replica", "frozen-follower",
            "two-racks-lost", "autocommit-crash-mid-batch", "consumer-crash-and-eager-rebalance", "hot-key",
            "one-slow-follower", "rolling-restart"]
-BROKEN = """name: broken
+INVALID_SCENARIO = """name: broken
 topics: { orders: { partitoins: 3 } }
 producers: { checkout: { topic: order, rate: 5 apples, config: { acsk: all } } }
 timeline:
@@ -41,16 +41,16 @@ class Program:
         self.path = path
 
     def fingerprints(self, scenario: str, *words: str) -> list[str]:
-        ran = subprocess.run([self.path, "run", scenario, "--json", *words], capture_output=True, text=True)
-        results = json.loads(ran.stdout)
-        return [one["fingerprint"][:8] for one in (results if isinstance(results, list) else [results])]
+        process = subprocess.run([self.path, "run", scenario, "--json", *words], capture_output=True, text=True)
+        results = json.loads(process.stdout)
+        return [result["fingerprint"][:8] for result in (results if isinstance(results, list) else [results])]
 
-    def mistakes(self, text: str) -> list[str]:
-        """As "line 3 message"."""
+    def diagnostics(self, text: str) -> list[str]:
+        """Returns the diagnostics of `kafkasim check`, each as "line 3 message"."""
         with tempfile.TemporaryDirectory() as folder:
             (pathlib.Path(folder) / "broken.yaml").write_text(text)
-            ran = subprocess.run([self.path, "check", "broken.yaml"], cwd=folder, capture_output=True, text=True)
-        found = re.findall(r"^broken\.yaml:(\d+):\d+: \w+: (.*)$", ran.stderr, re.MULTILINE)
+            process = subprocess.run([self.path, "check", "broken.yaml"], cwd=folder, capture_output=True, text=True)
+        found = re.findall(r"^broken\.yaml:(\d+):\d+: \w+: (.*)$", process.stderr, re.MULTILINE)
         return [f"line {line} {message}" for line, message in found]
 
 
@@ -66,87 +66,88 @@ def press(browser: Browser, selector: str) -> None:
     browser.run("document.querySelector(arguments[0]).click()", selector)
 
 
-def shown(browser: Browser) -> list[str]:
+def shown_fingerprints(browser: Browser) -> list[str]:
     return re.findall(r"\b[0-9a-f]{8}\b", browser.text("#small"))
 
 
-def write(browser: Browser, text: str) -> None:
+def set_editor_text(browser: Browser, text: str) -> None:
     browser.run("const a = document.querySelector('#draft textarea'); "
                 "a.value = arguments[0]; a.dispatchEvent(new Event('input'))", text)
 
 
-def lessons(browser: Browser, program: Program) -> list[str]:
-    wrong = []
+def check_lessons(browser: Browser, program: Program) -> list[str]:
+    errors = []
     for name in LESSONS:
         browser.open(PLAYGROUND, f"~{name}")
         if not wait(browser, "document.querySelector('#small').textContent"):
-            wrong.append(f"{name}: never ran; {browser.text('#again .told')}")
-        elif shown(browser) != (wanted := program.fingerprints(name)):
-            wrong.append(f"{name}: {shown(browser)} in the page, {wanted} by the program")
-        wrong += [f"{name}: {complaint}" for complaint in browser.complaints()]
-    return wrong
+            errors.append(f"{name}: never ran; {browser.text('#again .told')}")
+        elif shown_fingerprints(browser) != (expected := program.fingerprints(name)):
+            errors.append(f"{name}: {shown_fingerprints(browser)} in the page, {expected} by the program")
+        errors += [f"{name}: {message}" for message in browser.console_messages()]
+    return errors
 
 
-def searches(browser: Browser, program: Program) -> list[str]:
+def check_searches(browser: Browser, program: Program) -> list[str]:
     """The playground ranks lessons as `kafkasim list` does."""
-    wrong = []
+    errors = []
     for query in ("DLQ", "consumer is laging behind", "kafka vs rabbitmq"):
         listed = subprocess.run([program.path, "list", "--all", query],
                                 check=True, capture_output=True, text=True).stdout
-        wanted = " ".join(line.rsplit("/", 1)[1] for line in listed.splitlines() if line.endswith(".yaml"))
+        expected = " ".join(line.rsplit("/", 1)[1] for line in listed.splitlines() if line.endswith(".yaml"))
         browser.open(PLAYGROUND)
         browser.run("const a = document.querySelector('#words'); "
                     "a.value = arguments[0]; a.dispatchEvent(new Event('input'))", query)
-        found = "[...document.querySelectorAll('.found .flat .question')].map(one => one.dataset.file).join(' ')"
-        if not wanted or not wait(browser, f"{found} === '{wanted}'"):
-            wrong.append(f"{query}: the playground does not find {wanted}")
-    return wrong
+        found = "[...document.querySelectorAll('.found .flat .question')].map(node => node.dataset.file).join(' ')"
+        if not expected or not wait(browser, f"{found} === '{expected}'"):
+            errors.append(f"{query}: the playground does not find {expected}")
+    return errors
 
 
-def hands(browser: Browser, program: Program, page: pathlib.Path) -> list[str]:
-    """The flagship's page: a switch, the seed, the text, a link."""
-    wrong = []
+def check_reruns(browser: Browser, program: Program, page: pathlib.Path) -> list[str]:
+    """Reruns the flagship lesson with a changed switch, another seed, an edited text and a link."""
+    errors = []
 
-    def expect(what: str, seen: object, wanted: object) -> None:
-        if seen != wanted:
-            wrong.append(f"{what}: {seen!r}, not {wanted!r}")
+    def expect(label: str, actual: object, expected: object) -> None:
+        if actual != expected:
+            errors.append(f"{label}: {actual!r}, not {expected!r}")
 
-    def again(act: Callable[[], object]) -> str:
-        act()
+    def rerun(action: Callable[[], object]) -> str:
+        action()
         press(browser, "[data-do=again]")
         wait(browser, "!document.body.classList.contains('running')")
-        return shown(browser)[-1]
+        return shown_fingerprints(browser)[-1]
 
     browser.size(1280)
     browser.open(page)
     path = "producers.checkout.config.acks"
-    changed = again(lambda: press(browser, f"[data-path='{path}'] button:last-child"))
+    changed = rerun(lambda: press(browser, f"[data-path='{path}'] button:last-child"))
     expect("acks=all in the run acks-1", changed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all")[1])
-    expect("it is called", browser.text("#verdict th:last-of-type"), "acks-1, acks=all")
-    expect("it stands beside the old one",
+    expect("the label of the rerun", browser.text("#verdict th:last-of-type"), "acks-1, acks=all")
+    expect("the runs side by side",
            browser.run("return [...document.querySelectorAll('#runs h2')].map(h => h.textContent)"),
            ["acks-1", "acks-1, acks=all"])
     time.sleep(0.5)
     link = browser.run("return location.hash").lstrip("#")
-    seed = again(lambda: browser.run("const s = document.querySelector('#again label input'); "
+    seed = rerun(lambda: browser.run("const s = document.querySelector('#again label input'); "
                                      "s.value = 7; s.onchange()"))
     expect("seed 7", seed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all", "--seed", "7")[1])
-    write(browser, BROKEN)
+    set_editor_text(browser, INVALID_SCENARIO)
     wait(browser, "document.querySelector('#mistakes li')")
-    expect("mistakes", browser.run("return [...document.querySelectorAll('#mistakes li')].map(l => l.textContent)"),
-           program.mistakes(BROKEN))
-    before = shown(browser)
-    again(lambda: None)
-    expect("runs after a broken one", shown(browser), before)
+    expect("diagnostics",
+           browser.run("return [...document.querySelectorAll('#mistakes li')].map(l => l.textContent)"),
+           program.diagnostics(INVALID_SCENARIO))
+    before = shown_fingerprints(browser)
+    rerun(lambda: None)
+    expect("runs after an invalid scenario", shown_fingerprints(browser), before)
     browser.open(page, link)
     wait(browser, "document.querySelectorAll('#verdict .variant').length === 5")
-    expect("a link runs it again", shown(browser)[-1], changed)
+    expect("a link reproduces the rerun", shown_fingerprints(browser)[-1], changed)
     browser.open(page)
     press(browser, "#verdict td.bad:nth-child(3) .figure")
     press(browser, "#why .tries button")
     wait(browser, "document.querySelectorAll('#verdict .variant').length === 5")
-    expect("a change that is tried where one asks why", shown(browser)[-1], changed)
-    return wrong + browser.complaints()
+    expect("a fix from the why panel", shown_fingerprints(browser)[-1], changed)
+    return errors + browser.console_messages()
 
 
 def main() -> int:
@@ -163,9 +164,10 @@ def main() -> int:
         subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)],
                        check=True, capture_output=True)
         subprocess.run([program.path, "report", str(result), "--live"], check=True, capture_output=True)
-        wrong = lessons(browser, program) + searches(browser, program) + hands(browser, program, result / "report.html")
-    print(*wrong, f"{len(LESSONS)} lessons run in the page, {len(wrong)} mistakes", sep="\n")
-    return 1 if wrong else 0
+        errors = check_lessons(browser, program) + check_searches(browser, program)
+        errors += check_reruns(browser, program, result / "report.html")
+    print(*errors, f"{len(LESSONS)} lessons run in the page, {len(errors)} errors", sep="\n")
+    return 1 if errors else 0
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Pages in a real browser: every lesson and one recording of each kind opens, fits and says what the result says.
+"""Checks in a real browser that reports load, fit the window and agree with the result document.
 
-Usage: pages.py PROGRAM SCENARIOS               all of them
-       pages.py PROGRAM SCENARIOS --some        those in SAYS, and a sample that changes with the commit
+Usage: pages.py PROGRAM SCENARIOS               every lesson, and one recording of each kind
+       pages.py PROGRAM SCENARIOS --some        the lessons in EXPECTED_TEXTS, and a sample that changes with the commit
        pages.py PROGRAM SCENARIOS WORD...       only files with one of these words; prints how long each page took
 """
 from __future__ import annotations
@@ -21,15 +21,15 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from browser import Browser
-from interactions import try_out
+from interactions import check_interactions
 
-MOST_BYTES = 3_000_000
-MOST_CAUSES = 16
-MOST_FINDINGS = 400
+MAX_BYTES = 3_000_000
+MAX_CAUSES = 16
+MAX_FINDINGS = 400
 SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
-# What a page must say of a lesson, where it opens.
-SAYS = {
+# By lesson: a selector, and a pattern that the element's text must match when the report opens.
+EXPECTED_TEXTS = {
     FLAGSHIP: (".outcome", r"acks-1: 3,993 of 60,000 acknowledged records are lost"),
     "T04-dead-producer-blocks-readers": (".caption",
                                          r"\d+ records in t.0 are beyond the last stable offset.*dead has an open"),
@@ -38,7 +38,7 @@ SAYS = {
     "a-member-crashes": (".outcome", r"750 records are redelivered.*billing .* 43\.\d s"),
     "exactly-once-and-an-email": (".caption", r"biller/1, the last owner of .*has restarted"),
 }
-HOUR = """name: "<img src=x onerror=hacked=1> & an hour"
+HOUR_SCENARIO = """name: "<img src=x onerror=hacked=1> & an hour"
 about: "</script><script>hacked=1</script> {{PROGRAM}}"
 duration: 1h
 settle: 10s
@@ -53,7 +53,7 @@ timeline:
 """
 
 
-def pages_of(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
+def scenario_files(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
     lessons = [f for f in sorted(root.rglob("*.yaml")) if f.parent.name != "reality"]
     kinds: dict[str, pathlib.Path] = {}
     for file in sorted((root / "reality").glob("*.yaml")):
@@ -62,59 +62,59 @@ def pages_of(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
     return [f for f in files if not words or any(word in str(f) for word in words)]
 
 
-def some_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]:
+def sample_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]:
     head = subprocess.run(["git", "-C", str(root), "rev-parse", "HEAD"], capture_output=True, text=True)
-    turn = int(head.stdout[:8] or "0", 16)
+    offset = int(head.stdout[:8] or "0", 16)
     stride = 3 if "KAFKASIM_LONG" in os.environ else 24
-    return [file for i, file in enumerate(files) if (i + turn) % stride == 0 or file.stem in SAYS]
+    return [file for i, file in enumerate(files) if (i + offset) % stride == 0 or file.stem in EXPECTED_TEXTS]
 
 
 def build(program: str, scenario: pathlib.Path, page: pathlib.Path) -> list[dict[str, Any]]:
-    """Runs it, writes its page, and gives the result documents."""
-    ran = subprocess.run([program, "run", str(scenario), "--json", "--report", str(page)],
+    """Runs a scenario, writes its report, and returns the result documents."""
+    process = subprocess.run([program, "run", str(scenario), "--json", "--report", str(page)],
                          capture_output=True, text=True)
-    if ran.returncode > 1:
-        raise RuntimeError(f"{scenario}: {ran.stderr}")
-    results = json.loads(ran.stdout)
+    if process.returncode > 1:
+        raise RuntimeError(f"{scenario}: {process.stderr}")
+    results = json.loads(process.stdout)
     results = results if isinstance(results, list) else [results]
     results[0]["file"] = scenario.stem
     return results
 
 
-def compare(told: dict[str, Any], result: dict[str, Any]) -> list[str]:
-    """What the page's own drawings say, against the result."""
-    wrong = []
-    for who, counts in result["records"].items():
-        if who == "total":
+def compare(data: dict[str, Any], result: dict[str, Any]) -> list[str]:
+    """Compares the data from which a report is drawn with the result document, and returns the differences."""
+    errors = []
+    for producer, counts in result["records"].items():
+        if producer == "total":
             continue
-        for key, value in told["producers"].get(who, {}).items():
+        for key, value in data["producers"].get(producer, {}).items():
             if value != counts[key]:
-                wrong.append(f"{who} {key}: the page says {value}, the result {counts[key]}")
-    for who, counts in result["records"].items():
+                errors.append(f"{producer} {key}: the page says {value}, the result {counts[key]}")
+    for producer, counts in result["records"].items():
         for harm in ("lost", "duplicated", "reordered"):
             if harm == "reordered" and counts[harm] <= counts["duplicated"]:
-                continue  # copies alone are no disorder
-            explained = [harm, who.split("/")[0]] in told["causes"]
-            if who != "total" and counts[harm] and len(told["causes"]) < MOST_CAUSES and not explained:
-                wrong.append(f"{counts[harm]} records of {who} are {harm}, and nothing says why")
-    shown = {(finding["harm"], finding["cause"], finding["of"]) for finding in told["findings"]}
+                continue  # duplicates alone do not count as reordering
+            explained = [harm, producer.split("/")[0]] in data["causes"]
+            if producer != "total" and counts[harm] and len(data["causes"]) < MAX_CAUSES and not explained:
+                errors.append(f"{counts[harm]} records of {producer} are {harm}, but the report has no cause")
+    shown = {(finding["harm"], finding["cause"], finding["of"]) for finding in data["findings"]}
     found = {(finding["harm"], finding["cause"], finding["of"]) for finding in result["findings"]}
-    if found - shown and len(result["findings"]) <= MOST_FINDINGS:
-        wrong.append(f"the page lacks the findings {found - shown}")
-    if not told["linked"]:
-        wrong.append("an event refers to a finding that the page lacks")
-    if told["lost"] != result["records"]["total"]["lost"]:
-        wrong.append(f"lost pieces: the page says {told['lost']}, the result {result['records']['total']['lost']}")
-    for name, ends in told["ends"].items():
+    if found - shown and len(result["findings"]) <= MAX_FINDINGS:
+        errors.append(f"the page lacks the findings {found - shown}")
+    if not data["linked"]:
+        errors.append("an event refers to a finding that the page lacks")
+    if data["lost"] != result["records"]["total"]["lost"]:
+        errors.append(f"lost records: the page says {data['lost']}, the result {result['records']['total']['lost']}")
+    for name, ends in data["ends"].items():
         for broker, end in ends.items():
             replica = result["partitions"][name]["replicas"].get(broker)  # none: its directory is offline
             if replica is not None and end != replica["log_end"]:
-                wrong.append(f"{name} on {broker} ends at {end}, not at {replica['log_end']}")
-    return wrong
+                errors.append(f"{name} on {broker} ends at {end}, not at {replica['log_end']}")
+    return errors
 
 
-# What is drawn comes from these curves; their last point is the state at the end.
-TOLD = """
+# The charts are drawn from these curves. The last point of a curve is the state at the end of the run.
+READ_DATA = """
 const last = c => c.length ? c[c.length - 1] : 0;
 return JSON.parse(document.getElementById("data").textContent).runs.map(({run}) => ({
   producers: Object.fromEntries(Object.entries(run.producers).map(([n, p]) =>
@@ -128,28 +128,28 @@ return JSON.parse(document.getElementById("data").textContent).runs.map(({run}) 
 """
 
 
-def look(browser: Browser, page: pathlib.Path, results: list[dict[str, Any]]) -> tuple[list[str], float]:
-    wrong = []
+def check_page(browser: Browser, page: pathlib.Path, results: list[dict[str, Any]]) -> tuple[list[str], float]:
+    errors = []
     for width in (400, 1280):
         browser.size(width)
-        took = browser.open(page)
-        wrong += [f"{width} px: {complaint}" for complaint in browser.complaints()]
-        if (wide := browser.run("return document.documentElement.scrollWidth")) > width:
-            wrong.append(f"{width} px: the page is {wide} px wide")
+        elapsed = browser.open(page)
+        errors += [f"{width} px: {message}" for message in browser.console_messages()]
+        if (page_width := browser.run("return document.documentElement.scrollWidth")) > width:
+            errors.append(f"{width} px: the page is {page_width} px wide")
         if browser.run("return document.body.dataset.ready") != "yes":
-            wrong.append(f"{width} px: it never got ready")
-    for told, result in zip(browser.run(TOLD), results, strict=False):  # a page holds a limited number of runs
-        wrong += compare(told, result)
+            errors.append(f"{width} px: the page did not finish loading")
+    for data, result in zip(browser.run(READ_DATA), results, strict=False):  # a page holds a limited number of runs
+        errors += compare(data, result)
     if browser.text("#name") != results[0]["scenario"]:
-        wrong.append(f"it is called {browser.text('#name')!r}")
-    where, wanted = SAYS.get(results[0]["file"], ("body", ""))
-    if not re.search(wanted, " ".join(browser.text(where).split())):
-        wrong.append(f"{where} says {browser.text(where)[:150]!r}, not {wanted!r}")
+        errors.append(f"the title is {browser.text('#name')!r}")
+    selector, expected = EXPECTED_TEXTS.get(results[0]["file"], ("body", ""))
+    if not re.search(expected, " ".join(browser.text(selector).split())):
+        errors.append(f"{selector} says {browser.text(selector)[:150]!r}, not {expected!r}")
     if browser.run("return typeof hacked") != "undefined":
-        wrong.append("a name was taken for markup")
-    if page.stat().st_size > MOST_BYTES:
-        wrong.append(f"{page.stat().st_size:,} bytes")
-    return wrong, took
+        errors.append("a name was interpreted as markup")
+    if page.stat().st_size > MAX_BYTES:
+        errors.append(f"{page.stat().st_size:,} bytes")
+    return errors, elapsed
 
 
 def main() -> int:
@@ -157,32 +157,34 @@ def main() -> int:
         print("left out: Chromium does not start where address space is limited (ulimit -v)")
         return SKIPPED
     program, root, words = sys.argv[1], pathlib.Path(sys.argv[2]), sys.argv[3:]
-    some = words == ["--some"]
-    if some:
+    sample = words == ["--some"]
+    if sample:
         words = []
     failures = 0
-    opened: dict[str, float] = {}
+    load_times: dict[str, float] = {}
     with tempfile.TemporaryDirectory() as folder, Browser() as browser, ThreadPoolExecutor(2) as pool:
         hour = pathlib.Path(folder) / "hour.yaml"
-        hour.write_text(HOUR)
-        lessons = pages_of(root, words)
-        files = (some_of(lessons, root) if some else lessons) + ([hour] if not words or "hour" in words else [])
-        began = time.monotonic()
+        hour.write_text(HOUR_SCENARIO)
+        lessons = scenario_files(root, words)
+        files = sample_of(lessons, root) if sample else lessons
+        files += [hour] if not words or "hour" in words else []
+        start = time.monotonic()
         built = [(file, pathlib.Path(folder) / f"{i}.html") for i, file in enumerate(files)]
-        waiting = [pool.submit(build, program, file, page) for file, page in built]
-        for (file, page), results in zip(built, waiting, strict=True):
-            wrong, took = look(browser, page, results.result())
+        futures = [pool.submit(build, program, file, page) for file, page in built]
+        for (file, page), results in zip(built, futures, strict=True):
+            errors, elapsed = check_page(browser, page, results.result())
             if file.stem == FLAGSHIP:
-                wrong += try_out(browser, page)
-            failures += bool(wrong)
-            opened[file.name] = took
-            if wrong or words:
-                print(f"{file.name}: {page.stat().st_size / 1000:.0f} kB, open in {took:.2f} s", *wrong[:8], sep="\n  ")
+                errors += check_interactions(browser, page)
+            failures += bool(errors)
+            load_times[file.name] = elapsed
+            if errors or words:
+                print(f"{file.name}: {page.stat().st_size / 1000:.0f} kB, open in {elapsed:.2f} s",
+                      *errors[:8], sep="\n  ")
             page.unlink()
-        print(f"{len(files)} pages, {failures} with mistakes, {time.monotonic() - began:.0f} s")
-        if opened:  # a benchmark: it decides nothing
-            slowest = max(opened, key=lambda name: opened[name])
-            print(f"open in {statistics.median(opened.values()):.2f} s, {slowest} in {opened[slowest]:.2f} s")
+        print(f"{len(files)} pages, {failures} with errors, {time.monotonic() - start:.0f} s")
+        if load_times:  # the load times are informational and never fail the test
+            slowest = max(load_times, key=lambda name: load_times[name])
+            print(f"open in {statistics.median(load_times.values()):.2f} s, {slowest} in {load_times[slowest]:.2f} s")
     return 1 if failures or not files else 0
 
 

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""Pictures of pages, one a line on standard input: PAGE.html[#PLACE] OUT.png WIDTH HEIGHT [dark] [whole] [SELECTOR]
+"""Takes screenshots of reports.
 
-PLACE is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
+Each line of standard input is: PAGE.html[#FRAGMENT] OUT.png WIDTH HEIGHT [dark] [whole] [SELECTOR]
+FRAGMENT is 2@13.6 (run 2 at 13.6 s), all@13, poster or card. `whole` captures the full height of the page.
 SELECTOR captures only that element, at twice the resolution.
 """
 from __future__ import annotations
@@ -16,19 +17,20 @@ from browser import Browser
 def main() -> None:
     with Browser() as browser:
         for line in sys.stdin:
-            where, out, width, height, *how = line.split()
-            page, _, place = where.partition("#")
-            selector = " ".join(word for word in how if word not in ("dark", "whole"))
-            browser.size(int(width), int(height), "dark" in how, 2 if selector else 1)
-            browser.open(pathlib.Path(page).absolute(), place)
+            url, out, width, height, *options = line.split()
+            page, _, fragment = url.partition("#")
+            selector = " ".join(word for word in options if word not in ("dark", "whole"))
+            browser.size(int(width), int(height), "dark" in options, 2 if selector else 1)
+            browser.open(pathlib.Path(page).absolute(), fragment)
             time.sleep(0.2)
             if selector:
                 browser.find(selector).screenshot(out)
             else:
-                browser.save(pathlib.Path(out), "whole" in how, int(width))
-            wide = browser.run("return document.documentElement.scrollWidth")
-            for complaint in [*browser.complaints()[:5], *([f"{wide} px wide"] if wide > int(width) else [])]:
-                print(f"{where}: {complaint}")
+                browser.save(pathlib.Path(out), "whole" in options, int(width))
+            page_width = browser.run("return document.documentElement.scrollWidth")
+            overflow = [f"{page_width} px wide"] if page_width > int(width) else []
+            for message in [*browser.console_messages()[:5], *overflow]:
+                print(f"{url}: {message}")
 
 
 if __name__ == "__main__":

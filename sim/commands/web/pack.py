@@ -16,7 +16,7 @@ import sys
 TITLE = "kafkasim: what does a Kafka cluster do when things break?"
 
 
-def packed(file: pathlib.Path) -> str:
+def compressed(file: pathlib.Path) -> str:
     return base64.b64encode(gzip.compress(file.read_bytes(), 9, mtime=0)).decode()
 
 
@@ -33,15 +33,16 @@ def lessons(root: pathlib.Path) -> list[dict[str, str]]:
     return found
 
 
-def for_script(document: object) -> str:
-    """JSON that no text can end a script element with."""
+def script_json(document: object) -> str:
+    """Serializes to JSON for a <script> element. "<" is escaped, so that no text can close the element."""
     return json.dumps(document, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c")
 
 
 def main() -> None:
     module, version, template, scenarios, out = sys.argv[1], sys.argv[2], *map(pathlib.Path, sys.argv[3:])
     script = pathlib.Path(module)
-    engine = for_script({"version": version, "script": packed(script), "wasm": packed(script.with_suffix(".wasm"))})
+    wasm = script.with_suffix(".wasm")
+    engine = script_json({"version": version, "script": compressed(script), "wasm": compressed(wasm)})
     data = {
         "format": 1,
         "command": "",
@@ -51,12 +52,12 @@ def main() -> None:
         "lessons": lessons(scenarios),
         "synonyms": (scenarios / "synonyms.txt").read_text(),
     }
-    marks = {
+    placeholders = {
         "TITLE": TITLE,
-        "DATA": for_script(data),
+        "DATA": script_json(data),
         "ENGINE": f'<script type="application/json" id="engine">{engine}</script>',
     }
-    page = re.sub(r"\{\{(TITLE|DATA|ENGINE)\}\}", lambda mark: marks[mark[1]], template.read_text())
+    page = re.sub(r"\{\{(TITLE|DATA|ENGINE)\}\}", lambda match: placeholders[match[1]], template.read_text())
     out.mkdir(exist_ok=True)
     (out / "kafkasim-engine.json").write_text(engine)
     (out / "kafkasim-playground.html").write_text(page)
