@@ -16,17 +16,11 @@ void read_direction(const SectionReader& section, Entry& entry) {
     entry.direction = word == "out" ? Direction::out : word == "in" ? Direction::in : Direction::both;
 }
 
-/// Kafka's names of the messages. A broker that follows the metadata log sends Fetch requests too.
-std::string_view kafka_name(std::size_t alternative) {
-  const std::string_view name = api_name(alternative);
-  return name == "MetadataFetch" ? "Fetch" : name;
-}
-
 std::vector<std::string> message_kinds() {
   std::vector<std::string> kinds;
   for (std::size_t i = 0; i < std::variant_size_v<Request::variant>; ++i)
     for (const char* side : {" request", " response"}) {
-      std::string kind = std::string(kafka_name(i)) + side;
+      std::string kind = std::string(kafka_api_name(i)) + side;
       if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) kinds.push_back(std::move(kind));
     }
   return kinds;
@@ -41,7 +35,7 @@ void read_message_kind(Context& context, const SectionReader& section, const Fie
   const std::string side = blank == std::string::npos ? "" : entry.text.substr(blank + 1);
   entry.messages.responses = side == "response";
   for (std::size_t i = 0; i < std::variant_size_v<Request::variant>; ++i)
-    if (kafka_name(i) == name) entry.messages.kinds.push_back(i);
+    if (kafka_api_name(i) == name) entry.messages.kinds.push_back(i);
   if (side.empty() && !entry.messages.kinds.empty())
     context.error(node->place,
                   in_quotes(name) + " is ambiguous; write '" + name + " request' or '" + name + " response'");
