@@ -1,5 +1,6 @@
 kafkasim_unit_tests(core
-  SOURCES base/dense_map_test.cpp base/small_vector_test.cpp base/ring_buffer_test.cpp base/shared_deque_test.cpp base/shared_map_test.cpp
+  SOURCES base/dense_map_test.cpp base/small_vector_test.cpp base/ring_buffer_test.cpp base/shared_deque_test.cpp
+    base/shared_map_test.cpp
     base/stable_order_test.cpp
     broker/cleaning_test.cpp broker/cluster.cpp broker/coordinator_host_test.cpp broker/delete_records_test.cpp
     broker/fetcher_waits_test.cpp broker/forwarder_test.cpp broker/known_batch_test.cpp broker/later_test.cpp
