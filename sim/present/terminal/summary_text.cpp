@@ -360,7 +360,7 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
       text += std::string(margin, ' ') + line + "\n";
   };
   add(finding.symptom.text(), indent);
-  if (const Message reason = finding.why.reason()) add("(" + reason.text() + ")", indent + 2);
+  if (const Message reason = finding.explanation.reason()) add("(" + reason.text() + ")", indent + 2);
   return text;
 }
 
