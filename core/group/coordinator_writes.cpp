@@ -17,10 +17,10 @@ void GroupCoordinator::group_wrote(GroupShard& shard, std::int32_t partition, Gr
   auto kind = WriteInFlight::Kind::new_group;
   if (step.write->kind == GroupWrite::Kind::assignment) kind = WriteInFlight::Kind::assignment;
   if (step.write->kind == GroupWrite::Kind::empty_group) kind = WriteInFlight::Kind::empty_group;
-  if (step.write->kind == GroupWrite::Kind::comeback) kind = WriteInFlight::Kind::comeback;
+  if (step.write->kind == GroupWrite::Kind::static_rejoin) kind = WriteInFlight::Kind::static_rejoin;
   GroupRecords records{{step.write->record}};
   write(shard, partition, kind, std::move(step.write->record), std::move(records), step.turn.now);
-  shard.writes.back().comeback = std::move(step.write->comeback);
+  shard.writes.back().static_rejoin = std::move(step.write->static_rejoin);
   step.write.reset();
 }
 
@@ -116,8 +116,8 @@ void GroupCoordinator::apply(GroupShard& shard, std::int32_t partition, const Wr
   GroupStep step{turn, config_, deadlines_};
   if (write.kind == WriteInFlight::Kind::assignment && !write.timed_out)
     group->second.on_assignment_written(write.record, write_error(error), step);
-  if (write.kind == WriteInFlight::Kind::comeback && !write.timed_out)
-    group->second.on_comeback_written(write.comeback, write_error(error), step);
+  if (write.kind == WriteInFlight::Kind::static_rejoin && !write.timed_out)
+    group->second.on_static_rejoin_written(write.static_rejoin, write_error(error), step);
   if (write.kind == WriteInFlight::Kind::new_group && refused) {
     group->second.on_creation_failed(write_error(error), step);
     deadlines_.cancel(write.group);
@@ -179,8 +179,8 @@ void GroupCoordinator::expire_waits(GroupShard& shard, std::int32_t partition, T
     GroupStep step{turn, config_, deadlines_};
     if (write.kind == WriteInFlight::Kind::assignment)
       group->second.on_assignment_written(GroupMetadataRecord{write.record}, error, step);
-    if (write.kind == WriteInFlight::Kind::comeback)
-      group->second.on_comeback_written(Comeback{write.comeback}, error, step);
+    if (write.kind == WriteInFlight::Kind::static_rejoin)
+      group->second.on_static_rejoin_written(StaticMemberRejoin{write.static_rejoin}, error, step);
     if (write.kind == WriteInFlight::Kind::new_group) group->second.on_creation_failed(error, step);
     group_wrote(shard, partition, step);
   }

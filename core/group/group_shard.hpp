@@ -32,7 +32,7 @@ struct DeferredReply {
 
 /// One write, from hand-over to the broker until it is committed or refused.
 struct WriteInFlight {
-  enum class Kind : std::uint8_t { offsets, new_group, assignment, empty_group, comeback, sweep, marker };
+  enum class Kind : std::uint8_t { offsets, new_group, assignment, empty_group, static_rejoin, sweep, marker };
   std::uint64_t token = 0;
   Kind kind = Kind::offsets;
   GroupId group;
@@ -43,10 +43,10 @@ struct WriteInFlight {
   std::vector<GroupId> forgotten{};    // sweep: groups that end with it
   TransactionMarker marker{};          // marker: the end of a transaction with offsets here
   std::uint64_t ticket = 0;            // marker: whom to tell
-  Comeback comeback{};                 // comeback: of a static member
+  StaticMemberRejoin static_rejoin{};  // for Kind::static_rejoin
 
   friend bool operator==(const WriteInFlight&, const WriteInFlight&) = default;
-  FIELDS(token, kind, group, record, deadline, timed_out, replies, forgotten, marker, ticket, comeback)
+  FIELDS(token, kind, group, record, deadline, timed_out, replies, forgotten, marker, ticket, static_rejoin)
 };
 
 /// Sends a reply that need not wait any longer.

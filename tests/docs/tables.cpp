@@ -7,8 +7,8 @@
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/lessons.hpp"
 #include "sim/common/util/json_writer.hpp"
-#include "sim/run/expect/dimensions.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/expect/type_check.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 
@@ -111,7 +111,7 @@ void write_metrics(JsonWriter& json) {
     for (const Name& row : table.rows) {
       begin_row(json, {{"subject", table.subject},
                        {"kind", kind_of(row)},
-                       {"value", text_of(one_of(row.dimension))},
+                       {"value", text_of(element_dimension(row.dimension))},
                        {"doc", row.doc}});
       json.key("calls").begin_array();
       for (const std::string& call : calls_of(row)) json.string(call);

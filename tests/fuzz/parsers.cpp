@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/run/kernel/random.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
 
 namespace kafkasim::sim::fuzz {

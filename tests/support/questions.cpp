@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::testing {

@@ -57,20 +57,20 @@ struct GroupMember {
 };
 
 /// A static member that is back in a Stable group (R5.16): its new id counts once it is written, else all is as before.
-struct Comeback {
+struct StaticMemberRejoin {
   MemberId id;         // the new one
   GroupMember before;  // under its old id
   MemberId leader;     // then
   bool may_skip_assignment = true;
-  friend bool operator==(const Comeback&, const Comeback&) = default;
+  friend bool operator==(const StaticMemberRejoin&, const StaticMemberRejoin&) = default;
   FIELDS(id, before, leader, may_skip_assignment)
 };
 
 /// A record of the group that a step wants written.
 struct GroupWrite {
-  enum class Kind : std::uint8_t { new_group, assignment, empty_group, comeback } kind = Kind::new_group;
+  enum class Kind : std::uint8_t { new_group, assignment, empty_group, static_rejoin } kind = Kind::new_group;
   GroupMetadataRecord record;
-  Comeback comeback{};
+  StaticMemberRejoin static_rejoin{};
 };
 
 /// What a group may use during one step of it.
@@ -107,7 +107,7 @@ class ClassicGroup {
   /// The leader's assignment of `record` is committed, or could not be written (R5.11). `error` as clients see it.
   void on_assignment_written(const GroupMetadataRecord& record, ErrorCode error, GroupStep& step);
   /// The new id of a static member is committed, or could not be written.
-  void on_comeback_written(const Comeback& comeback, ErrorCode error, GroupStep& step);
+  void on_static_rejoin_written(const StaticMemberRejoin& static_rejoin, ErrorCode error, GroupStep& step);
   /// The record that creates the group could not be written: its first member is turned away.
   void on_creation_failed(ErrorCode error, GroupStep& step);
 

@@ -73,24 +73,24 @@ void ClassicGroup::join_new(RequestToken from, JoinGroupRequest&& request, Group
 void ClassicGroup::join_static(RequestToken from, JoinGroupRequest&& request, GroupStep& step) {
   const MemberId old = static_members_.at(request.group_instance_id);
   const MemberId id = request.member_id;
-  Comeback comeback{id, members_.at(old), leader_, request.may_skip_assignment};
+  StaticMemberRejoin static_rejoin{id, members_.at(old), leader_, request.may_skip_assignment};
   step.turn.out.note(Decided{.decision = Decision::member_replaced,
                              .group = id_,
-                             .member = comeback.before.current_client(),
+                             .member = static_rejoin.before.current_client(),
                              .other = request.client_id,
                              .member_id = old});
   GroupMember& member = replace(old, id, step);
   member.replacement = request.client_id == member.client ? "" : request.client_id;
   take(member, from, std::move(request));
   // Its old limits count until it has joined; those of the old id run out unheard.
-  step.deadlines.set({id_, DeadlineKey::Kind::session, id}, later(step.turn.now, comeback.before.session_timeout));
+  step.deadlines.set({id_, DeadlineKey::Kind::session, id}, later(step.turn.now, static_rejoin.before.session_timeout));
   if (state_ == GroupState::preparing_rebalance) return complete_join_if_all_here(step);
   if (state_ == GroupState::completing_rebalance || select_protocol() != protocol_)
     return prepare_rebalance(RebalanceReason::rejoin, step);
   INVARIANT(state_ == GroupState::stable, "a group with a member is neither Empty nor Dead");
-  comeback.before.join = {};
-  comeback.before.sync = {};
-  step.write = GroupWrite{GroupWrite::Kind::comeback, record(), std::move(comeback)};
+  static_rejoin.before.join = {};
+  static_rejoin.before.sync = {};
+  step.write = GroupWrite{GroupWrite::Kind::static_rejoin, record(), std::move(static_rejoin)};
 }
 
 /// Another id for a static member. Whatever the old process waits for is refused.
@@ -113,14 +113,14 @@ GroupMember& ClassicGroup::replace(const MemberId& old, const MemberId& id, Grou
   return member;
 }
 
-void ClassicGroup::on_comeback_written(const Comeback& comeback, ErrorCode error, GroupStep& step) {
-  const auto found = members_.find(comeback.id);
+void ClassicGroup::on_static_rejoin_written(const StaticMemberRejoin& static_rejoin, ErrorCode error, GroupStep& step) {
+  const auto found = members_.find(static_rejoin.id);
   if (found == members_.end()) return;  // it has left since, or the next process has taken its place
   if (error == ErrorCode::NONE) {
     JoinGroupResponse response = current_generation(found->second);
-    response.skip_assignment = comeback.id == leader_ && comeback.may_skip_assignment;
-    if (!comeback.may_skip_assignment) {  // an older leader would assign anew: it is told that another one leads
-      response.leader = comeback.leader;
+    response.skip_assignment = static_rejoin.id == leader_ && static_rejoin.may_skip_assignment;
+    if (!static_rejoin.may_skip_assignment) {  // an older leader would assign anew: it is told that another one leads
+      response.leader = static_rejoin.leader;
       response.members.clear();
     }
     return answer_join(found->second, std::move(response), step);
@@ -128,8 +128,8 @@ void ClassicGroup::on_comeback_written(const Comeback& comeback, ErrorCode error
   JoinGroupResponse refused;
   refused.error = error;
   answer_join(found->second, std::move(refused), step);
-  replace(comeback.id, comeback.before.id, step) = comeback.before;
-  restart_session(comeback.before, step);
+  replace(static_rejoin.id, static_rejoin.before.id, step) = static_rejoin.before;
+  restart_session(static_rejoin.before, step);
 }
 
 void ClassicGroup::join_known(RequestToken from, JoinGroupRequest&& request, GroupStep& step) {

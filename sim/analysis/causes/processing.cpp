@@ -6,7 +6,7 @@
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {

@@ -23,8 +23,8 @@ class QueueAnalysis {
   }
 
  private:
-  const QueueTurn* first_event(QueueTurn::Kind kind, const std::vector<std::size_t>& servers) const {
-    for (const QueueTurn& event : queues_.turns)
+  const QueueEvent* first_event(QueueEvent::Kind kind, const std::vector<std::size_t>& servers) const {
+    for (const QueueEvent& event : queues_.events)
       if (event.kind == kind && std::find(servers.begin(), servers.end(), event.server) != servers.end()) return &event;
     return nullptr;
   }
@@ -40,7 +40,7 @@ class QueueAnalysis {
   }
 
   void find_lost(const QueueSender& sender) {
-    const QueueTurn* event = first_event(QueueTurn::Kind::lost, sender.queues);
+    const QueueEvent* event = first_event(QueueEvent::Kind::lost, sender.queues);
     if (event == nullptr) return;
     const QueueSpec& queue = scenario_.queues[event->server];
     const bool redis = queue.kind == QueueKind::redis;
@@ -51,7 +51,7 @@ class QueueAnalysis {
     const bool snapshots = redis && queue.saving == queue::RedisPersistence::snapshots;
     Analyzer::cite(finding.explanation,
                    {snapshots ? "queue.after-snapshot" : "queue.not-flushed",
-                    {{"queue", queue.name}, {"at", event->saved > kStart ? event->saved : kNever}}});
+                    {{"queue", queue.name}, {"at", event->snapshot_at > kStart ? event->snapshot_at : kNever}}});
     analyzer_.cite(finding.explanation,
                    analyzer_.index.outage_of(*finding.explanation.host, event->at - 1ns, event->at));
     analyzer_.add(std::move(finding));
@@ -59,7 +59,7 @@ class QueueAnalysis {
 
   void find_failed(const QueueSender& sender) {
     Finding finding = sender_finding(sender, SymptomKind::failed, "finding.messages-failed", sender.failed,
-                                     {sender.failed_at, sender.failed_in});
+                                     {sender.failed_at, sender.failed_event});
     for (const std::size_t server : sender.queues)
       if (finding.explanation.cause == Cause::unknown) explain_failure(finding.explanation, sender, server);
     analyzer_.add(std::move(finding));
@@ -92,9 +92,9 @@ class QueueAnalysis {
   void find_consumer_problems(const std::string& name, const QueueGroup& group) {
     const QueueSpec& queue = scenario_.queues[group.server];
     const HostIndex host = queues_.servers[group.server].host;
-    const QueueTurn* late = first_event(QueueTurn::Kind::late, {group.server});
-    const QueueTurn* left = first_event(QueueTurn::Kind::left, {group.server});
-    const QueueTurn* event = late != nullptr ? late : left;
+    const QueueEvent* late = first_event(QueueEvent::Kind::late_delete, {group.server});
+    const QueueEvent* left = first_event(QueueEvent::Kind::abandoned, {group.server});
+    const QueueEvent* event = late != nullptr ? late : left;
     const Stamp stamp = event != nullptr ? Stamp{event->at, event->event} : Stamp{kStart, 0};
     Explanation redelivery{.host = host};
     if (late != nullptr) {
@@ -104,8 +104,8 @@ class QueueAnalysis {
     } else if (left != nullptr) {
       redelivery.cause = Cause::unconfirmed_in_hand;
       Analyzer::cite(redelivery, {"queue.unacknowledged",
-                                  {{"consumer", analyzer_.index.name(left->who)}, {"messages", left->count}}});
-      analyzer_.cite(redelivery, analyzer_.index.outage_of(left->who, left->at - 1ns, left->at));
+                                  {{"consumer", analyzer_.index.name(left->host)}, {"messages", left->count}}});
+      analyzer_.cite(redelivery, analyzer_.index.outage_of(left->host, left->at - 1ns, left->at));
     }
     const auto add = [&](SymptomKind kind, std::string_view id, Explanation explanation) {
       analyzer_.add({.kind = kind,
@@ -128,7 +128,7 @@ class QueueAnalysis {
 
   Analyzer& analyzer_;
   const Scenario& scenario_;
-  const QueueRoom& queues_;
+  const QueueSystems& queues_;
 };
 
 }  // namespace

@@ -307,7 +307,7 @@ class ChainAnalysis {
     const auto history = group->members.find(member);
     if (history == group->members.end()) return true;
     return std::none_of(history->second.joins.begin(), history->second.joins.end(),
-                        [&](const JoinTurn& join) { return join.at > removed && join.at <= at_; });
+                        [&](const JoinStepChange& join) { return join.at > removed && join.at <= at_; });
   }
 
   void blame_fault() {

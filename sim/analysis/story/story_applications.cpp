@@ -66,16 +66,16 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
   if (act == WorkAct::closed) add(94, "story.closes-on-record", total.distinct, restart);
   if (act == WorkAct::sent_on) add(90, "story.to-retry-topic", records_in_retry_topics(group), first_failure);
   if (act == WorkAct::dead_lettered) add(90, "story.to-dead-letter-topic", total.distinct, first_failure);
-  if (act == WorkAct::buried_again) add(85, "story.dead-lettered-again", total.distinct, {});
+  if (act == WorkAct::dead_lettered_again) add(85, "story.dead-lettered-again", total.distinct, {});
   if (act == WorkAct::known)
     add(84, "story.ignores-duplicates", total.distinct,
         {member.deduplicate == Deduplicate::id ? "story.stores-ids" : "story.stores-offsets"});
 }
 
-void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueTurn& event) {
+void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueEvent& event) {
   const auto add = [&](std::string_view id, const Message& reason) {
     story.add({event.at, event.event}, StoryKind::bad, 92,
-              {id, {{"messages", event.count}, {"consumer", story.index.name(event.who)}, {"queue", queue.name}}},
+              {id, {{"messages", event.count}, {"consumer", story.index.name(event.host)}, {"queue", queue.name}}},
               reason);
   };
   if (queue.kind == QueueKind::sqs)
@@ -101,20 +101,20 @@ Message dead_letter_reason(const Scenario& scenario, const QueueSpec& queue) {
 }
 
 // Adds one line for all of a queue's events of one kind.
-void narrate_queue_total(Narration& story, std::size_t server, QueueTurn::Kind kind) {
+void narrate_queue_total(Narration& story, std::size_t server, QueueEvent::Kind kind) {
   const Scenario& scenario = story.index.view.scenario();
   const QueueSpec& queue = scenario.queues[server];
   Stamp first;
   Instant last{};
   std::int64_t messages = 0;
-  for (const QueueTurn& event : story.index.view.queues().turns) {
+  for (const QueueEvent& event : story.index.view.queues().events) {
     if (event.kind != kind || event.server != server) continue;
     first = std::min(first, Stamp{event.at, event.event});
     last = event.at;
     messages += event.count;
   }
   if (messages == 0) return;
-  const bool late = kind == QueueTurn::Kind::late;
+  const bool late = kind == QueueEvent::Kind::late_delete;
   story.add(first, StoryKind::bad, late ? 93 : 90,
             {late ? "story.queue.finished-late" : "story.queue.dead-letters",
              {{"queue", queue.name}, {"messages", messages}, until_argument(first.at, last)}},
@@ -123,12 +123,13 @@ void narrate_queue_total(Narration& story, std::size_t server, QueueTurn::Kind k
 }
 
 void narrate_queue(Narration& story, std::size_t server) {
-  const QueueRoom& queues = story.index.view.queues();
+  const QueueSystems& queues = story.index.view.queues();
   const QueueSpec& queue = story.index.view.scenario().queues[server];
-  for (const QueueTurn& event : queues.turns)
-    if (event.server == server && event.kind == QueueTurn::Kind::left) narrate_unacknowledged(story, queue, event);
-  narrate_queue_total(story, server, QueueTurn::Kind::buried);
-  narrate_queue_total(story, server, QueueTurn::Kind::late);
+  for (const QueueEvent& event : queues.events)
+    if (event.server == server && event.kind == QueueEvent::Kind::abandoned)
+      narrate_unacknowledged(story, queue, event);
+  narrate_queue_total(story, server, QueueEvent::Kind::dead_lettered);
+  narrate_queue_total(story, server, QueueEvent::Kind::late_delete);
   for (const Impairment& impairment : story.index.facts.impairments)
     if (queue.kind == QueueKind::quorum && impairment.host == queues.servers[server].host &&
         (impairment.kind == ImpairmentKind::crashed || impairment.kind == ImpairmentKind::power_lost))

@@ -264,7 +264,7 @@ class GroupNarrator {
         return position.partition == split.partition && position.skipped + position.deleted > 0 &&
                split.begin <= position.stamp.at && position.stamp.at <= split.end;
       };
-      if (!split.level || split.assigned - split.begin < kLongPause ||
+      if (!split.caught_up || split.assigned - split.begin < kLongPause ||
           std::any_of(facts_.positions.begin(), facts_.positions.end(), skips))
         continue;
       PauseSplit& known = longest.try_emplace(split.generation, split).first->second;

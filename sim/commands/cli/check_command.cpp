@@ -20,19 +20,19 @@ std::string size_text(std::int64_t bytes) {
 
 // Runs forget records that nobody needs any more. Who keeps them from it, and what that costs.
 void tell_memory(const Scenario& scenario, std::ostream& out) {
-  std::vector<Keeper> all = keepers(scenario);
+  std::vector<GcRoot> all = gc_roots(scenario);
   const bool to_the_end = !all.empty();
-  if (!to_the_end) all = late_readers(scenario);
+  if (!to_the_end) all = late_consumer_roots(scenario);
   KeptRecords most;
-  for (const Keeper& keeper : all)
-    if (const KeptRecords kept = kept_for(keeper, scenario); kept.bytes > most.bytes) most = kept;
+  for (const GcRoot& keeper : all)
+    if (const KeptRecords kept = estimate_kept_records(keeper, scenario); kept.bytes > most.bytes) most = kept;
   if (most.bytes < kWorthTelling) return;
   out << "  the run keeps up to " << grouped(most.records) << " records in memory"
       << (to_the_end ? " until it ends" : "") << " (about " << size_text(most.bytes) << "):\n";
-  for (const Keeper& keeper : all) {
+  for (const GcRoot& keeper : all) {
     out << "    ";
     if (keeper.place.line > 0) out << "line " << keeper.place.line << ": ";
-    out << keeper.why << "\n";
+    out << keeper.reason << "\n";
   }
 }
 

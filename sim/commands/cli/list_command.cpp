@@ -7,8 +7,8 @@
 #include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
-#include "sim/run/expect/dimensions.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/expect/type_check.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -70,7 +70,8 @@ int metrics_command(const std::vector<std::string>& words, const Terminal& termi
       if (!has_heading) terminal.out << style(Colour::bold, table.subject) << "\n";
       has_heading = found = true;
       for (const std::string& call : calls_of(row)) terminal.out << "  " << style(Colour::cyan, call) << "\n";
-      std::string text = "(" + std::string{kind_of(row)} + ", " + std::string{text_of(one_of(row.dimension))} + ") ";
+      std::string text =
+          "(" + std::string{kind_of(row)} + ", " + std::string{text_of(element_dimension(row.dimension))} + ") ";
       text += row.doc;
       std::erase(text, '`');
       print_indented(text, 6, terminal);

@@ -8,7 +8,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/check/verdict.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 

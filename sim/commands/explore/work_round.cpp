@@ -47,7 +47,8 @@ class RoundDetector {
       if (records.end > known->second) fresh.inputs[tp] = {known->second, records.end};
       known->second = records.end;
     }
-    const bool waits = driver.work.in_hand == 0 && driver.step != Step::processing && driver.step != Step::committing;
+    const bool waits =
+        driver.work.unprocessed == 0 && driver.step != Step::processing && driver.step != Step::committing;
     if (!fresh.inputs.empty() || waits) end(event, rounds);
     if (!fresh.inputs.empty()) round_ = std::move(fresh);
   }
@@ -71,7 +72,7 @@ class RoundDetector {
   void update_by_transaction(const ConsumerDriver& driver, const ProducerDriver& sender, std::uint64_t event,
                              std::vector<WorkRound>& rounds) {
     const bool open = driver.work.pipeline.open;
-    if (!open_ && unprocessed_ == 0 && driver.work.in_hand > 0) ready_ = event;
+    if (!open_ && unprocessed_ == 0 && driver.work.unprocessed > 0) ready_ = event;
     if (!open_ && open) round_ = WorkRound{.member = member_, .sender = sender_, .inputs = {}, .begins = ready_};
     if (!open_ && open) first_output_ = outputs_;
     if (open_ && !open && round_) {
@@ -84,7 +85,7 @@ class RoundDetector {
       ready_ = event;
     }
     open_ = open;
-    unprocessed_ = driver.work.in_hand;
+    unprocessed_ = driver.work.unprocessed;
     outputs_ = sender.next_index;
   }
 

@@ -12,7 +12,7 @@
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
@@ -113,7 +113,7 @@ class BeliefObserver : public EventObserver {
 
   // A queue or a service has no partitions. Its consumers have the messages that they are processing.
   static PartitionBeliefs queue(const View& view, std::size_t server) {
-    const QueueRoom& systems = view.queues();
+    const QueueSystems& systems = view.queues();
     const QueueSpec& spec = view.scenario().queues[server];
     PartitionBeliefs state{spec.name, {"state.queue.service"}, {}};
     if (spec.kind != QueueKind::service)
@@ -124,7 +124,7 @@ class BeliefObserver : public EventObserver {
       if (systems.groups[worker.group].server != server) continue;
       const Host& host = view.host(worker.host);
       state.beliefs.push_back(
-          {host.name, process_label(host), {"state.queue.unprocessed", {{"count", worker.hands.size()}}}});
+          {host.name, process_label(host), {"state.queue.unprocessed", {{"count", worker.unprocessed.size()}}}});
     }
     return state;
   }

@@ -66,7 +66,7 @@ std::int64_t unprocessed(const Result& result) {
   for (const auto& [name, delivery] : result.delivery) {
     // The application has also finished with records that it sent to another topic, skipped or deduplicated.
     const std::int64_t finished = delivery.processed + delivery.sent_on + delivery.dead_lettered -
-                                  delivery.buried_again + delivery.abandoned +
+                                  delivery.dead_lettered_again + delivery.abandoned +
                                   std::max<std::int64_t>(0, delivery.deduplicated - delivery.redelivered);
     total += delivery.unread + std::max<std::int64_t>(0, delivery.delivered - delivery.redelivered - finished);
   }

@@ -224,7 +224,7 @@ class RowBuilder {
     count("summary.row.sent-on", &DeliveryFigures::sent_on, {0, 89, {"sent_on"}});
     count("summary.row.dead-lettered", &DeliveryFigures::dead_lettered,
           {0, 92, {"dead_lettered", "dead_lettered_again"}});
-    count("summary.row.dead-lettered-again", &DeliveryFigures::buried_again,
+    count("summary.row.dead-lettered-again", &DeliveryFigures::dead_lettered_again,
           {0, 93, {"dead_lettered_again"}, kProblem});
     count("summary.row.given-up", &DeliveryFigures::given_up, {0, 94, {"given_up"}, kProblem});
     count("summary.row.deduplicated", &DeliveryFigures::deduplicated, {0, 90, {"deduplicated"}});

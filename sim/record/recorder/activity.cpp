@@ -11,8 +11,9 @@ namespace {
 bool retries_a_record(const ConsumerDriver& driver) {
   if (driver.work.threads.empty() || driver.member.workers.threads > 0) return false;
   const WorkerThread& thread = driver.work.threads.front();
-  const bool attempts = thread.doing == WorkerThread::Doing::working ||
-                        thread.doing == WorkerThread::Doing::backing_off || thread.doing == WorkerThread::Doing::unsent;
+  const bool attempts = thread.state == WorkerThread::State::processing ||
+                        thread.state == WorkerThread::State::backing_off ||
+                        thread.state == WorkerThread::State::send_failed;
   return attempts && thread.queue.front().failures > 0;
 }
 
@@ -47,7 +48,7 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const Co
     const bool retries = retries_a_record(driver);
     auto busy = state(retries ? WaitKind::retrying_record : WaitKind::processing,
                       std::max(driver.processing_began, driver.poll_began));
-    if (retries && driver.work.threads.front().doing == WorkerThread::Doing::unsent)
+    if (retries && driver.work.threads.front().state == WorkerThread::State::send_failed)
       busy.first.peer = driver.sender.value();
     return busy;
   }

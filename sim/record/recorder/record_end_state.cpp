@@ -125,7 +125,7 @@ std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
   const bool read_committed = spec.prototype.config.read_committed;
   std::vector<OffsetsFact> offsets;
   for (const TopicPartition tp : partitions_read(view(), spec)) {
-    const core::Log* log = log_that_counts(view(), tp);
+    const core::Log* log = authoritative_log(view(), tp);
     if (log == nullptr) continue;
     const core::Partition* leader = view().leader_replica(tp);
     const Offset readable = leader == nullptr ? log->log_end() : leader->high_watermark();

@@ -289,7 +289,7 @@ void Recording::mark_fatal_failures() {
     } else if (const ProducerDriver& driver = producer_driver(failure.host); !driver.member) {
       stopped = driver.gave_up;
     } else if (const core::Producer* producer = client.producer()) {
-      stopped = consumer_driver(*driver.member).work.pipeline.over ||
+      stopped = consumer_driver(*driver.member).work.pipeline.fatal ||
                 producer->transactions().state() == core::TransactionManager::State::fatal_error;
     }
     if (stopped && !std::exchange(hosts_[failure.host].process.failed_fatally, true)) failure.fatal = true;

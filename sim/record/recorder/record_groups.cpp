@@ -30,7 +30,7 @@ void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
     case Decision::paused_partition_revoked:
       // An application that pauses a partition by itself pauses it again.
       if (const RecordWork& work = consumer_driver(member).work;
-          !work.pressed && !work.held.contains(decided.partition))
+          !work.backpressure && !work.paused_until.contains(decided.partition))
         process.paused.push_back(decided.partition);
       return;
     case Decision::no_committed_offset:

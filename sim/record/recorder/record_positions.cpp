@@ -32,7 +32,8 @@ bool follows_policy(PositionFact::Reset reset, OffsetReset policy) {
 void Recording::on(HostIndex origin, const PositionSet& note) {
   const ConsumerDriver& driver = consumer_driver(origin);
   // The application seeks back to records of a retry topic that are not due. It has not received them.
-  const bool not_due = driver.work.held.contains(note.partition) && !driver.work.gone_back.contains(note.partition);
+  const bool not_due =
+      driver.work.paused_until.contains(note.partition) && !driver.work.awaiting_retry.contains(note.partition);
   if (note.why == PositionSet::Why::seek && not_due && !driver.calling) return;
   Consumption& consumption = groups_[driver.group].partitions[note.partition];
   PositionFact fact{.stamp = now_,
@@ -108,7 +109,7 @@ PositionFact::Source Recording::source_of_seek(HostIndex member) const {
 }
 
 void Recording::count_skipped(PositionFact& fact) const {
-  const core::Log* log = log_that_counts(view(), fact.partition);
+  const core::Log* log = authoritative_log(view(), fact.partition);
   if (log == nullptr) return;
   const GroupHistory& history = *groups_[consumer_driver(fact.member).group].history(world());
   const bool read_committed = host(fact.member).consumer()->config().read_committed;

@@ -4,7 +4,7 @@
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {

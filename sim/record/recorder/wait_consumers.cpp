@@ -200,10 +200,11 @@ void WaitReader::expand_owner(const Wait& wait, const Consumption& consumption) 
   const core::Consumer& consumer = *host_at(owner.host).consumer();
   const auto& state = *consumer.subscriptions().find(wait.partition);
   if (state.paused) {
-    if (owner.work.held.contains(wait.partition))
+    if (owner.work.paused_until.contains(wait.partition))
       return add(Wait{.kind = WaitKind::retrying_record, .host = owner.host});
-    return add(owner.work.pressed ? processing(owner)
-                                  : Wait{.kind = WaitKind::paused, .host = owner.host, .partition = wait.partition});
+    return add(owner.work.backpressure
+                   ? processing(owner)
+                   : Wait{.kind = WaitKind::paused, .host = owner.host, .partition = wait.partition});
   }
   const bool fetched = consumption.first.known() && consumer.fetcher().has_fetched(wait.partition, consumption.first);
   const BrokerId source = state.reads_from();
@@ -334,7 +335,7 @@ void WaitReader::expand_application(const Wait& wait) {
     return add(coordinator_of(wait.host));
   if (driver.sender) {
     if (add(call_of(world_->producers[clients_[*driver.sender].driver]))) return;
-    const auto sends = [](const WorkerThread& thread) { return thread.doing == WorkerThread::Doing::sending; };
+    const auto sends = [](const WorkerThread& thread) { return thread.state == WorkerThread::State::sending; };
     if (std::any_of(driver.work.threads.begin(), driver.work.threads.end(), sends)) return add_pending(*driver.sender);
   }
   // A `slow` that adds less than a quarter is not the reason for the wait.

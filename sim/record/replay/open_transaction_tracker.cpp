@@ -31,7 +31,7 @@ void OpenTransactionTracker::update(const World& world, Instant at) {
       partition.current.reset();
     }
     if (!waits || partition.current) continue;
-    const std::optional<OpenTransaction> transaction = holder_of(view, tp);
+    const std::optional<OpenTransaction> transaction = first_open_transaction(view, tp);
     partition.current =
         Wait{.from = at, .producer = transaction ? transaction->producer : std::nullopt, .offset = stable.value()};
   }

@@ -3,7 +3,7 @@
 #include <cstddef>
 
 #include "sim/record/replay/json_helpers.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim::page {
@@ -17,7 +17,7 @@ QueueTracker::QueueTracker(const World& world, Duration min_plateau) {
 }
 
 void QueueTracker::update(const World& world, Instant at) {
-  const QueueRoom& systems = world.queues;
+  const QueueSystems& systems = world.queues;
   for (std::size_t i = 0; i < queues_.size(); ++i)
     queues_[i].curve.add(at, queues::messages_in(systems.servers[i], at));
   for (std::size_t i = 0; i < groups_.size(); ++i) groups_[i].curve.add(at, systems.groups[i].processed);

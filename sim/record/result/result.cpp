@@ -7,8 +7,8 @@
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
-#include "sim/run/metrics/names.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -203,7 +203,7 @@ class Filler {
 
   void queues() {
     const Scenario& scenario = view_.scenario();
-    const QueueRoom& room = view_.queues();
+    const QueueSystems& room = view_.queues();
     for (std::size_t i = 0; i < room.senders.size(); ++i) {
       const QueueSender& of = room.senders[i];
       result_.senders.emplace_back(scenario.senders[i].name, SenderFigures{of.sent, of.acked, of.failed,
@@ -220,7 +220,7 @@ class Filler {
       if (scenario.queues[i].kind != QueueKind::service)
         result_.queues.emplace_back(scenario.queues[i].name,
                                     QueueFigures{sim::queues::messages_in(room.servers[i], view_.now()),
-                                                 static_cast<std::int64_t>(room.servers[i].buried), is_read(i)});
+                                                 static_cast<std::int64_t>(room.servers[i].dead_lettered), is_read(i)});
   }
 
  private:
@@ -256,7 +256,7 @@ class Filler {
         {WorkAct::retried, &DeliveryFigures::retried},
         {WorkAct::sent_on, &DeliveryFigures::sent_on},
         {WorkAct::dead_lettered, &DeliveryFigures::dead_lettered},
-        {WorkAct::buried_again, &DeliveryFigures::buried_again},
+        {WorkAct::dead_lettered_again, &DeliveryFigures::dead_lettered_again},
         {WorkAct::given_up, &DeliveryFigures::given_up},
         {WorkAct::known, &DeliveryFigures::deduplicated},
         {WorkAct::again, &DeliveryFigures::processed_again},
@@ -324,7 +324,7 @@ class Filler {
       rebalance.anatomy.push_back({view_.names().name(split.partition),
                                    split.member ? view_.host(*split.member).name : "",
                                    {split.begin, split.end},
-                                   split.level,
+                                   split.caught_up,
                                    split.parts});
     }
   }

@@ -98,7 +98,7 @@ struct DeliveryFigures {
   Duration waited{};             // the longest that records of a partition lay there and none came
   bool comes_later = false;      // the scenario starts it in the middle of the run: what lay there waits for nobody
   // ... of applications that look at each record:
-  std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, buried_again = 0, given_up = 0, deduplicated = 0;
+  std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, dead_lettered_again = 0, given_up = 0, deduplicated = 0;
   std::int64_t processed_again = 0, overtaken = 0;
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
 };

@@ -1,5 +1,5 @@
 # The checkers. They compare the history with the logs to find loss, duplicates, reordering and outages.
 kafkasim_module(check WARM PCH world
   DEPENDS workload
-  SOURCES burrow.cpp open_transactions.cpp outages.cpp pauses.cpp positions.cpp rule_delivery.cpp rule_effects.cpp
+  SOURCES burrow.cpp open_transactions.cpp outages.cpp pauses.cpp positions.cpp rule_delivery.cpp rule_pipelines.cpp
     rule_keys.cpp rule_lost.cpp rule_stored.cpp stored_records.cpp verdict.cpp)

@@ -1,7 +1,6 @@
 #include "sim/run/check/burrow.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <iterator>
 
@@ -10,44 +9,43 @@ namespace {
 
 using Commit = const TrackedCommit&;
 
-// Nothing has come for longer than the commits before took, and it never stood at the end meanwhile.
-bool has_stopped(const CommitTrail& commits, const std::vector<std::int64_t>& ends, Instant now) {
+// The time since the last commit exceeds the span of the window, and the group was behind every log end sample.
+bool has_stopped(const CommitWindow& commits, const std::vector<std::int64_t>& ends, Instant now) {
   const TrackedCommit& last = commits.back();
   const bool silent = now - last.at > last.at - commits.front().at;
   return silent && std::none_of(ends.begin(), ends.end(), [&](std::int64_t end) { return end <= last.offset.value(); });
 }
 
-// It went back, and has not come to where it was since.
-bool has_rewound(const CommitTrail& commits) {
+// The committed offset moved backwards and has not yet returned to its earlier value.
+bool has_rewound(const CommitWindow& commits) {
   const auto fall =
       std::adjacent_find(commits.begin(), commits.end(), [](Commit a, Commit b) { return b.offset < a.offset; });
   return fall != commits.end() &&
-         std::none_of(std::next(fall), commits.end(), [&](Commit one) { return one.offset >= fall->offset; });
+         std::none_of(std::next(fall), commits.end(), [&](Commit commit) { return commit.offset >= fall->offset; });
 }
 
-bool none_moves(const CommitTrail& commits) {
-  return std::all_of(commits.begin(), commits.end(), [&](Commit one) { return one.offset == commits.front().offset; });
+bool offset_never_changes(const CommitWindow& commits) {
+  return std::all_of(commits.begin(), commits.end(),
+                     [&](Commit commit) { return commit.offset == commits.front().offset; });
 }
 
-bool lag_never_falls(const CommitTrail& commits) {
+bool lag_never_falls(const CommitWindow& commits) {
   return std::adjacent_find(commits.begin(), commits.end(), [](Commit a, Commit b) { return b.lag < a.lag; }) ==
          commits.end();
 }
 
 }  // namespace
 
-std::string_view name(BurrowStatus status) {
-  static constexpr std::array<std::string_view, 6> kWords = {"OK", "WARN", "ERR", "STOP", "STALL", "REWIND"};
-  return kWords[static_cast<std::size_t>(status)];
-}
+std::string_view name(BurrowStatus status) { return kBurrowStatusNames[static_cast<std::size_t>(status)]; }
 
-// M-5: the first rule that fits counts.
-BurrowStatus judge_commits(const CommitTrail& commits, const std::vector<std::int64_t>& ends, Instant now) {
+// M-5: the first rule that matches decides the status.
+BurrowStatus evaluate_commits(const CommitWindow& commits, const std::vector<std::int64_t>& ends, Instant now) {
   if (commits.empty() || ends.empty() || ends.back() <= commits.back().offset.value()) return BurrowStatus::ok;
   if (has_stopped(commits, ends, now)) return BurrowStatus::stopped;
   if (has_rewound(commits)) return BurrowStatus::rewound;
-  if (std::any_of(commits.begin(), commits.end(), [](Commit one) { return one.lag == 0; })) return BurrowStatus::ok;
-  if (none_moves(commits)) return BurrowStatus::stalled;
+  if (std::any_of(commits.begin(), commits.end(), [](Commit commit) { return commit.lag == 0; }))
+    return BurrowStatus::ok;
+  if (offset_never_changes(commits)) return BurrowStatus::stalled;
   return lag_never_falls(commits) ? BurrowStatus::warning : BurrowStatus::ok;
 }
 
@@ -55,9 +53,9 @@ BurrowStatus burrow_status(const History& history, const GroupHistory& group, To
   const auto commits = group.commits.find(tp);
   if (commits == group.commits.end()) return BurrowStatus::ok;
   const PartitionHistory& partition = history.partition(tp);
-  EndTrail ends = partition.ends;
-  ends.follow(partition.log_end, now);
-  return judge_commits(commits->second, ends.ends(), now);
+  LogEndSamples ends = partition.ends;
+  ends.sample_until(partition.log_end, now);
+  return evaluate_commits(commits->second, ends.ends(), now);
 }
 
 std::optional<BurrowStatus> burrow_status(const History& history, const GroupHistory& group, Instant now) {

@@ -14,100 +14,70 @@
 namespace kafkasim::sim {
 namespace {
 
-OpenTransaction opened_by(const View& view, TopicPartition tp, const Batch& first) {
-  return {first.producer_id, view.history().producer_of(first.payload), first.base_offset,
-          view.history().partition(tp).appended.of(first)};
-}
-
-// Reads a partition's log as its readers of committed records do: told(hold) for each transaction that they stood
-// before, freed(batch, stored, readable) for each batch that they are handed, when they may read it.
-class StableWalk {
+// Replays a partition's log up to the high watermark and tracks the last stable offset.
+class StableOffsetReplay {
  public:
-  StableWalk(const View& view, TopicPartition tp) : view_{view}, tp_{tp} {}
-
-  template <class Told, class Freed>
-  void run(Told&& told, Freed&& freed) {
-    const core::Partition* leader = view_.leader_replica(tp_);
+  // Calls visit(batch, appended, readable) for each data batch that read_committed consumers can read. `readable` is
+  // the time at which the last stable offset passed the batch.
+  template <class Visit>
+  void run(const View& view, TopicPartition tp, Visit&& visit) {
+    const core::Partition* leader = view.leader_replica(tp);
     if (leader == nullptr) return;
-    const AppendTimes& times = view_.history().partition(tp_).appended;
+    const AppendTimes& times = view.history().partition(tp).appended;
     for (const Batch& batch : leader->log().batches()) {
       if (batch.next_offset() > leader->high_watermark()) break;
       const Instant at = times.of(batch);
       if (batch.kind == Batch::Kind::control) {
-        end(batch, at, told);
+        apply_marker(batch);
       } else {
-        if (batch.transactional && open_.try_emplace(batch.producer_id, batch.base_offset).second) {
-          if (by_offset_.empty()) held_since_ = at;
-          by_offset_.emplace(batch.base_offset, opened_by(view_, tp_, batch));
-        }
+        if (batch.transactional && open_.try_emplace(batch.producer_id, batch.base_offset).second)
+          open_offsets_.insert(batch.base_offset);
         waiting_.push_back({&batch, at, batch.transactional ? open_.at(batch.producer_id) : Offset{}});
       }
-      const Offset stable = by_offset_.empty() ? batch.next_offset() : by_offset_.begin()->first;
+      const Offset stable = open_offsets_.empty() ? batch.next_offset() : *open_offsets_.begin();
       for (; !waiting_.empty() && waiting_.front().batch->base_offset < stable; waiting_.pop_front())
-        if (const Stored& one = waiting_.front(); !aborted_.contains(one.transaction))
-          freed(*one.batch, one.stored, at);
+        if (const WaitingBatch& next = waiting_.front(); !aborted_.contains(next.transaction))
+          visit(*next.batch, next.appended, at);
     }
-    if (!by_offset_.empty()) told(Hold{by_offset_.begin()->second, held_since_, kNever, false});
   }
 
  private:
-  struct Stored {
+  struct WaitingBatch {
     const Batch* batch;
-    Instant stored;
-    Offset transaction;  // its first offset; unknown: in none
+    Instant appended;
+    Offset transaction;  // the first offset of its transaction; unknown if the batch is not transactional
   };
 
-  template <class Told>
-  void end(const Batch& marker, Instant at, Told&& told) {
+  void apply_marker(const Batch& marker) {
     const auto open = open_.find(marker.producer_id);
     if (open == open_.end()) return;
-    const auto ended = by_offset_.find(open->second);
-    // Of a marker whose records are gone compaction may leave the header alone.
-    const bool committed = !marker.contents || std::get<TransactionMarker>(*marker.contents).commit;
-    if (!committed) aborted_.insert(open->second);
-    if (ended == by_offset_.begin()) {
-      told(Hold{ended->second, held_since_, at, committed});
-      held_since_ = at;
-    }
-    by_offset_.erase(ended);
+    // Compaction may leave only the header of a marker whose records are gone.
+    if (marker.contents && !std::get<TransactionMarker>(*marker.contents).commit) aborted_.insert(open->second);
+    open_offsets_.erase(open->second);
     open_.erase(open);
   }
 
-  const View& view_;
-  TopicPartition tp_;
-  std::map<ProducerId, Offset> open_;  // by first offset
-  std::map<Offset, OpenTransaction> by_offset_;
-  std::set<Offset> aborted_;  // by first offset
-  std::deque<Stored> waiting_;
-  Instant held_since_{};
+  std::map<ProducerId, Offset> open_;  // the first offset of each open transaction
+  std::set<Offset> open_offsets_;      // the values of `open_`, sorted
+  std::set<Offset> aborted_;           // the first offsets of aborted transactions
+  std::deque<WaitingBatch> waiting_;   // batches at or above the last stable offset
 };
 
 }  // namespace
 
-std::optional<OpenTransaction> holder_of(const View& view, TopicPartition tp) {
+std::optional<OpenTransaction> first_open_transaction(const View& view, TopicPartition tp) {
   const core::Partition* leader = view.leader_replica(tp);
   if (leader == nullptr || leader->last_stable_offset() >= leader->high_watermark()) return std::nullopt;
   const Batch* first = leader->log().batch_at(leader->last_stable_offset());
   if (first == nullptr) return std::nullopt;
-  return opened_by(view, tp, *first);
-}
-
-std::vector<Hold> holds_of(const View& view, TopicPartition tp, Duration at_least) {
-  std::vector<Hold> holds;
-  StableWalk{view, tp}.run(
-      [&](const Hold& hold) {
-        if ((hold.end == kNever ? view.now() : hold.end) - hold.begin >= at_least) holds.push_back(hold);
-      },
-      [](const Batch&, Instant, Instant) {});
-  return holds;
+  return OpenTransaction{first->producer_id, view.history().producer_of(first->payload), first->base_offset,
+                         view.history().partition(tp).appended.of(*first)};
 }
 
 void add_commit_waits(const View& view, TopicPartition tp, LatencyHistogram& waits) {
-  StableWalk{view, tp}.run([](const Hold&) {},
-                           [&](const Batch& batch, Instant stored, Instant readable) {
-                             if (stored != kNever && batch.record_count > 0)
-                               waits.add(readable - stored, batch.record_count);
-                           });
+  StableOffsetReplay{}.run(view, tp, [&](const Batch& batch, Instant appended, Instant readable) {
+    if (appended != kNever && batch.record_count > 0) waits.add(readable - appended, batch.record_count);
+  });
 }
 
 std::int64_t withheld(const View& view, TopicPartition tp) {

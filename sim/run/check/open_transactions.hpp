@@ -1,4 +1,4 @@
-// Records that are there and cannot be read: who keeps a partition's last stable offset where it is, and since when.
+// Open transactions that hold back a partition's last stable offset, and the delay for read_committed consumers.
 #pragma once
 
 #include <cstdint>
@@ -14,32 +14,23 @@ namespace kafkasim::sim {
 
 class View;
 
-/// A transaction with records in a partition and no marker there that counts.
+/// A transaction that has records in a partition and no replicated marker there.
 struct OpenTransaction {
   ProducerId producer_id;
-  std::optional<HostIndex> producer;  // whose records they are; none: a group coordinator's, offsets
-  Offset first;                       // of its records here
-  Instant since = kNever;             // the leader has had that one
+  std::optional<HostIndex> producer;  // nullopt if a group coordinator wrote the records (offset commits)
+  Offset first;                       // the offset of its first record in the partition
+  Instant since = kNever;             // when the leader appended that record
 };
 
-/// The first one that is open: readers of committed records stop before it. None: they may read all that is replicated.
-std::optional<OpenTransaction> holder_of(const View& view, TopicPartition tp);
+/// The transaction at which read_committed consumers stop. Returns nullopt if they can read up to the high watermark,
+/// or if the partition has no running leader.
+std::optional<OpenTransaction> first_open_transaction(const View& view, TopicPartition tp);
 
-/// Readers of committed records stood before one transaction.
-struct Hold {
-  OpenTransaction by;
-  Instant begin{};       // it was opened, or the one before it was ended
-  Instant end = kNever;  // its marker came; kNever: not so far
-  bool committed = false;
-};
-
-/// All of the run so far that lasted at least so long, in order. Reads the whole log.
-std::vector<Hold> holds_of(const View& view, TopicPartition tp, Duration at_least = {});
-
-/// How long each readable record lay in the log because its transaction, or one before it, was open: adds them.
+/// Adds one sample for each readable record: how long it was unreadable because its own or an earlier transaction was
+/// open. It reads the whole log.
 void add_commit_waits(const View& view, TopicPartition tp, LatencyHistogram& waits);
 
-/// Records that are replicated and behind the last stable offset.
+/// The number of records between the last stable offset and the high watermark.
 std::int64_t withheld(const View& view, TopicPartition tp);
 
 }  // namespace kafkasim::sim

@@ -10,25 +10,25 @@
 namespace kafkasim::sim {
 namespace {
 
-// Calls visit(run) for each record in a producer's buffer that waits for that partition, or for any.
+// Calls visit(run) for the records in a producer's buffer that wait for `tp`, or for any partition without `tp`.
 template <class Visit>
-void each_waiting(const Host& host, std::optional<TopicPartition> tp, Visit&& visit) {
+void for_each_buffered(const Host& host, std::optional<TopicPartition> tp, Visit&& visit) {
   if (const core::Producer* producer = host.producer())
-    producer->each_unsent([&](TopicPartition of, const RecordRun& run) {
-      // Who waits to hear of the topic's partitions waits for each of them.
-      const bool each = tp && of == TopicPartition{tp->topic, -1} && producer->waits_for_metadata();
-      if (!tp || of == *tp || each) visit(run);
+    producer->each_unsent([&](TopicPartition destination, const RecordRun& run) {
+      // Records that wait for the topic's metadata count for each of its partitions.
+      const bool awaits_metadata = tp && destination == TopicPartition{tp->topic, -1} && producer->waits_for_metadata();
+      if (!tp || destination == *tp || awaits_metadata) visit(run);
     });
 }
 
 void add_buffered(const Host& host, TopicPartition tp, GapMeter& gap) {
-  each_waiting(host, tp, [&gap](const RecordRun& run) { hand_over(gap, run.count, run.handed_over); });
+  for_each_buffered(host, tp, [&gap](const RecordRun& run) { hand_over(gap, run.count, run.handed_over); });
 }
 
-// What happened to a batch: it was handed over, acknowledged, given up.
+// An event in the life of a batch: its records were passed to send(), were acknowledged, or failed.
 struct BatchStep {
   Instant at;
-  enum class Kind : std::uint8_t { due, answered, failed } kind;
+  enum class Kind : std::uint8_t { sent, acked, failed } kind;
   std::int64_t records;
 };
 
@@ -38,27 +38,27 @@ std::vector<BatchStep> steps_of(const View& view, HostIndex producer, std::optio
   const Host& host = view.host(producer);
   history.payloads.each([&](PayloadId id, const Payload& payload) {
     if (tp && payload.partition != *tp) return;
-    const bool lives = host.producer() != nullptr && id.client == host.node.value();
-    if (payload.done == kNever && !lives) return;  // nobody waits for the answer any more
-    steps.push_back({payload.runs.front().handed_over, BatchStep::Kind::due, payload.records});
+    const bool producer_alive = host.producer() != nullptr && id.client == host.node.value();
+    if (payload.done == kNever && !producer_alive) return;  // the process that waited for the response has ended
+    steps.push_back({payload.runs.front().handed_over, BatchStep::Kind::sent, payload.records});
     if (payload.done != kNever)
       steps.push_back({payload.done,
-                       payload.state == Payload::State::acked ? BatchStep::Kind::answered : BatchStep::Kind::failed,
+                       payload.state == Payload::State::acked ? BatchStep::Kind::acked : BatchStep::Kind::failed,
                        payload.records});
   });
-  for (const UnsentRecords& one : history.unsent) {
-    if (one.error == ErrorCode::NONE || (tp && !one.concern(*tp))) continue;
-    steps.push_back({one.since, BatchStep::Kind::due, one.count});
-    steps.push_back({one.at, BatchStep::Kind::failed, one.count});
+  for (const UnsentRecords& unsent : history.unsent) {
+    if (unsent.error == ErrorCode::NONE || (tp && !unsent.affects(*tp))) continue;
+    steps.push_back({unsent.since, BatchStep::Kind::sent, unsent.count});
+    steps.push_back({unsent.at, BatchStep::Kind::failed, unsent.count});
   }
-  each_waiting(host, tp, [&steps](const RecordRun& run) {
-    steps.push_back({run.handed_over, BatchStep::Kind::due, run.count});
+  for_each_buffered(host, tp, [&steps](const RecordRun& run) {
+    steps.push_back({run.handed_over, BatchStep::Kind::sent, run.count});
   });
   return steps;
 }
 
-// As much of it as lies between two instants.
-Duration part_of(const GapMeter::Window& outage, Instant from, Instant to) {
+// The length of the part of the outage that lies between `from` and `to`. It is negative if there is no such part.
+Duration overlap(const GapMeter::Window& outage, Instant from, Instant to) {
   return std::min(outage.end, to) - std::max(outage.begin, from);
 }
 
@@ -67,28 +67,28 @@ Duration part_of(const GapMeter::Window& outage, Instant from, Instant to) {
 Duration outage_within(const View& view, const std::vector<HostIndex>& producers, std::optional<TopicPartition> tp,
                        Instant from, Instant to) {
   Duration longest{};
-  const GapMeter whole = !tp                     ? view.history().producer(producers.front())->gap
-                         : producers.size() == 1 ? outages_of(view, producers.front(), *tp)
-                                                 : outages_of(view, *tp);
-  for (const GapMeter::Window& outage : whole.windows(view.now()))
-    longest = std::max(longest, part_of(outage, from, to));
-  // Shorter ones are not kept.
+  const GapMeter recorded = !tp                     ? view.history().producer(producers.front())->gap
+                            : producers.size() == 1 ? outages_of(view, producers.front(), *tp)
+                                                    : outages_of(view, *tp);
+  for (const GapMeter::Window& outage : recorded.windows(view.now()))
+    longest = std::max(longest, overlap(outage, from, to));
+  // The history keeps only the long outages, so the short ones are computed again from the batches.
   std::vector<BatchStep> steps;
   for (const HostIndex producer : producers) {
-    const std::vector<BatchStep> own = steps_of(view, producer, tp);
-    steps.insert(steps.end(), own.begin(), own.end());
+    const std::vector<BatchStep> producer_steps = steps_of(view, producer, tp);
+    steps.insert(steps.end(), producer_steps.begin(), producer_steps.end());
   }
   std::sort(steps.begin(), steps.end(),
             [](const BatchStep& a, const BatchStep& b) { return std::tie(a.at, a.kind) < std::tie(b.at, b.kind); });
   GapMeter gap;
   const auto count = [&](const std::optional<GapMeter::Window>& outage) {
     if (outage && outage->end - outage->begin < GapMeter::kWindow)
-      longest = std::max(longest, part_of(*outage, from, to));
+      longest = std::max(longest, overlap(*outage, from, to));
   };
   for (const BatchStep& step : steps) {
-    if (step.kind == BatchStep::Kind::due) hand_over(gap, step.records, step.at);
+    if (step.kind == BatchStep::Kind::sent) hand_over(gap, step.records, step.at);
     if (step.kind == BatchStep::Kind::failed) gap.failed(step.records, step.at);
-    if (step.kind != BatchStep::Kind::answered) continue;
+    if (step.kind != BatchStep::Kind::acked) continue;
     count(gap.ended());
     count(gap.open(step.at));
     gap.answered(step.records, step.at);

@@ -1,5 +1,5 @@
-// Times without an acknowledgement, as of now: what lies in a producer's buffer waits too, though its batch is not
-// fixed.
+// Write outages: periods in which records waited and none was acknowledged. Unlike the meters in the history, these
+// functions also count the records that are still in a producer's buffer.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +14,13 @@ namespace kafkasim::sim {
 
 class View;
 
-/// Of one partition, over all its producers.
+/// The outages of one partition, over all its producers.
 GapMeter outages_of(const View& view, TopicPartition tp);
-/// Of one producer's records for one partition.
+/// The outages of one producer in one partition.
 GapMeter outages_of(const View& view, HostIndex producer, TopicPartition tp);
 
-/// The longest time without an acknowledgement between two instants, over these producers' records (for one partition);
-/// read again from their batches.
+/// The longest outage between `from` and `to` for the records of these producers, in `tp` if it is given. Without `tp`,
+/// `producers` must have one element. It reads all batches of the producers.
 Duration outage_within(const View& view, const std::vector<HostIndex>& producers, std::optional<TopicPartition> tp,
                        Instant from, Instant to);
 

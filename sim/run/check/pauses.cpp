@@ -15,17 +15,17 @@ namespace {
 
 using Pauses = std::vector<Rebalance::Pause>;
 
-// Those of a partition that meet or overlap are one: several rebalances may have waited for the same reader.
-Pauses apart(Pauses all) {
-  std::sort(all.begin(), all.end(), [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
+// Merges the pauses of a partition that touch or overlap. Several rebalances may have waited for the same consumer.
+Pauses merge_overlapping(Pauses pauses) {
+  std::sort(pauses.begin(), pauses.end(), [](const Rebalance::Pause& a, const Rebalance::Pause& b) {
     return std::tie(a.partition, a.begin) < std::tie(b.partition, b.begin);
   });
   Pauses result;
-  for (const Rebalance::Pause& one : all)
-    if (!result.empty() && result.back().partition == one.partition && one.begin <= result.back().end)
-      result.back().end = std::max(result.back().end, one.end);
+  for (const Rebalance::Pause& pause : pauses)
+    if (!result.empty() && result.back().partition == pause.partition && pause.begin <= result.back().end)
+      result.back().end = std::max(result.back().end, pause.end);
     else
-      result.push_back(one);
+      result.push_back(pause);
   return result;
 }
 
@@ -33,13 +33,13 @@ const Host* coordinator_of(const View& view, const std::string& group) {
   const TopicId offsets = view.names().offsets_topic;
   const std::int32_t count = view.metadata().partition_count(offsets);
   if (count == 0) return nullptr;
-  const PartitionRegistration* at =
+  const PartitionRegistration* registration =
       view.metadata().partition({offsets, core::GroupCoordinator::partition_for(group, count)});
-  return at == nullptr || !at->leader.known() ? nullptr : view.broker_host(at->leader);
+  return registration == nullptr || !registration->leader.known() ? nullptr : view.broker_host(registration->leader);
 }
 
-// Since when a link between the group's coordinator and that member has been cut; kNever: none is.
-Instant cut_off_since(const View& view, const GroupHistory& group, HostIndex member) {
+// Since when the network has separated the member from the group's coordinator; kNever if it does not.
+Instant partitioned_since(const View& view, const GroupHistory& group, HostIndex member) {
   const Host* coordinator = coordinator_of(view, group.name);
   if (coordinator == nullptr) return kNever;
   Instant since = kNever;
@@ -50,21 +50,21 @@ Instant cut_off_since(const View& view, const GroupHistory& group, HostIndex mem
   return since;
 }
 
-// What no rebalance has dealt with so far: the owner died, stands still, or is cut off and reads nothing.
-void add_unnoticed(const View& view, const GroupHistory& group, Pauses& all) {
+// Adds the pauses that no rebalance has ended yet: the owner died, is frozen, or is partitioned and consumes nothing.
+void add_unnoticed(const View& view, const GroupHistory& group, Pauses& pauses) {
   const Instant now = view.now();
-  for (const auto& [tp, since] : group.ownerless_since) all.push_back({tp, since, now});
+  for (const auto& [tp, since] : group.ownerless_since) pauses.push_back({tp, since, now});
   for (const auto& [member, partitions] : group.owned) {
     const auto frozen = group.frozen_since.find(member);
     const bool idle = !partitions.empty() && view.consumer_driver(member)->to_process.empty();
-    const Instant cut = idle ? cut_off_since(view, group, member) : kNever;
+    const Instant cut = idle ? partitioned_since(view, group, member) : kNever;
     for (const TopicPartition tp : partitions) {
       if (group.last_owner.at(tp) != member) continue;
-      if (frozen != group.frozen_since.end()) all.push_back({tp, frozen->second, now});
+      if (frozen != group.frozen_since.end()) pauses.push_back({tp, frozen->second, now});
       const auto gap = group.gap_by_partition.find(tp);
       if (cut == kNever || gap == group.gap_by_partition.end()) continue;
       if (const auto waiting = gap->second.open(now); waiting && waiting->begin + GapMeter::kWindow <= now)
-        all.push_back({tp, std::max(cut, waiting->begin), now});
+        pauses.push_back({tp, std::max(cut, waiting->begin), now});
     }
   }
 }
@@ -72,34 +72,34 @@ void add_unnoticed(const View& view, const GroupHistory& group, Pauses& all) {
 }  // namespace
 
 std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now) {
-  Pauses all;
+  Pauses pauses;
   for (const Rebalance::Pause& pause : rebalance.pauses)
-    if (pause.begin <= rebalance.end) all.push_back(pause);
-  if (&rebalance != &group.rebalances.back()) return apart(std::move(all));
-  // What nobody has taken since counts as far as it has come; so does what belongs to somebody who was put out and has
-  // not heard of it.
+    if (pause.begin <= rebalance.end) pauses.push_back(pause);
+  if (&rebalance != &group.rebalances.back()) return merge_overlapping(std::move(pauses));
+  // A partition that still has no owner counts up to now. So does a partition whose owner was removed from the group
+  // and does not know it yet.
   for (const auto& [tp, since] : group.ownerless_since)
-    if (since <= rebalance.end) all.push_back({tp, since, now});
-  const bool put_out = rebalance.end != kNever && (rebalance.reason == GroupStateChanged::Reason::expired ||
-                                                   rebalance.reason == GroupStateChanged::Reason::leave);
-  if (put_out)
+    if (since <= rebalance.end) pauses.push_back({tp, since, now});
+  const bool member_removed = rebalance.end != kNever && (rebalance.reason == GroupStateChanged::Reason::expired ||
+                                                          rebalance.reason == GroupStateChanged::Reason::leave);
+  if (member_removed)
     for (const auto& [member, partitions] : group.owned)
       for (const TopicPartition tp : partitions)
         if (const Instant since = read_until(group, member, tp, now);
             group.last_owner.at(tp) == member && since < rebalance.begin)
-          all.push_back({tp, since, now});
-  return apart(std::move(all));
+          pauses.push_back({tp, since, now});
+  return merge_overlapping(std::move(pauses));
 }
 
 std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group) {
-  Pauses all;
-  for (const Rebalance& one : group.rebalances) {
-    all.insert(all.end(), one.pauses.begin(), one.pauses.end());
-    if (&one != &group.rebalances.back()) continue;
-    for (const Rebalance::Pause& open : pauses_of(group, one, view.now())) all.push_back(open);
+  Pauses pauses;
+  for (const Rebalance& rebalance : group.rebalances) {
+    pauses.insert(pauses.end(), rebalance.pauses.begin(), rebalance.pauses.end());
+    if (&rebalance != &group.rebalances.back()) continue;
+    for (const Rebalance::Pause& open : pauses_of(group, rebalance, view.now())) pauses.push_back(open);
   }
-  add_unnoticed(view, group, all);
-  return apart(std::move(all));
+  add_unnoticed(view, group, pauses);
+  return merge_overlapping(std::move(pauses));
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// How long partitions of a group went unread because nobody served them.
+// Pauses of a consumer group: periods in which no member consumed a partition.
 #pragma once
 
 #include <vector>
@@ -9,12 +9,12 @@ namespace kafkasim::sim {
 
 class View;
 
-/// Partitions that waited for this rebalance: without an owner, or with one that had fallen silent while it still
-/// counted as a member.
+/// The pauses that waited for this rebalance. The partition had no owner, or its owner had stopped consuming while it
+/// was still a member.
 std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now);
 
-/// All times in which no living member served a partition, whoever owned it on paper and whatever ended them; those of
-/// a partition lie apart.
+/// All periods in which no live member consumed a partition, regardless of the assignment and of what ended the period.
+/// The pauses of one partition do not overlap.
 std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group);
 
 }  // namespace kafkasim::sim

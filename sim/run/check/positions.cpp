@@ -12,19 +12,20 @@ namespace kafkasim::sim {
 
 namespace {
 
-// Some hold no record: markers of transactions, and what compaction took.
-bool has_other_offsets(const Scenario& scenario) {
+// Whether some offsets may hold no record, because of transaction markers or compaction.
+bool has_offset_gaps(const Scenario& scenario) {
   return std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                     [](const ProducerSpec& one) { return !one.transactional_id.empty(); }) ||
+                     [](const ProducerSpec& producer) { return !producer.transactional_id.empty(); }) ||
          std::any_of(scenario.topics.begin(), scenario.topics.end(),
-                     [](const TopicSpec& one) { return one.config.compacts; });
+                     [](const TopicSpec& topic) { return topic.config.compacts; });
 }
 
 }  // namespace
 
 std::vector<TopicPartition> partitions_read(const View& view, const GroupSpec& group) {
   std::vector<TopicPartition> partitions;
-  for (const AssignedPartition& one : group.assign) partitions.push_back({view.topic(one.topic), one.partition});
+  for (const AssignedPartition& assigned : group.assign)
+    partitions.push_back({view.topic(assigned.topic), assigned.partition});
   for (const std::string& topic : group.topics)
     for (const TopicPartition tp : view.partitions(view.topic(topic))) partitions.push_back(tp);
   return partitions;
@@ -52,13 +53,13 @@ Offset position_of(const View& view, std::string_view group, TopicPartition tp) 
   return last == standing.end() || !last->second.known ? Offset{} : Offset{last->second.next};
 }
 
-std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool committed) {
+std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed) {
   const std::int64_t held = std::clamp(log.first_held().value(), from, to);
   std::int64_t count = held - from;
   auto batch = std::lower_bound(log.batches().begin(), log.batches().end(), Offset{held},
-                                [](const Batch& one, Offset at) { return one.next_offset() <= at; });
+                                [](const Batch& candidate, Offset at) { return candidate.next_offset() <= at; });
   for (; batch != log.batches().end() && batch->base_offset.value() < to; ++batch) {
-    if (batch->kind == Batch::Kind::control || (committed && log.was_aborted(*batch))) continue;
+    if (batch->kind == Batch::Kind::control || (read_committed && log.was_aborted(*batch))) continue;
     for (const OffsetRun& run : batch->runs()) {
       const std::int64_t begin = std::max(held, batch->base_offset.value() + run.first);
       count += std::max<std::int64_t>(0, std::min(to, batch->base_offset.value() + run.end()) - begin);
@@ -67,7 +68,7 @@ std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to
   return count;
 }
 
-const core::Log* log_that_counts(const View& view, TopicPartition tp) {
+const core::Log* authoritative_log(const View& view, TopicPartition tp) {
   if (const core::Partition* const leader = view.leader_replica(tp)) return &leader->log();
   const PartitionRegistration* const registration = view.metadata().partition(tp);
   const core::Log* longest = nullptr;
@@ -78,19 +79,20 @@ const core::Log* log_that_counts(const View& view, TopicPartition tp) {
 }
 
 std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp) {
-  const core::Log* const log = log_that_counts(view, tp);
+  const core::Log* const log = authoritative_log(view, tp);
   if (log == nullptr) return -1;
   Offset position = position_of(view, group, tp);
   const auto& standing = view.history().group(group)->standing;
   const auto last = standing.find(tp);
   if (!position.known() && last == standing.end()) return 0;
-  // The log may have been cut below its position, and hold others there.
+  // The log may have been truncated below the position, and may now have other records there.
   if (position.known() && last != standing.end()) position = std::min(position, Offset{last->second.next});
   const Offset first = position.known() ? std::max(position, log->log_start()) : log->log_start();
-  const std::int64_t end = log->log_end().value();  // also what readers may not see yet
-  if (!has_other_offsets(view.scenario())) return std::max<std::int64_t>(0, end - first.value());
+  const std::int64_t end = log->log_end().value();  // includes records that consumers cannot fetch yet
+  if (!has_offset_gaps(view.scenario())) return std::max<std::int64_t>(0, end - first.value());
   const auto& groups = view.scenario().consumers;
-  const auto spec = std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& one) { return one.name == group; });
+  const auto spec =
+      std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& candidate) { return candidate.name == group; });
   return first.value() >= end ? 0 : records_in(*log, first.value(), end, spec->prototype.config.read_committed);
 }
 

@@ -1,4 +1,4 @@
-// Where a group stands, whoever of its members speaks for it.
+// The position of a consumer group in each partition, across changes of the owner.
 #pragma once
 
 #include <string_view>
@@ -16,25 +16,25 @@ namespace kafkasim::sim {
 class View;
 struct GroupSpec;
 
-/// Partitions the group may read, as they are now.
+/// The partitions that the group is assigned or subscribed to, as they exist now.
 std::vector<TopicPartition> partitions_read(const View& view, const GroupSpec& group);
 
-/// The member that owns the partition; null when there is none. One that missed its expulsion may still think that it
-/// does: the latest generation counts.
+/// The member that owns the partition, or null. A member that was removed from the group may still claim the partition,
+/// so the claim with the latest generation counts.
 const core::Consumer* owner_of(const View& view, std::string_view group, TopicPartition tp);
 
-/// The offset of the next record the group will be handed: the owner's position, and while nobody has one, that of
-/// whoever had it last. Unknown before the first.
+/// The offset of the next record that the group will receive. It is the owner's position, or else the position of the
+/// last owner. It is unknown before any member has had a position.
 Offset position_of(const View& view, std::string_view group, TopicPartition tp);
 
-/// The leader's log; without a leader the longest one there is.
-const core::Log* log_that_counts(const View& view, TopicPartition tp);
-/// How many records of the log the group has not been handed; of a partition it never read, those that
-/// auto.offset.reset would give it. Negative: nobody has that log.
+/// The leader's log. Without a leader it is the longest log of any replica, or null if there is none.
+const core::Log* authoritative_log(const View& view, TopicPartition tp);
+/// The number of records in the log that the group has not received. For a partition that the group never consumed, it
+/// counts the records that auto.offset.reset would give it. It is negative if no replica has the log.
 std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp);
 
-/// Offsets from `from` on and below `to` with a record for applications. What is not held any more counts as full.
-/// `committed`: for those who are not handed what was aborted.
-std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool committed);
+/// The number of data records in [from, to). Each offset whose batch is no longer in memory counts as one record. With
+/// `read_committed`, aborted records do not count.
+std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed);
 
 }  // namespace kafkasim::sim

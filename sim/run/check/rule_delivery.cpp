@@ -45,7 +45,7 @@ void judge_delivery(const View& view, Verdict& verdict) {
     GroupVerdict& result = verdict.groups[spec.name];
     for (const auto& [tp, handed] : group.partitions) result.by_partition[tp].out_of_order = handed.out_of_order;
     for (const TopicPartition tp : partitions_read(view, spec)) {
-      const core::Log* log = log_that_counts(view, tp);
+      const core::Log* log = authoritative_log(view, tp);
       if (log == nullptr) continue;
       DeliveryVerdict& at = result.by_partition[tp];
       const Offset stands = position_of(view, spec.name, tp);

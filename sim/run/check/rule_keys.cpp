@@ -41,12 +41,12 @@ struct Keys {
   void read(TopicPartition tp, const core::Log& log) {
     latest.clear();
     const History& history = view.history();
-    const ReadLog& retired = history.retired(tp);
-    for (const ReadSegment& segment : retired.segments()) {
+    const LogSummary& retired = history.retired(tp);
+    for (const SegmentSummary& segment : retired.segments()) {
       if (segment.end <= log.log_start()) continue;
-      for (const ReadRecords& records : segment.records)
+      for (const RecordSummary& records : segment.records)
         if (records.kept() && records.producer == driver.host)
-          take(tp, records.whole(), *history.payload(records.payload));
+          take(tp, records.as_batch(), *history.payload(records.payload));
     }
     for (const Batch& batch : log.batches()) {
       if (batch.base_offset < retired.end() || batch.next_offset() <= log.log_start()) continue;
@@ -92,7 +92,7 @@ void judge_keys(const View& view, Verdict& verdict) {
     if (driver == nullptr || !may_differ(view, *driver, producer)) continue;
     Keys keys{view, *driver, producer};
     for (const auto& [tp, part] : producer.by_partition)
-      if (const core::Log* log = log_that_counts(view, tp)) keys.read(tp, *log);
+      if (const core::Log* log = authoritative_log(view, tp)) keys.read(tp, *log);
     for (const auto& [key, firsts] : keys.partitions) {
       if (firsts.size() < 2) continue;
       std::vector<Instant> dates;

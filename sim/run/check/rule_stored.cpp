@@ -42,16 +42,16 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
     failed.add(tp, producer, payload);
   };
   for (const auto& [tp, registration] : view.metadata().partitions) {
-    const core::Log* log = log_that_counts(view, tp);
+    const core::Log* log = authoritative_log(view, tp);
     if (log == nullptr) continue;
     const std::int64_t end = std::min(history.partition(tp).preloaded, log->log_end().value());
     if (log->log_start().value() < end) verdict.preloaded[tp] = records_in(*log, log->log_start().value(), end, false);
-    const ReadLog& retired = history.retired(tp);
-    for (const ReadSegment& segment : retired.segments()) {
+    const LogSummary& retired = history.retired(tp);
+    for (const SegmentSummary& segment : retired.segments()) {
       if (segment.end <= log->log_start()) continue;
-      for (const ReadRecords& records : segment.records) {
+      for (const RecordSummary& records : segment.records) {
         if (records.kept())
-          add(tp, records.producer, records.whole(), *history.payload(records.payload));
+          add(tp, records.producer, records.as_batch(), *history.payload(records.payload));
         else
           stored.add_settled(tp, records);
       }

@@ -40,7 +40,7 @@ void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batc
   at.in_log.add(date, fresh);
 }
 
-void StoredRecords::add_settled(TopicPartition tp, const ReadRecords& read) {
+void StoredRecords::add_settled(TopicPartition tp, const RecordSummary& read) {
   INVARIANT(!read.kept(), "the records of a batch that is kept are told apart");
   StoredOfProducer& at = producers_[read.producer][tp];
   INVARIANT(read.begin >= at.latest, "what was stored in order stays in order when older records go");

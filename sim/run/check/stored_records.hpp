@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 
 struct Payload;
-struct ReadRecords;
+struct RecordSummary;
 
 /// Records of one producer in one partition.
 struct StoredOfProducer {
@@ -34,7 +34,7 @@ class StoredRecords {
   void add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload);
   /// The same, of batches that were sent once, acknowledged and stored in order: no second copy of their records can
   /// exist, so that these are not remembered one by one, and their number is not dated.
-  void add_settled(TopicPartition tp, const ReadRecords& read);
+  void add_settled(TopicPartition tp, const RecordSummary& read);
 
   const Producers& producers() const { return producers_; }
   /// Records with a further copy, by index with their producer.

@@ -119,7 +119,7 @@ void judge_lost(const View& view, Verdict& verdict, const StoredRecords& stored)
 void judge_keys(const View& view, Verdict& verdict);
 /// Records of one key may lie in several partitions: each record is looked at.
 bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer);
-/// rule_effects.cpp: each input of a pipeline has one effect on its committed output.
+/// rule_pipelines.cpp: each input of a pipeline has one effect on its committed output.
 void judge_effects(const View& view, Verdict& verdict);
 /// rule_delivery.cpp: skipped, out of order, unread.
 void judge_delivery(const View& view, Verdict& verdict);

@@ -8,13 +8,13 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 
 namespace kafkasim::sim {
 
 /// A disk serves one access after another. How it is shared with what the system writes in the background: storage.cpp.
 struct DiskQueue {
-  Asker luck = 0;
+  StreamId rng_stream = 0;
   Instant busy_until{};
   Instant writes_until{};             // in the background, if nobody else wants the disk
   std::int64_t slower = 1, than = 1;  // how many times slower than it should be: slower / than
@@ -29,7 +29,7 @@ struct DiskQueue {
     return Duration{cost.count() / than * slower + cost.count() % than * slower / than};
   }
   friend bool operator==(const DiskQueue&, const DiskQueue&) = default;
-  FIELDS(luck, busy_until, writes_until, slower, than, extra_fsync)
+  FIELDS(rng_stream, busy_until, writes_until, slower, than, extra_fsync)
 };
 
 /// The operating system's flusher looks every 5 s (vm.dirty_writeback_centisecs) for pages older than the expiry age

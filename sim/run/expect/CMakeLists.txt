@@ -1,4 +1,4 @@
 # Compiles and evaluates the expressions of `expect`, `when` and `show`.
 kafkasim_module(expect WARM PCH world
   DEPENDS metrics yaml
-  SOURCES compile.cpp dimensions.cpp evaluate.cpp expectations.cpp moment.cpp questions.cpp recorder.cpp)
+  SOURCES compile.cpp type_check.cpp evaluate.cpp expectations.cpp time_scopes.cpp metric_uses.cpp recorder.cpp)

@@ -7,7 +7,7 @@
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/expect/dimensions.hpp"
+#include "sim/run/expect/type_check.hpp"
 #include "sim/scenario/expression/lexer.hpp"
 #include "sim/scenario/yaml/invalid_definitions.hpp"
 
@@ -74,7 +74,7 @@ std::string function_problem(const Term& call) {
                               (inner.key.empty() ? "its argument" : inner.key) + " is " +
                               std::string{text_of(dimension)};
   if (dimension != Dimension::list) return problem + "; use the time scope 'ever', 'never' or 'always' instead";
-  if (inner.kind == Expression::Kind::name && is_each(inner.name.name->dimension))
+  if (inner.kind == Expression::Kind::name && is_per_partition(inner.name.name->dimension))
     return problem + "; name one partition, such as " + inner.name.subject.topic + "-0";
   return problem + "; write " + call.function + "(count(...)) for its length";
 }
@@ -167,8 +167,8 @@ class Compiler {
                                hint(from.left.value.text, all_names())
                          : "a comparison is missing (== != < <= > >= between in)"}};
     if (!shown && !(watched && from.op == Operator::truth))
-      if (auto wrong = incomparable(from, made, scenario_)) throw Mistake{std::move(*wrong)};
-    if (auto doubtful = doubtful_share(from, made)) warnings_.push_back(std::move(*doubtful));
+      if (auto wrong = find_type_error(from, made, scenario_)) throw Mistake{std::move(*wrong)};
+    if (auto doubtful = find_ambiguous_percentage(from, made)) warnings_.push_back(std::move(*doubtful));
     bool asks = false;
     each_name(made, false, [&asks](const Term&, bool) { asks = true; });
     if (!asks)
@@ -315,8 +315,9 @@ bool Condition::ages() const {
     static constexpr std::string_view kTimes[] = {"time", "elapsed", "total", "longest"};
     return std::find(std::begin(kTimes), std::end(kTimes), side.function) != std::end(kTimes);
   };
-  each_name(line_->test, false,
-            [&](const Term& node, bool) { found = found || one_of(node.name.name->dimension) == Dimension::duration; });
+  each_name(line_->test, false, [&](const Term& node, bool) {
+    found = found || element_dimension(node.name.name->dimension) == Dimension::duration;
+  });
   return found || goes_on(line_->test.left) || goes_on(line_->test.right);
 }
 

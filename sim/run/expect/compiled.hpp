@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/model/values.hpp"
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "sim/run/expect/compiled.hpp"
-#include "sim/run/expect/dimensions.hpp"
-#include "sim/run/expect/moment.hpp"
 #include "sim/run/expect/recorder.hpp"
+#include "sim/run/expect/time_scopes.hpp"
+#include "sim/run/expect/type_check.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -34,13 +34,14 @@ class Evaluator {
       case TimeScope::Kind::after:
       case TimeScope::Kind::during:
       case TimeScope::Kind::from_to:
-        return has_state(test) ? first_false(test, scopes_.stretch_of(line)) == kNever : is_true(test, moment_of(line));
+        return has_state(test) ? first_false(test, scopes_.interval_of(line)) == kNever
+                               : is_true(test, moment_of(line));
       case TimeScope::Kind::ever:
-        return first_true(test, scopes_.stretch_of(line)) != kNever;
+        return first_true(test, scopes_.interval_of(line)) != kNever;
       case TimeScope::Kind::never:
-        return first_true(test, scopes_.stretch_of(line)) == kNever;
+        return first_true(test, scopes_.interval_of(line)) == kNever;
       case TimeScope::Kind::always:
-        return first_false(test, scopes_.stretch_of(line)) == kNever;
+        return first_false(test, scopes_.interval_of(line)) == kNever;
       case TimeScope::Kind::unchanged_after:
         return unchanged(test, scopes_.struck(line.entry), view_.now());
     }
@@ -57,7 +58,7 @@ class Evaluator {
     if (in_time) moment = moment_of(line);
     if (in_time && is_long(line.scope.kind) && has_state(line.test)) {
       const bool wanted = line.scope.kind == TimeScope::Kind::ever || line.scope.kind == TimeScope::Kind::never;
-      const PartOfRun part = scopes_.stretch_of(line);
+      const RunInterval part = scopes_.interval_of(line);
       const Instant at = wanted ? first_true(line.test, part) : first_false(line.test, part);
       if (at != kNever && at != kStart) when = " at " + elapsed_text(at);
       if (at != kNever)
@@ -280,7 +281,7 @@ class Evaluator {
   }
 
   // A line of functions over time alone has one answer, whatever the instant.
-  Instant first_true(const Test& test, const PartOfRun& part) {
+  Instant first_true(const Test& test, const RunInterval& part) {
     if (is_true(test, {Moment::Kind::at, part.from})) return part.from;
     if (!asks_directly(test)) return kNever;
     for (const Instant at : instants(test))
@@ -288,7 +289,7 @@ class Evaluator {
     return kNever;
   }
 
-  Instant first_false(const Test& test, const PartOfRun& part) {
+  Instant first_false(const Test& test, const RunInterval& part) {
     if (!is_true(test, {Moment::Kind::at, part.from})) return part.from;
     if (!asks_directly(test)) return kNever;
     for (const Instant at : instants(test))
@@ -363,7 +364,7 @@ class Evaluator {
   }
 
   Value held(const Test& test, bool sum) {
-    const PartOfRun part = window_.value_or(PartOfRun{kStart, view_.now()});
+    const RunInterval part = window_.value_or(RunInterval{kStart, view_.now()});
     std::set<Instant> when = instants(test);
     when.insert(part.from);
     Duration total{}, longest{};
@@ -386,8 +387,8 @@ class Evaluator {
     return Value::duration(sum ? total : longest);
   }
 
-  std::optional<PartOfRun> window_{};  // of the line that is being looked at
-  Instant extreme_at_ = kNever;        // when the last `max` or `min` was reached
+  std::optional<RunInterval> window_{};  // of the line that is being looked at
+  Instant extreme_at_ = kNever;          // when the last `max` or `min` was reached
 
   const View& view_;
   TimeScopes scopes_;

@@ -1,4 +1,4 @@
-// What a scenario expects, line by line: its own list, and what its timeline asked or waited for.
+// Evaluates a scenario's expectations: the `expect` list, and the checks and waits of the timeline.
 #include "core/base/error_code.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/evaluate.hpp"
@@ -10,23 +10,23 @@ namespace kafkasim::sim {
 namespace {
 
 Outcome evaluate_item(const ExpectLine& item, const View& view, const Verdict& verdict) {
-  std::vector<Diagnostic> none;
-  const auto one = [&](const ExpectLine& line) {
-    const Condition condition = compile_condition(line.text, line.place, view.scenario(), none, false);
+  std::vector<Diagnostic> unused;
+  const auto evaluate = [&](const ExpectLine& line) {
+    const Condition condition = compile_condition(line.text, line.place, view.scenario(), unused, false);
     return condition.line() ? evaluate_line(*condition.line(), view, &verdict)
                             : Outcome{line.text, false, "", line.place};
   };
-  if (item.any.empty()) return one(item);
+  if (item.any.empty()) return evaluate(item);
   Outcome result{item.text, false, "", item.place};
   for (const auto& alternative : item.any) {
-    bool all = true;
+    bool all_hold = true;
     std::string values;
     for (const ExpectLine& line : alternative) {
-      const Outcome outcome = one(line);
-      all = all && outcome.holds;
+      const Outcome outcome = evaluate(line);
+      all_hold = all_hold && outcome.holds;
       values += (values.empty() ? "" : ", ") + outcome.value;
     }
-    if (all && !result.holds) {
+    if (all_hold && !result.holds) {
       result.holds = true;
       result.value = values;
     }
@@ -35,8 +35,8 @@ Outcome evaluate_item(const ExpectLine& item, const View& view, const Verdict& v
   return result;
 }
 
-/// An error code and its exception are the same answer.
-bool same_answer(const std::string& got, const std::string& wanted) {
+/// An error code and its Java exception count as the same result.
+bool same_result(const std::string& got, const std::string& wanted) {
   if (got == wanted) return true;
   ErrorCode code{};
   if (parse_error_code(wanted, code) && exception_name(code) == got) return true;
@@ -62,7 +62,7 @@ std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verd
       outcomes.push_back({entry.verb == Verb::resend ? "resend" : "lose_data", false, state.got, entry.place});
     if (entry.verb == Verb::expect && state.status == EntryStatus::waiting)
       for (const ExpectLine& line : entry.lines) outcomes.push_back({line.text, false, "never evaluated", line.place});
-    if (!entry.gets.empty() && state.struck != kNever && !same_answer(state.got, entry.gets))
+    if (!entry.gets.empty() && state.struck != kNever && !same_result(state.got, entry.gets))
       outcomes.push_back({"gets: " + entry.gets, false, state.got.empty() ? "no result" : state.got, entry.place});
     else if (!entry.gets.empty() && state.struck != kNever && state.unanswered > 0)
       outcomes.push_back({"gets: " + entry.gets, false, "some calls did not return", entry.place});

@@ -69,7 +69,7 @@ void record_before_entry(MetricHistory& history, const View& view, std::size_t e
   at->values.clear();
   for (std::size_t i = 0; i < history.series.size(); ++i) {
     const BoundName& name = history.watched->names[i];
-    const bool ages = name.name->growth != nullptr && one_of(name.name->dimension) == Dimension::duration;
+    const bool ages = name.name->growth != nullptr && element_dimension(name.name->dimension) == Dimension::duration;
     const auto& steps = history.series[i].steps();
     at->values.push_back(ages ? name.evaluate(view, nullptr) : steps.empty() ? Value::none() : steps.back().second);
   }

@@ -2,7 +2,7 @@
 
 namespace kafkasim::sim {
 
-void AppendTimes::leads(HostIndex who, LeaderEpoch epoch) { epochs_[who] = epoch; }
+void AppendTimes::set_epoch(HostIndex leader, LeaderEpoch epoch) { epochs_[leader] = epoch; }
 
 void AppendTimes::add(HostIndex leader, Offset first, Instant at) {
   const auto epoch = epochs_.find(leader);

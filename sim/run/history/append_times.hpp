@@ -1,4 +1,4 @@
-// When a partition's leader got each batch: a log itself knows only what its writers' clocks said.
+// When a partition's leader appended each batch. The log itself has only the timestamps from the writers' clocks.
 #pragma once
 
 #include <algorithm>
@@ -14,17 +14,17 @@
 
 namespace kafkasim::sim {
 
-/// Told apart by epoch: a leader that has missed its end appends beside its successor.
+/// The times are kept per leader epoch, because a deposed leader may still append while the new leader does.
 class AppendTimes {
  public:
-  void leads(HostIndex who, LeaderEpoch epoch);
+  void set_epoch(HostIndex leader, LeaderEpoch epoch);
   void add(HostIndex leader, Offset first, Instant at);
-  /// kNever: no leader of the run appended it.
+  /// When the batch was appended; kNever if no leader appended it during the run.
   Instant of(const Batch& batch) const {
     const auto epoch = times_.find(batch.leader_epoch);
     if (epoch == times_.end()) return kNever;
     const auto at = std::lower_bound(epoch->second.begin(), epoch->second.end(), batch.base_offset,
-                                     [](const auto& one, Offset offset) { return one.first < offset; });
+                                     [](const auto& entry, Offset offset) { return entry.first < offset; });
     return at == epoch->second.end() || at->first != batch.base_offset ? kNever : at->second;
   }
 

@@ -73,7 +73,7 @@ void History::process_ended(HostIndex who, Instant now) {
     const auto frozen = group->frozen_since.find(who);
     give_up(*group, who, frozen == group->frozen_since.end() ? now : frozen->second);
     group->frozen_since.erase(who);
-    std::vector<JoinTurn>& turns = group->members[who].joins;
+    std::vector<JoinStepChange>& turns = group->members[who].joins;
     if (!turns.empty() && turns.back().step != core::consumer::JoinStep::none)
       turns.push_back({now, core::consumer::JoinStep::none});
   }
@@ -87,7 +87,7 @@ void History::process_frozen(HostIndex who, bool frozen, Instant now) {
   if (GroupHistory* group = group_of(who)) {
     const auto [since, fresh] = group->frozen_since.emplace(who, now);
     if (!frozen) {
-      reads_again(*group, who, since->second, now);
+      record_resumed(*group, who, since->second, now);
       group->frozen_since.erase(since);
     }
   }
@@ -119,8 +119,8 @@ const PartitionHistory& History::partition(TopicPartition tp) const {
   return found == partitions_.end() ? kNone : found->second;
 }
 
-const ReadLog& History::retired(TopicPartition tp) const {
-  static const ReadLog kNothing;
+const LogSummary& History::retired(TopicPartition tp) const {
+  static const LogSummary kNothing;
   const auto found = retired_.find(tp);
   return found == retired_.end() ? kNothing : found->second;
 }

@@ -18,15 +18,15 @@
 #include "core/protocol/effects.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/history/append_times.hpp"
-#include "sim/run/history/commit_trail.hpp"
+#include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/history/interval_set.hpp"
-#include "sim/run/history/member_trail.hpp"
+#include "sim/run/history/log_summary.hpp"
+#include "sim/run/history/processing_state.hpp"
 #include "sim/run/history/producer_history.hpp"
-#include "sim/run/history/read_log.hpp"
-#include "sim/run/history/record_work.hpp"
+#include "sim/run/history/rebalance_history.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -116,7 +116,7 @@ struct MemberHistory {
   std::int64_t assigned = 0, revoked = 0, lost = 0;  // calls of its rebalance listener
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
-  std::vector<JoinTurn> joins;
+  std::vector<JoinStepChange> joins;
   friend bool operator==(const MemberHistory&, const MemberHistory&) = default;
   FIELDS(assigned, revoked, lost, errors, exceptions, joins)
 };
@@ -130,8 +130,8 @@ struct Unworked {
 };
 
 /// What an application did with a record that it looked at by itself. again: worked through a second time. overtaken:
-/// after a later one of its key. known: it knew it already and did nothing. buried_again: sent to a dead letter topic
-/// where it lay already.
+/// after a later one of its key. known: it knew it already and did nothing. dead_lettered_again: sent to a dead letter
+/// topic where it lay already.
 enum class WorkAct : std::uint8_t {
   failed,
   retried,
@@ -143,7 +143,7 @@ enum class WorkAct : std::uint8_t {
   known,
   again,
   overtaken,
-  buried_again
+  dead_lettered_again
 };
 
 /// How often it did so in one partition, and the first time.
@@ -162,7 +162,7 @@ struct WorkIncident {
 
 /// A record that an application looks at, as the history is told of it.
 struct WorkedRecord {
-  const RecordInHand& record;
+  const UnprocessedRecord& record;
   std::optional<std::string> key;
   TopicId to{};  // where it is sent
 };
@@ -190,7 +190,7 @@ struct GroupHistory {
   std::vector<Takeover> takeovers;
   std::map<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
   std::map<TopicPartition, Offset> committed;    // as members were told
-  std::map<TopicPartition, CommitTrail> commits;
+  std::map<TopicPartition, CommitWindow> commits;
   PartitionMap<Standing> standing;
   std::map<TopicPartition, std::int64_t> began;  // what lay below when the group came is none of its business
   Instant reads_since = kNever;                  // its first assignment
@@ -235,7 +235,7 @@ struct PartitionHistory {
   GapMeter unavailable;  // over all producers
   Instant created = kStart;
   std::int64_t log_end = 0;                      // its leader's
-  EndTrail ends;                                 // the same, now and then
+  LogEndSamples ends;                            // the same, now and then
   AppendTimes appended;                          // kept where transactions can be open
   DenseMap<std::int32_t, std::uint32_t> latest;  // by client: the greatest serial that a leader has appended
   bool overtaken = false;                        // a smaller one came behind it
@@ -304,7 +304,7 @@ class History {
   /// The rest of a run that send() did not take: it comes again later.
   void not_handed_over(HostIndex producer, TopicId topic, const RecordRun& run);
   /// These lay in the buffer of a process that is about to end.
-  void buried(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now);
+  void lost_in_buffer(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now);
   /// The application never came to send() with these: a call before it had thrown.
   void given_up(HostIndex producer, const RecordRun& run);
   /// Records that were due and that send() never took.
@@ -343,11 +343,11 @@ class History {
   void dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now);
   /// Payload::way of a batch of that producer, for the parts of latency to keep.
   std::optional<std::uint32_t>& way_of(HostIndex producer, PayloadId id) {
-    return producers_.at(producer).payloads.at(id).way;
+    return producers_.at(producer).payloads.at(id).split_slot;
   }
 
   /// The judge reads this batch now, as the next of its partition's log: it is durable on every replica and behind
-  /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see ReadLog::pass().
+  /// every reader. Its payload is forgotten unless a further copy may turn up. `opens`: see LogSummary::add_batch().
   /// `overtook`: an earlier one of its producer lies behind it; its records are told apart at the end.
   void retire(TopicPartition tp, const Batch& batch, bool opens, bool overtook);
   /// That batch will be read soon.
@@ -375,7 +375,7 @@ class History {
     return found == nodes_.end() ? std::nullopt : std::optional{found->second};
   }
   /// What the retired part of a log held; its end() is 0 when there is none.
-  const ReadLog& retired(TopicPartition tp) const;
+  const LogSummary& retired(TopicPartition tp) const;
   const std::vector<StoryEvent>& story() const { return story_; }
   const std::string& host_name(HostIndex host) const { return hosts_.at(host); }
   /// The record `delta` above the base offset of its batch: its index with its producer, and when it was handed over.
@@ -444,7 +444,7 @@ class History {
   std::set<HostIndex> idle_;                                           // brokers that are down, starting or frozen
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
   std::vector<StoryEvent> story_;
-  PartitionMap<ReadLog> retired_;
+  PartitionMap<LogSummary> retired_;
   std::int64_t controller_changes_ = 0;
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;

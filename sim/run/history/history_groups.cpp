@@ -105,7 +105,7 @@ Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp
   return waiting && waiting->begin + kSilence <= now ? waiting->begin : now;
 }
 
-void reads_again(GroupHistory& group, HostIndex member, Instant since, Instant now) {
+void record_resumed(GroupHistory& group, HostIndex member, Instant since, Instant now) {
   const auto owned = group.owned.find(member);
   if (owned == group.owned.end() || group.rebalances.empty()) return;
   for (const TopicPartition tp : owned->second)
@@ -150,7 +150,7 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
   std::int64_t change = 0;
   for (const auto& [tp, next] : returned.next_offsets) {
     group->standing[tp] = {next.value(), true};
-    if (!group->behind.empty()) note_reading(*group, member, tp, false, now);
+    if (!group->behind.empty()) record_takeover_poll(*group, member, tp, false, now);
     change += renew_partition(*group, tp, partitions_[tp].log_end, now);
   }
   renew(group->gap, change, now);
@@ -182,14 +182,14 @@ void History::on(HostIndex who, const PositionSet& note, Instant now) {
   const std::int64_t before = standing->second.known ? standing->second.next : group->began[note.partition];
   if (note.position.value() > before) group->jumps[note.partition].push_back({before, note.position.value(), now});
   standing->second = {note.position.value(), true};
-  if (note.position.value() >= partition.log_end) note_reading(*group, who, note.partition, true, now);
+  if (note.position.value() >= partition.log_end) record_takeover_poll(*group, who, note.partition, true, now);
   renew(group->gap, renew_partition(*group, note.partition, partition.log_end, now), now);
 }
 
 // The leader's log ends there now.
 void History::log_ends_at(TopicPartition tp, std::int64_t end, Instant now) {
   PartitionHistory& partition = partitions_[tp];
-  partition.ends.follow(partition.log_end, now);
+  partition.ends.sample_until(partition.log_end, now);
   partition.log_end = end;
   for (auto& [name, group] : groups_) renew(group.gap, renew_partition(group, tp, end, now), now);
 }
@@ -238,7 +238,7 @@ void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Ins
              .offset = what.record.offset,
              .key = what.key,
              .to = what.to});
-  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::buried_again, what, now, event);
+  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, what, now, event);
 }
 
 void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {
@@ -268,7 +268,7 @@ void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::in
 void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
   for (const TopicPartition tp : group.owned[member]) {
     if (group.last_owner.at(tp) == member) group.ownerless_since.try_emplace(tp, since);
-    note_loss(group, member, tp, since);
+    record_takeover_lost(group, member, tp, since);
   }
   group.owned.erase(member);
 }
@@ -309,8 +309,8 @@ void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
     before->second = who;
     if (since >= now || rebalance == nullptr) continue;
     rebalance->pauses.push_back({tp, since, now});
-    note_takeover(*group,
-                  {.partition = tp, .member = who, .generation = note.generation, .since = since, .assigned = now});
+    record_takeover(*group,
+                    {.partition = tp, .member = who, .generation = note.generation, .since = since, .assigned = now});
   }
 }
 
@@ -325,7 +325,7 @@ void History::on(HostIndex who, const PartitionsRevoked& note, Instant now) {
     const bool still_its_own = owner == group->last_owner.end() || owner->second == who;
     if (still_its_own) group->ownerless_since.try_emplace(tp, note.lost ? read_until(*group, who, tp, now) : now);
     std::erase(owned, tp);
-    note_loss(*group, who, tp, now);
+    record_takeover_lost(*group, who, tp, now);
   }
 }
 
@@ -335,9 +335,9 @@ void History::on(HostIndex who, const OffsetsCommitted& note, Instant now) {
   for (const auto& [tp, offset] : note.offsets) {
     group->committed[tp] = offset;
     PartitionHistory& partition = partitions_[tp];
-    partition.ends.follow(partition.log_end, now);
+    partition.ends.sample_until(partition.log_end, now);
     const std::int64_t lag = std::max<std::int64_t>(0, partition.ends.ends().back() - offset.value());
-    keep_commit(group->commits[tp], {offset, now, lag});
+    add_commit(group->commits[tp], {offset, now, lag});
   }
 }
 

@@ -67,7 +67,7 @@ void History::not_handed_over(HostIndex producer, TopicId, const RecordRun& run)
   at.gap.withdrawn(run.count, run.handed_over);
 }
 
-void History::buried(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now) {
+void History::lost_in_buffer(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now) {
   ProducerHistory& at = producers_.at(producer);
   at.unsent.push_back({tp, run.first, run.count, run.handed_over, now, ErrorCode::NONE});
   at.by_partition[tp].sent += run.count;
@@ -185,7 +185,7 @@ void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
   at.runs.skip(note.run);
   at.gap.failed(note.run.count, now);
   for (auto& [tp, partition] : partitions_) {
-    const std::int64_t count = at.unsent.back().concern(tp) ? note.run.count : 0;
+    const std::int64_t count = at.unsent.back().affects(tp) ? note.run.count : 0;
     // A full buffer is no partition's fault; it shows that those which do not answer still do not.
     const bool still = tp.topic == note.partition.topic && note.error == ErrorCode::BUFFER_EXHAUSTED;
     if (count == 0 && !still) continue;
@@ -197,15 +197,15 @@ void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
 }
 
 void History::retire(TopicPartition tp, const Batch& batch, bool opens, bool overtook) {
-  ReadLog& log = retired_[tp];
-  log.pass(batch, opens);
+  LogSummary& log = retired_[tp];
+  log.add_batch(batch, opens);
   const auto host = producer_of(batch.payload);
   if (!host) return;
   PayloadTable<Payload>& payloads = producers_.at(*host).payloads;
   const Payload* payload = payloads.find(batch.payload);
   if (payload == nullptr) return;
   const bool settled = payload->state == Payload::State::acked && !payload->resent && !overtook;
-  if (log.add(*host, batch.payload, *payload, settled)) payloads.erase(batch.payload);
+  if (log.add_records(*host, batch.payload, *payload, settled)) payloads.erase(batch.payload);
 }
 
 void History::on(HostIndex who, const ProducerIdentity& note, Instant) { producers_.at(who).epoch = note.epoch; }
@@ -224,10 +224,10 @@ void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
   if (PartitionHistory& at = partitions_[note.partition]; note.leader)
     at.preloaded_removed = std::max(at.preloaded_removed, std::min(note.log_start.value(), at.preloaded));
   if (const auto read = retired_.find(note.partition); read != retired_.end())
-    for (ReadSegment& segment : read->second.segments()) {
+    for (SegmentSummary& segment : read->second.segments()) {
       if (segment.end > note.log_start) break;
       const bool first = note.leader && !std::exchange(segment.removed, true);
-      for (const ReadRecords& records : segment.records) {
+      for (const RecordSummary& records : segment.records) {
         if (records.kept())
           remove(records.payload, records.count);
         else if (first)
@@ -261,7 +261,7 @@ void History::on(HostIndex, const LogCompacted& note, Instant) {
       continue;
     }
     ProducerHistory& producer = producers_.at(*producer_of(taken.batch));
-    CompactedAway& away = producer.compacted[note.partition];
+    CompactedIndices& away = producer.compacted[note.partition];
     for (const OffsetRun& run : taken.records)
       each_part(known->runs, run.first, run.count, [&](const RecordRun& records) {
         const std::int64_t begin = records.first, end = records.first + records.count;

@@ -20,7 +20,7 @@ std::string_view name(LatencyPart which) { return kPartNames[static_cast<std::si
 
 LatencySplits::Way* LatencySplits::way_of(PayloadId id, const History& history) {
   const Payload* const batch = history.payload(id);
-  return batch == nullptr || !batch->way ? nullptr : &ways_.at(*batch->way);
+  return batch == nullptr || !batch->split_slot ? nullptr : &ways_.at(*batch->split_slot);
 }
 
 void LatencySplits::on(HostIndex who, const BatchSent& note, Instant now, History& history) {
@@ -86,7 +86,7 @@ void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, Histo
   const Payload* payload = history.payload(note.payload);
   INVARIANT(payload != nullptr, "the history knows a batch that is acknowledged");
   const RecordRuns& runs = payload->runs;
-  INVARIANT(payload->way, "an acknowledged batch was sent before");
+  INVARIANT(payload->split_slot, "an acknowledged batch was sent before");
   const Way at = ways_.take(*std::exchange(history.way_of(who, note.payload), std::nullopt));
   const auto stage = [&](Instant instant, Instant after, Instant before) {
     return instant == kNever ? before : std::clamp(instant, after, before);

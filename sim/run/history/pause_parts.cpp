@@ -12,7 +12,7 @@ using core::consumer::JoinStep;
 constexpr std::array<std::string_view, kPauseParts> kPausePartNames = {"notice", "commit",      "listeners", "join",
                                                                        "sync",   "first_fetch", "catch_up"};
 
-PausePart before_it_is_assigned(JoinStep step) {
+PausePart part_before_assignment(JoinStep step) {
   switch (step) {
     case JoinStep::none:
       break;
@@ -28,64 +28,66 @@ PausePart before_it_is_assigned(JoinStep step) {
   return PausePart::notice;
 }
 
-// A cooperative member may join again at once, and reads meanwhile.
-PausePart once_it_is_assigned(JoinStep step) {
+// A cooperative member may rejoin at once, and it keeps consuming meanwhile.
+PausePart part_after_assignment(JoinStep step) {
   return step == JoinStep::listener ? PausePart::listeners : PausePart::first_fetch;
 }
 
-Duration& of(PauseParts& parts, PausePart part) { return parts[static_cast<std::size_t>(part)]; }
+Duration& duration_of(PauseParts& parts, PausePart part) { return parts[static_cast<std::size_t>(part)]; }
 
-// Calls `then` for each stretch from `from` to `to` in which the member waited for one thing.
-template <class Then>
-void for_each_step(const std::vector<JoinTurn>& joins, Instant from, Instant to, Then&& then) {
-  auto next =
-      std::upper_bound(joins.begin(), joins.end(), from, [](Instant at, const JoinTurn& turn) { return at < turn.at; });
+// Calls visit(step, begin, end) for each interval between `from` and `to` that the member spent in one step.
+template <class Visit>
+void for_each_step(const std::vector<JoinStepChange>& joins, Instant from, Instant to, Visit&& visit) {
+  auto next = std::upper_bound(joins.begin(), joins.end(), from,
+                               [](Instant at, const JoinStepChange& change) { return at < change.at; });
   JoinStep step = next == joins.begin() ? JoinStep::none : std::prev(next)->step;
   while (from < to) {
     const Instant until = next == joins.end() ? to : std::min(to, next->at);
-    then(step, from, until);
+    visit(step, from, until);
     from = until;
     if (next != joins.end()) step = (next++)->step;
   }
 }
 
-// Members that began at an instant to tell their application what they lose or get: the reader of a partition that is
-// taken from it has it no more from that instant on.
-using Tellers = std::map<Instant, const MemberHistory*>;
+// The members that entered a rebalance listener, by time. A revoked partition has no consumer from that time on.
+using ListenerStarts = std::map<Instant, const MemberHistory*>;
 
-Tellers tellers_in(const GroupHistory& group) {
-  Tellers all;
+ListenerStarts listener_starts(const GroupHistory& group) {
+  ListenerStarts starts;
   for (const auto& [member, history] : group.members)
-    for (const JoinTurn& turn : history.joins)
-      if (turn.step == JoinStep::listener) all.emplace(turn.at, &history);
-  return all;
+    for (const JoinStepChange& change : history.joins)
+      if (change.step == JoinStep::listener) starts.emplace(change.at, &history);
+  return starts;
 }
 
-PauseSplit split_of(const GroupHistory& group, const Tellers& tellers, const Takeover& takeover, Instant now,
+PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, const Takeover& takeover, Instant now,
                     Instant from, Instant to) {
-  const Instant over = std::max(takeover.assigned, std::min({takeover.level, takeover.lost, now}));
-  const Instant first = std::clamp(std::clamp(takeover.first, takeover.assigned, over), from, to);
+  const Instant finished = std::max(takeover.assigned, std::min({takeover.caught_up, takeover.lost, now}));
+  const Instant first = std::clamp(std::clamp(takeover.first_poll, takeover.assigned, finished), from, to);
   PauseSplit split{.partition = takeover.partition,
                    .member = takeover.member,
                    .generation = takeover.generation,
                    .begin = std::clamp(takeover.since, from, to),
                    .assigned = std::clamp(takeover.assigned, from, to),
-                   .end = std::clamp(over, from, to),
-                   .level = takeover.level != kNever};
-  const std::vector<JoinTurn>& joins = group.members.at(takeover.member).joins;
-  const auto before = tellers.find(takeover.since);
+                   .end = std::clamp(finished, from, to),
+                   .caught_up = takeover.caught_up != kNever};
+  const std::vector<JoinStepChange>& joins = group.members.at(takeover.member).joins;
+  const auto previous_owner = listeners.find(takeover.since);
   for_each_step(joins, split.begin, split.assigned, [&](JoinStep step, Instant begin, Instant end) {
-    const PausePart part = before_it_is_assigned(step);
-    if (part != PausePart::notice || before == tellers.end()) return void(of(split.parts, part) += end - begin);
-    // It has nothing to do yet: the reader before still tells its application.
-    for_each_step(before->second->joins, begin, end, [&split](JoinStep its, Instant since, Instant until) {
-      of(split.parts, its == JoinStep::listener ? PausePart::listeners : PausePart::notice) += until - since;
-    });
+    const PausePart part = part_before_assignment(step);
+    if (part != PausePart::notice || previous_owner == listeners.end())
+      return void(duration_of(split.parts, part) += end - begin);
+    // The new owner is not joining yet, and the previous owner may still be in its rebalance listener.
+    for_each_step(
+        previous_owner->second->joins, begin, end, [&split](JoinStep previous_step, Instant since, Instant until) {
+          duration_of(split.parts, previous_step == JoinStep::listener ? PausePart::listeners : PausePart::notice) +=
+              until - since;
+        });
   });
   for_each_step(joins, split.assigned, first, [&split](JoinStep step, Instant begin, Instant end) {
-    of(split.parts, once_it_is_assigned(step)) += end - begin;
+    duration_of(split.parts, part_after_assignment(step)) += end - begin;
   });
-  of(split.parts, PausePart::catch_up) += split.end - first;
+  duration_of(split.parts, PausePart::catch_up) += split.end - first;
   return split;
 }
 
@@ -100,16 +102,17 @@ std::optional<PausePart> pause_part_named(std::string_view name) {
 }
 
 std::vector<PauseSplit> pause_splits(const GroupHistory& group, Instant now, Instant from, Instant to) {
-  std::vector<PauseSplit> all;
-  const Tellers tellers = tellers_in(group);
-  for (const Takeover& takeover : group.takeovers) all.push_back(split_of(group, tellers, takeover, now, from, to));
+  std::vector<PauseSplit> splits;
+  const ListenerStarts listeners = listener_starts(group);
+  for (const Takeover& takeover : group.takeovers)
+    splits.push_back(split_of(group, listeners, takeover, now, from, to));
   for (const auto& [tp, since] : group.ownerless_since) {
     const Instant end = std::clamp(now, from, to);
     PauseSplit split{.partition = tp, .begin = std::clamp(since, from, to), .assigned = end, .end = end};
     split.parts[static_cast<std::size_t>(PausePart::notice)] = split.end - split.begin;
-    all.push_back(split);
+    splits.push_back(split);
   }
-  return all;
+  return splits;
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// What is known of a producer: its batches, what became of its records, how long they took.
+// The history of a producer: its batches, the outcome of its records, and their latency.
 #pragma once
 
 #include <cstdint>
@@ -21,43 +21,44 @@
 
 namespace kafkasim::sim {
 
-/// One batch of a producer, from the moment its records were fixed: all that the judge knows of it is found from here.
+/// One batch of a producer, from the time when it was closed. The checkers find all facts about the batch here.
 struct Payload {
   enum class State : std::uint8_t { pending, acked, failed } state = State::pending;
-  bool resent = false;  // sent more than once: a copy may arrive late
+  bool resent = false;  // sent more than once, so a duplicate may arrive late
 
-  ErrorCode error = ErrorCode::NONE;  // of a failed one
+  ErrorCode error = ErrorCode::NONE;  // why the batch failed
   TopicPartition partition;
   std::int32_t size_bytes = 0;
   std::int32_t records = 0;
-  std::optional<std::uint32_t> way;  // while it is under way: where LatencySplits has the stations that it has passed
+  /// while the batch is in flight: the index of its timestamps in LatencySplits
+  std::optional<std::uint32_t> split_slot;
   RecordRuns runs;
-  Offset base_offset;  // of an acked one; unknown with acks=0
+  Offset base_offset;  // set when the batch is acknowledged; unknown with acks=0
   Instant closed{};
-  Instant done = kNever;  // acked or failed
+  Instant done = kNever;  // when the batch was acknowledged or failed
 
   friend bool operator==(const Payload&, const Payload&) = default;
-  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, way)
+  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, split_slot)
 };
 
 /// Counters that exist per producer and per producer and partition.
 struct RecordCounts {
-  std::int64_t sent = 0;  // handed over (per partition: once its batch is fixed)
+  std::int64_t sent = 0;  // passed to send(); per partition, a record counts when its batch is closed
   std::int64_t acked = 0;
-  std::int64_t failed = 0;   // rejected by send() included
+  std::int64_t failed = 0;   // includes records that send() rejected
   std::int64_t removed = 0;  // by retention or compaction
   friend bool operator==(const RecordCounts&, const RecordCounts&) = default;
   FIELDS(sent, acked, failed, removed)
 };
 
-/// Records in a row to one partition, in the order of hand-over: batches are fixed in another order than their records
-/// came, so what is ahead of its turn waits.
+/// Measures runs of consecutive records that go to the same partition, in the order of the send() calls. Batches are
+/// closed in a different order, so records that are reported early are buffered.
 class RunMeter {
  public:
   void add(TopicPartition tp, const RecordRun& records);
-  /// Never got to a partition.
+  /// Reports records that never got a partition.
   void skip(const RecordRun& records) { add({}, records); }
-  /// Length -> how often; the row that is still going on as far as it has come.
+  /// The number of runs of each length. The current run counts with its length so far.
   std::map<std::int64_t, std::int64_t> lengths() const;
   friend bool operator==(const RunMeter&, const RunMeter&) = default;
   FIELDS(lengths_, ahead_, next_, partition_, records_)
@@ -65,42 +66,42 @@ class RunMeter {
  private:
   void take(std::int64_t first, std::int64_t end, TopicPartition tp);
 
-  std::map<std::int64_t, std::int64_t> lengths_;                           // of rows that have ended
-  std::map<std::int64_t, std::pair<std::int64_t, TopicPartition>> ahead_;  // first -> end, where to
+  std::map<std::int64_t, std::int64_t> lengths_;                           // finished runs
+  std::map<std::int64_t, std::pair<std::int64_t, TopicPartition>> ahead_;  // first index -> end index and partition
   std::int64_t next_ = 0;
-  TopicPartition partition_;  // of the row that goes on
+  TopicPartition partition_;  // the partition of the current run
   std::int64_t records_ = 0;
 };
 
-/// A batch that retention took from a replica's log.
+/// A batch that retention removed from a replica's log.
 struct Removal {
-  Offset below;          // the log began there afterwards
-  bool counted = false;  // it was the leader's
+  Offset below;          // the log start offset after the removal
+  bool counted = false;  // it was removed from the leader's log
   friend bool operator==(const Removal&, const Removal&) = default;
   FIELDS(below, counted)
 };
 
-/// Records that no batch took along: send() refused them, or they lay in the buffer when their process ended.
+/// Records that never were in a closed batch: send() rejected them, or they were buffered when their process ended.
 struct UnsentRecords {
-  TopicPartition partition;  // -1: none was chosen yet
+  TopicPartition partition;  // partition -1 if none was chosen yet
   std::int64_t first = 0;
   std::int64_t count = 0;
-  Instant since{};  // handed over
+  Instant since{};  // when they were passed to send()
   Instant at{};
-  ErrorCode error = ErrorCode::NONE;  // NONE: their process ended
-  /// They had to do with that partition: it is theirs, or they waited to hear of their topic's partitions.
-  bool concern(TopicPartition tp) const {
+  ErrorCode error = ErrorCode::NONE;  // NONE if their process ended
+  /// Whether the records were meant for `tp`, or timed out while they waited for the metadata of its topic.
+  bool affects(TopicPartition tp) const {
     return partition == tp || (partition == TopicPartition{tp.topic, -1} && error == ErrorCode::REQUEST_TIMED_OUT);
   }
   friend bool operator==(const UnsentRecords&, const UnsentRecords&) = default;
   FIELDS(partition, first, count, since, at, error)
 };
 
-/// Records of a producer in one partition that compaction has taken, by index.
-struct CompactedAway {
-  IntervalSet anywhere;  // from some replica's log
-  IntervalSet counted;   // from the leader's
-  friend bool operator==(const CompactedAway&, const CompactedAway&) = default;
+/// The indices of a producer's records that compaction removed from one partition.
+struct CompactedIndices {
+  IntervalSet anywhere;  // removed from any replica's log
+  IntervalSet counted;   // removed from the leader's log
+  friend bool operator==(const CompactedIndices&, const CompactedIndices&) = default;
   FIELDS(anywhere, counted)
 };
 
@@ -108,22 +109,22 @@ struct ProducerHistory {
   RecordCounts counts;
   PartitionMap<RecordCounts> by_partition;
   std::int64_t retries = 0;
-  std::map<ErrorCode, std::int64_t> errors;      // per batch, read or self-made
+  std::map<ErrorCode, std::int64_t> errors;      // per batch; from a broker or raised by the client
   std::map<ErrorCode, std::int64_t> exceptions;  // per record or call, by the error that became the exception
-  std::int64_t batches = 0;                      // first sends
+  std::int64_t batches = 0;                      // retries do not count
   std::map<std::int64_t, std::int64_t> batch_records, batch_bytes;  // size -> batches of that size
   RunMeter runs;
   LatencyHistogram latency;
-  LatencyHistogram blocked;  // of the calls of send() that waited
+  LatencyHistogram blocked;  // the duration of the send() calls that blocked
   GapMeter gap;
   PartitionMap<GapMeter> gap_by_partition;
   PayloadTable<Payload> payloads;
-  std::int64_t open_batches = 0;  // of them: its latest process has no answer yet
+  std::int64_t open_batches = 0;  // the batches for which the current process still awaits a response
   std::map<PayloadId, Removal> removed;
-  std::map<TopicPartition, CompactedAway> compacted;
-  std::int64_t split_records = 0;  // of a batch that was too large, whose parts are about to be told
+  std::map<TopicPartition, CompactedIndices> compacted;
+  std::int64_t split_records = 0;  // the records of an oversized batch whose parts have not been reported yet
   std::vector<UnsentRecords> unsent;
-  std::int64_t not_taken = 0;  // due, but the application stood in another send() until its traffic or process ended
+  std::int64_t not_taken = 0;  // due, but an earlier send() blocked until the traffic or the process ended
   Instant first_sent = kNever;
   Instant last_acked = kStart;
   ProducerEpoch epoch;

@@ -7,7 +7,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// Null when that member has caught up there, or never took it over.
+// Returns null if the member has caught up in that partition, or never took it over.
 Takeover* open_takeover(GroupHistory& group, HostIndex member, TopicPartition tp) {
   const auto found = group.behind.find(tp);
   if (found == group.behind.end()) return nullptr;
@@ -18,24 +18,24 @@ Takeover* open_takeover(GroupHistory& group, HostIndex member, TopicPartition tp
 
 }  // namespace
 
-void note_takeover(GroupHistory& group, const Takeover& takeover) {
-  // Whoever had it until now may not know yet that it was put out.
+void record_takeover(GroupHistory& group, const Takeover& takeover) {
+  // The previous owner may not know yet that it was removed from the group.
   if (const auto before = group.behind.find(takeover.partition); before != group.behind.end())
     group.takeovers.at(before->second).lost = takeover.assigned;
   group.behind[takeover.partition] = group.takeovers.size();
   group.takeovers.push_back(takeover);
 }
 
-void note_reading(GroupHistory& group, HostIndex member, TopicPartition tp, bool to_the_end, Instant now) {
+void record_takeover_poll(GroupHistory& group, HostIndex member, TopicPartition tp, bool at_log_end, Instant now) {
   Takeover* takeover = open_takeover(group, member, tp);
   if (takeover == nullptr) return;
-  takeover->first = std::min(takeover->first, now);
-  if (!to_the_end) return;
-  takeover->level = now;
+  takeover->first_poll = std::min(takeover->first_poll, now);
+  if (!at_log_end) return;
+  takeover->caught_up = now;
   group.behind.erase(tp);
 }
 
-void note_loss(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now) {
+void record_takeover_lost(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now) {
   Takeover* takeover = open_takeover(group, member, tp);
   if (takeover == nullptr) return;
   takeover->lost = now;
@@ -54,7 +54,7 @@ bool History::catches_up(HostIndex member) const {
 }
 
 void History::caught_up(HostIndex member, TopicPartition tp, Instant now) {
-  if (GroupHistory* group = group_of(member)) note_reading(*group, member, tp, true, now);
+  if (GroupHistory* group = group_of(member)) record_takeover_poll(*group, member, tp, true, now);
 }
 
 }  // namespace kafkasim::sim

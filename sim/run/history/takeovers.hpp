@@ -1,21 +1,22 @@
-// Partitions that went unread and found a reader again: what the history keeps of them, until they have caught up.
+// Tracks each partition that gets a new owner after a pause, until that owner has caught up.
 #pragma once
 
 #include "sim/run/history/history.hpp"
 
 namespace kafkasim::sim {
 
-/// A member has just got it.
-void note_takeover(GroupHistory& group, const Takeover& takeover);
-/// It was handed something of the partition; `to_the_end`: there was nothing to read.
-void note_reading(GroupHistory& group, HostIndex member, TopicPartition tp, bool to_the_end, Instant now);
-/// The partition is taken from it, or it died.
-void note_loss(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now);
+/// Records that the partition was just assigned to a member.
+void record_takeover(GroupHistory& group, const Takeover& takeover);
+/// Records a poll() of the partition by the member. `at_log_end` says that nothing is left to consume.
+void record_takeover_poll(GroupHistory& group, HostIndex member, TopicPartition tp, bool at_log_end, Instant now);
+/// Records that the partition was revoked from the member, or that the member died.
+void record_takeover_lost(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now);
 
-/// Until when an owner that stands still, or was put out without having heard of it, has read that partition.
+/// Until when an owner consumed the partition. It is earlier than `now` if the owner is frozen, or if records have been
+/// waiting for it, as after it was removed from the group without knowing it.
 Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp, Instant now);
-/// A member that did not read from `since` on goes on with what is still its own. No rebalance has to do with that: the
-/// pause stands with the latest one, behind its end.
-void reads_again(GroupHistory& group, HostIndex member, Instant since, Instant now);
+/// Records that a member resumes its own partitions after it consumed nothing from `since` on. No rebalance is
+/// involved, so the pause is stored with the latest rebalance, after the end of that rebalance.
+void record_resumed(GroupHistory& group, HostIndex member, Instant since, Instant now);
 
 }  // namespace kafkasim::sim

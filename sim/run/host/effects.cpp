@@ -24,7 +24,7 @@ struct Performer {
       if (candidate.node == open.peer) peer = &candidate;
     INVARIANT(peer != nullptr, "a process connects to a node that exists");
     host.channels[open.channel] =
-        world.network.connect(host.index, host.generation, open.channel, peer->index, world.scheduler, world.luck);
+        world.network.connect(host.index, host.generation, open.channel, peer->index, world.scheduler, world.rng);
   }
 
   void operator()(CloseChannel& close) {
@@ -38,7 +38,7 @@ struct Performer {
     if (host.role == Role::producer) world.hooks().request_written(world, host, send.request);
     const ConnectionId connection = found->second;
     world.network.transmit(connection, send.correlation, send.bytes, std::move(send.request),
-                           std::max(world.now(), durable), world.scheduler, world.luck);
+                           std::max(world.now(), durable), world.scheduler, world.rng);
     wrote_request(world, connection, send.correlation, send.bytes, send.send_buffer);
   }
 
@@ -57,7 +57,7 @@ struct Performer {
       hold_until(reply.to, ready);
     }
     world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response), written,
-                           world.scheduler, world.luck);
+                           world.scheduler, world.rng);
     try_read(world, reply.to.connection);
   }
 

@@ -15,7 +15,7 @@ namespace {
 Duration draw(World& world, const Host& host, const DurationRange& range, Choice what) {
   const std::int64_t span = nanoseconds(range.high - range.low);
   if (span == 0) return range.low;
-  Choices& choices = world.luck.of(host.luck);
+  Choices& choices = world.rng.choices(host.rng_stream);
   return range.low + Duration{static_cast<std::int64_t>(choices.below(what, static_cast<std::uint64_t>(span) + 1))};
 }
 
@@ -71,7 +71,7 @@ void overtake_by_reset(World& world, Connection& on) {
     return world.network.envelopes().at(handle).kind == Envelope::Kind::fin;
   });
   if (given_up == on.unread.end()) return;
-  std::uint64_t served = 2 + world.luck.of(on.to_server.luck).below(Choice::service_time, 2);
+  std::uint64_t served = 2 + world.rng.choices(on.to_server.rng_stream).below(Choice::service_time, 2);
   if (on.muted) --served;  // one is being worked on
   RingBuffer<std::uint32_t> left;
   for (auto at = on.unread.begin(); at != given_up; ++at) {
@@ -123,7 +123,7 @@ void crash(World& world, Host& host) {
   const std::uint16_t died = host.generation;
   for (const ConnectionId id : std::exchange(host.accepted, {})) host.orphans.emplace_back(died, id);
   for (const auto& [channel, id] : std::exchange(host.channels, {})) {
-    tear_writing(world.network.connection(id));
+    abort_partial_write(world.network.connection(id));
     host.orphans.emplace_back(died, id);
   }
   end_process(world, host);
@@ -159,7 +159,7 @@ void lose_power(World& world, Host& host) {
     Connection& on = world.network.connection(id);
     if (on.server == host.index) on.server_open = false;
     if (on.client == host.index) on.client_open = false;
-    if (!on.client_open) tear_writing(on);
+    if (!on.client_open) abort_partial_write(on);
     if (!on.client_open) drop_parked(world, on);
   };
   for (const ConnectionId id : std::exchange(host.accepted, {})) forget(id);

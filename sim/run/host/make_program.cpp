@@ -1,4 +1,4 @@
-// The process that a machine starts, at time 0 and later.
+// Creates the Kafka program (broker, controller or client) that a host runs, at time 0 and at each later start.
 #include <algorithm>
 
 #include "sim/run/host/life_cycle.hpp"
@@ -27,8 +27,8 @@ Program make_consumer(World& world, Host& host) {
   const ConsumerConfig config = consumer_settings(host, driver.member);
   if (!group.assign.empty()) {
     std::vector<TopicPartition> partitions;
-    for (const AssignedPartition& one : group.assign)
-      partitions.push_back(TopicPartition{view.topic(one.topic), one.partition});
+    for (const AssignedPartition& assigned : group.assign)
+      partitions.push_back(TopicPartition{view.topic(assigned.topic), assigned.partition});
     const GroupId id = group.has_id() ? view.group(group.name) : GroupId{};
     return core::Consumer{host.node, host.name, id, config, world.plan->names, partitions, bootstrap};
   }

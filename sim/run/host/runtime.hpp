@@ -41,7 +41,8 @@ void call_process(World& world, Host& host, Step&& step) {
   INVARIANT(!host.frozen, "a frozen process does nothing");
   std::optional<Outbox> own;  // of a call that an effect of another one brings about
   Outbox& outbox = world.outbox.effects().empty() ? world.outbox : own.emplace();
-  Turn turn{.now = world.now(), .wall = host.wall(world.now()), .choices = world.luck.of(host.luck), .out = outbox};
+  Turn turn{
+      .now = world.now(), .wall = host.wall(world.now()), .choices = world.rng.choices(host.rng_stream), .out = outbox};
   std::visit(
       [&](auto& program) {
         using Process = std::decay_t<decltype(program)>;
@@ -82,9 +83,9 @@ void close_client_end(World& world, ConnectionId id, Envelope::Kind kind);
 void wrote_request(World& world, ConnectionId id, Correlation correlation, std::int64_t bytes,
                    std::int64_t send_buffer);
 /// The buffers of a connection moved on: a client that waits for room may hear of it.
-void look_for_room(World& world, ConnectionId id, Connection& on);
+void check_write_complete(World& world, ConnectionId id, Connection& on);
 /// What the socket has not taken yet is lost.
-void tear_writing(Connection& on);
+void abort_partial_write(Connection& on);
 /// Responses that wait for an earlier one are gone with the client's end.
 void drop_parked(World& world, Connection& on);
 /// Reads the next request of a connection if nothing forbids it.

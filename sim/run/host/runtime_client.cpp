@@ -16,7 +16,7 @@ bool client_end_alive(const World& world, const Connection& on) {
 Duration cost_of(World& world, const Host& host, const Connection& on, const Envelope& envelope) {
   if (envelope.kind != Envelope::Kind::response) return {};
   const auto& response = std::get<Response>(envelope.body);
-  Choices& choices = world.luck.of(on.to_client.luck);
+  Choices& choices = world.rng.choices(on.to_client.rng_stream);
   const Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
   return appends_at_full_speed(world, host) ? cost : cost + append_delay(world, host, response, choices);
 }
@@ -69,7 +69,7 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
   const bool answer = envelope.kind == Envelope::Kind::syn_ack || envelope.kind == Envelope::Kind::response;
   if (answer && !on.client_open && on.server_open)
     world.network.transmit({.kind = Envelope::Kind::reset, .to_server = true, .connection = envelope.connection},
-                           world.now(), world.scheduler, world.luck);
+                           world.now(), world.scheduler, world.rng);
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ void close_client_end(World& world, ConnectionId id, Envelope::Kind kind) {
   Connection& on = world.network.connection(id);
   if (!on.client_open) return;
   on.client_open = false;
-  tear_writing(on);
+  abort_partial_write(on);
   Host& client = world.hosts[on.client];
   if (const auto found = client.channels.find(on.channel); found != client.channels.end() && found->second == id)
     client.channels.erase(found);
@@ -92,7 +92,7 @@ void close_client_end(World& world, ConnectionId id, Envelope::Kind kind) {
     world.network.forget_attempt(id);
     return;
   }
-  world.network.transmit({.kind = kind, .to_server = true, .connection = id}, world.now(), world.scheduler, world.luck);
+  world.network.transmit({.kind = kind, .to_server = true, .connection = id}, world.now(), world.scheduler, world.rng);
 }
 
 void hand_to_client(World& world, Host& host, std::uint32_t handle, const Envelope& envelope) {
@@ -125,7 +125,7 @@ void answer_producer(World& world, Host& host, std::uint32_t handle, Envelope& e
   world.network.envelopes().drop(handle);
   bool undisturbed = false;
   if (acknowledges(response))
-    undisturbed = world.hooks().hear_success(world, host);
+    undisturbed = world.hooks().before_success_response(world, host);
   else
     world.hooks().catch_up(world, host);
   // The process may have opened connections, and closed this one, while it caught up.

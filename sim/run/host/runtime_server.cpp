@@ -28,14 +28,14 @@ bool server_end_alive(const World& world, const Connection& on) {
   if (accepted) {
     on.server_open = true;
     on.server_generation = server.generation;
-    Choices& choices = world.luck.of(on.to_server.luck);
+    Choices& choices = world.rng.choices(on.to_server.rng_stream);
     on.network_thread =
         static_cast<std::uint16_t>(choices.below(Choice::network_thread, server.network_threads.size()));
     server.accepted.insert(id);
   }
   world.network.transmit(
       {.kind = accepted ? Envelope::Kind::syn_ack : Envelope::Kind::refuse, .to_server = false, .connection = id},
-      world.now(), world.scheduler, world.luck);
+      world.now(), world.scheduler, world.rng);
 }
 
 [[gnu::noinline]] void drop_unread(World& world, Connection& on) {
@@ -53,7 +53,7 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
       server.network_threads[on.network_thread < threads ? on.network_thread : on.network_thread % threads];
   thread = std::max(world.now(), thread) + costs.network_thread.draw_duration(0);
   const auto& request = std::get<Request>(envelope.body);
-  Choices& choices = world.luck.of(on.to_server.luck);
+  Choices& choices = world.rng.choices(on.to_server.rng_stream);
   Duration work = costs.serve(request, envelope.bytes, choices);
   if (!appends_at_full_speed(world, server)) work += append_delay(world, server, request, choices);
   const Instant done = server.io_threads.run(thread, work);
@@ -104,7 +104,7 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
   // Nobody has that connection any more: the machine resets it. A teardown that is still to come resets it later.
   if (kind == Envelope::Kind::request && !open)
     world.network.transmit({.kind = Envelope::Kind::reset, .to_server = false, .connection = id}, world.now(),
-                           world.scheduler, world.luck);
+                           world.scheduler, world.rng);
 }
 
 }  // namespace
@@ -115,8 +115,7 @@ void close_server_end(World& world, ConnectionId id, Envelope::Kind kind) {
   on.server_open = false;
   world.hosts[on.server].accepted.erase(id);
   drop_unread(world, on);
-  world.network.transmit({.kind = kind, .to_server = false, .connection = id}, world.now(), world.scheduler,
-                         world.luck);
+  world.network.transmit({.kind = kind, .to_server = false, .connection = id}, world.now(), world.scheduler, world.rng);
 }
 
 void try_read(World& world, ConnectionId id, Connection& on) {
@@ -141,7 +140,7 @@ void try_read(World& world, ConnectionId id, Connection& on) {
   on.unread.pop_front();
   on.muted = true;
   on.requests.read += envelope.bytes;
-  look_for_room(world, id, on);
+  check_write_complete(world, id, on);
   serve(world, server, on, handle, envelope);
 }
 
@@ -170,7 +169,7 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
 }
 
 void on_packet(World& world, std::uint32_t handle) {
-  Envelope* const arrived = world.network.arrived(handle, world.scheduler, world.luck);
+  Envelope* const arrived = world.network.arrived(handle, world.scheduler, world.rng);
   if (arrived == nullptr) return;
   if (world.timeline.catching > 0 && world.hooks().caught(world, handle)) return;
   Envelope& envelope = *arrived;
@@ -183,7 +182,7 @@ void on_packet(World& world, std::uint32_t handle) {
     return on_stray(world, handle);
   on.unread.push_back(handle);
   if (envelope.kind == Envelope::Kind::request) on.requests.arrived += envelope.bytes;
-  look_for_room(world, id, on);
+  check_write_complete(world, id, on);
   try_read(world, id, on);
 }
 

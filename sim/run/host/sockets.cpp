@@ -1,4 +1,4 @@
-// What the sockets between a client and its broker hold, and when a client hears that all of a request is in them.
+// Socket buffers between a client and a broker. They decide when the client has finished writing a request.
 #include <algorithm>
 
 #include "sim/run/host/runtime.hpp"
@@ -10,12 +10,12 @@ namespace {
 
 using Writing = RequestStream::Writing;
 
-constexpr std::int64_t kSystemBuffer = 6 << 20;  // Linux: the most that tcp_rmem grows to by default
+constexpr std::int64_t kSystemBuffer = 6 << 20;  // Linux: the default maximum of tcp_rmem
 
-// Up to where the requests lie in the server's machine: what its process does not read fills its socket.
-std::int64_t taken(const World& world, const Connection& on) {
-  const RequestStream& stream = on.requests;
-  const std::int32_t buffer = broker_setting(world, world.hosts[on.server], "socket.receive.buffer.bytes",
+// The number of request bytes that the server's host has accepted. Bytes that the broker has not read fill its socket.
+std::int64_t accepted_bytes(const World& world, const Connection& connection) {
+  const RequestStream& stream = connection.requests;
+  const std::int32_t buffer = broker_setting(world, world.hosts[connection.server], "socket.receive.buffer.bytes",
                                              &BrokerConfig::socket_receive_buffer);
   return std::min(stream.arrived, stream.read + (buffer < 0 ? kSystemBuffer : buffer));
 }
@@ -24,35 +24,36 @@ std::int64_t taken(const World& world, const Connection& on) {
 
 void wrote_request(World& world, ConnectionId id, Correlation correlation, std::int64_t bytes,
                    std::int64_t send_buffer) {
-  Connection& on = world.network.connection(id);
-  RequestStream& stream = on.requests;
+  Connection& connection = world.network.connection(id);
+  RequestStream& stream = connection.requests;
   stream.sent += bytes;
   if (send_buffer == 0) return;
   INVARIANT(stream.writing == Writing::no, "a client writes one request after the other");
   stream.writing = Writing::partly;
   stream.last = correlation;
   stream.from = stream.sent - send_buffer;
-  look_for_room(world, id, on);
+  check_write_complete(world, id, connection);
 }
 
-void look_for_room(World& world, ConnectionId id, Connection& on) {
-  if (on.requests.writing != Writing::partly || taken(world, on) < on.requests.from) return;
-  on.requests.writing = Writing::wholly;
-  world.scheduler.schedule(world.now(), on.client, event_kind::written, id);
+void check_write_complete(World& world, ConnectionId id, Connection& connection) {
+  if (connection.requests.writing != Writing::partly || accepted_bytes(world, connection) < connection.requests.from)
+    return;
+  connection.requests.writing = Writing::wholly;
+  world.scheduler.schedule(world.now(), connection.client, event_kind::written, id);
 }
 
-void tear_writing(Connection& on) {
-  if (on.requests.writing == Writing::partly) on.requests.torn = true;
+void abort_partial_write(Connection& connection) {
+  if (connection.requests.writing == Writing::partly) connection.requests.torn = true;
 }
 
 void on_written(World& world, Host& host, ConnectionId id) {
-  Connection& on = world.network.connection(id);
-  on.requests.writing = Writing::no;
-  if (!on.client_open || host.generation != on.client_generation || !host.up()) return;
-  const ChannelId channel = on.channel;
-  const Correlation correlation = on.requests.last;
+  Connection& connection = world.network.connection(id);
+  connection.requests.writing = Writing::no;
+  if (!connection.client_open || host.generation != connection.client_generation || !host.up()) return;
+  const ChannelId channel = connection.channel;
+  const Correlation correlation = connection.requests.last;
   world.hooks().catch_up(world, host);
-  if (!world.network.connection(id).client_open) return;  // closed while it caught up
+  if (!world.network.connection(id).client_open) return;  // the connection was closed during catch_up
   call_process(world, host, [&](auto& program, Turn& turn) {
     if constexpr (requires { program.on_written(channel, correlation, turn); })
       program.on_written(channel, correlation, turn);

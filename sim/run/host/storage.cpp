@@ -112,7 +112,7 @@ Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool wai
   const std::int64_t draw =
       fsync.is_constant()
           ? 0
-          : static_cast<std::int64_t>(world.luck.of(disk.luck).below(Choice::disk_stall, ~std::uint64_t{0}));
+          : static_cast<std::int64_t>(world.rng.choices(disk.rng_stream).below(Choice::disk_stall, ~std::uint64_t{0}));
   const Duration writing = transfer(world, dirty);
   if (!waits) disk.write_behind(world.now(), writing);
   served_by(world, disk, world.now(),

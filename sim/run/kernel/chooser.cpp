@@ -118,7 +118,7 @@ std::vector<std::uint64_t> EnumeratingChooser::answers() const {
   return given;
 }
 
-SeededChooser::SeededChooser(std::uint64_t seed, std::string_view asker) : key_{hash_name(seed, asker)} {}
+SeededChooser::SeededChooser(std::uint64_t seed, std::string_view stream_name) : key_{hash_name(seed, stream_name)} {}
 DEFINE_SPECIAL_MEMBERS(SeededChooser)
 
 }  // namespace kafkasim::sim

@@ -28,7 +28,7 @@ class SeededChooser final : public Choices {
  public:
   SPECIAL_MEMBERS(SeededChooser);
 
-  explicit SeededChooser(std::uint64_t seed = 0, std::string_view asker = "");
+  explicit SeededChooser(std::uint64_t seed = 0, std::string_view stream_name = "");
   std::uint64_t below(Choice what, std::uint64_t bound) override { return stream_of(what).below(bound); }
   std::uint64_t word(Choice what) override { return stream_of(what).below_greatest(); }
   Choices& about(std::string_view subject) override;

@@ -3,7 +3,7 @@
 namespace kafkasim::sim {
 namespace {
 
-// Written by the test "stored tables are what would be computed".
+// The test "stored tables are what would be computed" generates this file.
 #include "sim/run/kernel/default_tables.inc"
 
 }  // namespace

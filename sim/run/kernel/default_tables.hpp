@@ -1,4 +1,4 @@
-// Tables that every run draws from, stored: computing them would take longer than many a run.
+// Precomputed quantile tables of the default distributions. Computing them would take longer than many runs do.
 #pragma once
 
 #include <array>
@@ -11,15 +11,15 @@
 namespace kafkasim::sim {
 
 struct StoredTable {
-  std::array<std::int64_t, 4> parameters;  // of QuantileTable::lognormal
+  std::array<std::int64_t, 4> parameters;  // the arguments of QuantileTable::lognormal
   std::span<const std::int64_t> steps;
 };
 
 std::span<const StoredTable> stored_tables();
-/// QuantileTable::normal_points().
+/// The precomputed result of QuantileTable::normal_points().
 std::span<const std::int64_t> stored_normal_points();
 
-/// nullopt when it is not stored.
+/// Returns nullopt if no table with these parameters is stored.
 std::optional<QuantileTable> stored_lognormal(const std::array<std::int64_t, 4>& parameters);
 
 }  // namespace kafkasim::sim

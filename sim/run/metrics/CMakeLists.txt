@@ -1,5 +1,6 @@
 # The tables of metrics: what a scenario can measure, and how each value is computed.
 kafkasim_module(metrics WARM PCH world
   DEPENDS check
-  SOURCES dimension.cpp names.cpp names_clients.cpp names_cluster.cpp names_groups.cpp names_members.cpp names_pauses.cpp
-    names_queues.cpp names_records.cpp names_transactions.cpp names_work.cpp statistic.cpp)
+  SOURCES dimension.cpp metric_table.cpp metrics_clients.cpp metrics_cluster.cpp metrics_groups.cpp metrics_members.cpp
+    metrics_pauses.cpp metrics_processing.cpp metrics_queues.cpp metrics_records.cpp metrics_transactions.cpp
+    statistic.cpp)

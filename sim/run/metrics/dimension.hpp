@@ -6,17 +6,20 @@
 
 namespace kafkasim::sim {
 
-/// What the values of a name are: what they can be compared with. broker: a machine's number.
+/// The dimension decides what a value can be compared with. `broker` is a node id.
 enum class Dimension : std::uint8_t { any, count, duration, size, share, rate, broker, flag, word, list };
 
-/// Of a name that has one value for each partition of a topic.
-constexpr Dimension each(Dimension one) { return static_cast<Dimension>(static_cast<std::uint8_t>(one) | 0x80); }
-constexpr bool is_each(Dimension dimension) { return (static_cast<std::uint8_t>(dimension) & 0x80) != 0; }
-constexpr Dimension one_of(Dimension dimension) {
+/// Marks the dimension of a metric that has one value for each partition of a topic.
+constexpr Dimension each_partition(Dimension element) {
+  return static_cast<Dimension>(static_cast<std::uint8_t>(element) | 0x80);
+}
+constexpr bool is_per_partition(Dimension dimension) { return (static_cast<std::uint8_t>(dimension) & 0x80) != 0; }
+/// Removes the mark that each_partition() has set.
+constexpr Dimension element_dimension(Dimension dimension) {
   return static_cast<Dimension>(static_cast<std::uint8_t>(dimension) & 0x7f);
 }
 
-/// What follows a number of this dimension in a text. Durations and shares carry their own unit.
+/// The text that follows a number of this dimension. Durations and shares carry their own unit.
 constexpr const char* unit_suffix(Dimension dimension) { return dimension == Dimension::rate ? " records/s" : ""; }
 
 /// "a duration", "a count", and so on.

@@ -54,7 +54,7 @@ Value statistic_of(const std::map<std::int64_t, std::int64_t>& counts, std::stri
   return Value::none();
 }
 
-Value of_histogram(const LatencyHistogram& histogram, std::string_view statistic) {
+Value histogram_statistic(const LatencyHistogram& histogram, std::string_view statistic) {
   if (histogram.count() == 0) return Value::none();
   if (statistic == "mean") return Value::duration(histogram.mean());
   if (statistic == "min") return Value::duration(histogram.min());

@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 
 class LatencyHistogram;
 
-/// What messages suggest.
+/// The statistics that error messages suggest.
 inline constexpr std::string_view kUsualStatistics[] = {"mean", "mode", "min", "p50", "p95", "p99", "p99.9", "max"};
 
 /// A percentile in millionths: 950,000 for "p95", 999,000 for "p99.9" and for its short form "p999".
@@ -21,6 +21,6 @@ bool is_statistic(std::string_view word);
 
 /// `counts` says how often each value occurred. Both functions return none if there are no values.
 Value statistic_of(const std::map<std::int64_t, std::int64_t>& counts, std::string_view statistic);
-Value of_histogram(const LatencyHistogram& histogram, std::string_view statistic);
+Value histogram_statistic(const LatencyHistogram& histogram, std::string_view statistic);
 
 }  // namespace kafkasim::sim

@@ -8,7 +8,7 @@
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/protocol/effects.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
@@ -43,7 +43,7 @@ struct Envelope {
 /// One direction of a connection: bytes leave one after the other and arrive in order.
 struct Lane {
   HostIndex from = 0, to = 0;
-  Asker luck = 0;                        // shared with earlier connections of the same conversation
+  StreamId rng_stream = 0;               // shared with earlier connections of the same conversation
   std::uint32_t written = 0;             // envelopes so far
   std::uint32_t received = 0;            // of them, in order
   Instant last_arrival{};                // nothing overtakes
@@ -53,7 +53,7 @@ struct Lane {
   bool abandoned = false;                // the sender gave up: nothing more is received
 
   friend bool operator==(const Lane&, const Lane&) = default;
-  FIELDS(from, to, luck, written, received, last_arrival, lost, waiting, attempts, abandoned)
+  FIELDS(from, to, rng_stream, written, received, last_arrival, lost, waiting, attempts, abandoned)
 };
 
 /// The buffers between a client's process and its broker's, and the one request, if any, that the client wants to know

@@ -58,7 +58,7 @@ Network::Network(Topology topology, NetworkCosts costs) : topology_{std::move(to
 }
 
 ConnectionId Network::connect(HostIndex client, std::uint16_t generation, ChannelId channel, HostIndex server,
-                              Scheduler& scheduler, Luck& luck) {
+                              Scheduler& scheduler, RandomStreams& rng) {
   Connection connection;
   connection.client = client;
   connection.client_generation = generation;
@@ -67,12 +67,13 @@ ConnectionId Network::connect(HostIndex client, std::uint16_t generation, Channe
   connection.to_server.from = connection.to_client.to = client;
   connection.to_server.to = connection.to_client.from = server;
   const std::string conversation = std::to_string(channel);
-  connection.to_server.luck = luck.asker(topology_.name(client) + " > " + topology_.name(server) + " " + conversation);
-  connection.to_client.luck = luck.asker(topology_.name(server) + " > " + topology_.name(client) + " " + conversation);
+  connection.to_server.rng_stream =
+      rng.stream_id(topology_.name(client) + " > " + topology_.name(server) + " " + conversation);
+  connection.to_client.rng_stream =
+      rng.stream_id(topology_.name(server) + " > " + topology_.name(client) + " " + conversation);
   connections_.push_back(std::move(connection));
   const auto id = static_cast<ConnectionId>(connections_.size());
-  transmit(Envelope{.kind = Envelope::Kind::syn, .to_server = true, .connection = id}, scheduler.now(), scheduler,
-           luck);
+  transmit(Envelope{.kind = Envelope::Kind::syn, .to_server = true, .connection = id}, scheduler.now(), scheduler, rng);
   return id;
 }
 
@@ -135,22 +136,22 @@ std::int32_t Network::lost_of(Way way, std::int32_t sent, Choices& choices) cons
   return lost;
 }
 
-void Network::transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, Luck& luck) {
+void Network::transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, RandomStreams& rng) {
   Lane& on = lane(connection(envelope.connection), envelope.to_server);
   if (!is_reset(envelope.kind)) envelope.sequence = ++on.written;
   const std::int64_t bytes = envelope.bytes;
-  send_off(envelopes_.put(std::move(envelope)), on, bytes, from, scheduler, luck);
+  send_off(envelopes_.put(std::move(envelope)), on, bytes, from, scheduler, rng);
 }
 
 void Network::send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler,
-                       Luck& luck) {
+                       RandomStreams& rng) {
   INVARIANT(from >= scheduler.now(), "nothing is sent in the past");
   on.last_arrival =
-      std::max(arrival({on.from, on.to}, bytes, scheduler.now(), from, luck.of(on.luck)), on.last_arrival);
+      std::max(arrival({on.from, on.to}, bytes, scheduler.now(), from, rng.choices(on.rng_stream)), on.last_arrival);
   scheduler.schedule(on.last_arrival, 0, event_kind::packet, handle);
 }
 
-Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, Luck& luck) {
+Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, RandomStreams& rng) {
   Envelope& envelope = envelopes_.at(handle);
   if (envelope.released) return &envelope;
   Connection& of = connection(envelope.connection);
@@ -167,7 +168,7 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, Luck& luc
     envelope.missing = 0;
   } else {
     const bool reset = is_reset(envelope.kind);
-    if (!in_turn(handle, on, scheduler, luck)) return nullptr;
+    if (!in_turn(handle, on, scheduler, rng)) return nullptr;
     if (reset) return &envelope;
   }
   ++on.received;
@@ -185,13 +186,13 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, Luck& luc
 }
 
 // False: some of it is lost, or of one before it.
-[[gnu::noinline]] bool Network::in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, Luck& luck) {
+[[gnu::noinline]] bool Network::in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, RandomStreams& rng) {
   Envelope& envelope = envelopes_.at(handle);
   const Way way{on.from, on.to};
   if (!carries(way))
     envelope.missing = segments(envelope.bytes);  // maybe sent again, and lost again
   else if (envelope.missing != 0)
-    envelope.missing = lost_of(way, segments(envelope.bytes), luck.of(on.luck));
+    envelope.missing = lost_of(way, segments(envelope.bytes), rng.choices(on.rng_stream));
   if (is_reset(envelope.kind)) {
     if (envelope.missing == 0) return true;
     envelopes_.drop(handle);  // a reset is sent once
@@ -242,7 +243,7 @@ void Network::arm(ConnectionId id, bool to_server, Scheduler& scheduler) const {
   scheduler.schedule(scheduler.now() + wait, to_server ? 1 : 0, event_kind::retransmit, id);
 }
 
-void Network::retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, Luck& luck) {
+void Network::retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, RandomStreams& rng) {
   Connection& on = connection(id);
   Lane& lane = to_server ? on.to_server : on.to_client;
   if (lane.lost.empty()) return;
@@ -252,10 +253,10 @@ void Network::retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, 
   for (; through < lane.lost.size() && carries(way); ++through) {
     Envelope& envelope = envelopes_.at(lane.lost[through]);
     const std::int32_t again = envelope.missing;
-    envelope.missing = lost_of(way, again, luck.of(lane.luck));
+    envelope.missing = lost_of(way, again, rng.choices(lane.rng_stream));
     if (envelope.missing > 0) break;
     const std::int64_t bytes = std::min(envelope.bytes, again * kSegmentBytes);
-    send_off(lane.lost[through], lane, bytes, scheduler.now(), scheduler, luck);
+    send_off(lane.lost[through], lane, bytes, scheduler.now(), scheduler, rng);
   }
   lane.lost.erase(lane.lost.begin(), lane.lost.begin() + static_cast<std::ptrdiff_t>(through));
   if (lane.lost.empty()) return;

@@ -34,7 +34,7 @@ class Network {
 
   /// A new connection, its SYN on the way.
   ConnectionId connect(HostIndex client, std::uint16_t generation, ChannelId channel, HostIndex server,
-                       Scheduler& scheduler, Luck& luck);
+                       Scheduler& scheduler, RandomStreams& rng);
   Connection& connection(ConnectionId id) {
     const ConnectionId index = id - 1;  // 0 is none: it wraps around
     INVARIANT(index < connections_.size(), "a connection id comes from connect; they are numbered from 1");
@@ -44,11 +44,11 @@ class Network {
   std::size_t connections() const { return connections_.size(); }
 
   /// Writes to the connection at `from` (>= now): the envelope arrives some time later as event_kind::packet.
-  void transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, Luck& luck);
+  void transmit(Envelope&& envelope, Instant from, Scheduler& scheduler, RandomStreams& rng);
   /// Likewise a request to the server or a response to the client: it lies in one envelope from here to its reader.
   template <class Message>
   void transmit(ConnectionId id, Correlation correlation, std::int64_t bytes, Message&& message, Instant from,
-                Scheduler& scheduler, Luck& luck) {
+                Scheduler& scheduler, RandomStreams& rng) {
     constexpr bool to_server = std::is_same_v<Message, Request>;
     const auto [handle, envelope] = envelopes_.make([&] {
       Envelope fresh;
@@ -62,13 +62,13 @@ class Network {
     envelope.body.template emplace<Message>(std::forward<Message>(message));
     Lane& on = lane(connection(id), to_server);
     envelope.sequence = ++on.written;
-    send_off(handle, on, bytes, from, scheduler, luck);
+    send_off(handle, on, bytes, from, scheduler, rng);
   }
   /// A packet event: the envelope if it has reached the machine; the caller takes it from envelopes(). Null: it waits
   /// (for a retransmission, for the receiver's link) or is gone (a reset; anything on a severed connection).
-  Envelope* arrived(std::uint32_t handle, Scheduler& scheduler, Luck& luck);
+  Envelope* arrived(std::uint32_t handle, Scheduler& scheduler, RandomStreams& rng);
   /// A retransmission timer of that connection and direction ran out.
-  void retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, Luck& luck);
+  void retransmit(ConnectionId id, bool to_server, Scheduler& scheduler, RandomStreams& rng);
   /// The client gives up an attempt that was never answered: its machine forgets the SYN.
   void forget_attempt(ConnectionId id);
 
@@ -108,11 +108,12 @@ class Network {
   static Lane& lane(Connection& on, bool to_server) { return to_server ? on.to_server : on.to_client; }
   bool carries(Way way) const;
   const std::vector<Degradation>* degraded(Way way) const;
-  void send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler, Luck& luck);
+  void send_off(std::uint32_t handle, Lane& on, std::int64_t bytes, Instant from, Scheduler& scheduler,
+                RandomStreams& rng);
   Instant arrival(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices);
   void add_faults(Way way, std::int64_t bytes, Instant now, Instant ready, Choices& choices, Instant& sent,
                   Duration& span);
-  bool in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, Luck& luck);
+  bool in_turn(std::uint32_t handle, Lane& on, Scheduler& scheduler, RandomStreams& rng);
   Duration usual(Way way) const;
   std::int32_t lost_of(Way way, std::int32_t segments, Choices& choices) const;
   void keep_in_order(std::vector<std::uint32_t>& handles, std::uint32_t handle) const;

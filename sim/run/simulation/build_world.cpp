@@ -8,15 +8,15 @@
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/expect/questions.hpp"
+#include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/metrics/names.hpp"
-#include "sim/run/queues/queue_steps.hpp"
-#include "sim/run/simulation/catalogue_of.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
+#include "sim/run/simulation/build_catalogue.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/timeline/network_faults.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -31,7 +31,7 @@ constexpr Duration kStartsWithCluster = 5s;  // who starts before counts as one 
 
 // Whom hosts and applications tell what happens to them.
 constexpr Hooks kHooks{.catch_up = catch_up,
-                       .hear_success = hear_success,
+                       .before_success_response = before_success_response,
                        .after_step = after_step,
                        .process_started = on_process_started,
                        .process_ending = on_process_ending,
@@ -46,26 +46,26 @@ constexpr Hooks kHooks{.catch_up = catch_up,
                        .call_returned = on_call_returned,
                        .listener_called = on_listener_called,
                        .caught = caught,
-                       .call_answered = call_answered,
+                       .call_completed = call_completed,
                        .call_made = call_made,
-                       .operator_answered = operator_answered};
+                       .admin_responded = admin_responded};
 
 struct Builder {
   World world;
   const Scenario& scenario;
-  std::vector<Question> questions;
+  std::vector<MetricUse> uses;
 
-  explicit Builder(std::shared_ptr<const Scenario> from) : scenario{*from}, questions{questions_of(scenario)} {
+  explicit Builder(std::shared_ptr<const Scenario> from) : scenario{*from}, uses{metric_uses(scenario)} {
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(from);
     plan->hooks = kHooks;
-    plan->names = catalogue_of(scenario);
+    plan->names = build_catalogue(scenario);
     plan->fsync = distribution_of(scenario.cluster.disk.fsync);
-    plan->may_retire = keepers(scenario).empty();
-    plan->brokers_stay = brokers_stay(scenario);
+    plan->gc_enabled = gc_roots(scenario).empty();
+    plan->no_broker_faults = no_broker_faults(scenario);
     plan->each_send_seen = waits_for_growth(domain::producers);
     plan->each_record_seen = scenario.wakes_for_each_record || waits_for_growth(domain::consumers);
-    plan->one_by_one = looks_at_each_record(scenario);
+    plan->one_by_one = tracks_each_record(scenario);
     for (const TopicSpec& topic : scenario.topics)
       if (plan->one_by_one) plan->preloaded_keys.push_back(preloaded_keys(scenario, topic));
     const auto& topics = plan->names->topics;
@@ -94,23 +94,23 @@ struct Builder {
       for (const TimelineExpectation& item : items)
         for (const auto& alternative : item.alternatives)
           lines.insert(lines.end(), alternative.begin(), alternative.end());
-    for (Condition& line : closing_lines(scenario)) lines.push_back(std::move(line));
+    for (Condition& line : final_expressions(scenario)) lines.push_back(std::move(line));
     world.metric_history = watch_metrics(lines);
     plan->conditions = std::move(conditions);
     world.plan = std::move(plan);
-    world.luck = SeededLuck{scenario.seed};
+    world.rng = SeededStreams{scenario.seed};
   }
 
   template <class Test>
   bool asks(Test&& test) const {
-    return std::any_of(questions.begin(), questions.end(), test);
+    return std::any_of(uses.begin(), uses.end(), test);
   }
 
   // A `when` or a `wait` for what grows between events: it has to come true on time.
   bool waits_for_growth(Domains of) const {
-    return asks([of](const Question& question) {
-      return question.acts && question.name->growth != nullptr && question.name->dimension == Dimension::count &&
-             (question.name->domains & of) != 0;
+    return asks([of](const MetricUse& use) {
+      return use.triggers && use.name->growth != nullptr && use.name->dimension == Dimension::count &&
+             (use.name->domains & of) != 0;
     });
   }
 
@@ -139,7 +139,7 @@ struct Builder {
     host.name = std::move(name);
     host.role = role;
     host.index = static_cast<HostIndex>(world.hosts.size());
-    host.luck = world.luck.asker(host.name);
+    host.rng_stream = world.rng.stream_id(host.name);
     host.rack = std::move(rack);
     const BrokerConfig& config = config_of(node);
     // The controller's event loop is one thread (R3.7).
@@ -255,7 +255,7 @@ struct Builder {
   std::vector<std::vector<BrokerId>> placed(std::string_view topic, std::int32_t partitions, std::int32_t factor) {
     std::vector<core::UsableBroker> usable;
     for (int i = 1; i <= scenario.cluster.brokers; ++i) usable.push_back({BrokerId{i}, rack_of(i), false});
-    Choices& choices = world.luck.of(world.luck.asker("placement")).about(topic);
+    Choices& choices = world.rng.choices(world.rng.stream_id("placement")).about(topic);
     core::Placement placement = core::place_replicas(std::move(usable), partitions, factor, choices);
     INVARIANT(placement.error == ErrorCode::NONE, "the reader refuses a replication factor above the brokers");
     return std::move(placement.replicas);
@@ -351,7 +351,7 @@ struct Builder {
   Duration drawn(const Host& host, Choice what, Duration below) {
     if (below <= Duration::zero()) return {};  // an interval of 0 has no phase
     const auto bound = static_cast<std::uint64_t>(nanoseconds(below));
-    return Duration{static_cast<std::int64_t>(world.luck.of(host.luck).below(what, bound))};
+    return Duration{static_cast<std::int64_t>(world.rng.choices(host.rng_stream).below(what, bound))};
   }
 
   // Producers that start with the cluster had their ids before. Nobody else has asked a broker for one.
@@ -377,7 +377,7 @@ struct Builder {
       disk.dirs.assign(static_cast<std::size_t>(spec.dirs), {.capacity = spec.capacity_bytes.value_or(kUnlimited)});
       host.disks.resize(static_cast<std::size_t>(spec.dirs));
       for (std::size_t dir = 0; dir < host.disks.size(); ++dir)
-        host.disks[dir].luck = world.luck.asker(host.name + " disk " + std::to_string(dir + 1));
+        host.disks[dir].rng_stream = world.rng.stream_id(host.name + " disk " + std::to_string(dir + 1));
       for (const auto& [tp, registration] : image.partitions)
         if (std::find(registration.replicas.begin(), registration.replicas.end(), host.node) !=
             registration.replicas.end()) {
@@ -427,7 +427,7 @@ struct Builder {
         start_at(driver.host, start_of(driver), driver.member.stop);
     for (const Host& host : world.hosts)
       if (host.role == Role::admin) start_at(host.index, Duration{}, std::nullopt);
-    queues::furnish(world);
+    queues::create_all(world);
   }
 
   // Members of a group are processes of their own. Unless told when, they start somewhen in a heartbeat interval, so
@@ -484,12 +484,12 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
   // A poll() that the timeline makes is told with what it returned.
   const bool polls = std::any_of(builder.scenario.timeline.begin(), builder.scenario.timeline.end(),
                                  [](const Entry& entry) { return entry.verb == Verb::poll; });
-  builder.world.history = History{
-      builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const Question& question) {
-        const bool of_readers = (question.name->domains & domain::consumers) != 0;
-        const bool timed = question.name->past == Past::polls || (question.name->past == Past::dates && of_readers);
-        return question.name->past == Past::deliveries || (timed && question.over_time);
-      })};
+  builder.world.history =
+      History{builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const MetricUse& use) {
+                const bool of_readers = (use.name->domains & domain::consumers) != 0;
+                const bool timed = use.name->past == Past::polls || (use.name->past == Past::dates && of_readers);
+                return use.name->past == Past::deliveries || (timed && use.over_time);
+              })};
   builder.cluster();
   builder.clients();
   begin_timeline(builder.world);

@@ -6,26 +6,27 @@
 
 #include "core/log/held_batches.hpp"
 #include "sim/run/check/verdict.hpp"
-#include "sim/run/expect/questions.hpp"
+#include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/metrics/names.hpp"
-#include "sim/run/simulation/catalogue_of.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/simulation/build_catalogue.hpp"
 #include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-std::string reads_back(const Question& question) {
-  switch (question.name->past) {
+// Why this use of a metric needs old records; empty if it does not.
+std::string reason_to_keep(const MetricUse& use) {
+  switch (use.name->past) {
     case Past::none:
     case Past::polls:  // a few bytes for each poll()
       return "";
     case Past::dates:
-      return question.over_time ? question.text + " over time reads old records" : "";
+      return use.over_time ? use.text + " over time reads old records" : "";
     case Past::records:
-      return question.text + " reads old records";
+      return use.text + " reads old records";
     case Past::deliveries:
-      return question.text + " reads the result of every poll()";
+      return use.text + " reads the result of every poll()";
   }
   return "";
 }
@@ -36,9 +37,9 @@ bool has_keys(const Scenario& scenario, const ProducerSpec& producer) {
                      [](const Entry& entry) { return !entry.send.batches.empty(); });
 }
 
-// Records a producer hands over in a second, in the long run.
+// The long-term average of the records per second that a producer sends.
 std::int64_t rate_of(const ProducerSpec& producer) {
-  constexpr std::int64_t kInALoop = 100'000;
+  constexpr std::int64_t kLoopRate = 100'000;
   const RateSpec& rate = producer.rate;
   const std::int64_t even = rate.per_1000s / 1000;
   switch (rate.kind) {
@@ -56,27 +57,28 @@ std::int64_t rate_of(const ProducerSpec& producer) {
     }
     case RateSpec::Kind::max:
     case RateSpec::Kind::await:
-      return kInALoop;
+      return kLoopRate;
   }
   return 0;
 }
 
-// How long the run lasts, as far as the file says.
-Duration length_of(const Scenario& scenario) {
+// The duration of the run, as far as the scenario states it.
+Duration planned_duration(const Scenario& scenario) {
   if (scenario.duration) return *scenario.duration;
   Duration last{};
   for (const Entry& entry : scenario.timeline) last = std::max({last, entry.when.at.high, entry.when.until});
   return last;
 }
 
-// No run takes longer, whatever its conditions do.
-Duration longest(const Scenario& scenario) {
+// An upper bound of the run's duration, regardless of its conditions.
+Duration max_run_time(const Scenario& scenario) {
   if (scenario.duration) return *scenario.duration + scenario.settle;
-  Duration all = length_of(scenario) + scenario.settle + 1h;
+  Duration total = planned_duration(scenario) + scenario.settle + 1h;
   for (const Entry& entry : scenario.timeline)
-    all += entry.when.lasting + (entry.verb == Verb::wait ? std::max(entry.within, entry.wait_for.value_or(0s)) : 0s) +
-           (entry.lasts ? entry.lasts->high : 0s);
-  return all;
+    total += entry.when.lasting +
+             (entry.verb == Verb::wait ? std::max(entry.within, entry.wait_for.value_or(0s)) : 0s) +
+             (entry.lasts ? entry.lasts->high : 0s);
+  return total;
 }
 
 // Whether log.cleanup.policy includes compact on some broker at some time, other than through cluster.config.
@@ -85,24 +87,24 @@ bool brokers_may_compact(const Scenario& scenario) {
     if (config.log_compacts) return true;
   for (const Entry& entry : scenario.timeline) {
     if (entry.broker && with_settings(BrokerConfig{}, entry.set_on_brokers).log_compacts) return true;
-    for (const SettingText& one : entry.differing)
-      if (one.name == "log.cleanup.policy" && one.text.find("compact") != std::string::npos) return true;
+    for (const SettingText& setting : entry.differing)
+      if (setting.name == "log.cleanup.policy" && setting.text.find("compact") != std::string::npos) return true;
   }
   return false;
 }
 
-// Calls visit(name, where that is said) for the topics of clients that are compacted at some time.
+// Calls visit(name, place in the file) for each non-internal topic that is compacted at some time.
 template <class Visit>
-void each_compacted(const Scenario& scenario, Visit&& visit) {
+void for_each_compacted(const Scenario& scenario, Visit&& visit) {
   const bool by_default = brokers_may_compact(scenario);
-  const auto look = [&](const TopicSpec& topic, const Place& place) {
+  const auto check_topic = [&](const TopicSpec& topic, const Place& place) {
     const bool internal = topic.name == kOffsetsTopic || topic.name == kTransactionsTopic;
     const bool inherits = by_default && (topic.config.own & own_bit("cleanup.policy")) == 0;
     if ((topic.config.compacts || inherits) && !topic.name.empty() && !internal) visit(topic.name, place);
   };
-  for (const TopicSpec& topic : scenario.topics) look(topic, topic.place);
+  for (const TopicSpec& topic : scenario.topics) check_topic(topic, topic.place);
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::create_topic || entry.verb == Verb::alter_config) look(entry.topic, entry.place);
+    if (entry.verb == Verb::create_topic || entry.verb == Verb::alter_config) check_topic(entry.topic, entry.place);
 }
 
 const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
@@ -113,12 +115,12 @@ const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
 
 }  // namespace
 
-bool looks_at_each_record(const Scenario& scenario) {
+bool tracks_each_record(const Scenario& scenario) {
   return std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
                      [](const GroupSpec& group) { return group.one_by_one(); });
 }
 
-bool brokers_stay(const Scenario& scenario) {
+bool no_broker_faults(const Scenario& scenario) {
   if (scenario.cluster.disk.capacity_bytes) return false;  // a broker whose disks are full stops by itself
   return std::all_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
     const VerbRow& row = row_of(entry.verb);
@@ -128,19 +130,19 @@ bool brokers_stay(const Scenario& scenario) {
 
 std::vector<std::string> compacted_topics(const Scenario& scenario) {
   std::vector<std::string> names;
-  each_compacted(scenario, [&names](const std::string& name, const Place&) { names.push_back(name); });
+  for_each_compacted(scenario, [&names](const std::string& name, const Place&) { names.push_back(name); });
   return names;
 }
 
-std::vector<Keeper> keepers(const Scenario& scenario) {
-  std::vector<Keeper> found;
-  const auto add = [&](const Place& place, std::string why) {
-    if (!why.empty()) found.push_back({place, std::move(why)});
+std::vector<GcRoot> gc_roots(const Scenario& scenario) {
+  std::vector<GcRoot> found;
+  const auto add = [&](const Place& place, std::string reason) {
+    if (!reason.empty()) found.push_back({place, std::move(reason)});
   };
-  for (const Question& question : questions_of(scenario)) add(question.place, reads_back(question));
+  for (const MetricUse& use : metric_uses(scenario)) add(use.place, reason_to_keep(use));
   for (const Entry& entry : scenario.timeline)
     if (const auto keeps = row_of(entry.verb).keeps) add(entry.place, keeps(entry, scenario));
-  each_compacted(scenario, [&add](const std::string& name, const Place& place) {
+  for_each_compacted(scenario, [&add](const std::string& name, const Place& place) {
     add(place, "'" + name + "' is compacted, and the log cleaner reads the whole log");
   });
   for (const GroupSpec& group : scenario.consumers)
@@ -160,8 +162,8 @@ bool commits_may_expire(const Scenario& scenario, const GroupSpec& group) {
   Duration retention = scenario.cluster.config.offsets_retention;
   for (const auto& [id, config] : scenario.cluster.broker_configs)
     retention = std::min(retention, config.offsets_retention);
-  if (retention > longest(scenario)) return false;
-  // An empty group loses them, and so does one without members that commits no more.
+  if (retention > max_run_time(scenario)) return false;
+  // The offsets expire if the group becomes empty, or if a group with manual assignment stops committing.
   const bool stops = std::any_of(group.members.begin(), group.members.end(),
                                  [](const MemberSpec& member) { return member.stop.has_value(); });
   return stops || !group.assign.empty() ||
@@ -169,11 +171,11 @@ bool commits_may_expire(const Scenario& scenario, const GroupSpec& group) {
                      [](const Entry& entry) { return row_of(entry.verb).fault || entry.verb == Verb::leave; });
 }
 
-std::vector<Keeper> late_readers(const Scenario& scenario) {
-  std::vector<Keeper> found;
+std::vector<GcRoot> late_consumer_roots(const Scenario& scenario) {
+  std::vector<GcRoot> found;
   for (const GroupSpec& group : scenario.consumers) {
     std::vector<std::string> topics = group.topics;
-    for (const AssignedPartition& one : group.assign) topics.push_back(one.topic);
+    for (const AssignedPartition& assigned : group.assign) topics.push_back(assigned.topic);
     const auto begins_at_start = [](const MemberSpec& member) {
       return member.config.auto_offset_reset == OffsetReset::earliest ||
              member.config.auto_offset_reset == OffsetReset::by_duration;
@@ -189,28 +191,28 @@ std::vector<Keeper> late_readers(const Scenario& scenario) {
     for (const MemberSpec& member : group.members)
       if (commits && !member.manual_start) until = std::min(until, member.start.value_or(DurationRange{}).high);
     if (until == Duration{}) continue;
-    const std::string why = commits   ? "' starts late and consumes from the start of the log"
-                            : expires ? "' can return to the start of the log when its committed offsets expire"
-                                      : "' commits no offsets, so it can return to the start of the log";
-    for (const std::string& topic : topics) found.push_back({group.place, "'" + group.name + why, until, topic});
+    const std::string reason = commits   ? "' starts late and consumes from the start of the log"
+                               : expires ? "' can return to the start of the log when its committed offsets expire"
+                                         : "' commits no offsets, so it can return to the start of the log";
+    for (const std::string& topic : topics) found.push_back({group.place, "'" + group.name + reason, until, topic});
   }
   return found;
 }
 
-KeptRecords kept_for(const Keeper& keeper, const Scenario& scenario) {
+KeptRecords estimate_kept_records(const GcRoot& root, const Scenario& scenario) {
   KeptRecords kept;
-  const Duration until = std::min(keeper.until, length_of(scenario));
+  const Duration until = std::min(root.until, planned_duration(scenario));
   for (const ProducerSpec& producer : scenario.producers) {
-    const bool here = keeper.topic.empty() ||
-                      std::find(producer.topics.begin(), producer.topics.end(), keeper.topic) != producer.topics.end();
+    const bool writes_topic = root.topic.empty() || std::find(producer.topics.begin(), producer.topics.end(),
+                                                              root.topic) != producer.topics.end();
     const Duration end = std::min(until, producer.stop.value_or(until));
-    if (!here || end <= producer.start.low) continue;
+    if (!writes_topic || end <= producer.start.low) continue;
     const std::int64_t rate = rate_of(producer);
     const std::int64_t seconds = nanoseconds(end - producer.start.low) / 1'000'000'000;
     const std::int64_t records = std::min(rate * seconds, producer.count.value_or(rate * seconds));
     if (records == 0) continue;
     const TopicSpec* topic = producer.topics.empty() ? nullptr : topic_of(scenario, producer.topics.front());
-    // Keyless records fill one batch at a time, others one for each partition; a batch leaves when it is full or old.
+    // Keyless records fill one batch at a time, and others one per partition. A batch is sent when it is full or old.
     const bool spread =
         producer.key.kind != KeySpec::Kind::none || producer.partition.kind == PartitionChoice::Kind::round_robin;
     const std::int64_t open = spread && topic != nullptr ? topic->partitions : 1;
@@ -219,7 +221,7 @@ KeptRecords kept_for(const Keeper& keeper, const Scenario& scenario) {
     const std::int64_t by_size = rate * (producer.value_size.first + 10) / std::max(1, producer.config.batch_size);
     const std::int64_t batches = records * std::clamp(by_age, std::min(by_size, rate), rate) / rate;
     kept.records += records;
-    // Records that go each their own way have each their own time and size.
+    // Records that are spread over partitions each store their own time and size.
     if (spread) kept.bytes += records * static_cast<std::int64_t>(sizeof(RecordRun) + sizeof(RecordTimes));
     kept.bytes +=  // three replicas share the batch, and each has its place in the log
         batches * static_cast<std::int64_t>(sizeof(Payload) + sizeof(PayloadId) + 8 + sizeof(Batch) + 8 +

@@ -1,4 +1,5 @@
-// What makes a run keep its old records, and what that costs: those who may still ask for any of them.
+// Finds the parts of a scenario that need old records, and estimates their memory cost. history_gc.hpp frees old
+// records only as far as these roots allow.
 #pragma once
 
 #include <cstdint>
@@ -13,36 +14,37 @@ namespace kafkasim::sim {
 struct GroupSpec;
 struct Scenario;
 
-struct Keeper {
+/// A part of the scenario that prevents the garbage collection of old records.
+struct GcRoot {
   Place place;
-  std::string why;                             // "offsets(t-0) reads the whole log"
-  Duration until = kNever.time_since_epoch();  // a late reader: until it is there; the others: to the end
-  std::string topic{};                         // whose records are kept; "" = all
+  std::string reason;                          // "offsets(t-0) reads the whole log"
+  Duration until = kNever.time_since_epoch();  // for a late consumer, its start; otherwise forever
+  std::string topic{};                         // the topic whose records are kept; "" for all topics
 };
 
-/// Those for whom every record is kept to the end: nothing of the run is forgotten when there is one.
-std::vector<Keeper> keepers(const Scenario& scenario);
-/// Groups that begin at the start of a topic's log, and late: until then it is kept whole.
-std::vector<Keeper> late_readers(const Scenario& scenario);
+/// The roots that keep every record until the end. If there is one, the run frees no records.
+std::vector<GcRoot> gc_roots(const Scenario& scenario);
+/// The groups that may start late at the beginning of a topic's log. The whole log is kept until they start.
+std::vector<GcRoot> late_consumer_roots(const Scenario& scenario);
 
-/// No broker can lose what it has not written to its disk yet: nothing ends its process or strikes its disks.
-bool brokers_stay(const Scenario& scenario);
+/// Whether no broker can lose unflushed data, because no fault ends its process or affects its disks.
+bool no_broker_faults(const Scenario& scenario);
 
-/// Topics of clients that are compacted at some time of the run, by name.
+/// The names of the non-internal topics that are compacted at some time of the run.
 std::vector<std::string> compacted_topics(const Scenario& scenario);
 
-/// Some application looks at its records one by one.
-bool looks_at_each_record(const Scenario& scenario);
+/// Whether some consumer application tracks individual records (see RecordWork).
+bool tracks_each_record(const Scenario& scenario);
 
-/// The commits of a group that is away can expire before the run ends: then it begins anew, where auto.offset.reset
-/// says.
+/// Whether the committed offsets of an inactive group can expire before the run ends. The group then starts again
+/// according to auto.offset.reset.
 bool commits_may_expire(const Scenario& scenario, const GroupSpec& group);
 
 struct KeptRecords {
   std::int64_t records = 0;
-  std::int64_t bytes = 0;  // of memory, roughly
+  std::int64_t bytes = 0;  // an estimate of the memory
 };
-/// What `keeper` makes a run hold at most, by the rates of its producers.
-KeptRecords kept_for(const Keeper& keeper, const Scenario& scenario);
+/// An upper estimate of what the run keeps for `root`, based on the rates of the producers.
+KeptRecords estimate_kept_records(const GcRoot& root, const Scenario& scenario);
 
 }  // namespace kafkasim::sim

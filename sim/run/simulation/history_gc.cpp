@@ -183,7 +183,7 @@ class Retirement {
       const Host& host = *view.broker_host(id);
       stored_ = std::min({stored_, log.log_end(), replica->high_watermark()});
       // What is not flushed can be lost. A process that starts again begins with the high watermark on its disk.
-      if (!world.plan->brokers_stay)
+      if (!world.plan->no_broker_faults)
         stored_ =
             std::min({stored_, host.disk.durable_end(tp).offset, host.broker()->disk().replicas.at(tp).high_watermark});
       start_ = std::min(start_, log.log_start());
@@ -248,7 +248,7 @@ class Retirement {
 }  // namespace
 
 void retire_verified(World& world) {
-  if (!world.plan->may_retire || world.phase != Phase::traffic) return;
+  if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
   const LeastOffsets named = named_in_messages(world);
   std::optional<Unanswered> unanswered;  // asked for seldom
   LeastOffsets gone;

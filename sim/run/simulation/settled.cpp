@@ -7,7 +7,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "sim/run/check/positions.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 

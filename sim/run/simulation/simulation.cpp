@@ -5,12 +5,12 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/expect/questions.hpp"
+#include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/build_world.hpp"
 #include "sim/run/simulation/history_gc.hpp"
 #include "sim/run/simulation/settled.hpp"
@@ -56,9 +56,9 @@ Simulation::Simulation(std::shared_ptr<const Scenario> scenario) : world_{build_
 }
 
 void Simulation::leave_out_latency_parts() {
-  const std::vector<Question> questions = questions_of(world_.scenario());
+  const std::vector<MetricUse> uses = metric_uses(world_.scenario());
   const bool asked =
-      std::any_of(questions.begin(), questions.end(), [](const Question& one) { return one.name->name == "latency"; });
+      std::any_of(uses.begin(), uses.end(), [](const MetricUse& one) { return one.name->name == "latency"; });
   if (!asked) world_.splits.leave_out();
 }
 
@@ -136,7 +136,7 @@ const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
 void Simulation::dispatch(const Event& event) {
   if (event.kind == event_kind::packet) return on_packet(world_, event.payload);
   if (event.kind == event_kind::retransmit)
-    return world_.network.retransmit(event.payload, event.target == 1, world_.scheduler, world_.luck);
+    return world_.network.retransmit(event.payload, event.target == 1, world_.scheduler, world_.rng);
   if (event.kind == event_kind::entry) return on_entry(world_, entry_of(world_, event), event.target);
   if (event.kind == event_kind::end) return end_step(event.target);
 

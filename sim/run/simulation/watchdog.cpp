@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::uint64_t kStepsPerCheck = 1024;
 // A million events within a millisecond are a loop. The largest clusters start with a small fraction of that.
-constexpr std::uint64_t kMostIdleChecks = 1000;
+constexpr std::uint64_t kMaxIdleChecks = 1000;
 constexpr Duration kProgress = 1ms;
 
 std::string position(const World& world) {
@@ -48,13 +48,13 @@ const char* advice_for(Role role) {
 }  // namespace
 
 void Watchdog::check(const World& world, const Event& event) {
-  const std::uint64_t events = world.scheduler.executing(), most = run_limits.max_events;
-  countdown_ = events > most ? 1 : std::min(kStepsPerCheck - 1, most - events) + 1;
+  const std::uint64_t events = world.scheduler.executing(), max_events = run_limits.max_events;
+  countdown_ = events > max_events ? 1 : std::min(kStepsPerCheck - 1, max_events - events) + 1;
   if (const StopReason reason = run_limits.requested; reason != StopReason::none)
     throw RunStopped{reason, position(world) + (reason == StopReason::timeout ? pending_work(world) : "")};
-  if (events > most)
-    throw RunStopped{StopReason::event_limit,
-                     "--max-events " + std::to_string(most) + " was reached: " + position(world) + pending_work(world)};
+  if (events > max_events)
+    throw RunStopped{StopReason::event_limit, "--max-events " + std::to_string(max_events) +
+                                                  " was reached: " + position(world) + pending_work(world)};
 
   if (world.now() - progress_at_ >= kProgress) {
     progress_at_ = world.now();
@@ -68,7 +68,7 @@ void Watchdog::check(const World& world, const Event& event) {
     if (votes_ == 0) suspect_ = event.target;  // a majority vote in constant memory
     votes_ = suspect_ == event.target ? votes_ + 1 : votes_ - 1;
   }
-  if (++idle_checks_ < kMostIdleChecks) return;
+  if (++idle_checks_ < kMaxIdleChecks) return;
   const Host& host = world.hosts[suspect_];
   throw RunStopped{StopReason::no_progress,
                    position(world) + ", because a million events did not advance it by 1 ms. " +

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "sim/run/host/life_cycle.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"

@@ -165,7 +165,7 @@ bool strikes::abort_transaction(World& world, std::size_t index) {
   return false;
 }
 
-void operator_answered(World& world, std::size_t index, ErrorCode error) {
+void admin_responded(World& world, std::size_t index, ErrorCode error) {
   EntryState& state = world.timeline.entries[index];
   INVARIANT(state.unanswered > 0, "an answer belongs to a call under way");
   if (error != ErrorCode::NONE)

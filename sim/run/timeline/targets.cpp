@@ -40,7 +40,7 @@ struct Resolver {
 
   template <class Candidate>
   Candidate one_of(const std::vector<Candidate>& candidates) {
-    Choices& choices = world.luck.of(world.timeline.entries[index].luck);
+    Choices& choices = world.rng.choices(world.timeline.entries[index].rng_stream);
     return candidates[choices.below(Choice::fault_target, candidates.size())];
   }
 

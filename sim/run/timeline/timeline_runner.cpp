@@ -21,7 +21,7 @@ bool draws_instants(const std::vector<Entry>& timeline) {
 Duration draw_instant(World& world, std::size_t entry, const DurationRange& range) {
   const std::int64_t span = nanoseconds(range.high - range.low);
   if (span == 0) return range.low;
-  Choices& choices = world.luck.of(world.timeline.entries[entry].luck);
+  Choices& choices = world.rng.choices(world.timeline.entries[entry].rng_stream);
   const std::uint64_t drawn = choices.below(Choice::timeline_instant, static_cast<std::uint64_t>(span) + 1);
   return range.low + Duration{static_cast<std::int64_t>(drawn)};
 }
@@ -238,7 +238,7 @@ void begin_timeline(World& world) {
       entries.size() - static_cast<std::size_t>(std::count_if(entries.begin(), entries.end(), in_passing));
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const When& when = entries[i].when;
-    world.timeline.entries[i].luck = world.luck.asker("timeline " + entries[i].luck);
+    world.timeline.entries[i].rng_stream = world.rng.stream_id("timeline " + entries[i].luck);
     if (when.kind == When::Kind::at)
       schedule_entry(world, kStart + draw_instant(world, i, when.at), i, entry_step::strike);
     if (when.kind == When::Kind::every) schedule_entry(world, kStart + when.from, i, entry_step::strike);
@@ -402,7 +402,7 @@ void observe_timeline(World& world) {
   for (const std::size_t i : world.plan->watchful) world.awaited |= awaited_by(world, i);
 }
 
-void call_answered(World& world, std::size_t index, std::string_view exception) {
+void call_completed(World& world, std::size_t index, std::string_view exception) {
   EntryState& state = world.timeline.entries[index];
   INVARIANT(state.unanswered > 0, "an answer belongs to a call under way");
   if (!exception.empty())

@@ -33,9 +33,9 @@ bool watches(const Entry& entry);
 /// After an event: conditions of waits and `when`s, processes that a shutdown or a restart waits for.
 void observe_timeline(World& world);
 /// See Hooks.
-void call_answered(World& world, std::size_t entry, std::string_view exception);
+void call_completed(World& world, std::size_t entry, std::string_view exception);
 void call_made(World& world, std::size_t entry);
-void operator_answered(World& world, std::size_t entry, ErrorCode error);
+void admin_responded(World& world, std::size_t entry, ErrorCode error);
 /// The end of the traffic: faults are undone; links, frozen processes and brokers are put right.
 void put_right(World& world);
 

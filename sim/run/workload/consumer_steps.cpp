@@ -6,8 +6,8 @@
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -209,13 +209,13 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   if (driver->step == Step::closing || driver->step == Step::ended) return;
   INVARIANT(driver->step == Step::polling, "a poll returns once");
   const bool one_by_one = driver->member.one_by_one();
-  if (one_by_one) leave_what_is_not_due(world, *driver, polled);
+  if (one_by_one) defer_records_not_due(world, *driver, polled);
   if (world.observer != nullptr) world.observer->poll_returned(world, host.index, polled);
   if (!polled.next_offsets.empty()) world.history.polled(host.index, polled, world.now());
   follow_takeovers(world, host, polled);
   driver->first_of_poll = true;
   if (one_by_one)
-    take_in(world, *driver, polled);
+    enqueue_polled(world, *driver, polled);
   else
     for (PolledRecords& range : polled.records) driver->to_process.push_back(std::move(range));
   // The application goes on in an event of its own: the client is still inside the call that ended the poll.
@@ -232,7 +232,7 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
 
 void on_call_returned(World& world, Host& host, const CallReturned& returned) {
   if (host.role == Role::admin) {
-    world.hooks().operator_answered(world, static_cast<std::size_t>(returned.call), returned.error);
+    world.hooks().admin_responded(world, static_cast<std::size_t>(returned.call), returned.error);
     return;
   }
   if (host.role == Role::producer) return on_producer_call_returned(world, host, returned);
@@ -242,7 +242,7 @@ void on_call_returned(World& world, Host& host, const CallReturned& returned) {
   if (const auto unheard = driver->unheard.find(returned.call); unheard != driver->unheard.end()) {
     const std::size_t entry = unheard->second;
     driver->unheard.erase(unheard);
-    world.hooks().call_answered(world, entry, returned.exception);
+    world.hooks().call_completed(world, entry, returned.exception);
     return;
   }
   if (driver->step == Step::listening && returned.call == driver->awaited_call)
@@ -269,11 +269,12 @@ void on_call_returned(World& world, Host& host, const CallReturned& returned) {
 }
 
 void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) {
-  if (driver.member.one_by_one() && (number & kWorkEvent) != 0) return work_event(world, driver, number & ~kWorkEvent);
+  if (driver.member.one_by_one() && (number & kWorkEvent) != 0)
+    return on_thread_timer(world, driver, number & ~kWorkEvent);
   if (number != driver.wake) return;
   switch (driver.step) {
     case Step::idle:
-      if (driver.member.one_by_one()) put_back(world, driver);
+      if (driver.member.one_by_one()) seek_back(world, driver);
       if (std::exchange(driver.commit_due, false)) {
         ask_commit(world, driver, std::nullopt, true);
         return;
@@ -282,7 +283,7 @@ void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) 
       begin_processing(world, driver);
       return;
     case Step::processing:
-      if (driver.member.pipeline.on()) return pipeline_goes_on(world, driver);
+      if (driver.member.pipeline.on()) return continue_pipeline(world, driver);
       INVARIANT(!driver.member.one_by_one(), "threads have events of their own");
       if (driver.member.commit != CommitMode::sync_record) {
         count_done(world, driver);

@@ -5,11 +5,11 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/queues/queue_steps.hpp"
+#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/record_processing.hpp"
 
 namespace kafkasim::sim {
 
@@ -56,7 +56,7 @@ void on_process_started(World& world, Host& host) {
     consumer->asleep = false;
     consumer->poll_began = kStart - consumer->member.poll_every;
     consumer->wake = next_wake(*consumer);
-    start_work(world, *consumer);
+    init_record_work(world, *consumer);
     world.scheduler.schedule(world.now(), host.index, event_kind::application,
                              std::uint32_t{host.generation} << 16 | consumer->wake);
   }
@@ -80,7 +80,7 @@ void on_process_ended(World& world, Host& host) {
     }
     driver->to_process.clear();
     calls_lost(world, *driver);
-    end_work(world, host, *driver);
+    end_record_work(world, host, *driver);
   } else if (ProducerDriver* producer = producer_driver(world, host.index)) {
     producer->blocked = false;
     producer->queue.clear();

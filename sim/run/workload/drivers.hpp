@@ -11,7 +11,7 @@ void on_application(World& world, Host& host, std::uint32_t payload);
 // --- what hosts tell (see Hooks) ------------------------------------------------------------------------------------
 
 void catch_up(World& world, Host& host);
-bool hear_success(World& world, Host& host);
+bool before_success_response(World& world, Host& host);
 void after_step(World& world, Host& host);
 void on_process_started(World& world, Host& host);
 void on_process_ending(World& world, Host& host);

@@ -1,4 +1,4 @@
-// What the records of a producer's traffic are like: sizes, keys, times, and where they go.
+// Generates the records of a producer's traffic: their sizes, keys, timestamps and partitions.
 #include <algorithm>
 #include <limits>
 
@@ -9,11 +9,11 @@
 namespace kafkasim::sim {
 namespace {
 
-// Sets the draws of record times apart from those of sizes.
-constexpr std::uint64_t kTimes = 0x9e37'79b9'7f4a'7c15;
+// Makes the random timestamps independent of the random sizes.
+constexpr std::uint64_t kTimestampSalt = 0x9e37'79b9'7f4a'7c15;
 
-// Sizes of key and value, -1 for null; as the first of a batch. A draw that does not fit into 32 bits saturates, and
-// send() then rejects the record as too large.
+// The size of a record that is the first of its batch. `key` and `value` are sizes, or -1 for null. A size that does
+// not fit into 32 bits saturates, and send() then rejects the record as too large.
 std::int32_t record_bytes(std::int64_t key, std::int64_t value) {
   constexpr std::int64_t kLargest = std::numeric_limits<std::int32_t>::max();
   if (key >= kLargest || value >= kLargest) return std::numeric_limits<std::int32_t>::max();
@@ -32,14 +32,14 @@ std::int64_t size_of(const std::optional<std::string>& text) {
 }
 
 const ProducerDriver::Likeness& likeness(const ProducerDriver& driver) {
-  ProducerDriver::Likeness& its = driver.likeness;
-  if (its.known) return its;
-  its.known = true;
-  its.one_size = !driver.keys.keyed() && driver.value_size.is_constant();
-  its.alike = its.one_size && driver.topics.size() == 1 && driver.time_offset.is_constant();
-  if (its.one_size) its.bytes = record_bytes(-1, driver.value_size.draw(0));
-  if (its.alike) its.time_offset = Duration{driver.time_offset.draw(0)};
-  return its;
+  ProducerDriver::Likeness& traits = driver.likeness;
+  if (traits.known) return traits;
+  traits.known = true;
+  traits.one_size = !driver.keys.keyed() && driver.value_size.is_constant();
+  traits.alike = traits.one_size && driver.topics.size() == 1 && driver.time_offset.is_constant();
+  if (traits.one_size) traits.bytes = record_bytes(-1, driver.value_size.draw(0));
+  if (traits.alike) traits.time_offset = Duration{driver.time_offset.draw(0)};
+  return traits;
 }
 
 std::int32_t bytes_of(const ProducerDriver& driver, std::int64_t index) {
@@ -61,7 +61,7 @@ core::PartitionChoice choice_of(const World& world, const ProducerDriver& driver
   if (spec.partition.kind == PartitionChoice::Kind::fixed)
     return core::PartitionChoice::partition(spec.partition.partition);
   if (spec.partition.kind == PartitionChoice::Kind::round_robin) {
-    // In turn within each topic, over the partitions that partitionsFor() returns.
+    // Round-robin within each topic, over the partitions that partitionsFor() returns.
     const auto topics = static_cast<std::int64_t>(driver.topics.size());
     std::int32_t count = world.hosts[driver.host].producer()->partitions_for(topic);
     if (count == 0) count = std::max(1, View{world}.metadata().partition_count(topic));
@@ -79,10 +79,10 @@ bool uniform_records(const ProducerSpec& spec, const ProducerDriver& driver) {
 }
 
 Prepared prepare_uniform(const ProducerSpec& spec, const ProducerDriver& driver, RecordRun& run) {
-  const ProducerDriver::Likeness& all = likeness(driver);
-  run.time_offset = all.time_offset;
+  const ProducerDriver::Likeness& traits = likeness(driver);
+  run.time_offset = traits.time_offset;
   run.lacks_key = true;
-  run.record_bytes = all.bytes;
+  run.record_bytes = traits.bytes;
   const bool fixed = spec.partition.kind == PartitionChoice::Kind::fixed;
   return {driver.topics.front(),
           fixed ? core::PartitionChoice::partition(spec.partition.partition) : core::PartitionChoice::keyless()};
@@ -93,8 +93,8 @@ Prepared prepare(const World& world, const ProducerDriver& driver, const HandOve
   const GivenText* given = given_of(driver, index);
   run.time_offset = given != nullptr && given->created
                         ? *given->created - run.handed_over
-                        : Duration{driver.time_offset.draw(index_word(driver.value_seed ^ kTimes, index))};
-  // A time of its own is not put off while send() waits for metadata; by a nanosecond nobody sees that it is one.
+                        : Duration{driver.time_offset.draw(index_word(driver.value_seed ^ kTimestampSalt, index))};
+  // An explicit timestamp must not move while send() waits for metadata. An offset of 1 ns marks it as explicit.
   if (given != nullptr && given->created && run.time_offset == Duration{}) run.time_offset = Duration{1};
   run.lacks_key = given != nullptr && given->says_key ? !given->key.has_value() : !driver.keys.keyed();
   run.record_bytes = generated_bytes(driver, index);
@@ -110,8 +110,8 @@ Prepared prepare(const World& world, const ProducerDriver& driver, const HandOve
 }
 
 std::int32_t generated_bytes(const ProducerDriver& driver, std::int64_t index) {
-  const ProducerDriver::Likeness& all = likeness(driver);
-  return driver.given.empty() && all.one_size ? all.bytes : bytes_of(driver, index);
+  const ProducerDriver::Likeness& traits = likeness(driver);
+  return driver.given.empty() && traits.one_size ? traits.bytes : bytes_of(driver, index);
 }
 
 std::int64_t value_bytes(const ProducerDriver& driver, std::int64_t index) {

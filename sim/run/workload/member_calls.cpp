@@ -124,7 +124,7 @@ void unsubscribe_call(World& world, ConsumerDriver& driver) {
 void call_member(World& world, ConsumerDriver& driver, std::size_t entry) {
   const Host& host = world.hosts[driver.host];
   if (host.state != ProcessState::running && host.state != ProcessState::starting) {
-    world.hooks().call_answered(world, entry, "not running");
+    world.hooks().call_completed(world, entry, "not running");
     return;
   }
   driver.calls.push_back(entry);
@@ -165,15 +165,15 @@ void call_over(World& world, ConsumerDriver& driver, std::string_view exception)
   if (!driver.calling) return;
   const std::size_t entry = *driver.calling;
   driver.calling.reset();
-  world.hooks().call_answered(world, entry, exception);
+  world.hooks().call_completed(world, entry, exception);
 }
 
 void calls_lost(World& world, ConsumerDriver& driver) {
   constexpr std::string_view kWhy = "the process ended before the call returned";
-  if (driver.calling) world.hooks().call_answered(world, *driver.calling, kWhy);
+  if (driver.calling) world.hooks().call_completed(world, *driver.calling, kWhy);
   driver.calling.reset();
-  for (const std::size_t entry : std::exchange(driver.calls, {})) world.hooks().call_answered(world, entry, kWhy);
-  for (const auto& [call, entry] : std::exchange(driver.unheard, {})) world.hooks().call_answered(world, entry, kWhy);
+  for (const std::size_t entry : std::exchange(driver.calls, {})) world.hooks().call_completed(world, entry, kWhy);
+  for (const auto& [call, entry] : std::exchange(driver.unheard, {})) world.hooks().call_completed(world, entry, kWhy);
 }
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,5 @@
-// The loop of a pipeline's instance: consume, process, produce, and what comes first of output and offsets.
-#include "sim/run/workload/pipeline_steps.hpp"
+// The loop of a pipeline instance: consume, process and produce, and the order of outputs and offset commits.
+#include "sim/run/workload/pipeline_loop.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +9,7 @@
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -18,7 +18,7 @@ namespace {
 using Step = ConsumerDriver::Step;
 using State = core::TransactionManager::State;
 
-constexpr Duration kBeforeNextAttempt = 1s;  // of an output that failed
+constexpr Duration kResendBackoff = 1s;  // before a failed output is sent again
 
 ProducerDriver& sender_of(World& world, const ConsumerDriver& driver) {
   ProducerDriver* sender = producer_driver(world, driver.sender.value());
@@ -26,7 +26,7 @@ ProducerDriver& sender_of(World& world, const ConsumerDriver& driver) {
   return *sender;
 }
 
-// Its thread is in no call of the producer, and could make one.
+// Whether the producer is running and the application's thread is not inside one of its calls.
 bool can_call(const World& world, const ConsumerDriver& driver) {
   const Host& host = world.hosts[driver.sender.value()];
   const ProducerDriver& sender = *View{world}.producer_driver(host.index);
@@ -45,36 +45,36 @@ bool has_failed(const World& world, const ConsumerDriver& driver) {
   return state == State::abortable_error || state == State::fatal_error;
 }
 
-bool nothing_helps(const World& world, const ConsumerDriver& driver) {
-  return driver.work.pipeline.over || state_of_transaction(world, driver) == State::fatal_error;
+bool has_fatal_error(const World& world, const ConsumerDriver& driver) {
+  return driver.work.pipeline.fatal || state_of_transaction(world, driver) == State::fatal_error;
 }
 
-// The transaction ends now, or is about to.
-bool is_complete(const World& world, const ConsumerDriver& driver) {
+// Whether the transaction should end now, or is already ending.
+bool transaction_must_end(const World& world, const ConsumerDriver& driver) {
   const PipelineSpec& spec = driver.member.pipeline;
   const PipelineWork& work = driver.work.pipeline;
   if (!spec.transactional()) return false;
-  if (work.over || has_failed(world, driver)) return true;
+  if (work.fatal || has_failed(world, driver)) return true;
   if (!work.open) return false;
   if (work.offsets_sent || work.aborting || driver.step == Step::listening) return true;
-  if (driver.close_after && driver.work.in_hand == 0) return true;
+  if (driver.close_after && driver.work.unprocessed == 0) return true;
   return spec.records > 0 ? work.records >= spec.records || work.idle : world.now() >= work.since + spec.span;
 }
 
-// close(), and whoever takes over begins where the last commit stands.
+// The instance calls close(). The next owner starts at the last committed offset.
 void leave_loop(World& world, ConsumerDriver& driver) {
   driver.work.pipeline.open = false;
   driver.close_after = true;
   next_poll(world, driver);
 }
 
-std::vector<OffsetCommitRequest::Partition> offsets_done(const World& world, const ConsumerDriver& driver) {
+std::vector<OffsetCommitRequest::Partition> processed_offsets(const World& world, const ConsumerDriver& driver) {
   const core::Consumer* consumer = world.hosts[driver.host].consumer();
   std::vector<OffsetCommitRequest::Partition> offsets;
   for (const auto& [tp, records] : driver.work.open) {
     if (records.done() <= records.committed) continue;
     Offset next{records.done()};
-    // With nothing in hand it is consumer.position(), which lies behind the marker of a transaction.
+    // With no unprocessed records, the offset is consumer.position(), which is past any transaction marker.
     if (records.offsets.empty() && consumer != nullptr) next = std::max(next, consumer->position(tp));
     offsets.push_back({tp, next, records.epoch});
   }
@@ -82,36 +82,36 @@ std::vector<OffsetCommitRequest::Partition> offsets_done(const World& world, con
 }
 
 void end_transaction(World& world, ConsumerDriver& driver) {
-  if (nothing_helps(world, driver)) return leave_loop(world, driver);
+  if (has_fatal_error(world, driver)) return leave_loop(world, driver);
   PipelineWork& work = driver.work.pipeline;
   ProducerDriver& sender = sender_of(world, driver);
-  // Offsets of partitions that somebody else has by now are none of its business.
+  // The instance must not commit offsets of partitions that it has lost.
   const bool lost = driver.step == Step::listening && driver.listener.event == ListenerCalled::Event::lost;
   work.aborting = work.aborting || lost || has_failed(world, driver);
   if (work.aborting) return call_producer(world, sender, {Verb::abort, std::nullopt});
-  if (work.unanswered > 0) return call_producer(world, sender, {Verb::flush, std::nullopt});
-  const auto offsets = offsets_done(world, driver);
+  if (work.in_flight > 0) return call_producer(world, sender, {Verb::flush, std::nullopt});
+  const auto offsets = processed_offsets(world, driver);
   if (!work.offsets_sent && !offsets.empty()) return send_offsets_of(world, sender, offsets, world.hosts[driver.host]);
   call_producer(world, sender, {Verb::commit, std::nullopt});
 }
 
-void ended(PipelineWork& work) {
+void reset_transaction(PipelineWork& work) {
   work.open = work.offsets_sent = work.aborting = false;
   work.records = 0;
 }
 
-void committed(ConsumerDriver& driver) {
-  ended(driver.work.pipeline);
+void on_committed(ConsumerDriver& driver) {
+  reset_transaction(driver.work.pipeline);
   for (auto& [tp, records] : driver.work.open) records.committed = records.done();
 }
 
-// An exception has left the loop over what the last poll returned. Its positions stand behind all that was read:
-// without seek() these records are not read again, and the next commit passes over them.
-void aborted(World& world, ConsumerDriver& driver) {
+// An exception has left the loop over the polled records. The consumer's positions are already past them. Without
+// seek() they are not consumed again, and the next commit skips them.
+void on_aborted(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
-  ended(work.pipeline);
+  reset_transaction(work.pipeline);
   work.threads.front() = {};
-  work.in_hand = 0;
+  work.unprocessed = 0;
   for (auto& [tp, records] : work.open) {
     records.offsets.clear();
     if (!driver.member.pipeline.seeks_back || records.end <= records.committed) continue;
@@ -124,21 +124,21 @@ void aborted(World& world, ConsumerDriver& driver) {
   }
 }
 
-// at_least_once: true when every output is stored. What failed is sent again, until it is.
-bool stores_all(World& world, ConsumerDriver& driver) {
+// For at_least_once. Returns true when every output is acknowledged. Failed outputs are sent again until they are.
+bool flush_outputs(World& world, ConsumerDriver& driver) {
   PipelineWork& work = driver.work.pipeline;
   ProducerDriver& sender = sender_of(world, driver);
-  if (work.unanswered == 0 && work.unsent.empty()) return true;
-  if (work.unanswered == 0) {
-    if (work.again_at == kNever) work.again_at = world.now() + kBeforeNextAttempt;
-    if (world.now() < work.again_at) {
-      wake_member(world, driver, work.again_at);
+  if (work.in_flight == 0 && work.to_resend.empty()) return true;
+  if (work.in_flight == 0) {
+    if (work.resend_at == kNever) work.resend_at = world.now() + kResendBackoff;
+    if (world.now() < work.resend_at) {
+      wake_member(world, driver, work.resend_at);
       return false;
     }
-    work.again_at = kNever;
+    work.resend_at = kNever;
     const TopicId to = View{world}.topic(driver.member.pipeline.to);
-    for (const std::int64_t number : std::exchange(work.unsent, {})) {
-      ++work.unanswered;
+    for (const std::int64_t number : std::exchange(work.to_resend, {})) {
+      ++work.in_flight;
       sender.manual.push_back({.index = number, .topic = to, .again = true});
     }
     drive_manual(world, sender);
@@ -152,7 +152,7 @@ bool stores_all(World& world, ConsumerDriver& driver) {
 bool waits_before_poll(World& world, ConsumerDriver& driver) {
   if (!driver.member.pipeline.on()) return false;
   if (!can_call(world, driver)) return true;
-  if (!is_complete(world, driver)) return false;
+  if (!transaction_must_end(world, driver)) return false;
   driver.step = Step::processing;
   end_transaction(world, driver);
   return true;
@@ -163,63 +163,63 @@ bool waits_before_rebalance(World& world, ConsumerDriver& driver) {
   const Host& sender = world.hosts[driver.sender.value()];
   if (!sender.up() || sender.stop_begun) return false;  // close() aborts
   if (!can_call(world, driver)) return true;
-  if (!is_complete(world, driver)) return false;
-  if (nothing_helps(world, driver)) return false;  // the loop finds out
+  if (!transaction_must_end(world, driver)) return false;
+  if (has_fatal_error(world, driver)) return false;  // the poll loop handles the error
   end_transaction(world, driver);
   return true;
 }
 
 bool waits_for_producer(const World& world, const ConsumerDriver& driver) {
-  return driver.member.pipeline.on() && (!can_call(world, driver) || is_complete(world, driver));
+  return driver.member.pipeline.on() && (!can_call(world, driver) || transaction_must_end(world, driver));
 }
 
-void produce(World& world, ConsumerDriver& driver, const RecordInHand& record) {
+void produce(World& world, ConsumerDriver& driver, const UnprocessedRecord& record) {
   PipelineWork& work = driver.work.pipeline;
   ProducerDriver& sender = sender_of(world, driver);
   if (driver.member.pipeline.transactional()) {
     if (!work.open) call_producer(world, sender, {Verb::begin, std::nullopt});
-    if (!work.open) return;  // it threw
+    if (!work.open) return;  // beginTransaction() threw
     ++work.records;
   }
-  ++work.unanswered;  // the answer may come before send() returns
-  send_on(world, sender, record.origin, View{world}.topic(driver.member.pipeline.to));
+  ++work.in_flight;  // the result may come before send() returns
+  forward_record(world, sender, record.origin, View{world}.topic(driver.member.pipeline.to));
 }
 
-void pipeline_goes_on(World& world, ConsumerDriver& driver) {
+void continue_pipeline(World& world, ConsumerDriver& driver) {
   if (driver.step != Step::processing || !can_call(world, driver)) return;
   const RecordWork& work = driver.work;
-  if (work.threads.front().doing != WorkerThread::Doing::nothing) return;
-  if (is_complete(world, driver)) return end_transaction(world, driver);
-  if (work.in_hand > 0) return set_to_work(world, driver);
-  if (driver.member.pipeline.mode == DeliveryMode::at_least_once && !stores_all(world, driver)) return;
-  round_over(world, driver);
+  if (work.threads.front().state != WorkerThread::State::idle) return;
+  if (transaction_must_end(world, driver)) return end_transaction(world, driver);
+  if (work.unprocessed > 0) return start_idle_threads(world, driver);
+  if (driver.member.pipeline.mode == DeliveryMode::at_least_once && !flush_outputs(world, driver)) return;
+  finish_poll_round(world, driver);
 }
 
-void output_answered(ConsumerDriver& driver, std::int64_t number, ErrorCode error) {
+void on_output_result(ConsumerDriver& driver, std::int64_t number, ErrorCode error) {
   PipelineWork& work = driver.work.pipeline;
-  if (work.unanswered > 0) --work.unanswered;
+  if (work.in_flight > 0) --work.in_flight;
   if (error != ErrorCode::NONE && driver.member.pipeline.mode == DeliveryMode::at_least_once)
-    work.unsent.push_back(number);
+    work.to_resend.push_back(number);
 }
 
 void producer_returned(World& world, ProducerDriver& sender, Verb call, ErrorCode error) {
   ConsumerDriver* driver = consumer_driver(world, sender.member.value());
   INVARIANT(driver != nullptr, "the producer of a pipeline lives in a member's process");
   PipelineWork& work = driver->work.pipeline;
-  const bool done = error == ErrorCode::NONE;
-  const bool again = error == ErrorCode::REQUEST_TIMED_OUT;  // TimeoutException: the same call once more
-  if (call == Verb::begin) {                                 // nobody waits for it
-    work.open = done;
+  const bool succeeded = error == ErrorCode::NONE;
+  const bool timed_out = error == ErrorCode::REQUEST_TIMED_OUT;  // after a TimeoutException, the call is repeated
+  if (call == Verb::begin) {                                     // beginTransaction() does not block
+    work.open = succeeded;
     work.since = world.now();
-    work.over = !done && !has_failed(world, *driver);
+    work.fatal = !succeeded && !has_failed(world, *driver);
     return;
   }
-  if (call == Verb::start && again) sender.initialized = false;
-  if (call == Verb::flush) work.unanswered = 0;  // it returns when each record has its answer
-  if (call == Verb::send_offsets) work.offsets_sent = done;
-  if (call == Verb::commit && done) committed(*driver);
-  if (call == Verb::abort && done) aborted(world, *driver);
-  if (!done && !again) work.over = call == Verb::abort || !has_failed(world, *driver);
+  if (call == Verb::start && timed_out) sender.initialized = false;
+  if (call == Verb::flush) work.in_flight = 0;  // flush() returns when every record has completed
+  if (call == Verb::send_offsets) work.offsets_sent = succeeded;
+  if (call == Verb::commit && succeeded) on_committed(*driver);
+  if (call == Verb::abort && succeeded) on_aborted(world, *driver);
+  if (!succeeded && !timed_out) work.fatal = call == Verb::abort || !has_failed(world, *driver);
   producer_ready(world, sender);
 }
 

@@ -80,7 +80,7 @@ void leave_block(World& world, ProducerDriver& driver, std::size_t entry) {
       driver.answers_wanted.erase(std::find_if(first, last, [entry](const auto& one) { return one.second == entry; }));
       if (!skipped.again) world.history.given_up(driver.host, {.first = skipped.index});
     }
-    world.hooks().call_answered(world, entry, {});
+    world.hooks().call_completed(world, entry, {});
   }
 }
 
@@ -93,7 +93,8 @@ void begin_transaction(World& world, ProducerDriver& driver, std::optional<std::
     world.history.call_threw(driver.host, thrown);
   }
   if (entry) {
-    world.hooks().call_answered(world, *entry, thrown == ErrorCode::NONE ? std::string_view{} : exception_name(thrown));
+    world.hooks().call_completed(world, *entry,
+                                 thrown == ErrorCode::NONE ? std::string_view{} : exception_name(thrown));
     if (thrown != ErrorCode::NONE && world.scenario().timeline[*entry].send.commits) leave_block(world, driver, *entry);
   } else {
     loop_call_returned(world, driver, Verb::begin, thrown);
@@ -183,12 +184,12 @@ void on_producer_call_returned(World& world, Host& host, const CallReturned& ret
   if (!call.entry) loop_call_returned(world, *driver, call.call, returned.error);
   loop_goes_on(world, *driver);
   wake_producer(world, *driver, world.now());
-  if (call.entry) world.hooks().call_answered(world, *call.entry, returned.exception);
+  if (call.entry) world.hooks().call_completed(world, *call.entry, returned.exception);
 }
 
 void call_lost(World& world, ProducerDriver& driver) {
   if (driver.calling && driver.calling->entry)
-    world.hooks().call_answered(world, *driver.calling->entry, "the process ended before the call returned");
+    world.hooks().call_completed(world, *driver.calling->entry, "the process ended before the call returned");
   driver.calling.reset();
 }
 

@@ -7,7 +7,7 @@
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -184,7 +184,7 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     std::int64_t room = std::numeric_limits<std::int64_t>::max();
     Instant last = until;
     if (spec.transaction) {
-      room = room_in_transaction(world, driver, std::max(next, driver.able_from));
+      room = records_left_in_transaction(world, driver, std::max(next, driver.able_from));
       if (room == 0) continue;  // a transaction begins or ends first
       last = std::min(until, end_of_transaction(world, driver) - Duration{1});
     }
@@ -196,7 +196,7 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
   }
   if (driver.closed_loop && past_stop(world, driver, world.now())) driver.stopped = true;
   while (driver.free_loops > 0 && !driver.stopped && can_send(world, driver)) {
-    const std::int64_t room = room_in_transaction(world, driver, world.now());
+    const std::int64_t room = records_left_in_transaction(world, driver, world.now());
     if (room == 0) continue;
     const std::int64_t loops = std::min(room, driver.free_loops);
     driver.free_loops -= loops;
@@ -251,7 +251,7 @@ void drive_producer(World& world, ProducerDriver& driver) {
     driver.able_from = world.now();
     loop_goes_on(world, driver);
   }
-  go_on_after_a_hang(world, driver);
+  resume_after_hang(world, driver);
   hand_over_due(world, driver, world.now());
   plan_wake(world, driver);
 }
@@ -285,8 +285,9 @@ void end_producer(World& world, ProducerDriver& driver) {
   settle_sends(world, driver);
   world.history.not_taken(driver.host, held_up(host, spec_of(world, driver), driver, world.now()));
   if (const core::Producer* producer = host.producer())
-    producer->each_unsent(
-        [&](TopicPartition tp, const RecordRun& run) { world.history.buried(driver.host, tp, run, world.now()); });
+    producer->each_unsent([&](TopicPartition tp, const RecordRun& run) {
+      world.history.lost_in_buffer(driver.host, tp, run, world.now());
+    });
 }
 
 namespace {

@@ -40,9 +40,9 @@ void loop_goes_on(World& world, ProducerDriver& driver);
 void initialize(World& world, ProducerDriver& driver);
 /// How many records the loop can hand over before it begins or ends a transaction; 0: it does so now.
 /// `next`: when the next one is due.
-std::int64_t room_in_transaction(World& world, ProducerDriver& driver, Instant next);
+std::int64_t records_left_in_transaction(World& world, ProducerDriver& driver, Instant next);
 /// It has stood still in a transaction for long enough.
-void go_on_after_a_hang(World& world, ProducerDriver& driver);
+void resume_after_hang(World& world, ProducerDriver& driver);
 /// Its transaction is full or old enough, has an error, or is the last one.
 void end_transaction_if_due(World& world, ProducerDriver& driver);
 /// When it is old enough; kNever: its age does not matter.

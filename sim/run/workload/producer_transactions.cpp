@@ -1,18 +1,18 @@
-// An application whose loop sends in transactions: begin, records, commit or abort, and what it does when one fails.
+// The loop of a transactional producer application: begin, send, commit or abort, and the handling of errors.
 #include <limits>
 
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// Sets the draws of ends apart from those of sizes, and from each other.
-constexpr std::uint64_t kEnds = 0xd1b5'4a32'd192'ed03;
-constexpr std::uint64_t kHangs = 0x8cb9'2ba7'2f3d'8dd7;
+// These make the random aborts and hangs independent of the record sizes and of each other.
+constexpr std::uint64_t kAbortSalt = 0xd1b5'4a32'd192'ed03;
+constexpr std::uint64_t kHangSalt = 0x8cb9'2ba7'2f3d'8dd7;
 
-const std::optional<TransactionSpec>& loop_of(const World& world, const ProducerDriver& driver) {
+const std::optional<TransactionSpec>& transaction_spec(const World& world, const ProducerDriver& driver) {
   return world.scenario().producers[driver.spec].transaction;
 }
 
@@ -29,12 +29,13 @@ bool is_due(const World& world, const ProducerDriver& driver, const TransactionS
   return full || driver.stopped || state_of(world, driver).has_error();
 }
 
-bool falls_to(const ProducerDriver& driver, std::uint64_t what, const Ratio& share) {
-  const std::uint64_t drawn = index_word(driver.value_seed ^ what, driver.transaction.number);
+// Decides whether the current transaction belongs to the random share.
+bool is_chosen(const ProducerDriver& driver, std::uint64_t salt, const Ratio& share) {
+  const std::uint64_t drawn = index_word(driver.value_seed ^ salt, driver.transaction.number);
   return drawn % static_cast<std::uint64_t>(share.denominator) < static_cast<std::uint64_t>(share.numerator);
 }
 
-// Long enough for the coordinator to give the transaction up.
+// Blocks the application for so long that the coordinator aborts the transaction.
 void hang(World& world, ProducerDriver& driver) {
   driver.transaction.hung = true;
   driver.transaction.stands_until =
@@ -44,8 +45,8 @@ void hang(World& world, ProducerDriver& driver) {
   wake_producer(world, driver, driver.transaction.stands_until);
 }
 
-// There is nothing left but close(), and the loop ends.
-void give_up(ProducerDriver& driver) {
+// Ends the loop after a fatal error. The application can only call close().
+void abandon_loop(ProducerDriver& driver) {
   driver.transaction.open = false;
   end_loop(driver);
 }
@@ -57,8 +58,8 @@ void initialize(World& world, ProducerDriver& driver) {
   call_producer(world, driver, {Verb::start, std::nullopt});
 }
 
-std::int64_t room_in_transaction(World& world, ProducerDriver& driver, Instant next) {
-  const auto& loop = loop_of(world, driver);
+std::int64_t records_left_in_transaction(World& world, ProducerDriver& driver, Instant next) {
+  const auto& loop = transaction_spec(world, driver);
   if (!loop) return std::numeric_limits<std::int64_t>::max();
   if (!driver.transaction.open) {
     call_producer(world, driver, {Verb::begin, std::nullopt});
@@ -72,16 +73,16 @@ std::int64_t room_in_transaction(World& world, ProducerDriver& driver, Instant n
 }
 
 void end_transaction_if_due(World& world, ProducerDriver& driver) {
-  const auto& loop = loop_of(world, driver);
+  const auto& loop = transaction_spec(world, driver);
   if (!loop || !is_due(world, driver, *loop, world.now())) return;
   const bool failed = state_of(world, driver).has_error();
   const bool hung = driver.transaction.hung;
-  if (!hung && !failed && !driver.stopped && falls_to(driver, kHangs, loop->hung)) return hang(world, driver);
-  const bool abort = failed || hung || falls_to(driver, kEnds, loop->aborted);
+  if (!hung && !failed && !driver.stopped && is_chosen(driver, kHangSalt, loop->hung)) return hang(world, driver);
+  const bool abort = failed || hung || is_chosen(driver, kAbortSalt, loop->aborted);
   call_producer(world, driver, {abort ? Verb::abort : Verb::commit, std::nullopt});
 }
 
-void go_on_after_a_hang(World& world, ProducerDriver& driver) {
+void resume_after_hang(World& world, ProducerDriver& driver) {
   if (driver.transaction.stands_until > world.now()) return;
   driver.transaction.stands_until = kNever;
   driver.blocked = false;
@@ -90,7 +91,7 @@ void go_on_after_a_hang(World& world, ProducerDriver& driver) {
 }
 
 Instant end_of_transaction(const World& world, const ProducerDriver& driver) {
-  const auto& loop = loop_of(world, driver);
+  const auto& loop = transaction_spec(world, driver);
   return loop && driver.transaction.open && loop->records == 0 ? driver.transaction.since + loop->span : kNever;
 }
 
@@ -102,17 +103,17 @@ void loop_call_returned(World& world, ProducerDriver& driver, Verb call, ErrorCo
     return;
   }
   if (call == Verb::begin || call == Verb::start) {
-    if (error != ErrorCode::NONE) give_up(driver);
+    if (error != ErrorCode::NONE) abandon_loop(driver);
     return;
   }
   if (error == ErrorCode::NONE) {
     current.open = false;
     return;
   }
-  if (error == ErrorCode::REQUEST_TIMED_OUT) return;  // the same call again
-  // After a commit that failed the transaction can be aborted, unless nothing helps any more.
+  if (error == ErrorCode::REQUEST_TIMED_OUT) return;  // the loop repeats the call
+  // After a failed commit the loop aborts the transaction, unless the error is fatal.
   const bool abortable = state_of(world, driver).state() == core::TransactionManager::State::abortable_error;
-  if (call == Verb::abort || !abortable) give_up(driver);
+  if (call == Verb::abort || !abortable) abandon_loop(driver);
 }
 
 }  // namespace kafkasim::sim

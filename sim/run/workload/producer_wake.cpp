@@ -1,4 +1,5 @@
-// When a producer's application acts next: once a batch, not once a record, as long as nobody can tell.
+// Schedules the wake-ups of a producer application. It wakes once per batch if that gives the same result as per
+// record.
 #include <algorithm>
 #include <utility>
 
@@ -12,13 +13,13 @@ void wake_producer(World& world, ProducerDriver& driver, Instant at) {
   if (at == kNever) return;
   PlannedWake& wake = driver.wake;
   wake.due = std::min(wake.due, std::max(at, world.now()));
-  if (wake.next <= wake.due) return;  // that one sees to it
+  if (wake.next <= wake.due) return;  // an earlier wake-up is already scheduled
   wake.behind = std::exchange(wake.next, wake.due);
   world.scheduler.schedule(wake.next, driver.host, event_kind::application,
                            std::uint32_t{world.hosts[driver.host].generation} << 16);
 }
 
-bool hear_success(World& world, Host& host) {
+bool before_success_response(World& world, Host& host) {
   ProducerDriver* const driver = host.role == Role::producer ? producer_driver(world, host.index) : nullptr;
   if (driver != nullptr && driver->wake.in_bulk && driver->wake.due > world.now() &&
       host.producer()->only_lingers(driver->topics.front(), world.now()))
@@ -29,20 +30,20 @@ bool hear_success(World& world, Host& host) {
 
 void producer_event(World& world, ProducerDriver& driver) {
   PlannedWake& wake = driver.wake;
-  if (wake.next > world.now()) return;  // what it was planned for has been done
+  if (wake.next > world.now()) return;  // the event is stale
   wake.next = std::exchange(wake.behind, kNever);
   if (wake.due <= world.now()) return drive_producer(world, driver);
   wake_producer(world, driver, wake.due);
 }
 
-// The next instant at which a record does something visible.
+// Schedules a wake-up for the next time at which a record has an observable effect.
 void plan_wake(World& world, ProducerDriver& driver) {
-  if (driver.wake.due <= world.now()) return;  // it acts at once, and plans anew then
+  if (driver.wake.due <= world.now()) return;  // the application is about to run and will plan again
   driver.wake.due = kNever;
   driver.wake.in_bulk = false;
   if (driver.transaction.stands_until != kNever) wake_producer(world, driver, driver.transaction.stands_until);
   wake_producer(world, driver, driver.sleeps_until);
-  // Asked after every step of the producer: each may close a batch or make room.
+  // This runs after every step of the producer, because any step may close a batch or free buffer memory.
   if (!can_send(world, driver) || driver.stopped) return;
   const ProducerSpec& spec = world.scenario().producers[driver.spec];
   Instant at = driver.traffic.next_at();
@@ -56,8 +57,8 @@ void plan_wake(World& world, ProducerDriver& driver) {
                          .handed_over = at,
                          .spacing = driver.traffic.spacing(),
                          .time_offset = Duration{driver.time_offset.draw(0)} + (host.wall(world.now()) - world.now())};
-    const std::int64_t room = host.producer()->records_until_event(next, driver.topics.front());
-    if (room > 0) at = driver.traffic.tick_at(room);
+    const std::int64_t records_until_event = host.producer()->records_until_event(next, driver.topics.front());
+    if (records_until_event > 0) at = driver.traffic.tick_at(records_until_event);
     if (const auto& count = spec.count)
       at = std::min(at, driver.traffic.tick_at(std::max<std::int64_t>(0, *count - driver.next_index - 1)));
     if (const auto& transaction = spec.transaction; transaction && transaction->records > 0)

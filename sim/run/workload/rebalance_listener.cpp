@@ -1,13 +1,12 @@
-// What an application's rebalance listener does (ConsumerRebalanceListener): its thread is inside poll(), unsubscribe()
-// or close() meanwhile.
+// The application's ConsumerRebalanceListener. It runs inside poll(), unsubscribe() or close().
 #include <utility>
 
 #include "core/base/invariant.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
@@ -36,14 +35,14 @@ void on_listener_called(World& world, Host& host, const ListenerCalled& called) 
 void listen(World& world, ConsumerDriver& driver) {
   if (waits_before_rebalance(world, driver)) return;
   const MemberSpec& member = driver.member;
-  const ListenerSpec& does =
+  const ListenerSpec& spec =
       driver.listener.event == ListenerCalled::Event::assigned ? member.on_assigned : member.on_revoked;
   if (!std::exchange(driver.listener.begun, true)) {
     if (driver.listener.event == ListenerCalled::Event::assigned) seek_own_offsets(world, driver);
-    if (!does.commits) {
-      const Distribution takes = distribution_of(does.takes);
-      const std::uint64_t draw = takes.is_constant() ? 0 : driver.stream.word();
-      return wake_member(world, driver, world.now() + takes.draw_duration(draw));
+    if (!spec.commits) {
+      const Distribution duration = distribution_of(spec.takes);
+      const std::uint64_t draw = duration.is_constant() ? 0 : driver.stream.word();
+      return wake_member(world, driver, world.now() + duration.draw_duration(draw));
     }
     const std::int32_t call = driver.next_call++;
     driver.awaited_call = call;
@@ -55,7 +54,7 @@ void listen(World& world, ConsumerDriver& driver) {
   const bool unsubscribed = driver.listener.within == Step::waiting;
   driver.step = driver.listener.within;
   in_listener(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.listener_returned(turn); });
-  if (!unsubscribed) return;  // the call ends in its own way
+  if (!unsubscribed) return;  // poll() and close() report their own return
   call_over(world, driver, {});
   wake_member(world, driver, world.now());
 }

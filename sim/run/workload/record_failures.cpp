@@ -1,34 +1,36 @@
-// Which records an application cannot work through, where they go, and which it knows already.
+// Decides which records an application fails to process, where it forwards them, and which it skips as duplicates.
 #include <algorithm>
 
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The same records for each member, and wherever they are stored again.
-bool falls_to_share(const World& world, const ConsumerDriver& driver, const RecordOrigin& record) {
+// Whether the record is in the random share that fails. The result is the same for every member and every copy.
+bool in_failing_share(const World& world, const ConsumerDriver& driver, const RecordOrigin& record) {
   const Ratio& share = driver.member.failure.share;
   const std::string& group = world.scenario().consumers[driver.group].name;
-  const std::string of = record.source.preloaded.topic.known() ? world.plan->names->name(record.source.preloaded)
-                                                               : world.hosts[record.source.producer].name;
-  const std::uint64_t seed = stream(world.scenario().seed, "consumer/" + group + "/failures/" + of).word();
+  const std::string source_name = record.source.preloaded.topic.known()
+                                      ? world.plan->names->name(record.source.preloaded)
+                                      : world.hosts[record.source.producer].name;
+  const std::uint64_t seed = stream(world.scenario().seed, "consumer/" + group + "/failures/" + source_name).word();
   return index_word(seed, record.number) % static_cast<std::uint64_t>(share.denominator) <
          static_cast<std::uint64_t>(share.numerator);
 }
 
 bool is_named(const World& world, const FailureSpec& failure, const RecordOrigin& record) {
   const std::string& topic = world.plan->names->topic(record.partition.topic);
-  const bool place = std::any_of(failure.places.begin(), failure.places.end(), [&](const RecordPosition& one) {
-    return one.topic == topic && one.partition == record.partition.partition && one.offset == record.offset.value();
+  const bool place = std::any_of(failure.places.begin(), failure.places.end(), [&](const RecordPosition& listed) {
+    return listed.topic == topic && listed.partition == record.partition.partition &&
+           listed.offset == record.offset.value();
   });
   if (place || failure.keys.empty()) return place;
   const std::optional<std::string> key = key_of(world, record);
   return key && std::find(failure.keys.begin(), failure.keys.end(), *key) != failure.keys.end();
 }
 
-// A pipeline gives its output the id of what it made it from, so that whoever makes it again gives it the same one.
+// A pipeline's output has the id of its input, so a repeated output has the same id.
 std::pair<RecordSource, std::int64_t> id_of(const World& world, const RecordOrigin& record) {
   std::pair<RecordSource, std::int64_t> id{record.source, record.number};
   while (!id.first.preloaded.topic.known()) {
@@ -40,9 +42,9 @@ std::pair<RecordSource, std::int64_t> id_of(const World& world, const RecordOrig
   return id;
 }
 
-// Where it is written down: records by who made them, or by their place in a log.
-std::pair<RecordSource, std::int64_t> note_of(const World& world, const ConsumerDriver& driver,
-                                              const RecordInHand& record) {
+// The key under which a processed record is stored: its id, or its partition and offset.
+std::pair<RecordSource, std::int64_t> deduplication_key(const World& world, const ConsumerDriver& driver,
+                                                        const UnprocessedRecord& record) {
   if (driver.member.deduplicate == Deduplicate::id) return id_of(world, record.origin);
   return {{0, record.partition}, record.offset.value()};
 }
@@ -57,10 +59,10 @@ bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin&
     if (now < failure.during->low || now >= failure.during->high) return false;
   }
   if (failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty()) return true;
-  return is_named(world, failure, record) || (failure.share.numerator > 0 && falls_to_share(world, driver, record));
+  return is_named(world, failure, record) || (failure.share.numerator > 0 && in_failing_share(world, driver, record));
 }
 
-Duration back_off(const FailureSpec& failure, std::int32_t failures) {
+Duration retry_backoff(const FailureSpec& failure, std::int32_t failures) {
   Duration wait = failure.backoff;
   for (std::int32_t i = 1; i < failures && wait > Duration{} && wait < failure.backoff_max; ++i)
     wait = std::min(2 * wait, failure.backoff_max);
@@ -74,31 +76,31 @@ TopicId next_topic(const World& world, const FailureSpec& failure, TopicId from)
   if (failure.then == OnRecordFailure::retry_topics) {
     const std::string& name = world.plan->names->topic(from);
     const auto at = std::find_if(failure.retry_topics.begin(), failure.retry_topics.end(),
-                                 [&](const RetryTopic& one) { return one.topic == name; });
+                                 [&](const RetryTopic& retry_topic) { return retry_topic.topic == name; });
     const auto next = at == failure.retry_topics.end() ? failure.retry_topics.begin() : std::next(at);
     if (next != failure.retry_topics.end()) return view.topic(next->topic);
   }
   return failure.dead_letter.empty() ? TopicId{} : view.topic(failure.dead_letter);
 }
 
-Duration delay_in(const World& world, const FailureSpec& failure, TopicId topic) {
+Duration retry_delay(const World& world, const FailureSpec& failure, TopicId topic) {
   const std::string& name = world.plan->names->topic(topic);
-  for (const RetryTopic& one : failure.retry_topics)
-    if (one.topic == name) return one.delay;
+  for (const RetryTopic& retry_topic : failure.retry_topics)
+    if (retry_topic.topic == name) return retry_topic.delay;
   return {};
 }
 
-bool is_known(const World& world, const ConsumerDriver& driver, const RecordInHand& record) {
+bool is_duplicate(const World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   if (driver.member.deduplicate == Deduplicate::none) return false;
-  const auto [source, number] = note_of(world, driver, record);
-  const auto& notes = world.processed.at(driver.group);
-  const auto found = notes.find(source);
-  return found != notes.end() && found->second.contains(number);
+  const auto [source, number] = deduplication_key(world, driver, record);
+  const auto& processed = world.processed.at(driver.group);
+  const auto found = processed.find(source);
+  return found != processed.end() && found->second.contains(number);
 }
 
-void write_down(World& world, const ConsumerDriver& driver, const RecordInHand& record) {
+void mark_processed(World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   if (driver.member.deduplicate == Deduplicate::none) return;
-  const auto [source, number] = note_of(world, driver, record);
+  const auto [source, number] = deduplication_key(world, driver, record);
   world.processed.at(driver.group)[source].insert(number, number + 1);
 }
 

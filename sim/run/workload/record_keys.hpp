@@ -1,11 +1,11 @@
-// Keys that brokers learn of: those of records in compacted topics.
+// Record keys that brokers need. Only the batches of compacted topics carry their keys.
 #pragma once
 
 #include "sim/run/world/traffic.hpp"
 
 namespace kafkasim::sim {
 
-/// Of the records that lie in a topic at time 0, by their number in the partition.
+/// The keys of the records that a topic has at time 0, by the record's number in its partition.
 KeyModel preloaded_keys(const Scenario& scenario, const TopicSpec& topic);
 
 }  // namespace kafkasim::sim

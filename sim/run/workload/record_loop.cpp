@@ -1,4 +1,5 @@
-// The loop of an application that looks at its records one by one: what it takes in, hands on, pauses and commits.
+// The poll loop of an application that tracks each record: it queues records for threads, pauses partitions and
+// commits.
 #include <algorithm>
 
 #include "core/client/producer/murmur2.hpp"
@@ -8,7 +9,7 @@
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/record_processing.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -19,8 +20,8 @@ core::Consumer& client_of(World& world, const ConsumerDriver& driver) {
   return std::get<core::Consumer>(world.hosts[driver.host].program);
 }
 
-// Its own hash, not the partitioner's: all keys of a partition may have that one in common.
-std::size_t thread_for(const World& world, const ConsumerDriver& driver, const RecordInHand& record) {
+// The key is hashed again, because all keys of a partition may have the same partitioner hash modulo the thread count.
+std::size_t thread_for(const World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
   const std::size_t threads = driver.work.threads.size();
   if (threads == 1) return 0;
   if (driver.member.workers.order == WorkerSpec::Order::key)
@@ -29,12 +30,12 @@ std::size_t thread_for(const World& world, const ConsumerDriver& driver, const R
   return static_cast<std::size_t>(record.partition.topic.value() + record.partition.partition) % threads;
 }
 
-bool commits_what_is_done(const ConsumerDriver& driver) {
+bool commits_processed_offsets(const ConsumerDriver& driver) {
   const CommitMode mode = driver.member.commit;
   return driver.member.workers.threads > 0 && (mode == CommitMode::sync || mode == CommitMode::async);
 }
 
-void note_open(RecordWork& work, const PolledRecords& range) {
+void add_open_records(RecordWork& work, const PolledRecords& range) {
   const std::int64_t first = range.first.value();
   const auto [at, fresh] = work.open.try_emplace(range.partition);
   OpenRecords& records = at->second;
@@ -50,35 +51,35 @@ void start_later(World& world, Host& host, Duration after) {
   world.scheduler.schedule(world.now() + after, host.index, event_kind::started, host.generation);
 }
 
-// Too many records in hand: nothing more is fetched until half of them are done with.
-void press(World& world, ConsumerDriver& driver) {
+// Pauses all partitions when too many records are unprocessed, and resumes them at half of that limit.
+void apply_backpressure(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
-  const std::int64_t most = driver.member.workers.pause_above;
-  if (most == 0) return;
-  const bool before = work.pressed;
-  work.pressed = work.in_hand > (before ? most / 2 : most);
-  if (!work.pressed && !before) return;
+  const std::int64_t limit = driver.member.workers.pause_above;
+  if (limit == 0) return;
+  const bool was_paused = work.backpressure;
+  work.backpressure = work.unprocessed > (was_paused ? limit / 2 : limit);
+  if (!work.backpressure && !was_paused) return;
   for (const TopicPartition tp : client_of(world, driver).assignment())
-    if (!work.held.contains(tp)) client_of(world, driver).pause(tp, work.pressed);
+    if (!work.paused_until.contains(tp)) client_of(world, driver).pause(tp, work.backpressure);
 }
 
 }  // namespace
 
-void start_work(World& world, ConsumerDriver& driver) {
+void init_record_work(World& world, ConsumerDriver& driver) {
   driver.work = {};
   if (!driver.member.one_by_one()) return;
   driver.work.threads.resize(static_cast<std::size_t>(std::max(1, driver.member.workers.threads)));
   if (driver.sender) start_process(world, world.hosts[*driver.sender]);
-  seek_own_offsets(world, driver);  // fixed partitions: nobody assigns them
+  seek_own_offsets(world, driver);  // with manual assignment, no rebalance listener does this
 }
 
 void seek_own_offsets(World& world, const ConsumerDriver& driver) {
   if (!keeps_own_offsets(driver.member)) return;
   for (const TopicPartition tp : client_of(world, driver).assignment()) {
-    const auto& written = world.processed.at(driver.group);
-    const auto found = written.find({0, tp});
-    if (found == written.end()) continue;
-    // Threads are done with later records first: what lies between is read again.
+    const auto& processed = world.processed.at(driver.group);
+    const auto found = processed.find({0, tp});
+    if (found == processed.end()) continue;
+    // Worker threads finish out of order, so the consumer restarts at the first gap.
     const auto& done = found->second.intervals();
     const Offset next{driver.member.workers.threads > 0 ? done.begin()->second : std::prev(done.end())->second};
     call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
@@ -87,12 +88,12 @@ void seek_own_offsets(World& world, const ConsumerDriver& driver) {
   }
 }
 
-void end_work(World& world, Host& host, ConsumerDriver& driver) {
+void end_record_work(World& world, Host& host, ConsumerDriver& driver) {
   const RecordWork work = std::exchange(driver.work, {});
   for (const auto& [tp, records] : work.open) {
-    IntervalSet left;
-    for (const std::int64_t offset : records.offsets) left.insert(offset, offset + 1);
-    for (const auto& [begin, end] : left.intervals())
+    IntervalSet unfinished;
+    for (const std::int64_t offset : records.offsets) unfinished.insert(offset, offset + 1);
+    for (const auto& [begin, end] : unfinished.intervals())
       world.history.dropped(host.index, tp, Offset{begin}, end - begin, world.now());
   }
   if (driver.sender)
@@ -100,60 +101,60 @@ void end_work(World& world, Host& host, ConsumerDriver& driver) {
   if (work.restart) start_later(world, host, *work.restart);
 }
 
-void leave_what_is_not_due(World& world, ConsumerDriver& driver, PollReturned& polled) {
+void defer_records_not_due(World& world, ConsumerDriver& driver, PollReturned& polled) {
   const FailureSpec& failure = driver.member.failure;
   if (failure.retry_topics.empty()) return;
   RecordWork& work = driver.work;
-  std::map<TopicPartition, Offset> left;
+  std::map<TopicPartition, Offset> deferred;
   for (PolledRecords& range : polled.records) {
-    const Duration delay = delay_in(world, failure, range.partition.topic);
+    const Duration delay = retry_delay(world, failure, range.partition.topic);
     if (delay == Duration{}) continue;
     for (std::int32_t i = 0; i < range.count; ++i) {
       const Instant due = range.batch->timestamp(range.skip + i) + delay;
-      if (due <= world.now() && !left.contains(range.partition)) continue;
-      if (left.try_emplace(range.partition, range.first + i).second) work.held[range.partition] = due;
+      if (due <= world.now() && !deferred.contains(range.partition)) continue;
+      if (deferred.try_emplace(range.partition, range.first + i).second) work.paused_until[range.partition] = due;
       range.count = i;
     }
   }
   polled.records.erase_if([](const PolledRecords& range) { return range.count == 0; });
   for (auto& [tp, next] : polled.next_offsets)
-    if (const auto at = left.find(tp); at != left.end()) next = at->second;
-  work.put_back.assign(left.begin(), left.end());
+    if (const auto at = deferred.find(tp); at != deferred.end()) next = at->second;
+  work.pending_seeks.assign(deferred.begin(), deferred.end());
 }
 
-void take_in(World& world, ConsumerDriver& driver, const PollReturned& polled) {
+void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& polled) {
   RecordWork& work = driver.work;
   const bool shared = driver.member.workers.threads > 0 && driver.member.workers.order == WorkerSpec::Order::none;
   for (const PolledRecords& range : polled.records) {
-    // Whoever had the partition meanwhile has committed what lies before.
+    // Another member may have owned the partition meanwhile and committed the earlier records.
     if (const auto known = work.open.find(range.partition);
         driver.member.pipeline.on() && known != work.open.end() && known->second.committed >= known->second.end)
       known->second.committed = range.first.value();
-    note_open(work, range);
-    for (RecordInHand& record : records_of(world, range)) {
-      if (const auto before = work.gone_back.find(range.partition);
-          before != work.gone_back.end() && before->second.offset == record.offset) {
+    add_open_records(work, range);
+    for (UnprocessedRecord& record : records_of(world, range)) {
+      if (const auto before = work.awaiting_retry.find(range.partition);
+          before != work.awaiting_retry.end() && before->second.offset == record.offset) {
         record = before->second;
-        work.gone_back.erase(before);
+        work.awaiting_retry.erase(before);
       }
-      ++work.in_hand;
+      ++work.unprocessed;
       if (shared)
         work.waiting.push_back(record);
       else
         work.threads[thread_for(world, driver, record)].queue.push_back(record);
     }
   }
-  if (!polled.records.empty()) work.around = drawn_time(driver, driver.process_poll);
+  if (!polled.records.empty()) work.poll_overhead = drawn_time(driver, driver.process_poll);
   const bool uncommitted =
-      commits_what_is_done(driver) && std::any_of(work.open.begin(), work.open.end(), [](const auto& partition) {
+      commits_processed_offsets(driver) && std::any_of(work.open.begin(), work.open.end(), [](const auto& partition) {
         return partition.second.done() > partition.second.committed;
       });
   work.pipeline.idle = polled.records.empty();
-  work.to_begin = !polled.records.empty() || !work.put_back.empty() || uncommitted;
+  work.work_pending = !polled.records.empty() || !work.pending_seeks.empty() || uncommitted;
 }
 
-void put_back(World& world, ConsumerDriver& driver) {
-  for (const auto& [tp, offset] : std::exchange(driver.work.put_back, {}))
+void seek_back(World& world, ConsumerDriver& driver) {
+  for (const auto& [tp, offset] : std::exchange(driver.work.pending_seeks, {}))
     call_process(world, world.hosts[driver.host], [&, tp = tp, offset = offset](auto& program, Turn& turn) {
       if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>)
         if (program.seek(tp, offset, turn)) program.pause(tp, true);
@@ -162,32 +163,32 @@ void put_back(World& world, ConsumerDriver& driver) {
 
 void begin_work(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
-  work.to_begin = false;
+  work.work_pending = false;
   if (driver.member.workers.threads == 0) {
-    if (work.in_hand == 0) return round_over(world, driver);
+    if (work.unprocessed == 0) return finish_poll_round(world, driver);
     driver.step = Step::processing;
     driver.processing_began = world.now();
-    return set_to_work(world, driver);
+    return start_idle_threads(world, driver);
   }
-  driver.sleep += std::exchange(work.around, {});
-  set_to_work(world, driver);
-  if (commits_what_is_done(driver) && commit_done(world, driver, driver.member.commit == CommitMode::sync) &&
+  driver.sleep += std::exchange(work.poll_overhead, {});
+  start_idle_threads(world, driver);
+  if (commits_processed_offsets(driver) && commit_processed(world, driver, driver.member.commit == CommitMode::sync) &&
       driver.member.commit == CommitMode::sync)
     return;
   next_poll(world, driver);
 }
 
 Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout) {
-  press(world, driver);
+  apply_backpressure(world, driver);
   RecordWork& work = driver.work;
-  for (auto at = work.held.begin(); at != work.held.end();) {
+  for (auto at = work.paused_until.begin(); at != work.paused_until.end();) {
     const auto& [tp, due] = *at;
     const bool waits = due > world.now();
-    const bool assigned = client_of(world, driver).pause(tp, waits || work.pressed);
+    const bool assigned = client_of(world, driver).pause(tp, waits || work.backpressure);
     if (waits && assigned) timeout = std::min(timeout, due - world.now());
-    at = waits && assigned ? std::next(at) : work.held.erase(at);
+    at = waits && assigned ? std::next(at) : work.paused_until.erase(at);
   }
-  if (work.pipeline.open && driver.member.pipeline.records == 0)  // its transaction ends on time
+  if (work.pipeline.open && driver.member.pipeline.records == 0)  // the transaction must end on time
     timeout = std::min(timeout, work.pipeline.since + driver.member.pipeline.span - world.now());
   return timeout;
 }
@@ -197,22 +198,22 @@ void drop_work(World&, ConsumerDriver& driver) {
   for (WorkerThread& thread : work.threads) thread = {};
   work.waiting.clear();
   work.open.clear();
-  work.in_hand = 0;
-  work.to_begin = false;
+  work.unprocessed = 0;
+  work.work_pending = false;
 }
 
-void round_over(World& world, ConsumerDriver& driver) {
-  put_back(world, driver);
+void finish_poll_round(World& world, ConsumerDriver& driver) {
+  seek_back(world, driver);
   if (!commit_polled(world, driver)) next_poll(world, driver);
 }
 
-bool commit_done(World& world, ConsumerDriver& driver, bool wait) {
+bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
   std::vector<OffsetCommitRequest::Partition> offsets;
   const std::vector<TopicPartition> owned = client_of(world, driver).assignment();
   for (auto& [tp, records] : driver.work.open) {
     if (records.done() <= records.committed) continue;
     records.committed = records.done();
-    if (std::find(owned.begin(), owned.end(), tp) != owned.end())  // else it is for others to say
+    if (std::find(owned.begin(), owned.end(), tp) != owned.end())  // only the owner commits a partition
       offsets.push_back({tp, Offset{records.committed}, records.epoch});
   }
   if (offsets.empty()) return false;

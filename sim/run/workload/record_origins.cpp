@@ -1,7 +1,7 @@
-// Which record it is that an application holds, wherever it was stored since, and copies of it for other topics.
+// Identifies the records that an application receives, and copies them to other topics.
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -15,7 +15,7 @@ const PreloadSpec& preload_of(const World& world, TopicPartition tp) {
 
 bool is_preloaded(const RecordOrigin& record) { return record.source.preloaded.topic.known(); }
 
-// As a consumer's output would name it: the text it was given, or whose it is and which.
+// The key and value of a copy. The value is the explicit text of the record, or its source and number.
 GivenText copy_of(const World& world, const RecordOrigin& record) {
   GivenText copy;
   copy.says_key = true;
@@ -35,8 +35,8 @@ GivenText copy_of(const World& world, const RecordOrigin& record) {
 
 }  // namespace
 
-std::vector<RecordInHand> records_of(const World& world, const PolledRecords& range) {
-  std::vector<RecordInHand> records;
+std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range) {
+  std::vector<UnprocessedRecord> records;
   records.reserve(static_cast<std::size_t>(range.count));
   const auto add = [&](RecordSource source, std::int64_t number) {
     const Offset offset = range.first + std::ssize(records);
@@ -50,12 +50,12 @@ std::vector<RecordInHand> records_of(const World& world, const PolledRecords& ra
     return records;
   }
   const ProducerDriver& producer = *View{world}.producer_driver(found->second.producer);
-  // What a pipeline makes of a record is another one; retry topics hold the same.
-  const bool same = world.scenario().producers[producer.spec].pipeline.empty();
+  // The output of a pipeline is a new record. A record in a retry topic keeps its identity.
+  const bool keeps_identity = world.scenario().producers[producer.spec].pipeline.empty();
   each_part(found->second.runs, range.skip, range.count, [&](const RecordRun& run) {
     for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
       add({producer.host, {}}, number);
-      if (const auto before = producer.sent_on.find(number); same && before != producer.sent_on.end())
+      if (const auto before = producer.sent_on.find(number); keeps_identity && before != producer.sent_on.end())
         records.back().origin = before->second;
     }
   });
@@ -69,7 +69,7 @@ std::optional<std::string> key_of(const World& world, const RecordOrigin& record
   return keys.keyed() ? std::optional{keys.text(record.number)} : std::nullopt;
 }
 
-void send_on(World& world, ProducerDriver& sender, const RecordOrigin& record, TopicId topic) {
+void forward_record(World& world, ProducerDriver& sender, const RecordOrigin& record, TopicId topic) {
   const std::int64_t number = sender.next_index++;
   sender.given[number] = copy_of(world, record);
   sender.sent_on[number] = record;

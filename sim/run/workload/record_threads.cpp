@@ -1,42 +1,42 @@
-// Threads that work through records, the loop's own included: attempts, back-off, and what follows a failure.
+// The threads that process records, including the poll loop's own: attempts, backoff, and the handling of failures.
 #include <algorithm>
 
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/workload/pipeline_steps.hpp"
-#include "sim/run/workload/record_steps.hpp"
+#include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/record_processing.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 using Step = ConsumerDriver::Step;
-using Doing = WorkerThread::Doing;
+using ThreadState = WorkerThread::State;
 
-// Calls on what one member's threads do at one instant.
-class Shift {
+// Advances the threads of one member at the current time. It has no state of its own.
+class ThreadRunner {
  public:
-  Shift(World& world, ConsumerDriver& driver)
+  ThreadRunner(World& world, ConsumerDriver& driver)
       : world_{world}, driver_{driver}, work_{driver.work}, failure_{driver.member.failure} {}
 
-  // All that is due. False: a record has ended the process, or is about to.
-  bool go_on() {
+  // Runs all steps that are due. Returns false if a failed record has ended the process or started its shutdown.
+  bool run_due() {
     while (WorkerThread* thread = first_due()) {
       if (!step(*thread)) return false;
-      if (thread->doing == Doing::nothing && !commits_each() && !waits_for_producer(world_, driver_))
+      if (thread->state == ThreadState::idle && !commits_each() && !waits_for_producer(world_, driver_))
         take_next(*thread);
     }
     return true;
   }
 
-  void set_to_work() {
+  void start_idle_threads() {
     for (WorkerThread& thread : work_.threads)
-      if (thread.doing == Doing::nothing) take_next(thread);
+      if (thread.state == ThreadState::idle) take_next(thread);
   }
 
-  // The earliest instant at which a thread has something to do.
-  void plan() {
+  // Schedules an event for the earliest time at which a thread is due.
+  void schedule_wake() {
     Instant next = kNever;
     for (const WorkerThread& thread : work_.threads) next = std::min(next, thread.until);
     if (next == work_.wake_at) return;
@@ -59,58 +59,59 @@ class Shift {
     return first;
   }
 
-  void act(WorkAct what, const RecordInHand& record, TopicId to = {}) {
+  void record_action(WorkAct action, const UnprocessedRecord& record, TopicId to = {}) {
     world_.touched |= domain::consumers;
-    world_.history.acted(driver_.host, what, {record, key_of(world_, record.origin), to}, world_.now(),
+    world_.history.acted(driver_.host, action, {record, key_of(world_, record.origin), to}, world_.now(),
                          world_.scheduler.executing());
   }
 
-  // What its group knows already costs nothing.
+  // Records that the group has already processed are skipped without any processing time.
   void take_next(WorkerThread& thread) {
-    for (;; put_away(thread)) {
+    for (;; finish_record(thread)) {
       if (thread.queue.empty() && !work_.waiting.empty()) {
         thread.queue.push_back(work_.waiting.front());
         work_.waiting.pop_front();
       }
       if (thread.queue.empty()) return;
-      if (!is_known(world_, driver_, thread.queue.front())) break;
-      act(WorkAct::known, thread.queue.front());
+      if (!is_duplicate(world_, driver_, thread.queue.front())) break;
+      record_action(WorkAct::known, thread.queue.front());
     }
     attempt(thread);
   }
 
   void attempt(WorkerThread& thread) {
-    if (thread.queue.front().origin.failures > 0) act(WorkAct::retried, thread.queue.front());
-    thread.doing = Doing::working;
-    thread.until = world_.now() + std::exchange(work_.around, {}) + drawn_time(driver_, driver_.process);
+    if (thread.queue.front().origin.failures > 0) record_action(WorkAct::retried, thread.queue.front());
+    thread.state = ThreadState::processing;
+    thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + drawn_time(driver_, driver_.process);
   }
 
-  void put_away(WorkerThread& thread) {
-    const RecordInHand& record = thread.queue.front();
+  void finish_record(WorkerThread& thread) {
+    const UnprocessedRecord& record = thread.queue.front();
     auto& offsets = work_.open.at(record.partition).offsets;
     offsets.erase(offsets.find(record.offset.value()));
     thread.queue.pop_front();
-    thread.doing = Doing::nothing;
+    thread.state = ThreadState::idle;
     thread.until = kNever;
-    --work_.in_hand;
+    --work_.unprocessed;
   }
 
   bool step(WorkerThread& thread) {
-    switch (thread.doing) {
-      case Doing::working:
-        return attempt_over(thread);
-      case Doing::backing_off:
+    switch (thread.state) {
+      case ThreadState::processing:
+        return end_attempt(thread);
+      case ThreadState::backing_off:
         attempt(thread);
         return true;
-      case Doing::sent:
-        act(is_dead_letter(thread.to) ? WorkAct::dead_lettered : WorkAct::sent_on, thread.queue.front(), thread.to);
-        put_away(thread);
+      case ThreadState::sent:
+        record_action(is_dead_letter(thread.to) ? WorkAct::dead_lettered : WorkAct::sent_on, thread.queue.front(),
+                      thread.to);
+        finish_record(thread);
         return true;
-      case Doing::unsent:
+      case ThreadState::send_failed:
         send(thread, thread.to);
         return true;
-      case Doing::nothing:
-      case Doing::sending:
+      case ThreadState::idle:
+      case ThreadState::sending:
         break;
     }
     INVARIANT(false, "a thread that waits for somebody is not due");
@@ -119,59 +120,62 @@ class Shift {
 
   bool is_dead_letter(TopicId topic) const { return world_.plan->names->topic(topic) == failure_.dead_letter; }
 
-  bool attempt_over(WorkerThread& thread) {
-    RecordInHand& record = thread.queue.front();
+  bool end_attempt(WorkerThread& thread) {
+    UnprocessedRecord& record = thread.queue.front();
     if (!fails(world_, driver_, record.origin)) {
-      if (is_known(world_, driver_, record)) {  // by another's hand meanwhile: its note forbids this one
-        act(WorkAct::known, record);
-        put_away(thread);
+      if (is_duplicate(world_, driver_, record)) {  // another thread or member has processed it meanwhile
+        record_action(WorkAct::known, record);
+        finish_record(thread);
         return true;
       }
       world_.touched |= domain::consumers;
       world_.history.worked_through(driver_.host, {record, key_of(world_, record.origin)}, world_.now(),
                                     world_.scheduler.executing());
-      write_down(world_, driver_, record);
+      mark_processed(world_, driver_, record);
       if (driver_.member.pipeline.on()) produce(world_, driver_, record);
-      put_away(thread);
+      finish_record(thread);
       return true;
     }
     ++record.failures;
     ++record.origin.failures;
-    act(WorkAct::failed, record);
-    if (failure_.then != OnRecordFailure::retry && record.failures > failure_.retries) return give_up(thread);
-    if (driver_.close_after) return end_process(false, std::nullopt);  // a loop that is told to end tries no more
-    const Instant again = world_.now() + back_off(failure_, record.failures);
+    record_action(WorkAct::failed, record);
+    if (failure_.then != OnRecordFailure::retry && record.failures > failure_.retries)
+      return on_retries_exhausted(thread);
+    if (driver_.close_after) return end_process(false, std::nullopt);  // a loop that is closing does not retry
+    const Instant retry_at = world_.now() + retry_backoff(failure_, record.failures);
     if (failure_.keeps_polling) {
-      go_back(thread, again);
+      retry_after_poll(thread, retry_at);
       return true;
     }
-    thread.doing = Doing::backing_off;
-    thread.until = again;
+    thread.state = ThreadState::backing_off;
+    thread.until = retry_at;
     return true;
   }
 
-  // The record and all behind it in its partition are left to a later poll().
-  void go_back(WorkerThread& thread, Instant again) {
-    const RecordInHand record = thread.queue.front();
+  // Defers the record, and all later records of its partition, to a later poll().
+  void retry_after_poll(WorkerThread& thread, Instant retry_at) {
+    const UnprocessedRecord record = thread.queue.front();
     OpenRecords& open = work_.open.at(record.partition);
-    work_.in_hand -= static_cast<std::int64_t>(std::ssize(open.offsets));
+    work_.unprocessed -= static_cast<std::int64_t>(std::ssize(open.offsets));
     open.offsets.clear();
     open.end = record.offset.value();
-    const auto there = [&record](const RecordInHand& one) { return one.partition == record.partition; };
-    thread.queue.erase(std::remove_if(thread.queue.begin(), thread.queue.end(), there), thread.queue.end());
-    work_.held[record.partition] = again;
-    work_.put_back.emplace_back(record.partition, record.offset);
-    work_.gone_back[record.partition] = record;
-    thread.doing = Doing::nothing;
+    const auto same_partition = [&record](const UnprocessedRecord& queued) {
+      return queued.partition == record.partition;
+    };
+    thread.queue.erase(std::remove_if(thread.queue.begin(), thread.queue.end(), same_partition), thread.queue.end());
+    work_.paused_until[record.partition] = retry_at;
+    work_.pending_seeks.emplace_back(record.partition, record.offset);
+    work_.awaiting_retry[record.partition] = record;
+    thread.state = ThreadState::idle;
     thread.until = kNever;
   }
 
-  // It has failed here often enough.
-  bool give_up(WorkerThread& thread) {
-    const RecordInHand& record = thread.queue.front();
+  // Applies `on.failure` to a record that has used up its attempts.
+  bool on_retries_exhausted(WorkerThread& thread) {
+    const UnprocessedRecord& record = thread.queue.front();
     const bool crashes = failure_.then == OnRecordFailure::crash;
     if (crashes || failure_.then == OnRecordFailure::close) {
-      act(crashes ? WorkAct::crashed : WorkAct::closed, record);
+      record_action(crashes ? WorkAct::crashed : WorkAct::closed, record);
       return end_process(crashes, failure_.restart);
     }
     const TopicId to =
@@ -180,32 +184,32 @@ class Shift {
       send(thread, to);
       return true;
     }
-    act(WorkAct::given_up, record);
-    put_away(thread);
+    record_action(WorkAct::given_up, record);
+    finish_record(thread);
     return true;
   }
 
-  // Nothing of the threads is left afterwards, or nothing that goes on.
-  bool end_process(bool by_force, std::optional<Duration> restart) {
+  // Always returns false, because the threads must not continue.
+  bool end_process(bool abruptly, std::optional<Duration> restart) {
     work_.restart = restart;
-    Host& own = host();
-    if (by_force) {
-      crash(world_, own);
+    Host& member_host = host();
+    if (abruptly) {
+      crash(world_, member_host);
     } else {
-      driver_.step = ConsumerDriver::Step::closing;  // its loop has ended: nothing is worked through first
-      shut_down(world_, own);
+      driver_.step = ConsumerDriver::Step::closing;  // the loop has ended, so the remaining records are not processed
+      shut_down(world_, member_host);
     }
     return false;
   }
 
-  // send().get(): the thread waits for the answer.
+  // Like send().get(): the thread waits for the result.
   void send(WorkerThread& thread, TopicId to) {
     ProducerDriver* sender = producer_driver(world_, driver_.sender.value());
-    thread.doing = Doing::sending;
+    thread.state = ThreadState::sending;
     thread.until = kNever;
     thread.to = to;
-    thread.number = sender->next_index;  // the answer may come before send() returns
-    send_on(world_, *sender, thread.queue.front().origin, to);
+    thread.number = sender->next_index;  // the result may come before send() returns
+    forward_record(world_, *sender, thread.queue.front().origin, to);
   }
 
   World& world_;
@@ -214,46 +218,47 @@ class Shift {
   const FailureSpec& failure_;
 };
 
-// The loop's own thread has nothing in its hands.
-void free_thread_goes_on(World& world, ConsumerDriver& driver) {
-  if (driver.member.pipeline.on()) return pipeline_goes_on(world, driver);
+// The thread of the poll loop has finished a record.
+void continue_poll_loop(World& world, ConsumerDriver& driver) {
+  if (driver.member.pipeline.on()) return continue_pipeline(world, driver);
   const bool commits_each = driver.member.commit == CommitMode::sync_record;
-  if (commits_each && commit_done(world, driver, true)) {
-    driver.work.to_begin = driver.work.in_hand > 0;  // the rest follows the answer
+  if (commits_each && commit_processed(world, driver, true)) {
+    driver.work.work_pending = driver.work.unprocessed > 0;  // the remaining records follow after the commit response
     return;
   }
-  if (driver.work.in_hand == 0) return round_over(world, driver);
-  if (commits_each) set_to_work(world, driver);
+  if (driver.work.unprocessed == 0) return finish_poll_round(world, driver);
+  if (commits_each) start_idle_threads(world, driver);
 }
 
 }  // namespace
 
-void set_to_work(World& world, ConsumerDriver& driver) {
-  Shift shift{world, driver};
-  shift.set_to_work();
-  shift.plan();
-  if (driver.step == Step::processing && driver.work.in_hand == 0)
-    free_thread_goes_on(world, driver);  // it knew them all
+void start_idle_threads(World& world, ConsumerDriver& driver) {
+  ThreadRunner runner{world, driver};
+  runner.start_idle_threads();
+  runner.schedule_wake();
+  if (driver.step == Step::processing && driver.work.unprocessed == 0)
+    continue_poll_loop(world, driver);  // all records were duplicates
 }
 
-void work_event(World& world, ConsumerDriver& driver, std::uint32_t number) {
+void on_thread_timer(World& world, ConsumerDriver& driver, std::uint32_t number) {
   if (number != driver.work.wake || driver.step == Step::closing || driver.step == Step::ended) return;
   driver.work.wake_at = kNever;
-  Shift shift{world, driver};
-  if (!shift.go_on()) return;
-  shift.plan();
-  if (driver.step == Step::processing) free_thread_goes_on(world, driver);  // else it goes its own way
+  ThreadRunner runner{world, driver};
+  if (!runner.run_due()) return;
+  runner.schedule_wake();
+  // with `workers`, the loop runs independently
+  if (driver.step == Step::processing) continue_poll_loop(world, driver);
 }
 
-void sent_on(World& world, const ProducerDriver& sender, std::int64_t number, ErrorCode error) {
+void on_forward_result(World& world, const ProducerDriver& sender, std::int64_t number, ErrorCode error) {
   ConsumerDriver* driver = consumer_driver(world, sender.member.value());
-  if (driver->member.pipeline.on()) return output_answered(*driver, number, error);
+  if (driver->member.pipeline.on()) return on_output_result(*driver, number, error);
   for (WorkerThread& thread : driver->work.threads) {
-    if (thread.doing != Doing::sending || thread.number != number) continue;
+    if (thread.state != ThreadState::sending || thread.number != number) continue;
     const bool stored = error == ErrorCode::NONE;
-    thread.doing = stored ? Doing::sent : Doing::unsent;
+    thread.state = stored ? ThreadState::sent : ThreadState::send_failed;
     thread.until = world.now() + (stored ? Duration{} : std::max<Duration>(driver->member.failure.backoff, 1ms));
-    Shift{world, *driver}.plan();
+    ThreadRunner{world, *driver}.schedule_wake();
     return;
   }
 }

@@ -17,17 +17,17 @@ std::pair<const Batch*, const Batch*> first_conflict(const core::Log& a, const c
     return std::lower_bound(log.batches().begin(), log.batches().end(), from,
                             [](const Batch& batch, Offset offset) { return batch.next_offset() <= offset; });
   };
-  auto one = first_of(a), other = first_of(b);
-  while (one != a.batches().end() && other != b.batches().end()) {
-    if (one->next_offset() <= other->base_offset) {
-      ++one;
-    } else if (other->next_offset() <= one->base_offset) {
-      ++other;
-    } else if (!same_origin(*one, *other)) {
-      return {&*one, &*other};
+  auto in_a = first_of(a), in_b = first_of(b);
+  while (in_a != a.batches().end() && in_b != b.batches().end()) {
+    if (in_a->next_offset() <= in_b->base_offset) {
+      ++in_a;
+    } else if (in_b->next_offset() <= in_a->base_offset) {
+      ++in_b;
+    } else if (!same_origin(*in_a, *in_b)) {
+      return {&*in_a, &*in_b};
     } else {
-      ++one;
-      ++other;
+      ++in_a;
+      ++in_b;
     }
   }
   return {nullptr, nullptr};

@@ -1,4 +1,5 @@
-// Logs of one partition that cleaners have been at, each by itself: what several replicas still hold must be the same.
+// Compares the replicas of a compacted partition. Each replica is cleaned separately, so only the batches that both
+// still have must match.
 #pragma once
 
 #include <utility>
@@ -14,10 +15,10 @@ class Log;
 
 namespace kafkasim::sim {
 
-/// One batch as its writer made it, whatever a cleaner has taken out of either since.
+/// Whether both are the same batch as it was written, regardless of the records that compaction has removed since.
 bool same_origin(const Batch& a, const Batch& b);
 
-/// The first two batches from `from` on that share an offset and are not the same; null when there are none.
+/// The first two batches at or above `from` that share an offset and differ. Both are null if there is no conflict.
 std::pair<const Batch*, const Batch*> first_conflict(const core::Log& a, const core::Log& b, Offset from);
 
 }  // namespace kafkasim::sim

@@ -10,7 +10,7 @@
 
 #include "core/base/ring_buffer.hpp"
 #include "core/protocol/effects.hpp"
-#include "sim/run/history/record_work.hpp"
+#include "sim/run/history/processing_state.hpp"
 #include "sim/run/kernel/distribution.hpp"
 #include "sim/run/kernel/random.hpp"
 #include "sim/run/net/topology.hpp"

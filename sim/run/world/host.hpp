@@ -20,7 +20,7 @@
 #include "sim/run/disk/disk.hpp"
 #include "sim/run/disk/page_cache.hpp"
 #include "sim/run/kernel/event.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/net/connection.hpp"
 
 namespace kafkasim::sim {
@@ -71,7 +71,7 @@ struct Host {
   std::string name;  // "broker 1", "controller 101", "checkout", "billing/2"
   Role role = Role::broker;
   HostIndex index = 0;
-  Asker luck = 0;  // of the machine and its processes
+  StreamId rng_stream = 0;  // of the machine and its processes
   std::string rack;
 
   bool powered = true;
@@ -115,9 +115,9 @@ struct Host {
 
   TimerSlot& timer(TimerKey key, std::uint16_t& slot);
 
-  FIELDS(node, name, role, index, rack, luck, powered, frozen, state, stop_begun, stop_waits, start_waits, generation,
-         program, timers, stash, socket, channels, accepted, orphans, network_threads, io_threads, queued, waiting,
-         differing, log_dir, metadata, disk, disks, page_cache, clock)
+  FIELDS(node, name, role, index, rack, rng_stream, powered, frozen, state, stop_begun, stop_waits, start_waits,
+         generation, program, timers, stash, socket, channels, accepted, orphans, network_threads, io_threads, queued,
+         waiting, differing, log_dir, metadata, disk, disks, page_cache, clock)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

@@ -10,7 +10,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/protocol/record_run.hpp"
-#include "sim/run/history/record_work.hpp"
+#include "sim/run/history/processing_state.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/traffic.hpp"
 

@@ -4,20 +4,20 @@
 
 namespace kafkasim::sim {
 
-void QueueGroup::hand(const queue::Message& message) {
+void QueueGroup::record_delivery(const queue::Message& message) {
   ++delivered;
-  ++keys[{message.sender, message.group}].handed;
+  ++keys[{message.sender, message.group}].deliveries;
   if (!seen.insert({message.sender, message.number}).second) ++redelivered;
 }
 
-void QueueGroup::finish(const queue::Message& message) {
+void QueueGroup::record_processed(const queue::Message& message) {
   ++processed;
-  Keyed& of_key = keys[{message.sender, message.group}];
+  KeyStats& key_stats = keys[{message.sender, message.group}];
   if (!done.insert({message.sender, message.number}).second)
     ++processed_again;
-  else if (message.number < of_key.latest)
+  else if (message.number < key_stats.latest)
     ++overtaken;
-  of_key.latest = std::max(of_key.latest, message.number);
+  key_stats.latest = std::max(key_stats.latest, message.number);
 }
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,5 @@
-// Queues, services and the applications that use them: plain data, beside the cluster. Each stands on a machine of its
-// own, a host without one of Kafka's programs. queue_steps.hpp says who acts on it.
+// The state of the systems that are compared with Kafka (RabbitMQ, SQS, Redis Streams, direct calls) and of their
+// clients. Each runs on its own host, without a Kafka program. sim/run/queues has the code that acts on this state.
 #pragma once
 
 #include <cstddef>
@@ -26,148 +26,155 @@
 
 namespace kafkasim::sim {
 
-/// What machines of the room send each other. To a queue: publish, ask, and what becomes of a delivery (done, reject,
-/// nack, discard). From it: deliver to consumers; taken, refused, unknown to senders.
-struct QueueMail {
-  enum class Kind : std::uint8_t { publish, ask, done, reject, nack, discard, deliver, taken, refused, unknown };
+/// A network message between a queue server and a client.
+/// To the server: publish, receive, and the outcome of a delivery (ack, reject, nack, discard).
+/// To a worker: deliver. To a sender: accepted, refused, or unknown if the outcome cannot be known.
+struct QueueMessage {
+  enum class Kind : std::uint8_t { publish, receive, ack, reject, nack, discard, deliver, accepted, refused, unknown };
   Kind kind = Kind::publish;
   HostIndex from = 0;
-  queue::Delivery delivery;  // of a sender's mail: only its message
-  friend bool operator==(const QueueMail&, const QueueMail&) = default;
+  queue::Delivery delivery;  // between a sender and a server, only `delivery.message` is set
+  friend bool operator==(const QueueMessage&, const QueueMessage&) = default;
   FIELDS(kind, from, delivery)
 };
 
-/// A consumer's connection.
-struct QueueLink {
+/// The server's side of a connection to a worker.
+struct QueueConnection {
   queue::WorkerId id;
-  std::size_t worker = 0;         // in QueueRoom::workers
-  Instant silent_since = kNever;  // its process has ended or stands still
+  std::size_t worker = 0;         // index in QueueSystems::workers
+  Instant silent_since = kNever;  // since when the worker's process has been dead or frozen
   bool stopping = false;          // the consumer is shutting down and takes no new messages
   bool suspended = false;         // service: the instance has failed its health check
   bool claimed_last = false;      // Redis: the latest response was to XAUTOCLAIM
-  friend bool operator==(const QueueLink&, const QueueLink&) = default;
+  friend bool operator==(const QueueConnection&, const QueueConnection&) = default;
   FIELDS(id, worker, silent_since, stopping, suspended, claimed_last)
 };
 
+/// One queue, stream or service.
 struct QueueServer {
   HostIndex host = 0;
   std::variant<queue::RabbitQueue, queue::SqsQueue, queue::RedisServer, queue::Service> store;
-  std::vector<QueueLink> links;
-  std::vector<queue::WorkerId> asking;  // who waits for messages, first come first
-  std::int32_t next_link = 0;
-  Instant look_at = kNever;  // when it looks next whether a time is over
-  std::size_t buried = 0;    // dead letters, as told so far
+  std::vector<QueueConnection> connections;
+  std::vector<queue::WorkerId> receiving;  // the workers that wait for messages, in order of arrival
+  std::int32_t next_connection_id = 0;
+  Instant timer_at = kNever;      // when the server next checks its timeouts
+  std::size_t dead_lettered = 0;  // the dead letters that are already in QueueSystems::events
   friend bool operator==(const QueueServer&, const QueueServer&) = default;
-  FIELDS(host, store, links, asking, next_link, look_at, buried)
+  FIELDS(host, store, connections, receiving, next_connection_id, timer_at, dead_lettered)
 };
 
-/// A message that has not been confirmed by all of its queues.
+/// A message that some of its queues have not responded to yet.
 struct OpenMessage {
-  std::vector<std::size_t> missing;  // in QueueRoom::servers
+  std::vector<std::size_t> missing;  // those queues, as indices in QueueSystems::servers
   bool refused = false;
   bool unknown = false;
   friend bool operator==(const OpenMessage&, const OpenMessage&) = default;
   FIELDS(missing, refused, unknown)
 };
 
-/// A direct call between two attempts (`pauses`), or in one that is given up at `at`.
+/// A direct call in progress. `at` is the end of its backoff, or else the timeout of its current attempt.
 struct OpenCall {
   queue::DirectCall call;
-  bool pauses = false;
+  bool backing_off = false;
   Instant at{};
   friend bool operator==(const OpenCall&, const OpenCall&) = default;
-  FIELDS(call, pauses, at)
+  FIELDS(call, backing_off, at)
 };
 
 /// The number of a message, and the service that is called with it.
-using CallName = std::pair<std::int64_t, std::size_t>;
+using CallKey = std::pair<std::int64_t, std::size_t>;
 
+/// An application that sends messages to queues or calls services.
 struct QueueSender {
   HostIndex host = 0;
-  std::vector<std::size_t> queues;  // in QueueRoom::servers
+  std::vector<std::size_t> queues;  // indices in QueueSystems::servers
   Traffic traffic;
   KeyModel keys;
   bool stopped = false;
   std::int64_t sent = 0, acked = 0, failed = 0;
-  std::int64_t lost = 0;                     // acknowledged, and gone with their queue's machine
-  std::map<std::int64_t, OpenMessage> open;  // by number
-  std::map<CallName, OpenCall> calls;
-  std::set<std::pair<Instant, CallName>> deadlines;  // of `calls`, by OpenCall::at
-  std::int64_t throttled = 0;                        // sends above the quota of an SQS FIFO queue
-  Instant waits_since = kNever;                      // for the next acknowledgement
-  Duration gap{};                                    // the longest such wait
-  Instant failed_at = kNever;                        // the first failure
-  std::uint64_t failed_in = 0;                       // ... and its event
+  std::int64_t lost = 0;                     // acknowledged messages that a queue lost in a crash or power loss
+  std::map<std::int64_t, OpenMessage> open;  // by message number
+  std::map<CallKey, OpenCall> calls;
+  std::set<std::pair<Instant, CallKey>> deadlines;  // the entries of `calls`, sorted by OpenCall::at
+  std::int64_t throttled = 0;                       // sends above the quota of an SQS FIFO queue
+  Instant waiting_since = kNever;                   // since when it has waited for the next acknowledgement
+  Duration gap{};                                   // the longest such wait
+  Instant failed_at = kNever;                       // the time of the first failure
+  std::uint64_t failed_event = 0;                   // the event number of the first failure
   friend bool operator==(const QueueSender&, const QueueSender&) = default;
   FIELDS(host, queues, traffic, keys, stopped, sent, acked, failed, lost, open, calls, deadlines, throttled,
-         waits_since, gap, failed_at, failed_in)
+         waiting_since, gap, failed_at, failed_event)
 };
 
+/// A consumer of a queue, or an instance of a service. It processes one message at a time.
 struct QueueWorker {
   HostIndex host = 0;
-  std::size_t group = 0;  // in QueueRoom::groups, and in Scenario::receivers
+  std::size_t group = 0;  // index in QueueSystems::groups and in Scenario::receivers
   Distribution process;
   Stream stream;
-  queue::WorkerId link;                   // unknown: none
-  std::deque<queue::Delivery> hands;      // received; the first one is being worked on
-  std::vector<queue::Delivery> finished;  // worked through, not confirmed yet
-  bool works = false;
+  queue::WorkerId connection;               // unknown if the worker is not connected
+  std::deque<queue::Delivery> unprocessed;  // received messages; the first one is being processed
+  std::vector<queue::Delivery> finished;    // processed messages that are not acknowledged yet
+  bool processing = false;
   friend bool operator==(const QueueWorker&, const QueueWorker&) = default;
-  FIELDS(host, group, process, stream, link, hands, finished, works)
+  FIELDS(host, group, process, stream, connection, unprocessed, finished, processing)
 };
 
-/// Who sent it, and its number there.
-using MessageName = std::pair<std::int32_t, std::int64_t>;
+/// The index of the sender, and the number of the message at that sender.
+using MessageId = std::pair<std::int32_t, std::int64_t>;
 
-/// What the members of a group have done together.
+/// The counters of a group of workers.
 struct QueueGroup {
-  /// Of one sender's messages with one key (without keys: all).
-  struct Keyed {
-    std::int64_t latest = -1;  // worked through
-    std::int64_t handed = 0;   // out, repeated ones included
-    friend bool operator==(const Keyed&, const Keyed&) = default;
-    FIELDS(latest, handed)
+  /// Statistics of one sender's messages with one key. Messages without a key count as one key.
+  struct KeyStats {
+    std::int64_t latest = -1;     // the highest message number that was processed
+    std::int64_t deliveries = 0;  // includes redeliveries
+    friend bool operator==(const KeyStats&, const KeyStats&) = default;
+    FIELDS(latest, deliveries)
   };
 
   std::size_t server = 0;
   std::int64_t delivered = 0, redelivered = 0, processed = 0, processed_again = 0, overtaken = 0, failures = 0;
-  std::set<MessageName> seen;
-  std::set<MessageName> done;
-  std::map<MessageName, Keyed> keys;  // second: the key's number
+  std::set<MessageId> seen;
+  std::set<MessageId> done;
+  std::map<MessageId, KeyStats> keys;  // by the index of the sender and the number of the key
 
-  void hand(const queue::Message& message);
-  void finish(const queue::Message& message);
+  void record_delivery(const queue::Message& message);
+  void record_processed(const queue::Message& message);
 
   friend bool operator==(const QueueGroup&, const QueueGroup&) = default;
   FIELDS(server, delivered, redelivered, processed, processed_again, overtaken, failures, seen, done, keys)
 };
 
-/// Something for the story. left: a consumer's process ended with so many messages in hand. lost: a machine without
-/// power took them along. buried: a dead letter, after so many deliveries. late: a consumer was done with one after its
-/// visibility time-out.
-struct QueueTurn {
-  enum class Kind : std::uint8_t { left, lost, buried, late };
-  Kind kind = Kind::left;
+/// An event that the analysis reports. It affects `count` messages.
+/// abandoned: a worker's process ended before it acknowledged them.
+/// lost: the server lost them in a crash or power loss.
+/// dead_lettered: the server moved them to its dead letters.
+/// late_delete: a worker deleted them after their visibility timeout.
+struct QueueEvent {
+  enum class Kind : std::uint8_t { abandoned, lost, dead_lettered, late_delete };
+  Kind kind = Kind::abandoned;
   Instant at{};
   std::uint64_t event = 0;
   std::size_t server = 0;
-  HostIndex who = 0;
+  HostIndex host = 0;
   std::int64_t count = 0;
-  Instant saved{};  // lost, by Redis: its last snapshot
-  friend bool operator==(const QueueTurn&, const QueueTurn&) = default;
-  FIELDS(kind, at, event, server, who, count, saved)
+  Instant snapshot_at{};  // for messages that Redis lost: the time of its last snapshot
+  friend bool operator==(const QueueEvent&, const QueueEvent&) = default;
+  FIELDS(kind, at, event, server, host, count, snapshot_at)
 };
 
-struct QueueRoom {
-  std::vector<QueueServer> servers;  // as in Scenario::queues
-  std::vector<QueueSender> senders;  // as in Scenario::senders; a message's sender is its place here
+/// All queue servers and their clients in a run.
+struct QueueSystems {
+  std::vector<QueueServer> servers;  // in the order of Scenario::queues
+  std::vector<QueueSender> senders;  // in the order of Scenario::senders; a message names its sender by this index
   std::vector<QueueWorker> workers;
-  std::vector<QueueGroup> groups;  // as in Scenario::receivers
-  std::vector<QueueTurn> turns;
-  std::map<HostIndex, std::deque<QueueMail>> mail;  // on its way, in order of arrival
-  Duration latency{};                               // between two machines of the room
-  friend bool operator==(const QueueRoom&, const QueueRoom&) = default;
-  FIELDS(servers, senders, workers, groups, turns, mail, latency)
+  std::vector<QueueGroup> groups;  // in the order of Scenario::receivers
+  std::vector<QueueEvent> events;
+  std::map<HostIndex, std::deque<QueueMessage>> in_flight;  // by destination, in order of arrival
+  Duration latency{};                                       // the one-way latency between any two of these hosts
+  friend bool operator==(const QueueSystems&, const QueueSystems&) = default;
+  FIELDS(servers, senders, workers, groups, events, in_flight, latency)
 };
 
 }  // namespace kafkasim::sim

@@ -9,7 +9,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/time.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
@@ -29,7 +29,7 @@ struct FaultOn {
 };
 
 struct EntryState {
-  Asker luck = 0;
+  StreamId rng_stream = 0;
   EntryStatus status = EntryStatus::waiting;
   Instant struck = kNever;                            // took effect (under `every`: the first time)
   Instant ended = kNever;                             // undone
@@ -56,8 +56,8 @@ struct EntryState {
   std::string got;                  // answer of a call, exception or error code; "ok"
 
   friend bool operator==(const EntryState&, const EntryState&) = default;
-  FIELDS(luck, status, struck, ended, hosts, in_force, until, cuts, stopping, senders, receivers, catching, caught,
-         held, restarted, starting, unanswered, unmade, deadline, holding_since, again, awaited, active, got)
+  FIELDS(rng_stream, status, struck, ended, hosts, in_force, until, cuts, stopping, senders, receivers, catching,
+         caught, held, restarted, starting, unanswered, unmade, deadline, holding_since, again, awaited, active, got)
 };
 
 /// A line of a timeline `expect`, judged when it was due.

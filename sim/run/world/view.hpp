@@ -34,7 +34,7 @@ struct Scenario;
 struct Timeline;
 struct ProducerDriver;
 struct ConsumerDriver;
-struct QueueRoom;
+struct QueueSystems;
 class History;
 class LatencySplits;
 struct MetricHistory;
@@ -53,7 +53,7 @@ class View {
   const LatencySplits& splits() const;
   const Timeline& timeline() const;
   const MetricHistory& metric_history() const;
-  const QueueRoom& queues() const;
+  const QueueSystems& queues() const;
   /// Parts of the world touched by the event just executed.
   Domains touched() const;
 

@@ -13,8 +13,8 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/history/latency_split.hpp"
-#include "sim/run/history/record_work.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/history/processing_state.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/kernel/scheduler.hpp"
 #include "sim/run/net/network.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -43,9 +43,9 @@ struct Plan {
   Hooks hooks;
   HostCosts costs;
   Distribution fsync;
-  bool may_retire =
-      false;  // old records are forgotten: see sim/run/simulation/history_gc.hpp and sim/run/simulation/gc_roots.hpp
-  bool brokers_stay = false;             // the same: no process of theirs ends, and no disk loses anything
+  /// Old records are freed: see sim/run/simulation/history_gc.hpp and gc_roots.hpp.
+  bool gc_enabled = false;
+  bool no_broker_faults = false;         // the same: no process of theirs ends, and no disk loses anything
   bool each_send_seen = false;           // a `when` or `wait` for `sent`: no record is handed over later than it is due
   bool each_record_seen = false;         // the same of `processed`: an application wakes after each record
   bool one_by_one = false;               // some application looks at each of its records: what batches hold is kept
@@ -67,12 +67,12 @@ struct World {
 
   std::shared_ptr<const Plan> plan;
   Scheduler scheduler;
-  SeededLuck luck;
+  SeededStreams rng;
   Network network;
   std::vector<Host> hosts;
   std::vector<ProducerDriver> producers;
   std::vector<ConsumerDriver> consumers;
-  QueueRoom queues;
+  QueueSystems queues;
   Timeline timeline;
   History history;
   Invariants invariants;
@@ -93,7 +93,7 @@ struct World {
   const Hooks& hooks() const { return plan->hooks; }
   Instant now() const { return scheduler.now(); }
 
-  FIELDS(scheduler, luck, network, hosts, producers, consumers, queues, timeline, history, invariants, splits,
+  FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, invariants, splits,
          metric_history, last_metadata, contents, processed, phase, touched, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer)
 };

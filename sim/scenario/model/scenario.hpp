@@ -105,7 +105,7 @@ struct MemberSpec {
   ListenerSpec on_assigned;
   PipelineSpec pipeline;
   ConsumerConfig config;
-  /// Its application looks at each record by itself (workload/record_work.hpp).
+  /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
     return failure.given || workers.threads > 0 || deduplicate != Deduplicate::none || pipeline.on();
   }

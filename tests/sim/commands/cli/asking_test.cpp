@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/commands/runner/recorded_run.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/questions.hpp"
@@ -71,8 +71,8 @@ timeline:
 TEST_CASE("forgetting old records is seen by nobody: disks, retention and results are the same", "[asking]") {
   const auto plain = load_text(kLongRun).front();
   const auto asked = with_expectations(*plain, {"count(batches(t-0)) > 0", "in_log(live) >= 0 ever"});
-  REQUIRE(keepers(*plain).empty());
-  REQUIRE(keepers(*asked).size() == 2);
+  REQUIRE(gc_roots(*plain).empty());
+  REQUIRE(gc_roots(*asked).size() == 2);
   Simulation forgets{plain}, keeps{asked};
   forgets.run();
   keeps.run();

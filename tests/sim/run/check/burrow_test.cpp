@@ -11,11 +11,11 @@ namespace {
 Instant at(std::int64_t seconds) { return kStart + Duration{seconds * 1'000'000'000}; }
 
 /// One commit every 5 s, the last at 45 s: (offset, lag) of each.
-CommitTrail trail(const std::vector<std::pair<std::int64_t, std::int64_t>>& commits) {
-  CommitTrail all;
+CommitWindow trail(const std::vector<std::pair<std::int64_t, std::int64_t>>& commits) {
+  CommitWindow all;
   std::int64_t second = 50 - 5 * std::ssize(commits);
   for (const auto& [offset, lag] : commits) {
-    keep_commit(all, {Offset{offset}, at(second), lag});
+    add_commit(all, {Offset{offset}, at(second), lag});
     second += 5;
   }
   return all;
@@ -48,22 +48,22 @@ const Judged kJudged[] = {
 TEST_CASE("what Burrow says of commits (M-5, M-6)", "[check][burrow]") {
   for (const Judged& row : kJudged) {
     INFO(row.name);
-    CHECK(name(judge_commits(trail(row.commits), row.ends, at(row.now))) == row.says);
+    CHECK(name(evaluate_commits(trail(row.commits), row.ends, at(row.now))) == row.says);
   }
 }
 
 TEST_CASE("ten commits are kept, and ten looks at the log end, one every ten seconds (M-4)", "[check][burrow]") {
-  CommitTrail commits;
-  for (std::int64_t i = 0; i < 12; ++i) keep_commit(commits, {Offset{i}, at(i), 0});
+  CommitWindow commits;
+  for (std::int64_t i = 0; i < 12; ++i) add_commit(commits, {Offset{i}, at(i), 0});
   CHECK(commits.size() == 10);
   CHECK(commits.front().offset == Offset{2});
-  EndTrail ends;
-  ends.follow(5, at(0));
-  ends.follow(7, at(9));
+  LogEndSamples ends;
+  ends.sample_until(5, at(0));
+  ends.sample_until(7, at(9));
   CHECK(ends.ends() == std::vector<std::int64_t>{5});
-  ends.follow(8, at(25));
+  ends.sample_until(8, at(25));
   CHECK(ends.ends() == std::vector<std::int64_t>{5, 8, 8});
-  ends.follow(9, at(1000));
+  ends.sample_until(9, at(1000));
   CHECK(ends.ends() == std::vector<std::int64_t>(10, 9));
 }
 

@@ -1,7 +1,7 @@
 // Names, arguments and ids are looked up before a run; what is wrong is said with what may have been meant.
 #include <algorithm>
 
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -237,8 +237,8 @@ TEST_CASE("names are documented and listed once", "[measure][compile]") {
   CHECK(names.size() > 60);
   CHECK(std::is_sorted(names.begin(), names.end()));
   CHECK(std::adjacent_find(names.begin(), names.end()) == names.end());
-  for (const auto table : {record_names(), client_names(), group_names(), cluster_names(), transaction_names()})
-    for (const Name& row : table) {
+  for (const MetricTable& table : metric_tables())
+    for (const Name& row : table.rows) {
       INFO(row.name);
       CHECK(row.doc.size() > 3);
       CHECK(row.evaluate != nullptr);

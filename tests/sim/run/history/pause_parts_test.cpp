@@ -50,19 +50,19 @@ PauseSplit split_at(const Takeover& takeover, std::int64_t now) {
 }  // namespace
 
 TEST_CASE("a pause is what the next reader does meanwhile", "[check][pauses]") {
-  Takeover caught_up = assigned_at_20s();
-  caught_up.first = at(23);
-  caught_up.level = at(30);
-  const PauseSplit split = split_at(caught_up, 100);
+  Takeover takeover = assigned_at_20s();
+  takeover.first_poll = at(23);
+  takeover.caught_up = at(30);
+  const PauseSplit split = split_at(takeover, 100);
   CHECK(told(split) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 7");
-  CHECK(split.level);
+  CHECK(split.caught_up);
   CHECK(split.member == HostIndex{7});
 }
 
 TEST_CASE("the next reader waits for the listener of the one before", "[check][pauses]") {
-  Takeover caught_up = assigned_at_20s();
-  caught_up.first = caught_up.level = at(22);
-  GroupHistory group = group_with(caught_up);
+  Takeover takeover = assigned_at_20s();
+  takeover.first_poll = takeover.caught_up = at(22);
+  GroupHistory group = group_with(takeover);
   group.members[3].joins = {{at(10), JoinStep::listener}, {at(11), JoinStep::join}};
   CHECK(told(pause_splits(group, at(100)).at(0)) == "notice 1, commit 1, listeners 5, join 4, sync 1");
 }
@@ -70,20 +70,20 @@ TEST_CASE("the next reader waits for the listener of the one before", "[check][p
 TEST_CASE("a pause that goes on counts as far as it has come", "[check][pauses]") {
   CHECK(told(split_at(assigned_at_20s(), 24)) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 2");
   Takeover reads = assigned_at_20s();
-  reads.first = at(23);
+  reads.first_poll = at(23);
   CHECK(told(split_at(reads, 25)) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 2");
   reads.lost = at(24);  // somebody else gets it
   const PauseSplit lost = split_at(reads, 90);
   CHECK(told(lost) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 1");
-  CHECK_FALSE(lost.level);
+  CHECK_FALSE(lost.caught_up);
 }
 
 TEST_CASE("of a part of the run a pause counts as far as it lies in it", "[check][pauses]") {
-  Takeover caught_up = assigned_at_20s();
-  caught_up.first = at(23);
-  caught_up.level = at(30);
+  Takeover takeover = assigned_at_20s();
+  takeover.first_poll = at(23);
+  takeover.caught_up = at(30);
   const auto between = [&](std::int64_t from, std::int64_t to) {
-    return told(pause_splits(group_with(caught_up), at(100), at(from), at(to)).at(0));
+    return told(pause_splits(group_with(takeover), at(100), at(from), at(to)).at(0));
   };
   CHECK(between(11, 14) == "notice 1, commit 1, listeners 1");
   CHECK(between(16, 25) == "listeners 2, join 3, sync 1, first_fetch 1, catch_up 2");

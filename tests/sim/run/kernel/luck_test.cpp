@@ -1,4 +1,4 @@
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 
 #include <string>
 #include <vector>
@@ -11,36 +11,36 @@ using namespace kafkasim::sim;
 
 namespace {
 
-std::vector<std::uint64_t> draws(Luck& luck, Asker asker) {
+std::vector<std::uint64_t> draws(RandomStreams& rng, StreamId id) {
   std::vector<std::uint64_t> drawn;
-  for (int i = 0; i < 20; ++i) drawn.push_back(luck.of(asker).below(Choice::service_time, 1'000'000));
+  for (int i = 0; i < 20; ++i) drawn.push_back(rng.choices(id).below(Choice::service_time, 1'000'000));
   return drawn;
 }
 
 }  // namespace
 
 TEST_CASE("an asker's draws follow from its name, not from who was there before", "[kernel][luck]") {
-  SeededLuck alone{5};
-  SeededLuck crowded{5};
-  for (int i = 0; i < 100; ++i) draws(crowded, crowded.asker("stranger " + std::to_string(i)));
-  CHECK(draws(alone, alone.asker("checkout")) == draws(crowded, crowded.asker("checkout")));
-  CHECK(draws(alone, alone.asker("checkout")) != draws(crowded, crowded.asker("billing")));
-  SeededLuck other_seed{6};
-  CHECK(draws(other_seed, other_seed.asker("checkout")) != draws(alone, alone.asker("checkout")));
+  SeededStreams alone{5};
+  SeededStreams crowded{5};
+  for (int i = 0; i < 100; ++i) draws(crowded, crowded.stream_id("stranger " + std::to_string(i)));
+  CHECK(draws(alone, alone.stream_id("checkout")) == draws(crowded, crowded.stream_id("checkout")));
+  CHECK(draws(alone, alone.stream_id("checkout")) != draws(crowded, crowded.stream_id("billing")));
+  SeededStreams other_seed{6};
+  CHECK(draws(other_seed, other_seed.stream_id("checkout")) != draws(alone, alone.stream_id("checkout")));
 }
 
 TEST_CASE("an asker goes on where it stood when it is looked up again", "[kernel][luck]") {
-  SeededLuck luck{5};
-  const Asker first = luck.asker("checkout");
-  Choices& kept = luck.of(first);
-  for (int i = 0; i < 1000; ++i) luck.asker("stranger " + std::to_string(i));
-  CHECK(luck.asker("checkout") == first);
-  CHECK(&luck.of(first) == &kept);
-  SeededLuck copy = luck;
-  CHECK(copy == luck);
-  CHECK(hash_state(copy) == hash_state(luck));
-  CHECK(draws(copy, first) == draws(luck, first));
+  SeededStreams rng{5};
+  const StreamId first = rng.stream_id("checkout");
+  Choices& kept = rng.choices(first);
+  for (int i = 0; i < 1000; ++i) rng.stream_id("stranger " + std::to_string(i));
+  CHECK(rng.stream_id("checkout") == first);
+  CHECK(&rng.choices(first) == &kept);
+  SeededStreams copy = rng;
+  CHECK(copy == rng);
+  CHECK(hash_state(copy) == hash_state(rng));
+  CHECK(draws(copy, first) == draws(rng, first));
   draws(copy, first);
-  CHECK_FALSE(copy == luck);
-  CHECK_FALSE(hash_state(copy) == hash_state(luck));
+  CHECK_FALSE(copy == rng);
+  CHECK_FALSE(hash_state(copy) == hash_state(rng));
 }

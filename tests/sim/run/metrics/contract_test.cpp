@@ -1,6 +1,6 @@
 // The contract with those who write scenarios: every measured name and every verb that is modelled is accepted.
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "tests/support/catch.hpp"

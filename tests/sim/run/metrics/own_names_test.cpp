@@ -6,7 +6,7 @@
 
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/metrics/names.hpp"
+#include "sim/run/metrics/metric_table.hpp"
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"

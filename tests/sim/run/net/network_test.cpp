@@ -4,30 +4,30 @@
 #include <vector>
 
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/kernel/luck.hpp"
+#include "sim/run/kernel/random_streams.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::network_test {
 namespace {
 
 // One answers for everybody.
-struct ScriptedLuck final : Luck {
+struct ScriptedStreams final : RandomStreams {
   ScriptedChooser answers;
-  Asker asker(std::string_view) override { return 0; }
-  Choices& of(Asker) override { return answers; }
+  StreamId stream_id(std::string_view) override { return 0; }
+  Choices& choices(StreamId) override { return answers; }
 };
 
 // Two machines 500 us apart (the client's link costs 400), driven by hand.
 struct Wire {
   Scheduler scheduler{};
-  SeededLuck seeded{3};
+  SeededStreams seeded{3};
   Network network;
   std::vector<std::pair<std::int64_t, Correlation>> arrivals{};  // nanoseconds, what arrived
-  ScriptedLuck* scripted = nullptr;                              // instead of the seed
+  ScriptedStreams* scripted = nullptr;                           // instead of the seed
 
   explicit Wire(NetworkCosts costs = {}, int hosts = 2) : network{topology(hosts), std::move(costs)} {}
 
-  Luck& luck() { return scripted != nullptr ? static_cast<Luck&>(*scripted) : seeded; }
+  RandomStreams& rng() { return scripted != nullptr ? static_cast<RandomStreams&>(*scripted) : seeded; }
 
   static Topology topology(int hosts) {
     TopologySpec spec;
@@ -51,7 +51,7 @@ struct Wire {
                       .connection = id,
                       .correlation = what,
                       .bytes = bytes},
-                     scheduler.now(), scheduler, luck());
+                     scheduler.now(), scheduler, rng());
   }
   void run(Instant until) {
     Event event;
@@ -59,11 +59,11 @@ struct Wire {
   }
   void handle(const Event& event) {
     if (event.kind == event_kind::retransmit) {
-      network.retransmit(static_cast<ConnectionId>(event.payload), event.target == 1, scheduler, luck());
+      network.retransmit(static_cast<ConnectionId>(event.payload), event.target == 1, scheduler, rng());
       return;
     }
     const auto handle_of = static_cast<std::uint32_t>(event.payload);
-    if (!network.arrived(handle_of, scheduler, luck())) return;
+    if (!network.arrived(handle_of, scheduler, rng())) return;
     arrivals.emplace_back(nanoseconds(scheduler.now()), network.envelopes().take(handle_of).correlation);
   }
 };
@@ -101,9 +101,9 @@ TEST_CASE("jitter is drawn before latency, whichever compiler built it", "[net]"
   costs.jitter = Distribution::uniform(0, 30);
   Wire wire{costs};
   const ConnectionId id = wire.connect();
-  ScriptedLuck luck;
-  luck.answers.then(Choice::network_delay, ~std::uint64_t{0} - 1).then(Choice::network_delay, 0);
-  wire.scripted = &luck;
+  ScriptedStreams rng;
+  rng.answers.then(Choice::network_delay, ~std::uint64_t{0} - 1).then(Choice::network_delay, 0);
+  wire.scripted = &rng;
   const Instant sent = wire.scheduler.now();
   wire.send(id, 1, 100);
   wire.run(sent + 1s);
@@ -211,14 +211,14 @@ TEST_CASE("loss: what follows waits, everything arrives once and in order", "[ne
 }
 
 TEST_CASE("loss: what is on its way again is not overtaken by what was sent meanwhile", "[net]") {
-  ScriptedLuck luck;
+  ScriptedStreams rng;
   Wire wire;
   const ConnectionId id = wire.connect();
   LinkQuality quality;
   quality.loss = {1, 2};
   wire.network.degrade(1, 0, {.fault = 0, .queue = 0, .quality = quality});
-  luck.answers.then(Choice::network_loss, 0).otherwise(Choice::network_loss, 1);  // only the first is lost
-  wire.scripted = &luck;
+  rng.answers.then(Choice::network_loss, 0).otherwise(Choice::network_loss, 1);  // only the first is lost
+  wire.scripted = &rng;
   const Instant begin = wire.scheduler.now();
   wire.send(id, 1, 100);
   wire.scheduler.schedule(begin + 200'300us, 0, event_kind::read, 0);  // 200 us before it is sent again
@@ -235,16 +235,16 @@ TEST_CASE("loss: what is on its way again is not overtaken by what was sent mean
 
 TEST_CASE("loss: a lone segment waits for the time-out, one of several a round trip", "[net]") {
   for (const std::int64_t bytes : {100, 2000}) {
-    ScriptedLuck luck;
+    ScriptedStreams rng;
     Wire wire;
     const ConnectionId id = wire.connect();
     LinkQuality quality;
     quality.loss = {1, 2};
     wire.network.degrade(1, 0, {.fault = 0, .queue = 0, .quality = quality});
-    luck.answers.then(Choice::network_loss, 0)
+    rng.answers.then(Choice::network_loss, 0)
         .otherwise(Choice::network_loss, 1);  // the first segment is lost, no other
     const std::int64_t now = nanoseconds(wire.scheduler.now());
-    wire.scripted = &luck;
+    wire.scripted = &rng;
     wire.send(id, 1, bytes);
     wire.run(kStart + 10s);
     REQUIRE(wire.arrivals.size() == 1);

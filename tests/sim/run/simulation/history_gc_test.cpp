@@ -41,7 +41,8 @@ std::size_t remembered(const Simulation& run) {
     if (tp.topic == run.view().names().offsets_topic) continue;
     for (const BrokerId replica : registration.replicas)
       if (const core::Log* log = run.view().log(tp, replica)) count += log->batches().size();
-    for (const ReadSegment& segment : run.view().history().retired(tp).segments()) count += 1 + segment.records.size();
+    for (const SegmentSummary& segment : run.view().history().retired(tp).segments())
+      count += 1 + segment.records.size();
   }
   for (const auto& [host, producer] : run.view().history().producers()) count += producer.removed.size();
   return count;
@@ -125,7 +126,7 @@ TEST_CASE("what is not flushed yet is kept while a broker can lose it", "[retire
     if (row.cluster[0] != '\0') text += std::string{"cluster: "} + row.cluster + "\n";
     INFO(text);
     const auto scenario = load_text(text).front();
-    CHECK(brokers_stay(*scenario) == row.stay);
+    CHECK(no_broker_faults(*scenario) == row.stay);
     Simulation run{scenario};
     while (run.now() < kStart + 30s) run.step();  // the system has flushed nothing before
     const core::Log* const log = run.view().log({run.view().topic("orders"), 0}, BrokerId{1});
@@ -151,9 +152,9 @@ TEST_CASE("what a reader or a replica may need again is kept, and it is said why
     text.replace(text.find("  - { at: 2min"),
                  std::string{"  - { at: 2min, crash: leader of orders-0, for: 20s }"}.size(), row.timeline);
     INFO(row.timeline);
-    const std::vector<Keeper> found = keepers(*load_text(text).front());
+    const std::vector<GcRoot> found = gc_roots(*load_text(text).front());
     REQUIRE(found.size() == (row.why[0] == '\0' ? 0 : 1));
-    if (!found.empty()) CHECK(found.front().why == row.why);
+    if (!found.empty()) CHECK(found.front().reason == row.why);
   }
 }
 

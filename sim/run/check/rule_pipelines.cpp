@@ -1,0 +1,266 @@
+// Checks that each input record of a pipeline has exactly one output record, as read_committed consumers see them.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "core/group/coordinator.hpp"
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The member that processed an input, and the interval in which a fault of that member could affect the result.
+struct Attempt {
+  std::optional<HostIndex> by;
+  Instant from = kNever, until = kNever;
+  std::optional<HostIndex> next{};  // the member that made the next output
+  bool removed = false;             // an output was stored, and retention or compaction has removed it
+};
+
+// The committed output records that were made from one input.
+struct Outputs {
+  std::int64_t count = 0;
+  Instant last{};  // when the latest of them was acknowledged
+  Attempt first;   // it lasts until the second output was made
+};
+
+using InputKey = std::pair<TopicPartition, std::int64_t>;
+
+// Calls visit(batch) for the batches that read_committed consumers receive, in log order.
+template <class Visit>
+void for_each_committed_batch(const View& view, TopicPartition tp, Visit&& visit) {
+  const core::Partition* leader = view.leader_replica(tp);
+  if (leader == nullptr) return;
+  const core::Log& log = leader->log();
+  for (const Batch& batch : log.batches()) {
+    if (batch.next_offset() > leader->last_stable_offset()) return;
+    const bool is_live_data = batch.kind == Batch::Kind::data && batch.next_offset() > log.log_start();
+    if (is_live_data && !log.was_aborted(batch)) visit(batch);
+  }
+}
+
+// Calls visit(number) with the producer's index of each record.
+template <class Visit>
+void for_each_record(const RecordRuns& runs, Visit&& visit) {
+  for (const RecordRun& run : runs)
+    for (std::int64_t number = run.first; number < run.first + run.count; ++number) visit(number);
+}
+
+class PipelineChecker {
+ public:
+  PipelineChecker(const View& view, const GroupSpec& group, const MemberSpec& member)
+      : view_{view}, group_{group}, member_{member} {}
+
+  PipelineVerdict check() {
+    for (const TopicPartition tp : view_.partitions(view_.topic(member_.pipeline.to))) read_output(tp);
+    for (const std::string& topic : member_.topics)
+      for (const TopicPartition tp : view_.partitions(view_.topic(topic))) compare_input(tp);
+    return std::move(verdict_);
+  }
+
+ private:
+  // Pipelines with other names count too if they share the group and the output topic, because they can take over.
+  bool belongs_to_pipeline(const ProducerSpec& producer) const {
+    return !producer.pipeline.empty() && producer.topics.front() == member_.pipeline.to &&
+           producer.member.starts_with(group_.name + "/");
+  }
+
+  static InputKey input_of(const ProducerDriver& sender, std::int64_t number) {
+    const RecordOrigin& input = sender.sent_on.at(number);
+    return {input.partition, input.offset.value()};
+  }
+
+  void read_output(TopicPartition tp) {
+    const History& history = view_.history();
+    for_each_committed_batch(view_, tp, [&](const Batch& batch) {
+      const Payload* payload = history.payload(batch.payload);
+      const std::optional<HostIndex> producer = history.producer_of(batch.payload);
+      const ProducerDriver* sender = producer ? view_.producer_driver(*producer) : nullptr;
+      if (payload == nullptr || sender == nullptr) return;
+      if (!belongs_to_pipeline(view_.scenario().producers[sender->spec])) return;
+      for (const OffsetRun& run : batch.runs())
+        each_part(payload->runs, run.first, run.count, [&](const RecordRun& records) {
+          for (std::int64_t number = records.first; number < records.first + records.count; ++number)
+            add_output(outputs_[input_of(*sender, number)], *payload, sender->member);
+        });
+    });
+  }
+
+  static void add_output(Outputs& outputs, const Payload& payload, std::optional<HostIndex> by) {
+    ++outputs.count;
+    outputs.last = std::max(outputs.last, payload.done == kNever ? payload.closed : payload.done);
+    Attempt& first = outputs.first;
+    if (payload.closed < first.from)
+      first = {by, payload.closed, first.from, first.by};
+    else if (payload.closed < first.until)
+      std::tie(first.until, first.next) = std::pair{payload.closed, by};
+  }
+
+  // The group's committed offset; 0 if it has none.
+  std::int64_t committed(TopicPartition tp) const {
+    const GroupId id = view_.group(group_.name);
+    const core::GroupCoordinator* coordinator = view_.coordinator(id);
+    if (coordinator == nullptr) {  // use the last commit that was acknowledged to a member
+      const auto& acknowledged = view_.history().group(group_.name)->committed;
+      const auto last = acknowledged.find(tp);
+      return last == acknowledged.end() ? 0 : last->second.value();
+    }
+    const auto& offsets = coordinator->committed(id);
+    const auto found = offsets.find(tp);
+    return found == offsets.end() || !found->second.offset.known() ? 0 : found->second.offset.value();
+  }
+
+  void compare_input(TopicPartition tp) {
+    const std::int64_t end = committed(tp);
+    const auto& began = view_.history().group(group_.name)->began;
+    const auto first = began.find(tp);  // records below the group's first position are not its input
+    const std::int64_t begin = first == began.end() ? 0 : first->second;
+    previous_affected_ = false;
+    for_each_committed_batch(view_, tp, [&](const Batch& batch) {
+      for (const OffsetRun& run : batch.runs())
+        for (std::int32_t i = run.first; i < run.end(); ++i) {
+          const Offset offset = batch.base_offset + i;
+          const auto found = outputs_.find({tp, offset.value()});
+          if (found != outputs_.end())
+            count_outputs(found->second, {tp, offset});
+          else if (offset.value() >= begin && offset.value() < end)
+            count_missing({tp, offset});
+          else {
+            previous_affected_ = false;
+            verdict_.waiting += offset.value() >= end ? 1 : 0;
+          }
+        }
+    });
+    count_outputs_of_aborted(tp);
+  }
+
+  // An output stays in the log even if the transaction of its input is aborted.
+  void count_outputs_of_aborted(TopicPartition tp) {
+    const core::Partition* leader = view_.leader_replica(tp);
+    if (leader == nullptr || leader->log().aborted_index().empty()) return;
+    for (const Batch& batch : leader->log().batches()) {
+      if (!leader->log().was_aborted(batch)) continue;
+      const auto end = outputs_.lower_bound({tp, batch.next_offset().value()});
+      for (auto made = outputs_.lower_bound({tp, batch.base_offset.value()}); made != end; ++made) {
+        verdict_.unfounded += made->second.count;
+        verdict_.unfounded_from = std::min(verdict_.unfounded_from, made->second.first.from);
+      }
+    }
+  }
+
+  void count_outputs(const Outputs& outputs, const InputPlace& input) {
+    if (outputs.count == 1) {
+      verdict_.once.add(outputs.last, 1);
+      previous_affected_ = false;
+      return;
+    }
+    verdict_.twice.add(outputs.last, 1);
+    add_affected(input, 2, outputs.first);
+  }
+
+  void count_missing(const InputPlace& input) {
+    const Attempt attempt = last_attempt(input);
+    if (attempt.removed) {
+      verdict_.once.add(attempt.until, 1);
+      previous_affected_ = false;
+      return;
+    }
+    verdict_.missing.add(missing_since(input, attempt), 1);
+    add_affected(input, 0, attempt);
+  }
+
+  // The end of the last attempt, or else the time at which the group's position passed the input.
+  Instant missing_since(const InputPlace& input, const Attempt& attempt) const {
+    if (attempt.from != kNever) return attempt.until == kNever ? attempt.from : attempt.until;
+    const GroupHistory& history = *view_.history().group(group_.name);
+    if (const PositionJump* jump = history.jump_over(input.partition, input.offset.value())) return jump->at;
+    // The application skipped the input or sent it to another topic. Only the first time of that is known.
+    for (const WorkAct act : {WorkAct::given_up, WorkAct::sent_on, WorkAct::dead_lettered, WorkAct::known})
+      if (const auto found = history.work.find({act, input.partition}); found != history.work.end())
+        return found->second.first;
+    return view_.now();
+  }
+
+  // Adjacent inputs are merged into one range if a single fault can explain them all.
+  void add_affected(const InputPlace& input, std::int64_t outputs, const Attempt& attempt) {
+    if (std::exchange(previous_affected_, true)) {
+      HarmedInputs& before = verdict_.harmed.back();
+      const Instant from = before.from == kNever ? attempt.from : std::max(before.from, attempt.from);
+      const Instant until = std::min(before.until, attempt.until);
+      if (before.outputs == outputs && before.by == attempt.by && before.next == attempt.next && from <= until) {
+        before.last = input;
+        ++before.records;
+        before.from = from;
+        before.until = until;
+        return;
+      }
+    }
+    verdict_.harmed.push_back({input, input, 1, outputs, attempt.by, attempt.next, attempt.from, attempt.until});
+  }
+
+  Attempt last_attempt(const InputPlace& input) {
+    if (!attempts_) collect_attempts(attempts_.emplace());
+    if (const auto found = attempts_->find({input.partition, input.offset.value()}); found != attempts_->end())
+      return found->second;
+    const auto& partitions = view_.history().group(group_.name)->partitions;
+    const auto partition = partitions.find(input.partition);
+    if (partition == partitions.end()) return {};
+    const auto& dropped = partition->second.dropped;
+    auto next = dropped.upper_bound(input.offset.value());
+    if (next == dropped.begin()) return {};
+    const Dropped& range = std::prev(next)->second;
+    return input.offset.value() < range.end ? Attempt{range.member, range.at, range.at} : Attempt{};
+  }
+
+  // Collects the outputs that were passed to send(). They may have been rejected, aborted, or lost with their process.
+  void collect_attempts(std::map<InputKey, Attempt>& attempts) const {
+    for (const auto& [host, history] : view_.history().producers()) {
+      const ProducerDriver* sender = view_.producer_driver(host);
+      if (sender == nullptr || !belongs_to_pipeline(view_.scenario().producers[sender->spec])) continue;
+      const auto add = [&attempts, sender](std::int64_t number, Instant from, Instant until, bool removed = false) {
+        Attempt& latest = attempts[input_of(*sender, number)];
+        removed = removed || latest.removed;
+        if (latest.from == kNever || latest.from <= from) latest = {sender->member, from, until};
+        latest.removed = removed;
+      };
+      history.payloads.each([&add, &producer = history](PayloadId id, const Payload& payload) {
+        const auto compacted = producer.compacted.find(payload.partition);
+        const bool batch_removed = producer.removed.contains(id);
+        for_each_record(payload.runs, [&](std::int64_t number) {
+          const bool record_compacted =
+              compacted != producer.compacted.end() && compacted->second.counted.contains(number);
+          add(number, payload.closed, payload.done, batch_removed || record_compacted);
+        });
+      });
+      for (const UnsentRecords& unsent : history.unsent)
+        for (std::int64_t number = unsent.first; number < unsent.first + unsent.count; ++number)
+          add(number, unsent.since, unsent.at);
+    }
+  }
+
+  View view_;
+  const GroupSpec& group_;
+  const MemberSpec& member_;
+  std::map<InputKey, Outputs> outputs_;
+  std::optional<std::map<InputKey, Attempt>> attempts_;  // collected when the first missing input is found
+  bool previous_affected_ = false;                       // the previous input also had no output or several
+  PipelineVerdict verdict_;
+};
+
+}  // namespace
+
+void judge_effects(const View& view, Verdict& verdict) {
+  for (const GroupSpec& group : view.scenario().consumers)
+    for (const MemberSpec& member : group.members)
+      if (member.pipeline.on() && !verdict.pipelines.contains(member.pipeline.name))
+        verdict.pipelines.emplace(member.pipeline.name, PipelineChecker{view, group, member}.check());
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,124 @@
+// The state of a consumer application that tracks each record. It does so if it can fail on records, uses worker
+// threads, deduplicates, or is a pipeline. sim/run/workload/record_processing.hpp has the code that acts on it.
+#pragma once
+
+#include <boost/container/deque.hpp>
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/base/ids.hpp"
+#include "core/base/time.hpp"
+#include "core/protocol/record_run.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+/// The source of a record: a producer of the scenario, or the preload of a partition.
+struct RecordSource {
+  HostIndex producer = 0;
+  TopicPartition preloaded;  // if it is known, the source is this partition's preload and `producer` is unused
+  friend bool operator==(const RecordSource&, const RecordSource&) = default;
+  friend auto operator<=>(const RecordSource&, const RecordSource&) = default;
+  FIELDS(producer, preloaded)
+};
+
+/// The identity of a record for applications. It stays the same if the record is stored twice or forwarded.
+struct RecordOrigin {
+  RecordSource source;
+  std::int64_t number = 0;   // the index of the record at its source
+  TopicPartition partition;  // where it was first consumed; this defines the order within its key
+  Offset offset;
+  std::int32_t failures = 0;  // the failed attempts so far, in all topics
+  friend bool operator==(const RecordOrigin&, const RecordOrigin&) = default;
+  FIELDS(source, number, partition, offset, failures)
+};
+
+/// The records in a batch. Consumer applications use it to identify the records that they receive.
+struct BatchContents {
+  HostIndex producer = 0;
+  RecordRuns runs;
+  friend bool operator==(const BatchContents&, const BatchContents&) = default;
+  FIELDS(producer, runs)
+};
+
+/// A record that poll() has returned and that the application has not finished processing.
+struct UnprocessedRecord {
+  TopicPartition partition;
+  Offset offset;
+  RecordOrigin origin;
+  std::int32_t failures = 0;  // the failed attempts since poll() returned it
+  friend bool operator==(const UnprocessedRecord&, const UnprocessedRecord&) = default;
+  FIELDS(partition, offset, origin, failures)
+};
+
+/// A thread that processes records. Unless it is idle, it works on the first record of its queue.
+struct WorkerThread {
+  /// `sending`: it waits for the response to a send to a retry or dead letter topic. `sent`: that send succeeded.
+  /// `send_failed`: that send failed and will be repeated.
+  enum class State : std::uint8_t { idle, processing, backing_off, sending, sent, send_failed };
+  State state = State::idle;
+  Instant until = kNever;    // when the state ends; kNever if the thread is idle or waits for a response
+  std::int64_t number = -1;  // the producer's index of the record that is being sent
+  TopicId to;                // the topic to which it is being sent
+  boost::container::deque<UnprocessedRecord> queue;
+  friend bool operator==(const WorkerThread&, const WorkerThread&) = default;
+  FIELDS(state, until, number, to, queue)
+};
+
+/// The records of one partition that poll() has returned and that are not finished.
+struct OpenRecords {
+  std::multiset<std::int64_t> offsets;  // an offset can occur twice after a rebalance
+  std::int64_t end = 0;                 // the offset after the last returned record
+  std::int64_t committed = 0;           // the offset that the application last asked to commit
+  LeaderEpoch epoch;
+  /// All records below this offset are finished.
+  std::int64_t done() const { return offsets.empty() ? end : *offsets.begin(); }
+  friend bool operator==(const OpenRecords&, const OpenRecords&) = default;
+  FIELDS(offsets, end, committed, epoch)
+};
+
+/// The state of a pipeline's loop with regard to the producer in its process.
+struct PipelineWork {
+  bool open = false;                    // a transaction is open
+  bool offsets_sent = false;            // the transaction has the offsets of the processed records
+  bool aborting = false;                // the transaction is being aborted
+  bool idle = false;                    // the last poll() returned no records
+  bool fatal = false;                   // after an error, the application can only call close()
+  std::int64_t records = 0;             // the records processed in the transaction
+  Instant since{};                      // when the transaction began
+  std::int64_t in_flight = 0;           // outputs that await a response
+  std::vector<std::int64_t> to_resend;  // the indices of outputs that failed and will be sent again
+  Instant resend_at = kNever;           // when they will be sent again
+  friend bool operator==(const PipelineWork&, const PipelineWork&) = default;
+  FIELDS(open, offsets_sent, aborting, idle, fatal, records, since, in_flight, to_resend, resend_at)
+};
+
+/// Invariant: `waiting` and the threads' queues together hold `unprocessed` records, and `open` has the same records.
+struct RecordWork {
+  std::vector<WorkerThread> threads;                   // without `workers`, the only thread is that of the poll loop
+  boost::container::deque<UnprocessedRecord> waiting;  // records that any thread may take (`order: none`)
+  std::map<TopicPartition, OpenRecords> open;
+  std::map<TopicPartition, Instant> paused_until;  // a partition is paused until its first record is due for a retry
+  std::map<TopicPartition, UnprocessedRecord> awaiting_retry;    // to be retried when poll() returns it again
+  std::vector<std::pair<TopicPartition, Offset>> pending_seeks;  // seeks back to records that are not due yet
+  std::int64_t unprocessed = 0;
+  Duration poll_overhead{};   // `process.poll`: spent before the first record of a poll
+  bool work_pending = false;  // there is work to start before the next poll
+  bool backpressure = false;  // the consumer is paused because too many records are unprocessed
+  std::uint32_t wake = 0;     // the number of the scheduled event; events with other numbers are stale
+  Instant wake_at = kNever;
+  std::optional<Duration> restart;  // the delay before a restart, after a failed record has ended the process
+  PipelineWork pipeline;
+  bool busy() const { return unprocessed > 0 || work_pending || pipeline.open || pipeline.in_flight > 0; }
+  friend bool operator==(const RecordWork&, const RecordWork&) = default;
+  FIELDS(threads, waiting, open, paused_until, awaiting_retry, pending_seeks, unprocessed, poll_overhead, work_pending,
+         backpressure, wake, wake_at, restart, pipeline)
+};
+
+}  // namespace kafkasim::sim

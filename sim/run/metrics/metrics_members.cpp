@@ -1,0 +1,239 @@
+// Members of groups, one by one, and what depends on keys and times of the records they were handed.
+#include <algorithm>
+
+#include "core/group/coordinator.hpp"
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const GroupHistory& of_group(const Asked& asked) { return *asked.view.history().group(asked.subject.group); }
+
+const MemberHistory& of_member(const Asked& asked) {
+  static const MemberHistory kNothing;
+  const Host* host = asked.view.find(asked.subject.member);
+  const auto& members = of_group(asked).members;
+  const auto found = host == nullptr ? members.end() : members.find(host->index);
+  return found == members.end() ? kNothing : found->second;
+}
+
+const core::Consumer* consumer_of(const Asked& asked) {
+  const Host* host = asked.view.find(asked.subject.member);
+  return host == nullptr ? nullptr : host->consumer();
+}
+
+Value member_errors(const Asked& asked) {
+  std::int64_t total = 0;
+  for (const auto& [code, count] : of_member(asked).errors)
+    if (asked.subject.word.empty() || name(code) == asked.subject.word) total += count;
+  return Value::integer(total);
+}
+
+Value member_exceptions(const Asked& asked) {
+  std::int64_t total = 0;
+  for (const auto& [exception, count] : of_member(asked).exceptions)
+    if (asked.subject.word.empty() || exception == asked.subject.word) total += count;
+  return Value::integer(total);
+}
+
+Value callbacks(const Asked& asked) {
+  const MemberHistory& member = of_member(asked);
+  if (asked.subject.word == "assigned") return Value::integer(member.assigned);
+  return Value::integer(asked.subject.word == "revoked" ? member.revoked : member.lost);
+}
+
+// Classic groups call it a generation.
+Value member_epoch(const Asked& asked) {
+  const core::Consumer* consumer = consumer_of(asked);
+  const bool known = consumer != nullptr && consumer->generation().known();
+  return known ? Value::integer(consumer->generation().value()) : Value::none();
+}
+
+Value group_epoch(const Asked& asked) {
+  const GroupId id = asked.view.group(asked.subject.group);
+  const core::GroupCoordinator* coordinator = asked.view.coordinator(id);
+  const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(id);
+  return group == nullptr ? Value::none() : Value::integer(group->generation().value());
+}
+
+Value moved(const Asked& asked) {
+  for (const Rebalance& one : of_group(asked).rebalances)
+    if (one.generation.value() == *asked.subject.number) return Value::integer(one.moved);
+  return Value::none();
+}
+
+Value reads_from(const Asked& asked) {
+  return per_partition(asked, [](const Asked& of, TopicPartition tp) {
+    const core::Consumer* consumer = consumer_of(of);
+    const BrokerId from = consumer == nullptr ? BrokerId{} : consumer->reads_from(tp);
+    return from.known() ? Value::integer(from.value()) : Value::none();
+  });
+}
+
+// The longest that `find` tells of the group's outages, or in those of its partitions.
+template <class Find>
+Value longest_gap(const Asked& asked, Find&& find) {
+  const GroupHistory& group = of_group(asked);
+  if (!asked.subject.by_partition) return Value::duration(find(group.gap));
+  Duration longest{};
+  for (const TopicPartition tp : partitions_of(asked))
+    if (const auto found = group.gap_by_partition.find(tp); found != group.gap_by_partition.end())
+      longest = std::max(longest, find(found->second));
+  return Value::duration(longest);
+}
+
+Value group_gap(const Asked& asked) {
+  return longest_gap(asked, [&asked](const GapMeter& gap) { return gap.longest(asked.view.now()); });
+}
+
+// Shorter ones than a second are not kept one by one.
+Value group_gap_within(const Asked& asked, Instant from, Instant to) {
+  return longest_gap(asked, [&](const GapMeter& gap) {
+    Duration longest{};
+    for (const GapMeter::Window& one : gap.windows(asked.view.now()))
+      longest = std::max(longest, std::min(one.end, to) - std::max(one.begin, from));
+    return longest;
+  });
+}
+
+Value group_throughput(const Asked& asked) {
+  const GroupHistory& group = of_group(asked);
+  return per_second(group.delivered, group.reads_since, group.last_delivery);
+}
+
+Value group_throughput_within(const Asked& asked, Instant from, Instant to) {
+  std::int64_t records = 0;
+  for (const Delivery& one : of_group(asked).deliveries)
+    if (one.at >= from && one.at <= to) records += one.count;
+  return per_second(records, std::max(from, of_group(asked).reads_since), to);
+}
+
+// --- by time --------------------------------------------------------------------------------------------------------
+
+std::vector<TopicPartition> of_interest(const Asked& asked) {
+  if (asked.subject.by_partition) return partitions_of(asked);
+  std::vector<TopicPartition> all;
+  for (const auto& [tp, part] : of_group(asked).committed) all.push_back(tp);
+  return all;
+}
+
+// The batch with the first record from `from` on and below `to`; markers of transactions are none.
+const Batch* first_record(const core::Log& log, Offset from, Offset to) {
+  if (from >= to) return nullptr;
+  auto at = std::lower_bound(log.batches().begin(), log.batches().end(), from,
+                             [](const Batch& one, Offset offset) { return one.next_offset() <= offset; });
+  while (at != log.batches().end() && (at->kind == Batch::Kind::control || at->record_count == 0)) ++at;
+  return at == log.batches().end() || at->base_offset >= to ? nullptr : &*at;
+}
+
+// How old the first record is that a client can see and the group has not committed.
+Value time_lag(const Asked& asked) {
+  const GroupHistory& group = of_group(asked);
+  std::optional<Duration> longest;
+  for (const TopicPartition tp : of_interest(asked)) {
+    const core::Partition* leader = asked.view.leader_replica(tp);
+    const auto committed = group.committed.find(tp);
+    if (leader == nullptr || committed == group.committed.end()) continue;
+    Duration age{};
+    const Offset first = std::max(committed->second, leader->log().log_start());
+    if (const Batch* batch = first_record(leader->log(), first, leader->high_watermark()))
+      age = asked.view.now() -
+            batch->timestamp(static_cast<std::int32_t>(std::max<std::int64_t>(0, first - batch->base_offset)));
+    longest = std::max(longest.value_or(Duration{}), age);
+  }
+  return longest ? Value::duration(*longest) : Value::none();
+}
+
+// --- by key ---------------------------------------------------------------------------------------------------------
+
+// Calls visit(when, delivered after a later one of its producer) for each record in the order in which they were handed
+// out; `by_key`: only records with a key, among those of their key.
+template <class Visit>
+void each_delivered(const Asked& asked, bool by_key, Visit&& visit) {
+  std::map<std::pair<HostIndex, std::string>, std::int64_t> latest;
+  for (const Delivery& one : of_group(asked).deliveries) {
+    const Payload* payload = asked.view.history().payload(one.payload);
+    const auto producer = asked.view.history().producer_of(one.payload);
+    if (payload == nullptr || !producer) continue;
+    for (std::int32_t i = 0; i < one.count; ++i) {
+      const std::int64_t index = History::record(*payload, one.skip + i).first;
+      const std::optional<std::string> key =
+          by_key ? key_of(*asked.view.producer_driver(*producer), index) : std::string{};
+      if (!key) continue;
+      std::int64_t& last = latest.try_emplace({*producer, *key}, index).first->second;
+      visit(one.at, index < last);
+      last = std::max(last, index);
+    }
+  }
+}
+
+Value out_of_order(const Asked& asked) {
+  std::int64_t total = 0;
+  each_delivered(asked, asked.subject.word == "key", [&](Instant, bool inverted) { total += inverted ? 1 : 0; });
+  return Value::integer(total);
+}
+
+void out_of_order_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
+  each_delivered(asked, asked.subject.word == "key", [&](Instant at, bool inverted) {
+    if (inverted) ++out[at];
+  });
+}
+
+constexpr Domains kAtCoordinator = domain::groups | domain::metadata;
+
+constexpr Name kMembersNames[] = {
+    {"errors", "M, error?", Measure::counter, Dimension::count, domain::consumers,
+     "The number of error codes in responses to the member. Each code counts once per response.", member_errors},
+    {"exceptions", "M, exception?", Measure::counter, Dimension::count, domain::consumers,
+     "The number of exceptions that poll() and other consumer calls threw in the member.", member_exceptions},
+    {"callbacks", "M, callback", Measure::counter, Dimension::count, domain::consumers,
+     "The number of calls of one method of the member's rebalance listener: onPartitionsAssigned (assigned), "
+     "onPartitionsRevoked (revoked) or onPartitionsLost (lost).",
+     callbacks},
+    {"member_epoch", "M", Measure::state, Dimension::count, domain::consumers,
+     "The generation that the member holds. It is `none` while the member has no generation or is not running.",
+     member_epoch},
+    {"group_epoch", "G", Measure::state, Dimension::count, kAtCoordinator, "The same as `generation`.", group_epoch},
+    {"moved", "G, number", Measure::state, Dimension::count, domain::consumers | domain::groups,
+     "The number of partitions that were assigned to a different member than before in the rebalance that led to "
+     "this generation. It is `none` if no rebalance led to this generation.",
+     moved},
+    {"reads_from", "M, tp", Measure::state, each_partition(Dimension::broker), domain::consumers,
+     "The broker from which the member fetches the partition: its preferred read replica, or else the leader. It is "
+     "`none` if the member does not own the partition or knows no leader.",
+     reads_from},
+    {"gap", "G, tp?", Measure::statistic, Dimension::duration, domain::consumers,
+     "The longest time in which poll() returned no record to the group although the leader's log had records beyond "
+     "the group's position. For a topic, the value is the maximum over its partitions. With a time scope, gaps "
+     "shorter than 1 s are ignored.",
+     group_gap, nullptr, Past::none, group_gap_within},
+    {"throughput", "G", Measure::statistic, Dimension::rate, domain::consumers,
+     "The number of records that poll() returned per second, from the group's first assignment to its last "
+     "delivery. It is `none` if no record was delivered.",
+     group_throughput, nullptr, Past::polls, group_throughput_within},
+    {"time_lag", "G, tp?", Measure::state, Dimension::duration,
+     domain::consumers | domain::groups | domain::logs | domain::metadata,
+     "The consumer lag as a time: the age, by its timestamp, of the first record between the committed offset and "
+     "the high watermark. The value is the maximum over the partitions, and 0 s without lag. It is `none` if no "
+     "partition has a running leader and an offset that a member committed outside a transaction.",
+     time_lag, nullptr, Past::none, nullptr, ages},
+    {"out_of_order", "G, key", Measure::final, Dimension::count, domain::consumers,
+     "The number of records that poll() returned after a record with the same key that the same producer sent "
+     "later. Redeliveries count too.",
+     out_of_order, out_of_order_dates, Past::deliveries},
+    {"out_of_order", "G, producer", Measure::final, Dimension::count, domain::consumers,
+     "The number of records that poll() returned after any record that the same producer sent later, across topics, "
+     "partitions and keys. Redeliveries count too.",
+     out_of_order, out_of_order_dates, Past::deliveries},
+};
+
+}  // namespace
+
+std::span<const Name> member_names() { return kMembersNames; }
+
+}  // namespace kafkasim::sim

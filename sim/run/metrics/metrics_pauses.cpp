@@ -1,0 +1,60 @@
+// Metrics for the steps of a rebalance pause, and for the status that Burrow reports.
+#include <algorithm>
+
+#include "sim/run/check/burrow.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const GroupHistory& group_history(const Asked& asked) { return *asked.view.history().group(asked.subject.group); }
+
+bool is_selected(const Asked& asked, const std::vector<TopicPartition>& partitions, TopicPartition tp) {
+  return !asked.subject.by_partition || std::find(partitions.begin(), partitions.end(), tp) != partitions.end();
+}
+
+Value pause_part_within(const Asked& asked, Instant from, Instant to) {
+  const std::vector<TopicPartition> wanted = partitions_of(asked);
+  const auto part = static_cast<std::size_t>(*pause_part_named(asked.subject.word));
+  Duration longest{};
+  for (const PauseSplit& split : pause_splits(group_history(asked), asked.view.now(), from, to))
+    if (is_selected(asked, wanted, split.partition) &&
+        (!asked.subject.number || split.generation.value() == *asked.subject.number))
+      longest = std::max(longest, split.parts[part]);
+  return Value::duration(longest);
+}
+Value pause_part(const Asked& asked) { return pause_part_within(asked, kStart, asked.view.now()); }
+
+Value burrow(const Asked& asked) {
+  const View& view = asked.view;
+  if (!asked.subject.by_partition) {
+    const auto status = burrow_status(view.history(), group_history(asked), view.now());
+    return status ? Value::word(std::string{name(*status)}) : Value::none();
+  }
+  BurrowStatus worst = BurrowStatus::ok;
+  for (const TopicPartition tp : partitions_of(asked))
+    worst = std::max(worst, burrow_status(view.history(), group_history(asked), tp, view.now()));
+  return Value::word(std::string{name(worst)});
+}
+
+constexpr Name kPauseMetrics[] = {
+    {"pause_part", "G, step, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
+     "The longest time that one step took between a partition losing its owner and the new owner catching up. The "
+     "steps are notice, commit, listeners, join, sync, first_fetch and catch_up. A number selects the rebalance "
+     "that led to that generation.",
+     pause_part, nullptr, Past::none, pause_part_within},
+    {"burrow", "G, tp?", Measure::state, Dimension::word, domain::consumers | domain::logs | domain::groups,
+     "The status that the lag monitor Burrow would report with its default settings. A group is OK, WARN or ERR, or "
+     "`none` before its first commit. A partition is OK, WARN, STOP, STALL or REWIND, and a topic has the status of "
+     "its worst partition.",
+     burrow, nullptr, Past::none, nullptr, ages, kBurrowStatusNames},
+};
+
+}  // namespace
+
+std::span<const Name> pause_names() { return kPauseMetrics; }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,45 @@
+#include "sim/run/simulation/build_catalogue.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool commits_offsets(const Scenario& scenario) {
+  const auto sends_offsets = [](const Entry& entry) { return entry.verb == Verb::send_offsets; };
+  return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), sends_offsets) ||
+         std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
+                     [](const GroupSpec& group) { return group.has_id(); });
+}
+
+}  // namespace
+
+CataloguePtr build_catalogue(const Scenario& scenario) {
+  auto names = std::make_shared<Catalogue>();
+  for (const TopicSpec& topic : scenario.topics) names->topics.push_back(topic.name);
+  const auto internal = [&](std::string_view topic, bool wanted) {
+    const auto listed = std::find(names->topics.begin(), names->topics.end(), topic);
+    if (listed != names->topics.end()) return TopicId{static_cast<std::int32_t>(listed - names->topics.begin())};
+    if (!wanted) return TopicId{};
+    names->topics.emplace_back(topic);
+    return TopicId{static_cast<std::int32_t>(names->topics.size()) - 1};
+  };
+  for (const ProducerSpec& producer : scenario.producers) {
+    const std::string& id = producer.transactional_id;
+    auto& ids = names->transactional_ids;
+    if (!id.empty() && std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
+  }
+  names->offsets_topic = internal(kOffsetsTopic, commits_offsets(scenario));
+  if (!names->transactional_ids.empty()) names->transactions_topic = internal(kTransactionsTopic, true);
+  for (const Entry& entry : scenario.timeline)
+    if (entry.verb == Verb::create_topic &&
+        std::find(names->topics.begin(), names->topics.end(), entry.topic.name) == names->topics.end())
+      names->topics.push_back(entry.topic.name);
+  for (const GroupSpec& group : scenario.consumers) names->groups.push_back(group.name);
+  return names;
+}
+
+}  // namespace kafkasim::sim
