@@ -9,7 +9,7 @@ option(KAFKASIM_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(KAFKASIM_COVERAGE "Count the executed lines of core/ (gcov)" OFF)
 option(KAFKASIM_PCH "Use precompiled headers" ON)
 option(KAFKASIM_UNITY "Compile the sources of a module together" ON)
-set(KAFKASIM_PARTS "" CACHE STRING "Build only the unit tests of these folders (core/log;sim/kernel); empty means all")
+set(KAFKASIM_PARTS "" CACHE STRING "Build only the unit tests of these folders (core/log;sim/run/kernel); empty means all")
 if(KAFKASIM_PARTS OR KAFKASIM_FUZZ OR KAFKASIM_COVERAGE)  # these options are about tests
   option(KAFKASIM_TESTS "Build the tests" ON)
 else()
