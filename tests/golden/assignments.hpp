@@ -1,4 +1,4 @@
-// Members, topics and assignments as the cases about assignors write them.
+// Converts the members, topics and assignments of the assignor cases from and to JSON.
 #pragma once
 
 #include <map>
@@ -12,17 +12,18 @@
 
 namespace kafkasim::golden {
 
+/// The input of one assignment: topics and group members.
 class AssignmentCase {
  public:
   /// `topics`: {"t0": 3}; `members`: [{"id", "subscribed", "instance"?, "owned", "generation"}].
   AssignmentCase(const Json& topics, const Json& members) {
     for (const auto& [name, partitions] : topics.items())
       topics_.push_back({id(name), name, partitions.get<std::int32_t>()});
-    for (const Json& one : members) {
-      core::AssignorMember member{one.at("id").get<std::string>(), one.value("instance", std::string{}), {}};
-      for (const Json& name : one.at("subscribed")) member.subscription.push_back(id(name.get<std::string>()));
-      member.generation = Generation{one.value("generation", -1)};
-      for (const Json& owned : one.value("owned", Json::array())) {
+    for (const Json& entry : members) {
+      core::AssignorMember member{entry.at("id").get<std::string>(), entry.value("instance", std::string{}), {}};
+      for (const Json& name : entry.at("subscribed")) member.subscription.push_back(id(name.get<std::string>()));
+      member.generation = Generation{entry.value("generation", -1)};
+      for (const Json& owned : entry.value("owned", Json::array())) {
         const std::string text = owned.get<std::string>();
         const std::size_t dash = text.rfind('-');
         member.owned.push_back({id(text.substr(0, dash)), std::stoi(text.substr(dash + 1))});
@@ -31,7 +32,7 @@ class AssignmentCase {
     }
   }
 
-  /// {"A": ["t0-0", ...]}, in the assignor's order.
+  /// Runs the assignor. Returns {"A": ["t0-0", ...]}, with the partitions in the assignor's order.
   Json answer(const core::Assignor& assignor) const {
     Json seen = Json::object();
     for (const auto& [member, assignment] : assignor.assign(members_, topics_)) {

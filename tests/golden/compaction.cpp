@@ -1,5 +1,5 @@
-// compaction.jsonl: which part of a log a cleaner takes up, what a pass leaves of it, and which aborted transactions
-// readers are still told of (R1.24-R1.28).
+// compaction.jsonl: the cleanable range of a log, the records that remain after a pass, and the aborted transactions
+// that are still reported to consumers (R1.24-R1.28).
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -25,17 +25,17 @@ Duration span_of(std::int64_t ms) { return Duration{ms * 1'000'000}; }
 TopicConfig compacted_topic(const Json& settings) {
   TopicConfig config;
   config.deletes = false;
-  config.compacts = true;  // a case whose policy is another one is cleaned all the same
-  const auto take = [&](const char* name, Duration& into) {
+  config.compacts = true;  // The cases run the cleaner whatever their cleanup.policy is.
+  const auto read_duration = [&](const char* name, Duration& into) {
     if (settings.contains(name)) into = span_of(std::stoll(settings.at(name).get<std::string>()));
   };
-  take("delete.retention.ms", config.delete_retention);
-  take("min.compaction.lag.ms", config.min_compaction_lag);
-  take("max.compaction.lag.ms", config.max_compaction_lag);
+  read_duration("delete.retention.ms", config.delete_retention);
+  read_duration("min.compaction.lag.ms", config.min_compaction_lag);
+  read_duration("max.compaction.lag.ms", config.max_compaction_lag);
   return config;
 }
 
-/// At the beginning of a batch; null takes a byte.
+/// The size of a record at the start of a batch. A null key or value takes one byte.
 std::int32_t bytes_of(const Json& key, const Json& value) {
   const auto part = [](const Json& text) {
     if (text.is_null()) return 1;
@@ -72,9 +72,9 @@ class CompactedLog {
     } else if (op == "clean") {
       clean(step);
     } else if (op == "cleanable") {
-      look(step);
+      compare_cleanable(step);
     } else if (op == "aborted") {
-      aborted(step.at("expected"));
+      compare_aborted(step.at("expected"));
     } else {
       throw std::invalid_argument("step " + op);
     }
@@ -83,8 +83,8 @@ class CompactedLog {
   }
 
  private:
-  bool same(const char* what, const Json& expected, const Json& seen) {
-    return compare_.same(where_ + " " + what, expected, seen);
+  bool same(const char* label, const Json& expected, const Json& seen) {
+    return compare_.same(where_ + " " + label, expected, seen);
   }
   Instant now() const { return kStart + span_of(now_ms_); }
 
@@ -101,7 +101,7 @@ class CompactedLog {
   }
 
   void append(const Json& step) {
-    // `count`: that many records without a key.
+    // A step with `count` appends that many records without a key.
     const Json records = step.contains("records")
                              ? step.at("records")
                              : Json(step.at("count").get<std::size_t>(), Json{{"key", nullptr}, {"value", "v"}});
@@ -152,12 +152,12 @@ class CompactedLog {
   void clean(const Json& step) {
     const Json& expected = step.at("expected");
     core::CleanableRange part = core::cleanable(log_, cleaned_, high_watermark_, now());
-    const bool forced = step.value("force", false);  // from the beginning, dirty or not
+    const bool forced = step.value("force", false);  // A forced pass starts at the log start offset.
     same("first_dirty", expected.at("first_dirty"), part.first_dirty.value());
     same("first_uncleanable", expected.at("first_uncleanable"), part.first_uncleanable.value());
     same("ran", expected.at("ran"), forced || part.first_dirty < part.first_uncleanable);
     if (forced) part.first_dirty = log_.log_start();
-    // A broker leaves alone what has no cleanable byte; the recorder has called the Cleaner for it all the same.
+    // A broker skips a log without cleanable bytes, but the recording called Kafka's Cleaner for it anyway.
     if (forced || part.first_dirty < part.first_uncleanable) {
       core::CompactionPass pass{log_, part, now()};
       while (!pass.done()) pass.write_next(log_);
@@ -168,7 +168,7 @@ class CompactedLog {
     same("batches", expected.at("batches"), batches_left());
   }
 
-  void look(const Json& step) {
+  void compare_cleanable(const Json& step) {
     const Json& expected = step.at("expected");
     const Json checkpoint = step.value("last_clean", Json());
     const Offset cleaned = checkpoint.is_null() ? cleaned_ : offset(checkpoint);
@@ -180,21 +180,21 @@ class CompactedLog {
     same("max_compaction_delay", expected.at("max_compaction_delay"), nanoseconds(part.overdue) / 1'000'000);
   }
 
-  void aborted(const Json& expected) {
+  void compare_aborted(const Json& expected) {
     Json index = Json::array();
-    for (const core::CompletedTransaction& one : log_.aborted_index())
-      index.push_back(
-          {one.producer_id.value(), one.first_offset.value(), one.marker.value(), one.last_stable_offset.value()});
+    for (const core::CompletedTransaction& transaction : log_.aborted_index())
+      index.push_back({transaction.producer_id.value(), transaction.first_offset.value(), transaction.marker.value(),
+                       transaction.last_stable_offset.value()});
     same("aborted", expected.at("aborted"), index);
   }
 
   Json records_left() const {
     Json left = Json::array();
-    for (const Batch& one : log_.batches()) {
-      if (one.kind == Batch::Kind::control) continue;
-      for (const OffsetRun& run : one.runs())
+    for (const Batch& log_batch : log_.batches()) {
+      if (log_batch.kind == Batch::Kind::control) continue;
+      for (const OffsetRun& run : log_batch.runs())
         for (std::int32_t delta = run.first; delta < run.end(); ++delta) {
-          const std::int64_t at = (one.base_offset + delta).value();
+          const std::int64_t at = (log_batch.base_offset + delta).value();
           left.push_back({at, texts_.at(at).first, texts_.at(at).second});
         }
     }
@@ -203,23 +203,23 @@ class CompactedLog {
 
   Json batches_left() const {
     Json left = Json::array();
-    for (const Batch& one : log_.batches())
-      left.push_back({one.base_offset.value(), one.last_offset().value(), one.record_count, one.producer_id.value(),
-                      one.kind == Batch::Kind::control,
-                      one.delete_horizon == kNever ? Json() : Json(milliseconds(one.delete_horizon))});
+    for (const Batch& log_batch : log_.batches())
+      left.push_back({log_batch.base_offset.value(), log_batch.last_offset().value(), log_batch.record_count,
+                      log_batch.producer_id.value(), log_batch.kind == Batch::Kind::control,
+                      log_batch.delete_horizon == kNever ? Json() : Json(milliseconds(log_batch.delete_horizon))});
     return left;
   }
 
   void compare_state(const Json& expected) {
     Json segments = Json::array();
-    for (const core::Segment& one : log_.segments()) segments.push_back(one.base.value());
-    const Json all{{"leo", log_.log_end().value()},
-                   {"hw", high_watermark_.value()},
-                   {"lso", log_.last_stable_offset(high_watermark_).value()},
-                   {"log_start", log_.log_start().value()},
-                   {"segments", segments}};
+    for (const core::Segment& segment : log_.segments()) segments.push_back(segment.base.value());
+    const Json state{{"leo", log_.log_end().value()},
+                     {"hw", high_watermark_.value()},
+                     {"lso", log_.last_stable_offset(high_watermark_).value()},
+                     {"log_start", log_.log_start().value()},
+                     {"segments", segments}};
     for (const auto& [name, value] : expected.items())
-      if (all.contains(name)) same(name.c_str(), value, all.at(name));
+      if (state.contains(name)) same(name.c_str(), value, state.at(name));
   }
 
   Comparison& compare_;

@@ -1,5 +1,5 @@
-// consumer.jsonl: where a consumer stands in its partitions, what it fetches and what it hands out (C-4, C-15 to C-26),
-// step by step as the recorded classes were called.
+// consumer.jsonl: a consumer's positions, its fetch requests and the records that it returns (C-4, C-15 to C-26). The
+// script replays the recorded calls of Kafka's classes step by step.
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
@@ -22,49 +22,50 @@ using core::consumer::FetchPosition;
 using core::consumer::FetchState;
 using core::consumer::PartitionState;
 
-class Halves : public Choices {
+class MidpointChoices : public Choices {
  public:
   std::uint64_t below(Choice, std::uint64_t bound) override { return bound / 2; }
 };
 
-// Brokers are numbered from 0 there.
+// The recordings number brokers from 0.
 BrokerId node_of(std::int64_t id) { return id < 0 ? BrokerId{} : BrokerId{static_cast<std::int32_t>(id) + 1}; }
 
-class ReaderScript {
+// Replays a case against the consumer's subscription state and fetcher.
+class FetcherScript {
  public:
-  explicit ReaderScript(const Json& golden_case) {
+  explicit FetcherScript(const Json& golden_case) {
     const std::string policy = golden_case.at("config").value("auto_offset_reset", "none");
     config_.auto_offset_reset = policy == "earliest" ? OffsetReset::earliest
                                 : policy == "latest" ? OffsetReset::latest
                                                      : OffsetReset::none;
     if (golden_case.at("config").contains("fetcher"))
       config_.max_poll_records = golden_case.at("config").at("fetcher").at("max_poll_records").get<std::int32_t>();
-    ticks_ = golden_case.at("kind") == "fetcher" || golden_case.at("kind") == "offset_fetcher";
+    clock_ticks_ = golden_case.at("kind") == "fetcher" || golden_case.at("kind") == "offset_fetcher";
     metadata_ = core::ClientMetadata{config_.client, {NodeId{1}}};
     transport_ = core::consumer::Transport{config_.client};
   }
 
-  /// False: the step says something else than these classes.
+  /// Replays one event and reports any difference to `comparison`.
   void perform(const Json& event, Comparison& comparison) {
     now_ = kStart + std::chrono::milliseconds{integer(event.at("t"))};
     const std::string op = event.at("op").get<std::string>();
-    // Each poll collects before it sends and after what came; what found nothing is not told.
-    static const std::set<std::string> kWithin{"validate_positions_if_needed",
-                                               "reset_positions_if_needed",
-                                               "reset_initializing_positions",
-                                               "maybe_complete_validation",
-                                               "maybe_seek_unvalidated",
-                                               "request_failed",
-                                               "send",
-                                               "receive",
-                                               "collect_fetch",
-                                               "application_sees"};
-    if (collects_ && !kWithin.contains(op)) {
+    // Each poll collects records before it sends and after it receives. The recording omits empty collections.
+    static const std::set<std::string> kOpsWithinPoll{"validate_positions_if_needed",
+                                                      "reset_positions_if_needed",
+                                                      "reset_initializing_positions",
+                                                      "maybe_complete_validation",
+                                                      "maybe_seek_unvalidated",
+                                                      "request_failed",
+                                                      "send",
+                                                      "receive",
+                                                      "collect_fetch",
+                                                      "application_sees"};
+    if (collect_due_ && !kOpsWithinPoll.contains(op)) {
       comparison.same("nothing to hand out before " + op, Json::object(), collect());
-      collects_ = false;
+      collect_due_ = false;
     }
-    if (!ticks_ && (op == "poll_begin" || op == "receive")) collects_ = true;
-    if (op == "collect_fetch" || op == "application_sees") collects_ = false;
+    if (!clock_ticks_ && (op == "poll_begin" || op == "receive")) collect_due_ = true;
+    if (op == "collect_fetch" || op == "application_sees") collect_due_ = false;
     if (op == "collect_fetch") {
       const Json seen = collect();
       if (!event.contains("throws")) comparison.same(op, event.at("records"), seen);
@@ -82,22 +83,22 @@ class ReaderScript {
         comparison.same("after " + op + " at " + event.at("t").dump() + ", " + name, expected, state(name, expected));
   }
 
-  /// What follows went by older rules.
-  bool over() const { return over_; }
+  /// Whether the rest of the case depends on the behaviour of an older Kafka version.
+  bool stopped() const { return stopped_; }
 
  private:
-  // The tests' metadata has leader epochs that a metadata_update does not tell: their effect does.
+  // A metadata_update event omits the leader epochs of the recorded test, so they are taken from the positions.
   void learn_leaders(const Json& event) {
     if (!event.contains("partitions_after")) return;
     for (const auto& [name, after] : event.at("partitions_after").items()) {
       if (!after.is_object() || !after.value("position", Json{}).is_object()) continue;
-      const Json& at = after.at("position");
-      if (at.value("leader", -1) >= 0) leaders_[id(name)] = position(at).current_leader;
+      const Json& recorded = after.at("position");
+      if (recorded.value("leader", -1) >= 0) leaders_[id(name)] = position(recorded).current_leader;
     }
   }
 
   void step(const std::string& op, const Json& event, Comparison& comparison) {
-    if (ticks_ && (op.starts_with("validate_positions") || op == "seek_unvalidated")) learn_leaders(event);
+    if (clock_ticks_ && (op.starts_with("validate_positions") || op == "seek_unvalidated")) learn_leaders(event);
     if (op == "mark_pending_revocation") subscriptions_.mark_pending_revocation();
     if (op == "validate_positions_on_metadata_change")
       for (const TopicPartition tp : subscriptions_.sorted()) subscriptions_.maybe_validate(tp, leaders_[tp]);
@@ -124,28 +125,28 @@ class ReaderScript {
     }
     if (op == "validate_positions_if_needed" && !event.contains("throws")) {
       for (const TopicPartition tp : subscriptions_.sorted()) subscriptions_.maybe_validate(tp, leaders_[tp]);
-      asked(FetchState::await_validation);
+      mark_requested(FetchState::await_validation);
     }
     if (op == "reset_initializing_positions" && !event.contains("throws"))
       for (const TopicPartition tp : subscriptions_.in_state(FetchState::initializing))
         subscriptions_.request_reset(tp, core::consumer::looked_up(config_.auto_offset_reset));
-    if (op == "reset_positions_if_needed") asked(FetchState::await_reset);
+    if (op == "reset_positions_if_needed") mark_requested(FetchState::await_reset);
     if (op == "request_failed" || op == "set_next_allowed_retry")
       subscriptions_.set_next_retry(ids(event.at("partitions")), now_ + config_.client.retry_backoff);
     if (op == "maybe_complete_validation") {
       const Json& end = event.at("epoch_end_offset");
       const EpochEndOffset found{leader_epoch(end.at("leader_epoch")), offset(end.at("end_offset"))};
-      const auto how = core::consumer::complete_validation(
+      const auto outcome = core::consumer::complete_validation(
           subscriptions_, id(event.at("tp")), position(event.at("request_position")), found, config_.auto_offset_reset);
-      comparison.same(op, !event.contains("returns"), how == core::consumer::ValidationResult::truncated);
+      comparison.same(op, !event.contains("returns"), outcome == core::consumer::ValidationResult::truncated);
     }
     if (op == "maybe_seek_unvalidated")
       core::consumer::complete_reset(subscriptions_, id(event.at("tp")), spec(event.at("requested_reset_strategy")),
                                      position(event.at("position")));
   }
 
-  // Whoever is asked about has the time of a request to answer.
-  void asked(FetchState state) {
+  // A partition with a request in flight is not retried before the request timeout.
+  void mark_requested(FetchState state) {
     for (const TopicPartition tp : subscriptions_.due(state, now_))
       if (leaders_[tp].id.known()) subscriptions_.find(tp)->next_retry = now_ + config_.client.request_timeout;
   }
@@ -153,15 +154,15 @@ class ReaderScript {
   void compare_fetch(const Json& event, Comparison& comparison) {
     Json seen = Json::object();
     const BrokerId node = node_of(std::stoll(event.at("node").get<std::string>()));
-    const auto last = std::find_if(fetches_.rbegin(), fetches_.rend(), [node](const Asked& asked) {
-      return asked.channel % core::NetworkClient::kChannelSpan == node.value();
+    const auto last = std::find_if(fetches_.rbegin(), fetches_.rend(), [node](const InFlightFetch& in_flight) {
+      return in_flight.channel % core::NetworkClient::kChannelSpan == node.value();
     });
-    // Since 4.0 nothing is fetched from a node of which something is still to be handed out: the end of what filled a
-    // poll counts, though no record is left (C-9).
+    // Since 4.0 a consumer does not fetch from a node that has buffered data. A fetch that exactly filled a poll counts
+    // as buffered, although no record is left (C-9).
     std::vector<PayloadId> buffered;
     fetcher_.add_buffered(buffered);
-    if (last == fetches_.rend() && (full_ || !buffered.empty())) over_ = true;
-    if (over_) return;
+    if (last == fetches_.rend() && (poll_was_full_ || !buffered.empty())) stopped_ = true;
+    if (stopped_) return;
     if (last != fetches_.rend())
       for (const FetchRequest::Partition& part : last->request.partitions)
         seen[text(part.partition)] = {{"offset", part.fetch_offset.value()},
@@ -170,12 +171,12 @@ class ReaderScript {
   }
 
   void receive(const Json& event) {
-    const auto answered = std::find_if(fetches_.begin(), fetches_.end(), [&](const Asked& asked) {
+    const auto answered = std::find_if(fetches_.begin(), fetches_.end(), [&](const InFlightFetch& in_flight) {
       std::set<std::string> names;
-      for (const FetchRequest::Partition& part : asked.request.partitions) names.insert(text(part.partition));
-      const Json& told = event.at("partitions");
-      return names.size() == told.size() &&
-             std::all_of(names.begin(), names.end(), [&](const std::string& name) { return told.contains(name); });
+      for (const FetchRequest::Partition& part : in_flight.request.partitions) names.insert(text(part.partition));
+      const Json& recorded = event.at("partitions");
+      return names.size() == recorded.size() &&
+             std::all_of(names.begin(), names.end(), [&](const std::string& name) { return recorded.contains(name); });
     });
     if (answered == fetches_.end()) return;
     FetchResponse response;
@@ -187,34 +188,34 @@ class ReaderScript {
       answer.high_watermark = offset(part.at("high_watermark"));
       answer.last_stable_offset = offset(part.at("last_stable_offset"));
       answer.preferred_read_replica = node_of(part.value("preferred_replica", -1));
-      for (const Json& one : part.at("batches")) {
+      for (const Json& entry : part.at("batches")) {
         Batch batch;
-        batch.base_offset = offset(one.at("base"));
-        batch.set_records(static_cast<std::int32_t>(one.at("offsets").size()));
-        if (one.contains("last") && offset(one.at("last")) != batch.last_offset()) {
+        batch.base_offset = offset(entry.at("base"));
+        batch.set_records(static_cast<std::int32_t>(entry.at("offsets").size()));
+        if (entry.contains("last") && offset(entry.at("last")) != batch.last_offset()) {
           OffsetRuns kept;
-          for (const Json& at : one.at("offsets"))
-            kept.push_back({static_cast<std::int32_t>(offset(at) - batch.base_offset), 1});
-          batch.last_offset_delta = static_cast<std::int32_t>(offset(one.at("last")) - batch.base_offset);
+          for (const Json& record_offset : entry.at("offsets"))
+            kept.push_back({static_cast<std::int32_t>(offset(record_offset) - batch.base_offset), 1});
+          batch.last_offset_delta = static_cast<std::int32_t>(offset(entry.at("last")) - batch.base_offset);
           batch.kept = OffsetRunsPtr{std::move(kept)};
         }
-        batch.leader_epoch = LeaderEpoch{one.value("epoch", -1)};
+        batch.leader_epoch = LeaderEpoch{entry.value("epoch", -1)};
         batch.size_bytes = kBatchHeaderBytes;
         answer.records.push_back(batch);
       }
       response.partitions.push_back(std::move(answer));
     }
-    const Asked asked = *answered;
+    const InFlightFetch in_flight = *answered;
     fetches_.erase(answered);
     if (event.value("disconnected", false)) {
-      transport_.on_disconnected(asked.channel, false);
-      std::erase_if(behind_, [&](const auto& request) { return request.first == asked.channel; });
+      transport_.on_disconnected(in_flight.channel, false);
+      std::erase_if(queued_metadata_, [&](const auto& request) { return request.first == in_flight.channel; });
       return turn([](Turn&) {});
     }
-    transport_.on_response(asked.channel, asked.correlation, Response{std::move(response)});
-    for (const auto& [channel, correlation] : behind_)
-      if (channel == asked.channel) transport_.on_response(channel, correlation, cluster());
-    std::erase_if(behind_, [&](const auto& request) { return request.first == asked.channel; });
+    transport_.on_response(in_flight.channel, in_flight.correlation, Response{std::move(response)});
+    for (const auto& [channel, correlation] : queued_metadata_)
+      if (channel == in_flight.channel) transport_.on_response(channel, correlation, cluster());
+    std::erase_if(queued_metadata_, [&](const auto& request) { return request.first == in_flight.channel; });
     turn([](Turn&) {});
   }
 
@@ -228,11 +229,11 @@ class ReaderScript {
       records += run.count;
       for (std::int32_t i = 0; i < run.count; ++i) seen[text(run.partition)].push_back((run.first + i).value());
     }
-    full_ = records == config_.max_poll_records;
+    poll_was_full_ = records == config_.max_poll_records;
     return seen;
   }
 
-  /// Brokers answer at once whatever the case does not tell: connections, versions, metadata.
+  /// Runs one turn. Requests that the case does not record (connections, ApiVersions, Metadata) succeed immediately.
   template <class Call>
   void turn(Call&& call) {
     Outbox out;
@@ -259,30 +260,30 @@ class ReaderScript {
     }
     const bool metadata = std::holds_alternative<MetadataRequest>(sent->request);
     const bool waits = std::any_of(fetches_.begin(), fetches_.end(),
-                                   [&](const Asked& asked) { return asked.channel == sent->channel; });
-    if (metadata && waits) {  // behind a fetch of the same connection
-      behind_.emplace_back(sent->channel, sent->correlation);
+                                   [&](const InFlightFetch& in_flight) { return in_flight.channel == sent->channel; });
+    if (metadata && waits) {  // The request waits behind a fetch on the same connection.
+      queued_metadata_.emplace_back(sent->channel, sent->correlation);
       return false;
     }
     transport_.on_response(sent->channel, sent->correlation, metadata ? cluster() : Response{ApiVersionsResponse{}});
     return true;
   }
   static Response cluster() {
-    MetadataResponse known;
-    known.brokers = {BrokerId{1}, BrokerId{2}, BrokerId{3}};
-    return known;
+    MetadataResponse response;
+    response.brokers = {BrokerId{1}, BrokerId{2}, BrokerId{3}};
+    return response;
   }
 
-  // --- words of the cases ---------------------------------------------------------------------------------------
+  // --- Conversion from and to the JSON of the cases -----------------------------------------------------------------
 
   using Leader = core::ClientMetadata::Leader;
-  static Leader leader_of(const Json& words) {
-    if (words.is_object())
-      return {node_of(words.at("leader").get<std::int64_t>()), LeaderEpoch{words.value("epoch", -1)}};
-    const std::string told = words.get<std::string>();
-    const std::size_t at = told.find('@');
-    return {node_of(std::stoll(told)),
-            at == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(told.substr(at + 1))}};
+  static Leader leader_of(const Json& recorded) {
+    if (recorded.is_object())
+      return {node_of(recorded.at("leader").get<std::int64_t>()), LeaderEpoch{recorded.value("epoch", -1)}};
+    const std::string description = recorded.get<std::string>();
+    const std::size_t at = description.find('@');
+    return {node_of(std::stoll(description)),
+            at == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(at + 1))}};
   }
   static OffsetSpec spec(const Json& strategy) {
     const std::string word = strategy.get<std::string>();
@@ -293,7 +294,7 @@ class ReaderScript {
             LeaderEpoch{given.value("offset_epoch", -1)},
             {node_of(given.value("leader", -1)), LeaderEpoch{given.value("leader_epoch", -1)}}};
   }
-  /// As much of it as the case tells.
+  /// The state of a partition, limited to the fields that the case records.
   Json state(const std::string& name, const Json& expected) {
     const PartitionState* const partition = subscriptions_.find(id(name));
     if (partition == nullptr) return nullptr;
@@ -301,11 +302,11 @@ class ReaderScript {
     Json seen = {{"state", kStates[static_cast<std::size_t>(partition->state)]}, {"position", nullptr}};
     const FetchPosition& at = partition->position;
     if (at.offset.known()) {
-      Json& told =
+      Json& position_json =
           seen["position"] = {{"offset", at.offset.value()},
                               {"leader", at.current_leader.id.known() ? at.current_leader.id.value() - 1 : -1}};
-      if (at.offset_epoch.known()) told["offset_epoch"] = at.offset_epoch.value();
-      if (at.current_leader.epoch.known()) told["leader_epoch"] = at.current_leader.epoch.value();
+      if (at.offset_epoch.known()) position_json["offset_epoch"] = at.offset_epoch.value();
+      if (at.current_leader.epoch.known()) position_json["leader_epoch"] = at.current_leader.epoch.value();
     }
     if (partition->paused) seen["paused"] = true;
     if (partition->pending_revocation) seen["pending_revocation"] = true;
@@ -314,30 +315,30 @@ class ReaderScript {
     if (partition->preferred_replica.known()) seen["preferred_replica"] = partition->preferred_replica.value() - 1;
     if (expected.is_object() && expected.contains("next_retry")) {
       const std::int64_t retry = nanoseconds(partition->next_retry) / 1'000'000,
-                         told = integer(expected.at("next_retry"));
-      seen["next_retry"] = ticks_ && std::abs(retry - told) < 10 ? told : retry;
+                         recorded_retry = integer(expected.at("next_retry"));
+      seen["next_retry"] = clock_ticks_ && std::abs(retry - recorded_retry) < 10 ? recorded_retry : retry;
     }
     return seen;
   }
 
   TopicPartition id(const Json& name) {
-    const std::string told = name.get<std::string>();
-    const std::size_t dash = told.rfind('-');
-    const auto found = std::find(topics_.begin(), topics_.end(), told.substr(0, dash));
+    const std::string full_name = name.get<std::string>();
+    const std::size_t dash = full_name.rfind('-');
+    const auto found = std::find(topics_.begin(), topics_.end(), full_name.substr(0, dash));
     const auto topic = static_cast<std::int32_t>(found - topics_.begin());
-    if (found == topics_.end()) topics_.push_back(told.substr(0, dash));
-    return {TopicId{topic}, std::stoi(told.substr(dash + 1))};
+    if (found == topics_.end()) topics_.push_back(full_name.substr(0, dash));
+    return {TopicId{topic}, std::stoi(full_name.substr(dash + 1))};
   }
   std::vector<TopicPartition> ids(const Json& names) {
-    std::vector<TopicPartition> all;
-    for (const Json& name : names) all.push_back(id(name));
-    return all;
+    std::vector<TopicPartition> partitions;
+    for (const Json& name : names) partitions.push_back(id(name));
+    return partitions;
   }
   std::string text(TopicPartition tp) const {
     return topics_.at(static_cast<std::size_t>(tp.topic.value())) + "-" + std::to_string(tp.partition);
   }
 
-  struct Asked {
+  struct InFlightFetch {
     ChannelId channel = 0;
     Correlation correlation = 0;
     FetchRequest request;
@@ -348,21 +349,21 @@ class ReaderScript {
   core::consumer::SubscriptionState subscriptions_;
   core::consumer::Fetcher fetcher_;
   std::map<TopicPartition, Leader> leaders_;
-  std::deque<Asked> fetches_;
+  std::deque<InFlightFetch> fetches_;
   std::vector<std::string> topics_;
-  Halves choices_;
+  MidpointChoices choices_;
   Instant now_{};
-  std::vector<std::pair<ChannelId, Correlation>> behind_;  // requests for metadata
-  bool collects_ = false;                                  // the poll is to look for records
-  bool full_ = false;                                      // the last one took as many as it may
-  bool over_ = false;
-  bool ticks_ = false;  // the test's clock, at each look
+  std::vector<std::pair<ChannelId, Correlation>> queued_metadata_;  // Metadata requests behind a fetch
+  bool collect_due_ = false;                                        // The current poll has yet to collect records.
+  bool poll_was_full_ = false;                                      // The last poll returned max.poll.records.
+  bool stopped_ = false;
+  bool clock_ticks_ = false;  // The recorded test's clock advances each time it is read.
 };
 
-bool of_coordinator(const Json& golden_case) { return golden_case.at("kind") == "coordinator"; }
+bool is_coordinator_case(const Json& golden_case) { return golden_case.at("kind") == "coordinator"; }
 
-// A close() that does not wait for the answer to its commit; here it has its 30 s.
-bool closes_in_no_time(const Json& event) {
+// A recorded close() that does not wait for its commit. The simulated close() waits for up to 30 s.
+bool closes_without_waiting(const Json& event) {
   const Json parts = event.at("op") == "close" ? event.value("events", Json::array()) : Json::array();
   return std::any_of(parts.begin(), parts.end(), [](const Json& part) {
     return part.at("op") == "commit_offsets_sync" && part.value("returns", Json{true}) == false;
@@ -373,22 +374,22 @@ Verdict judge_member(const Json& golden_case) {
   MemberScript script{golden_case};
   Comparison comparison;
   for (const Json& event : golden_case.at("events")) {
-    if (!comparison.passed() || closes_in_no_time(event)) break;
+    if (!comparison.passed() || closes_without_waiting(event)) break;
     script.perform(event, comparison);
   }
   return comparison.verdict();
 }
 
 Verdict judge_consumer(const Json& golden_case) {
-  if (of_coordinator(golden_case)) return judge_member(golden_case);
-  ReaderScript script{golden_case};
+  if (is_coordinator_case(golden_case)) return judge_member(golden_case);
+  FetcherScript script{golden_case};
   Comparison comparison;
   const bool whole = golden_case.at("kind") != "subscription_state";
   bool begun = false;
   for (const Json& event : golden_case.at("events")) {
     const std::string op = event.at("op").get<std::string>();
-    // Behind a test of the subscription's state there may stand the next one's steps.
-    if (!comparison.passed() || script.over() || (!whole && begun && op.starts_with("assign_from"))) break;
+    // A recording of a SubscriptionState test can end with the steps of the next test.
+    if (!comparison.passed() || script.stopped() || (!whole && begun && op.starts_with("assign_from"))) break;
     if (op == "seek_validated") break;
     begun = true;
     script.perform(event, comparison);
@@ -396,10 +397,10 @@ Verdict judge_consumer(const Json& golden_case) {
   return comparison.verdict();
 }
 
-bool knows_no_epochs(const Json& golden_case) {
+bool has_no_leader_epochs(const Json& golden_case) {
   return golden_case.at("source") == "SubscriptionStateTest.testMaybeValidatePositionForCurrentLeader";
 }
-// Markers and aborted records: with transactions, in tests/core/client/consumer.
+// Markers and aborted records are tested in tests/core/client/consumer.
 bool reads_transactions(const Json& golden_case) {
   if (golden_case.at("kind") != "fetcher") return false;
   const std::string text = golden_case.dump();
@@ -409,7 +410,7 @@ bool reads_transactions(const Json& golden_case) {
 bool reads_from_a_follower(const Json& golden_case) {
   return golden_case.at("kind") == "fetcher" && golden_case.dump().find("preferred_replica") != std::string::npos;
 }
-bool has_rotten_records(const Json& golden_case) {
+bool has_corrupt_records(const Json& golden_case) {
   return golden_case.at("source").get<std::string>().ends_with("testParseCorruptedRecord");
 }
 bool has_own_policy(const Json& golden_case) {
@@ -420,18 +421,18 @@ bool calls_single_methods(const Json& golden_case) {
       "on_join_prepare",   "on_join_complete",        "assign_from_subscribed",
       "maybe_leave_group", "fetch_committed_offsets", "maybe_auto_commit_offsets_async",
       "seek_unvalidated",  "request_offset_reset",    "send"};
-  if (!of_coordinator(golden_case)) return false;
+  if (!is_coordinator_case(golden_case)) return false;
   const Json& events = golden_case.at("events");
   return std::any_of(events.begin(), events.end(),
                      [](const Json& event) { return kMethods.contains(event.at("op").get<std::string>()); });
 }
 bool subscribes_by_pattern(const Json& golden_case) {
-  return of_coordinator(golden_case) &&
+  return is_coordinator_case(golden_case) &&
          golden_case.at("source").get<std::string>().find("Pattern") != std::string::npos;
 }
-// After the first join.
+// Whether the metadata changes after the first join.
 bool changes_metadata(const Json& golden_case) {
-  if (!of_coordinator(golden_case)) return false;
+  if (!is_coordinator_case(golden_case)) return false;
   bool joined = false;
   for (const Json& event : golden_case.at("events")) {
     const bool joins = event.dump().find("JoinGroup") != std::string::npos;
@@ -444,7 +445,7 @@ bool changes_metadata(const Json& golden_case) {
 bool misses_one_partition(const Json& golden_case) {
   return golden_case.at("source").get<std::string>().ends_with("testRefreshOffsetUnknownTopicOrPartition");
 }
-// Somewhere in it there is an error that no broker or client here knows.
+// Whether the case contains, at any depth, an error that the simulator does not model.
 bool has_unknown_error(const Json& part) {
   ErrorCode known = ErrorCode::NONE;
   if (part.is_object() && part.contains("error") && part.at("error").is_string() &&
@@ -469,10 +470,10 @@ Adapter consumer_adapter() {
        {changes_metadata, "metadata changes within a call; a consumer here asks for it (tests/core/client/consumer)"},
        {misses_one_partition, "committed offsets of one partition among several that are there cannot be asked for"},
        {has_unknown_error, "authorisation, wakeup(), errors of a broken broker"},
-       {knows_no_epochs, "a broker older than leader epochs"},
+       {has_no_leader_epochs, "a broker older than leader epochs"},
        {reads_transactions, "transactions"},
        {reads_from_a_follower, "whether the preferred replica is in service is not told"},
-       {has_rotten_records, "rotten bytes"},
+       {has_corrupt_records, "rotten bytes"},
        {has_own_policy, "the reset policy of that test is not told"}}};
 }
 

@@ -10,10 +10,10 @@ namespace {
 
 constexpr std::string_view kGroup = "test-group";
 
-// Brokers are numbered from 0 there.
+// The recordings number brokers from 0.
 BrokerId node_of(std::int64_t id) { return BrokerId{static_cast<std::int32_t>(id) + 1}; }
 
-bool of_groups(std::string_view api) {
+bool is_group_api(std::string_view api) {
   static const std::set<std::string_view> kApis = {"JoinGroup",  "SyncGroup",    "Heartbeat",
                                                    "LeaveGroup", "OffsetCommit", "OffsetFetch"};
   return kApis.contains(api);
@@ -27,21 +27,22 @@ MemberScript::MemberScript(const Json& golden_case) : case_{golden_case} {
 }
 
 void MemberScript::begin() {
-  asked_.clear();
+  in_flight_.clear();
   timers_.clear();
-  const Json& told = case_.at("config").at("coordinator");
-  const auto ms = [&told](const char* key) { return std::chrono::milliseconds{integer(told.at(key))}; };
+  const Json& recorded = case_.at("config").at("coordinator");
+  const auto ms = [&recorded](const char* key) { return std::chrono::milliseconds{integer(recorded.at(key))}; };
   ConsumerConfig config;
   config.session_timeout = ms("session_timeout_ms");
   config.max_poll_interval = ms("rebalance_timeout_ms");
   config.heartbeat_interval = ms("heartbeat_interval_ms");
   config.auto_commit_interval = ms("auto_commit_interval_ms");
   config.client.retry_backoff = ms("retry_backoff_ms");
-  config.enable_auto_commit = told.at("auto_commit").get<bool>();
+  config.enable_auto_commit = recorded.at("auto_commit").get<bool>();
   config.auto_offset_reset = OffsetReset::earliest;
-  if (told.at("instance").is_string()) config.group_instance_id = told.at("instance").get<std::string>();
-  const bool keeps = told.at("supported_protocols").get<std::string>().find("COOPERATIVE") != std::string::npos;
-  strategy_ = keeps ? "cooperative-sticky" : "range";
+  if (recorded.at("instance").is_string()) config.group_instance_id = recorded.at("instance").get<std::string>();
+  const bool cooperative =
+      recorded.at("supported_protocols").get<std::string>().find("COOPERATIVE") != std::string::npos;
+  strategy_ = cooperative ? "cooperative-sticky" : "range";
   config.partition_assignment_strategy = {strategy_};
 
   const Json& events = case_.at("events");
@@ -66,16 +67,16 @@ void MemberScript::begin() {
 
 void MemberScript::perform(const Json& event, Comparison& comparison) {
   const std::string op = event.at("op").get<std::string>();
-  if (op == "close" && consumer_->closed()) return;  // another one of the test's
+  if (op == "close" && consumer_->closed()) return;  // The test closes another consumer.
   const std::int64_t at = integer(event.at("t"));
-  if (at < told_at_) origin_ = now_ - std::chrono::milliseconds{at};
-  told_at_ = at;
-  pass(origin_ + std::chrono::milliseconds{at});
+  if (at < event_time_) origin_ = now_ - std::chrono::milliseconds{at};
+  event_time_ = at;
+  advance_to(origin_ + std::chrono::milliseconds{at});
   expected_.clear();
   seen_.clear();
   thrown_.clear();
   read(event);
-  settle();
+  deliver_responses();
   call(event);
   const std::string where = op + " at " + event.at("t").dump();
   comparison.same(where, expected_, seen_);
@@ -84,26 +85,28 @@ void MemberScript::perform(const Json& event, Comparison& comparison) {
   comparison.same(where + " throws", event.value("throws", late), thrown_);
 }
 
-// Requests and calls of the listener in their order; answers wait for their requests, or are given to those that wait.
+// Collects the expected requests and listener calls in order. A recorded response goes to a request in flight, or is
+// stored until its request is sent.
 void MemberScript::read(const Json& event) {
   const std::string op = event.at("op").get<std::string>();
-  if (op == "send" && of_groups(event.at("api").get<std::string>()))
-    expected_.push_back(words(event.at("api").get<std::string>(), event.at("req")));
+  if (op == "send" && is_group_api(event.at("api").get<std::string>()))
+    expected_.push_back(describe(event.at("api").get<std::string>(), event.at("req")));
   if (op == "receive") {
     const std::string api = event.at("api").get<std::string>();
     ChannelId channel = 0;
-    if (Asked* const asked = waiting(api, channel); asked == nullptr) {
-      told_[api].push_back(event);
+    if (InFlightRequest* const in_flight = oldest_unanswered(api, channel); in_flight == nullptr) {
+      stored_responses_[api].push_back(event);
     } else {
-      asked->lost = event.value("disconnected", false);
-      asked->answer = response(api, event.value("resp", Json::object()));
+      in_flight->lost = event.value("disconnected", false);
+      in_flight->answer = response(api, event.value("resp", Json::object()));
     }
   }
-  for (const char* const what : {"assigned", "revoked", "lost"})
-    if (op == std::string{"callback_"} + what) {
-      std::string all;
-      for (const Json& name : event.at(std::string{what} + "_partitions")) all += " " + name.get<std::string>();
-      expected_.push_back(what + all);
+  for (const char* const callback : {"assigned", "revoked", "lost"})
+    if (op == std::string{"callback_"} + callback) {
+      std::string partition_names;
+      for (const Json& name : event.at(std::string{callback} + "_partitions"))
+        partition_names += " " + name.get<std::string>();
+      expected_.push_back(callback + partition_names);
     }
   if (event.contains("events"))
     for (const Json& part : event.at("events")) read(part);
@@ -114,9 +117,9 @@ void MemberScript::call(const Json& event) {
   if (op == "metadata_update") {
     leaders_.clear();
     for (const auto& [name, leader] : event.at("partitions").items()) {
-      const std::string told = leader.get<std::string>();
-      const std::int32_t epoch = std::stoi(told.substr(told.find('@') + 1));
-      leaders_[partition(name)] = {node_of(std::stoll(told)), epoch < 0 ? LeaderEpoch{} : LeaderEpoch{epoch}};
+      const std::string recorded = leader.get<std::string>();
+      const std::int32_t epoch = std::stoi(recorded.substr(recorded.find('@') + 1));
+      leaders_[partition(name)] = {node_of(std::stoll(recorded)), epoch < 0 ? LeaderEpoch{} : LeaderEpoch{epoch}};
     }
   }
   if (op == "new_coordinator" && consumer_->closed()) begin();
@@ -129,8 +132,8 @@ void MemberScript::call(const Json& event) {
     turn([&](core::Consumer& consumer, Turn& now) {
       consumer.seek(partition(event.at("tp").get<std::string>()), offset(event.at("offset")), now);
     });
-    for (int i = 0; i < 8; ++i) {  // until it knows who leads that partition
-      if (!consumer_->subscribed()) pass(now_ + 50ms);
+    for (int i = 0; i < 8; ++i) {  // until the consumer knows the partition's leader
+      if (!consumer_->subscribed()) advance_to(now_ + 50ms);
       poll(0);
     }
   } else if (op == "poll" || op == "join_group_if_needed" || op == "init_with_committed_offsets_if_needed") {
@@ -138,34 +141,34 @@ void MemberScript::call(const Json& event) {
   } else if (op == "commit_offsets_sync") {
     turn([&](core::Consumer& consumer, Turn& now) { consumer.commit_sync(1, offsets(event.at("offsets")), now); });
     const Instant limit = now_ + std::chrono::milliseconds{event.value("timer", 100'000)};
-    while (consumer_->in_call() && wake(limit)) {
+    while (consumer_->in_call() && fire_next_timer(limit)) {
     }
     if (consumer_->in_call()) thrown_ = "TimeoutException";
   } else if (op == "commit_offsets_async") {
-    told_later_.clear();
+    async_exception_.clear();
     turn([&](core::Consumer& consumer, Turn& now) { consumer.commit_async(2, offsets(event.at("offsets")), now); });
-    if (event.contains("throws")) thrown_ = told_later_;
-    if (seen_.size() < expected_.size()) poll(expected_.size());  // it had to look for its coordinator
-    if (!expected_.empty()) poll(0);                              // and reads the answer
+    if (event.contains("throws")) thrown_ = async_exception_;
+    if (seen_.size() < expected_.size()) poll(expected_.size());  // The consumer first has to find its coordinator.
+    if (!expected_.empty()) poll(0);                              // This poll reads the response.
   } else if (op == "send_heartbeat_request") {
-    while (seen_.size() < expected_.size() && wake(now_ + 100s)) {
+    while (seen_.size() < expected_.size() && fire_next_timer(now_ + 100s)) {
     }
   } else if (op == "close") {
     turn([](core::Consumer& consumer, Turn& now) { consumer.close(now); });
-    while (consumer_->in_call() && wake(now_ + 100s)) {
+    while (consumer_->in_call() && fire_next_timer(now_ + 100s)) {
     }
   }
 }
 
-// One poll of the recorded coordinator waits for its answers; an application's without time returns, and goes on in the
-// next one. Time passes only where a back-off has to end.
+// A recorded poll of the coordinator waits for its responses. An application's poll with a zero timeout returns and
+// continues in the next call. Time advances only when a backoff has to end.
 void MemberScript::poll(std::size_t awaited, bool throws) {
   constexpr int kAtOnce = 20;
   for (int i = 0; i < 2 * kAtOnce && thrown_.empty() && (i == 0 || throws || seen_.size() < awaited); ++i) {
-    if (i > kAtOnce) pass(now_ + 100ms);
+    if (i > kAtOnce) advance_to(now_ + 100ms);
     if (consumer_->in_call()) return;
     turn([](core::Consumer& consumer, Turn& now) { consumer.poll(Duration{}, now); });
-    while (consumer_->in_call() && wake(now_)) {
+    while (consumer_->in_call() && fire_next_timer(now_)) {
     }
   }
 }
@@ -177,37 +180,37 @@ void MemberScript::turn(Call&& call) {
   call(*consumer_, now);
   std::vector<Effect> effects = std::exchange(out.effects(), {});
   for (Effect& effect : effects) perform(effect);
-  settle();
+  deliver_responses();
 }
 
-MemberScript::Asked* MemberScript::waiting(const std::string& api, ChannelId& channel) {
-  for (auto& [on, line] : asked_)
-    for (Asked& asked : line)
-      if (asked.api == api && !asked.answer) return channel = on, &asked;
+MemberScript::InFlightRequest* MemberScript::oldest_unanswered(const std::string& api, ChannelId& channel) {
+  for (auto& [connection, queue] : in_flight_)
+    for (InFlightRequest& in_flight : queue)
+      if (in_flight.api == api && !in_flight.answer) return channel = connection, &in_flight;
   return nullptr;
 }
 
-void MemberScript::lose(ChannelId channel) {
-  asked_.erase(channel);
+void MemberScript::disconnect(ChannelId channel) {
+  in_flight_.erase(channel);
   turn([channel](core::Consumer& consumer, Turn& now) { consumer.on_disconnected(channel, false, now); });
 }
 
-// Hands over the answers that nothing stands before.
-void MemberScript::settle() {
+// Delivers each response that is first in the queue of its connection.
+void MemberScript::deliver_responses() {
   for (bool more = true; more;) {
     more = false;
-    for (auto& [channel, line] : asked_) {
-      if (line.empty() || !line.front().answer) continue;
-      Asked next = std::move(line.front());
-      line.pop_front();
-      const ChannelId on = channel;
+    for (auto& [channel, queue] : in_flight_) {
+      if (queue.empty() || !queue.front().answer) continue;
+      InFlightRequest next = std::move(queue.front());
+      queue.pop_front();
+      const ChannelId connection = channel;
       more = true;
       if (next.lost) {
-        lose(on);
+        disconnect(connection);
         break;
       }
       turn([&](core::Consumer& consumer, Turn& now) {
-        consumer.on_response(on, next.correlation, std::move(*next.answer), now);
+        consumer.on_response(connection, next.correlation, std::move(*next.answer), now);
       });
       break;
     }
@@ -218,7 +221,7 @@ void MemberScript::perform(Effect& effect) {
   if (const auto* open = std::get_if<OpenChannel>(&effect)) {
     turn([channel = open->channel](core::Consumer& consumer, Turn& now) { consumer.on_connected(channel, now); });
   } else if (const auto* closed = std::get_if<CloseChannel>(&effect)) {
-    asked_.erase(closed->channel);
+    in_flight_.erase(closed->channel);
   } else if (auto* sent = std::get_if<SendRequest>(&effect)) {
     send(*sent);
   } else if (const auto* timer = std::get_if<SetTimer>(&effect)) {
@@ -226,7 +229,7 @@ void MemberScript::perform(Effect& effect) {
   } else if (const auto* polled = std::get_if<PollReturned>(&effect)) {
     thrown_ = polled->exception;
   } else if (const auto* returned = std::get_if<CallReturned>(&effect)) {
-    (returned->call == 1 ? thrown_ : told_later_) = returned->exception;
+    (returned->call == 1 ? thrown_ : async_exception_) = returned->exception;
   } else if (const auto* note = std::get_if<Note>(&effect)) {
     if (const auto* assigned = std::get_if<PartitionsAssigned>(note))
       seen_.push_back("assigned" + names(assigned->partitions));
@@ -237,30 +240,30 @@ void MemberScript::perform(Effect& effect) {
 
 void MemberScript::send(SendRequest& sent) {
   const std::string api{api_name(sent.request)};
-  Asked& asked = asked_[sent.channel].emplace_back(Asked{sent.correlation, api});
-  if (!of_groups(api) && api != "FindCoordinator") {
-    asked.answer = besides(sent.request);
+  InFlightRequest& in_flight = in_flight_[sent.channel].emplace_back(InFlightRequest{sent.correlation, api});
+  if (!is_group_api(api) && api != "FindCoordinator") {
+    in_flight.answer = default_response(sent.request);
     return;
   }
-  // A consumer asks for committed offsets after each rebalance, its coordinator alone does not; and its heart beats
-  // while time passes.
-  const std::string said = words(sent.request);
-  const bool expected = std::find(expected_.begin(), expected_.end(), said) != expected_.end();
-  const bool own = (api == "OffsetFetch" || api == "Heartbeat") && !expected;
-  if (of_groups(api) && !own) seen_.push_back(said);
-  std::deque<Json>& ready = told_[api];
-  if (own || (api == "FindCoordinator" && ready.empty())) {
-    asked.answer = response(api, Json::object());
+  // A complete consumer fetches committed offsets after each rebalance and sends heartbeats while time passes. The
+  // recorded class does neither by itself.
+  const std::string description = describe(sent.request);
+  const bool expected = std::find(expected_.begin(), expected_.end(), description) != expected_.end();
+  const bool unrecorded = (api == "OffsetFetch" || api == "Heartbeat") && !expected;
+  if (is_group_api(api) && !unrecorded) seen_.push_back(description);
+  std::deque<Json>& ready = stored_responses_[api];
+  if (unrecorded || (api == "FindCoordinator" && ready.empty())) {
+    in_flight.answer = response(api, Json::object());
   } else if (!ready.empty()) {
-    const Json told = ready.front();
+    const Json recorded = ready.front();
     ready.pop_front();
-    asked.lost = told.value("disconnected", false);
-    asked.answer = response(api, told.value("resp", Json::object()));
+    in_flight.lost = recorded.value("disconnected", false);
+    in_flight.answer = response(api, recorded.value("resp", Json::object()));
   }
 }
 
-// There are no records, and nobody can say where a partition begins: then the consumer looks at its metadata again.
-std::optional<Response> MemberScript::besides(const Request& request) const {
+// Fetch returns no records. ListOffsets always fails, which makes the consumer refresh its metadata.
+std::optional<Response> MemberScript::default_response(const Request& request) const {
   if (std::holds_alternative<MetadataRequest>(request)) return metadata();
   if (const auto* list = std::get_if<ListOffsetsRequest>(&request)) {
     ListOffsetsResponse none;
@@ -281,13 +284,13 @@ std::optional<Response> MemberScript::besides(const Request& request) const {
   return ApiVersionsResponse{};
 }
 
-void MemberScript::pass(Instant until) {
-  while (wake(until)) {
+void MemberScript::advance_to(Instant until) {
+  while (fire_next_timer(until)) {
   }
   now_ = std::max(now_, until);
 }
 
-bool MemberScript::wake(Instant limit) {
+bool MemberScript::fire_next_timer(Instant limit) {
   const auto next = std::min_element(timers_.begin(), timers_.end(),
                                      [](const auto& a, const auto& b) { return a.second < b.second; });
   if (next == timers_.end() || next->second == kNever || next->second > limit) return false;

@@ -1,4 +1,4 @@
-// A consumer in a recorded conversation with its group coordinator (C-28 to C-56).
+// Replays a recorded exchange between a consumer and its group coordinator (C-28 to C-56).
 #pragma once
 
 #include <chrono>
@@ -16,52 +16,53 @@
 
 namespace kafkasim::golden {
 
-/// The recorded classes were called one method at a time; here the same follows from an application's calls. Brokers
-/// answer what the case tells, in its order. What a consumer asks for besides (metadata, records, where to begin) is
-/// answered at once.
+/// The recording calls Kafka's classes one method at a time. The script gets the same effects from an application's
+/// calls. Brokers return the recorded responses in order. Other requests (Metadata, Fetch, ListOffsets) get an
+/// immediate response.
 class MemberScript {
  public:
   explicit MemberScript(const Json& golden_case);
+  /// Replays one event and reports any difference to `comparison`.
   void perform(const Json& event, Comparison& comparison);
 
  private:
-  /// A request on its connection, whose answers come in their order.
-  struct Asked {
+  /// A request in flight. The responses on a connection arrive in the order of the requests.
+  struct InFlightRequest {
     Correlation correlation = 0;
     std::string api;
     std::optional<Response> answer{};
-    bool lost = false;  // with its connection
+    bool lost = false;  // The connection breaks instead.
   };
-  class Halves : public Choices {
+  class MidpointChoices : public Choices {
    public:
     std::uint64_t below(Choice, std::uint64_t bound) override { return bound / 2; }
   };
 
-  // What an event tells.
+  // Replaying an event.
   void begin();
   void read(const Json& event);
   void call(const Json& event);
-  /// `throws`: the recorded call did.
+  /// Polls until `awaited` requests and listener calls were seen. `throws` says that the recorded call threw.
   void poll(std::size_t awaited, bool throws = false);
 
-  // The world.
+  // The network and the clock.
   template <class Call>
   void turn(Call&& call);
   void perform(Effect& effect);
   void send(SendRequest& sent);
-  std::optional<Response> besides(const Request& request) const;
-  /// The oldest request of this api that waits for an answer; null: there is none.
-  Asked* waiting(const std::string& api, ChannelId& channel);
-  void lose(ChannelId channel);
-  void settle();
-  void pass(Instant until);
-  /// The next timer; false: there is none until then.
-  bool wake(Instant limit);
+  std::optional<Response> default_response(const Request& request) const;
+  /// The oldest request of this API that has no response yet, or null.
+  InFlightRequest* oldest_unanswered(const std::string& api, ChannelId& channel);
+  void disconnect(ChannelId channel);
+  void deliver_responses();
+  void advance_to(Instant until);
+  /// Fires the next timer. Returns false if no timer is due by `limit`.
+  bool fire_next_timer(Instant limit);
 
-  // Words of the cases.
-  std::string words(const Request& request) const;
-  static std::string words(const std::string& api, const Json& request);
-  Response response(const std::string& api, const Json& told);
+  // Conversion from and to the JSON of the cases (member_script_messages.cpp).
+  std::string describe(const Request& request) const;
+  static std::string describe(const std::string& api, const Json& request);
+  Response response(const std::string& api, const Json& recorded);
   Response metadata() const;
   TopicId topic(const std::string& name);
   std::vector<TopicId> topics(const std::string& names);
@@ -73,19 +74,19 @@ class MemberScript {
 
   const Json& case_;
   std::shared_ptr<Catalogue> catalogue_ = std::make_shared<Catalogue>();
-  std::string strategy_;  // of the group
+  std::string strategy_;  // the group's assignor
   std::map<TopicPartition, core::ClientMetadata::Leader> leaders_;
   std::optional<core::Consumer> consumer_;
   Instant now_ = kStart;
-  Halves choices_;
+  MidpointChoices choices_;
   std::map<TimerKey, Instant> timers_;
-  std::map<ChannelId, std::deque<Asked>> asked_;  // what is in flight
-  std::map<std::string, std::deque<Json>> told_;  // answers to requests still to come, by api
-  std::vector<std::string> expected_, seen_;      // what the consumer asks and tells its listener in this event
+  std::map<ChannelId, std::deque<InFlightRequest>> in_flight_;  // requests by connection
+  std::map<std::string, std::deque<Json>> stored_responses_;    // responses to future requests, by API
+  std::vector<std::string> expected_, seen_;                    // the requests and listener calls of the current event
   std::string thrown_;
-  std::string told_later_;    // by the latest commitAsync()
-  std::int64_t told_at_ = 0;  // the latest event, by the case's clock ...
-  Instant origin_ = kStart;   // ... and where that begins: a case may start with the last words of another one
+  std::string async_exception_;  // exception of the latest commitAsync()
+  std::int64_t event_time_ = 0;  // time of the latest event, in ms on the case's clock
+  Instant origin_ = kStart;  // Time zero of the case's clock. A case can start with the last events of another case.
 };
 
 }  // namespace kafkasim::golden

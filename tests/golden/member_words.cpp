@@ -1,4 +1,4 @@
-// What a consumer and its coordinator say to each other, in the words of the cases.
+// Converts the requests and responses of a consumer and its coordinator from and to the JSON of the cases.
 #include <algorithm>
 
 #include "core/protocol/message.hpp"
@@ -11,33 +11,35 @@ std::string instance(const std::string& id) { return id.empty() ? "" : " as " + 
 std::string instance(const Json& request) { return instance(request.value("group_instance_id", "")); }
 
 std::string joined(const std::vector<std::string>& words) {
-  std::string all;
-  for (const std::string& word : words) all += (all.empty() ? "" : ",") + word;
-  return all;
+  std::string text;
+  for (const std::string& word : words) text += (text.empty() ? "" : ",") + word;
+  return text;
 }
 
-// The first error that a response has anywhere.
-ErrorCode error_in(const Json& told) {
+// The first error code at any depth of a response.
+ErrorCode error_in(const Json& recorded) {
   ErrorCode error = ErrorCode::NONE;
-  if (told.is_object() && told.contains("error")) parse_error_code(told.at("error").get<std::string>(), error);
-  if (told.is_structured())
-    for (const Json& part : told)
+  if (recorded.is_object() && recorded.contains("error"))
+    parse_error_code(recorded.at("error").get<std::string>(), error);
+  if (recorded.is_structured())
+    for (const Json& part : recorded)
       if (error == ErrorCode::NONE) error = error_in(part);
   return error;
 }
 
-// All objects with this key, however deep: partitions stand below topics, and these below groups.
-void collect(const Json& told, const std::string& key, std::vector<std::pair<std::string, Json>>& found,
+// Collects the objects with this key at any depth, each with its topic. Partitions are nested in topics, and topics in
+// groups.
+void collect(const Json& recorded, const std::string& key, std::vector<std::pair<std::string, Json>>& found,
              const std::string& topic = {}) {
-  if (told.is_object() && told.contains(key)) return found.emplace_back(topic, told), void();
-  if (!told.is_structured()) return;
-  const std::string below = told.is_object() ? told.value("name", topic) : topic;
-  for (const Json& part : told) collect(part, key, found, below);
+  if (recorded.is_object() && recorded.contains(key)) return found.emplace_back(topic, recorded), void();
+  if (!recorded.is_structured()) return;
+  const std::string below = recorded.is_object() ? recorded.value("name", topic) : topic;
+  for (const Json& part : recorded) collect(part, key, found, below);
 }
 
 }  // namespace
 
-std::string MemberScript::words(const Request& request) const {
+std::string MemberScript::describe(const Request& request) const {
   const std::string api{api_name(request)};
   if (const auto* join = std::get_if<JoinGroupRequest>(&request)) {
     std::vector<std::string> wanted;
@@ -65,14 +67,14 @@ std::string MemberScript::words(const Request& request) const {
   return api;
 }
 
-std::string MemberScript::words(const std::string& api, const Json& request) {
-  const std::string who = api + " " + request.value("member_id", "") + instance(request);
+std::string MemberScript::describe(const std::string& api, const Json& request) {
+  const std::string prefix = api + " " + request.value("member_id", "") + instance(request);
   const std::string generation = " in " + std::to_string(request.value("generation_id", -1));
   if (api == "JoinGroup") {
     std::string metadata = request.at("protocols").at(0).at("metadata").get<std::string>();
-    return who + ": " + metadata;
+    return prefix + ": " + metadata;
   }
-  if (api == "SyncGroup" || api == "Heartbeat") return who + generation;
+  if (api == "SyncGroup" || api == "Heartbeat") return prefix + generation;
   if (api == "LeaveGroup") return api + " " + request.at("members").at(0).at("member_id").get<std::string>();
   std::string partitions;
   if (api == "OffsetFetch") {
@@ -87,33 +89,33 @@ std::string MemberScript::words(const std::string& api, const Json& request) {
   collect(request, "partition_index", offsets);
   for (const auto& [topic, part] : offsets)
     partitions += " " + topic + "-" + part.at("partition_index").dump() + "=" + part.at("committed_offset").dump();
-  return who + " in " + std::to_string(request.value("generation_id_or_member_epoch", -1)) + ":" + partitions;
+  return prefix + " in " + std::to_string(request.value("generation_id_or_member_epoch", -1)) + ":" + partitions;
 }
 
-Response MemberScript::response(const std::string& api, const Json& told) {
-  const ErrorCode error = error_in(told);
+Response MemberScript::response(const std::string& api, const Json& recorded) {
+  const ErrorCode error = error_in(recorded);
   if (api == "FindCoordinator") {
-    const Json found = told.value("coordinators", Json::array());
+    const Json found = recorded.value("coordinators", Json::array());
     return FindCoordinatorResponse{error, BrokerId{found.empty() ? 1 : found.at(0).value("node_id", 0) + 1}};
   }
   if (api == "JoinGroup") {
     JoinGroupResponse joined;
     joined.error = error;
-    joined.generation = Generation{told.value("generation_id", -1)};
+    joined.generation = Generation{recorded.value("generation_id", -1)};
     joined.protocol = strategy_;
-    joined.leader = told.value("leader", "");
-    joined.member_id = told.value("member_id", "");
-    joined.skip_assignment = told.value("skip_assignment", false);
-    for (const Json& member : told.value("members", Json::array())) {
+    joined.leader = recorded.value("leader", "");
+    joined.member_id = recorded.value("member_id", "");
+    joined.skip_assignment = recorded.value("skip_assignment", false);
+    for (const Json& member : recorded.value("members", Json::array())) {
       const std::string metadata = member.at("metadata").get<std::string>();
-      JoinGroupResponse::Member& one = joined.members.emplace_back();
-      one.member_id = member.at("member_id").get<std::string>();
-      one.subscription = topics(metadata.substr(0, metadata.find(' ')));
+      JoinGroupResponse::Member& entry = joined.members.emplace_back();
+      entry.member_id = member.at("member_id").get<std::string>();
+      entry.subscription = topics(metadata.substr(0, metadata.find(' ')));
     }
     return joined;
   }
   if (api == "SyncGroup") {
-    const std::string assignment = told.value("assignment", "");
+    const std::string assignment = recorded.value("assignment", "");
     return SyncGroupResponse{error, assignment == "(none)" ? Assignment{} : partitions(assignment)};
   }
   if (api == "Heartbeat") return HeartbeatResponse{error};
@@ -121,7 +123,7 @@ Response MemberScript::response(const std::string& api, const Json& told) {
   if (api == "OffsetCommit") return OffsetCommitResponse{error};
   OffsetFetchResponse fetched{error, {}};
   std::vector<std::pair<std::string, Json>> offsets;
-  collect(told, "committed_offset", offsets);
+  collect(recorded, "committed_offset", offsets);
   for (const auto& [topic, part] : offsets) {
     const std::int64_t epoch = part.value("committed_leader_epoch", -1);
     fetched.partitions.push_back({partition(topic + "-" + part.at("partition_index").dump()),
@@ -132,10 +134,10 @@ Response MemberScript::response(const std::string& api, const Json& told) {
 }
 
 Response MemberScript::metadata() const {
-  MetadataResponse known;
-  for (std::int32_t id = 1; id <= 6; ++id) known.brokers.push_back(BrokerId{id});
-  for (const auto& [tp, leader] : leaders_) known.partitions.push_back({tp, ErrorCode::NONE, leader.id, leader.epoch});
-  return known;
+  MetadataResponse reply;
+  for (std::int32_t id = 1; id <= 6; ++id) reply.brokers.push_back(BrokerId{id});
+  for (const auto& [tp, leader] : leaders_) reply.partitions.push_back({tp, ErrorCode::NONE, leader.id, leader.epoch});
+  return reply;
 }
 
 TopicId MemberScript::topic(const std::string& name) {
@@ -146,14 +148,14 @@ TopicId MemberScript::topic(const std::string& name) {
 }
 
 std::vector<TopicId> MemberScript::topics(const std::string& names) {
-  std::vector<TopicId> all;
-  for (std::size_t at = 0; at < names.size();) {
-    const std::size_t end = std::min(names.find(',', at), names.size());
-    all.push_back(topic(names.substr(at, end - at)));
-    at = end + 1;
+  std::vector<TopicId> result;
+  for (std::size_t position = 0; position < names.size();) {
+    const std::size_t end = std::min(names.find(',', position), names.size());
+    result.push_back(topic(names.substr(position, end - position)));
+    position = end + 1;
   }
-  std::sort(all.begin(), all.end());
-  return all;
+  std::sort(result.begin(), result.end());
+  return result;
 }
 
 std::vector<TopicId> MemberScript::subscription(const Json& names) {
@@ -166,25 +168,26 @@ TopicPartition MemberScript::partition(const std::string& name) {
 }
 
 std::vector<TopicPartition> MemberScript::partitions(const std::string& names) {
-  std::vector<TopicPartition> all;
-  for (std::size_t at = 0; at < names.size();) {
-    const std::size_t end = std::min(names.find(',', at), names.size());
-    all.push_back(partition(names.substr(at, end - at)));
-    at = end + 1;
+  std::vector<TopicPartition> result;
+  for (std::size_t position = 0; position < names.size();) {
+    const std::size_t end = std::min(names.find(',', position), names.size());
+    result.push_back(partition(names.substr(position, end - position)));
+    position = end + 1;
   }
-  return all;
+  return result;
 }
 
 std::vector<OffsetCommitRequest::Partition> MemberScript::offsets(const Json& by_partition) {
-  std::vector<OffsetCommitRequest::Partition> all;
-  for (const auto& [name, at] : by_partition.items()) all.push_back({partition(name), offset(at.at("offset")), {}});
-  return all;
+  std::vector<OffsetCommitRequest::Partition> result;
+  for (const auto& [name, position] : by_partition.items())
+    result.push_back({partition(name), offset(position.at("offset")), {}});
+  return result;
 }
 
 std::string MemberScript::names(const std::vector<TopicPartition>& partitions) const {
-  std::string all;
-  for (const TopicPartition tp : partitions) all += " " + catalogue_->name(tp);
-  return all;
+  std::string text;
+  for (const TopicPartition tp : partitions) text += " " + catalogue_->name(tp);
+  return text;
 }
 
 }  // namespace kafkasim::golden

@@ -1,5 +1,5 @@
-// offsets.jsonl: commits, fetches and expiry of offsets at a group coordinator (R5.17-R5.19). What a commit needs a
-// group's state for is brought about by requests, as nobody can set it by hand here.
+// offsets.jsonl: offset commits, fetches and expiry at a group coordinator (R5.17-R5.19). The recorded tests set the
+// state of a group directly. The script reaches that state through requests.
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -33,11 +33,11 @@ struct Names {
   std::vector<std::string> groups, topics;
 
   explicit Names(const Json& value) { collect(value); }
-  static std::int32_t number(std::vector<std::string>& of, const std::string& name) {
-    const auto found = std::find(of.begin(), of.end(), name);
-    if (found != of.end()) return static_cast<std::int32_t>(found - of.begin());
-    of.push_back(name);
-    return static_cast<std::int32_t>(of.size()) - 1;
+  static std::int32_t number(std::vector<std::string>& names, const std::string& name) {
+    const auto found = std::find(names.begin(), names.end(), name);
+    if (found != names.end()) return static_cast<std::int32_t>(found - names.begin());
+    names.push_back(name);
+    return static_cast<std::int32_t>(names.size()) - 1;
   }
   TopicPartition partition(const std::string& text) {
     const auto [topic, index] = parts_of(text);
@@ -84,7 +84,7 @@ class OffsetScript {
 
   void advance(Duration by) { now_ += by; }
 
-  /// Rejoins that lead from the loaded state to the one that is wanted.
+  /// Rejoins members to move the group from the loaded state to the recorded state.
   void reach_state(const Json& group) {
     const std::string state = group.at("state").get<std::string>();
     if (state == "PreparingRebalance") join(group, kHelper);
@@ -95,7 +95,7 @@ class OffsetScript {
   Json commit(const Json& step) {
     OffsetCommitRequest request{group(step), generation(step), step.value("member", std::string{}), offsets(step)};
     request.group_instance_id = step.value("instance", std::string{});
-    ask([&](Turn& now) { coordinator_.on_offset_commit({}, request, now); });
+    run_and_commit([&](Turn& now) { coordinator_.on_offset_commit({}, request, now); });
     return error_of<OffsetCommitResponse>();
   }
 
@@ -108,54 +108,54 @@ class OffsetScript {
     request.member_id = step.value("member", std::string{});
     request.group_instance_id = step.value("instance", std::string{});
     request.partitions = offsets(step);
-    ask([&](Turn& now) { coordinator_.on_txn_offset_commit({}, request, {}, now); });
+    run_and_commit([&](Turn& now) { coordinator_.on_txn_offset_commit({}, request, {}, now); });
     return error_of<TxnOffsetCommitResponse>();
   }
 
   void end_transaction(const Json& step) {
     const WriteTxnMarkersRequest::Marker marker{
         producer(step), ProducerEpoch{0}, CoordinatorEpoch{0}, step.at("result") == "COMMIT", 0, {}};
-    ask([&](Turn& now) { coordinator_.write_marker(1, 0, marker, now); });
+    run_and_commit([&](Turn& now) { coordinator_.write_marker(1, 0, marker, now); });
   }
 
-  /// By partition: the offset, or the error that the whole request got.
+  /// Returns, for each partition, the offset or the error of the whole request.
   Json fetch(const Json& step, const Json& expected) {
     OffsetFetchRequest request{group(step), {}};
     for (const auto& [name, unused] : expected.items()) request.partitions.push_back(names_.partition(name));
-    ask([&](Turn& now) { coordinator_.on_offset_fetch({}, request, now); });
+    run_and_commit([&](Turn& now) { coordinator_.on_offset_fetch({}, request, now); });
     const auto& response = std::get<OffsetFetchResponse>(reply_.value());
     Json seen = Json::object();
     for (const auto& [name, unused] : expected.items()) {
       if (response.error != ErrorCode::NONE) seen[name]["error"] = error_text(response.error);
-      for (const auto& one : response.partitions) {
-        if (one.partition != names_.partition(name)) continue;
-        seen[name]["offset"] = one.offset.value();
-        if (one.leader_epoch.known()) seen[name]["leader_epoch"] = one.leader_epoch.value();
+      for (const auto& entry : response.partitions) {
+        if (entry.partition != names_.partition(name)) continue;
+        seen[name]["offset"] = entry.offset.value();
+        if (entry.leader_epoch.known()) seen[name]["leader_epoch"] = entry.leader_epoch.value();
       }
     }
     return seen;
   }
 
-  /// Partitions whose offsets of this group are forgotten now.
+  /// Runs the expiry check. Returns the partitions whose offsets it deleted for the step's group.
   Json sweep(const Json& step) {
     const core::CommittedOffsets before = coordinator_.committed(group(step));
-    ask([&](Turn& now) { coordinator_.on_timer(now); });
-    Json gone = Json::array();
+    run_and_commit([&](Turn& now) { coordinator_.on_timer(now); });
+    Json expired = Json::array();
     for (const auto& [tp, unused] : before)
-      if (!coordinator_.committed(group(step)).contains(tp)) gone.push_back(text(tp));
-    std::sort(gone.begin(), gone.end());
-    return gone;
+      if (!coordinator_.committed(group(step)).contains(tp)) expired.push_back(text(tp));
+    std::sort(expired.begin(), expired.end());
+    return expired;
   }
 
   Json committed() const {
-    Json all = Json::object();
+    Json result = Json::object();
     for (std::size_t i = 0; i < names_.groups.size(); ++i)
-      for (const auto& [tp, one] : coordinator_.committed(GroupId{static_cast<std::int32_t>(i)})) {
-        Json& seen = all[names_.groups[i]][text(tp)];
-        seen = {{"offset", one.offset.value()}, {"commit_ts", nanoseconds(one.committed_at) / 1'000'000}};
-        if (one.leader_epoch.known()) seen["leader_epoch"] = one.leader_epoch.value();
+      for (const auto& [tp, entry] : coordinator_.committed(GroupId{static_cast<std::int32_t>(i)})) {
+        Json& seen = result[names_.groups[i]][text(tp)];
+        seen = {{"offset", entry.offset.value()}, {"commit_ts", nanoseconds(entry.committed_at) / 1'000'000}};
+        if (entry.leader_epoch.known()) seen["leader_epoch"] = entry.leader_epoch.value();
       }
-    return all;
+    return result;
   }
 
  private:
@@ -197,18 +197,18 @@ class OffsetScript {
     return record;
   }
 
-  void join(const Json& of, const std::string& member) {
-    const core::GroupMember& known = coordinator_.group(group(of))->members().at(member);
+  void join(const Json& recorded_group, const std::string& member) {
+    const core::GroupMember& known = coordinator_.group(group(recorded_group))->members().at(member);
     JoinGroupRequest request;
-    request.group = group(of);
+    request.group = group(recorded_group);
     request.member_id = member;
     request.session_timeout = known.session_timeout;
     request.rebalance_timeout = known.rebalance_timeout;
     request.protocols = known.protocols;
     request.subscription = known.subscription;
-    request.subscription_generation = Generation{100};  // it has changed
+    request.subscription_generation = Generation{100};  // A changed subscription forces a rebalance.
     request.group_instance_id = known.instance_id;
-    ask([&](Turn& now) { coordinator_.on_join({}, std::move(request), now); });
+    run_and_commit([&](Turn& now) { coordinator_.on_join({}, std::move(request), now); });
   }
 
   template <class Call>
@@ -217,9 +217,9 @@ class OffsetScript {
     call(now);
   }
 
-  /// The log takes at once whatever is written.
+  /// Runs one turn and commits its log writes immediately.
   template <class Call>
-  void ask(Call&& call) {
+  void run_and_commit(Call&& call) {
     reply_.reset();
     turn(call);
     for (std::vector<core::PendingWrite> writes = coordinator_.take_writes(); !writes.empty();
@@ -231,9 +231,9 @@ class OffsetScript {
     out_.clear();
   }
 
-  template <class Answer>
+  template <class ResponseType>
   Json error_of() const {
-    return reply_ ? error_text(std::get<Answer>(*reply_).error) : "no answer";
+    return reply_ ? error_text(std::get<ResponseType>(*reply_).error) : "no answer";
   }
 
   GroupId group(const Json& step) const {
@@ -246,10 +246,11 @@ class OffsetScript {
     return ProducerId{id.is_string() ? std::stoll(id.get<std::string>()) : integer(id)};
   }
   std::vector<OffsetCommitRequest::Partition> offsets(const Json& step) {
-    std::vector<OffsetCommitRequest::Partition> all;
-    for (const auto& [name, one] : step.at("partitions").items())
-      all.push_back({names_.partition(name), offset(one.at("offset")), LeaderEpoch{one.value("leader_epoch", -1)}});
-    return all;
+    std::vector<OffsetCommitRequest::Partition> result;
+    for (const auto& [name, entry] : step.at("partitions").items())
+      result.push_back(
+          {names_.partition(name), offset(entry.at("offset")), LeaderEpoch{entry.value("leader_epoch", -1)}});
+    return result;
   }
   std::string text(TopicPartition tp) const {
     return names_.topics.at(static_cast<std::size_t>(tp.topic.value())) + "-" + std::to_string(tp.partition);
@@ -263,38 +264,38 @@ class OffsetScript {
   std::optional<Response> reply_;
 };
 
-bool too_long(const Json& golden_case, const Json& step) {
-  const Json& most = golden_case.at("config").at("offset_metadata_max_size");
+bool has_oversized_metadata(const Json& golden_case, const Json& step) {
+  const Json& limit = golden_case.at("config").at("offset_metadata_max_size");
   const auto partitions = step.find("partitions");
   return partitions != step.end() && partitions->is_object() &&
          std::any_of(partitions->begin(), partitions->end(),
-                     [&](const Json& one) { return one.value("metadata_length", 0) > most.get<int>(); });
+                     [&](const Json& entry) { return entry.value("metadata_length", 0) > limit.get<int>(); });
 }
 
-/// A record as it was written at another time.
+/// Whether the step replays a record with a commit time other than the step's time.
 bool written_before(const Json& step) {
   const Json offsets = step.at("expect").value("offsets", Json::object()).value("committed", Json::object());
   const Json group = offsets.value(step.at("group").get<std::string>(), Json::object());
   const Json record = group.value(step.at("partition").get<std::string>(), Json::object());
   return record.value("commit_ts", step.at("t")) != step.at("t");
 }
-/// Old clients told how long an offset is kept.
-bool tells_expiry(const Json& step) { return step.dump().find("expire_ts") != std::string::npos; }
+/// Old clients set the retention time of an offset in the request.
+bool has_expiry_time(const Json& step) { return step.dump().find("expire_ts") != std::string::npos; }
 
-/// A script is judged up to the first step that has no counterpart here.
+/// A case is checked up to the first step that has no counterpart in the simulator.
 bool has_counterpart(const Json& golden_case, const Json& step, bool members) {
   static const std::set<std::string> kKnown{"set_state", "commit",     "txn_commit",     "fetch",
                                             "advance",   "log_record", "end_txn_marker", "cleanup_expired_offsets"};
   const std::string op = step.at("op").get<std::string>();
-  if (!kKnown.contains(op) || step.contains("retention_ms") || too_long(golden_case, step)) return false;
+  if (!kKnown.contains(op) || step.contains("retention_ms") || has_oversized_metadata(golden_case, step)) return false;
   if (op == "fetch" && (step.contains("member") || step.contains("as_of_log_offset"))) return false;
   if (op == "log_record" && (step.contains("producer_id") || written_before(step))) return false;
-  if (op == "commit" && (step.value("version", 0) < 6 || tells_expiry(step))) return false;
-  if (op == "txn_commit" && step.contains("instance")) return false;  // these do not name it here
-  return op != "advance" || !members;  // sessions of members set by hand do not run there
+  if (op == "commit" && (step.value("version", 0) < 6 || has_expiry_time(step))) return false;
+  if (op == "txn_commit" && step.contains("instance")) return false;  // The recorded step omits the instance id.
+  return op != "advance" || !members;  // In the recorded tests, sessions of injected members never expire.
 }
 
-/// What a commit is answered: for the whole request, or for each partition.
+/// The expected error of a commit, recorded either for the whole request or for each partition.
 Json expected_error(const Json& step) {
   const Json& expect = step.at("expect");
   return expect.contains("error") ? expect.at("error") : expect.at("partition_errors").front();
@@ -318,7 +319,7 @@ Verdict judge_offsets(const Json& golden_case) {
     if (op == "commit" || op == "txn_commit") {
       const Json seen = op == "commit" ? script.commit(step) : script.transactional_commit(step);
       const Json wanted = expected_error(step);
-      // Clients before v9 are told another code when the group is not known.
+      // Before version 9, clients get a different error code for an unknown group.
       const bool older = op == "commit" && step.value("version", 8) < 9 && wanted == "ILLEGAL_GENERATION" &&
                          seen == "GROUP_ID_NOT_FOUND";
       comparison.same(where, wanted, older ? wanted : seen);
@@ -333,7 +334,8 @@ Verdict judge_offsets(const Json& golden_case) {
     if (op == "fetch") {
       const Json& expected = step.at("expect").at("partitions");
       const Json seen = script.fetch(step, expected);
-      // One partition with an open transaction holds the whole answer back; stable offsets are always asked for.
+      // The simulator always requires stable offsets, and one partition with an open transaction fails the whole
+      // request.
       const bool held = !seen.empty() && seen.front().contains("error");
       const bool open =
           std::any_of(expected.begin(), expected.end(), [](const Json& p) { return p.contains("error"); });
@@ -343,11 +345,11 @@ Verdict judge_offsets(const Json& golden_case) {
         comparison.same(where, expected, seen);
     }
     if (op == "cleanup_expired_offsets") {
-      Json gone = step.at("expect").value("writes", Json::array());
-      std::sort(gone.begin(), gone.end());
+      Json expired = step.at("expect").value("writes", Json::array());
+      std::sort(expired.begin(), expired.end());
       const Json seen = script.sweep(step);
-      comparison.same(where, gone.size(), seen.size());
-      if (step.at("expect").value("all_expired", false)) break;  // an empty group goes with its last offset here
+      comparison.same(where, expired.size(), seen.size());
+      if (step.at("expect").value("all_expired", false)) break;  // The simulator also deletes the empty group.
     }
     if (step.contains("expect") && step.at("expect").contains("offsets"))
       comparison.same(where + "committed", step.at("expect").at("offsets").value("committed", Json::object()),
@@ -363,10 +365,10 @@ bool any_group(const Json& golden_case, Test&& test) {
   });
 }
 
-bool next_generation(const Json& golden_case) {
+bool uses_consumer_protocol(const Json& golden_case) {
   return any_group(golden_case, [](const Json& group) { return group.at("type") != "classic"; });
 }
-bool by_hand(const Json& golden_case) {
+bool has_unreachable_state(const Json& golden_case) {
   return any_group(golden_case, [](const Json& group) {
     return group.at("state") == "Dead" || (group.at("state") == "Empty" && !group.at("members").empty());
   });
@@ -381,8 +383,8 @@ bool nothing_to_judge(const Json& golden_case) {
 Adapter offsets_adapter() {
   return {"offsets",
           judge_offsets,
-          {{next_generation, "a group of the protocol of KIP-848, which is not modelled"},
-           {by_hand, "starts from a state set by hand that no request leads to"},
+          {{uses_consumer_protocol, "a group of the protocol of KIP-848, which is not modelled"},
+           {has_unreachable_state, "starts from a state set by hand that no request leads to"},
            {nothing_to_judge, "begins with what old clients or only Kafka's tests do"}}};
 }
 

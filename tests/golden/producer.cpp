@@ -1,4 +1,4 @@
-// producer.jsonl: what the record accumulator makes of records (P-7..P-16, P-54..P-56), and the waits between retries.
+// producer.jsonl: how the record accumulator batches records (P-7..P-16, P-54..P-56), and the retry backoff.
 #include <algorithm>
 #include <chrono>
 #include <deque>
@@ -25,26 +25,27 @@ const TopicId kTopic{0};
 std::int64_t in_ms(Duration time) { return std::chrono::duration_cast<std::chrono::milliseconds>(time).count(); }
 Instant at(const Json& event) { return Instant{ms(event.at("t"))}; }
 
-/// The draws that a case tells.
-class ToldChoices : public core::SteadyChoices {
+/// Returns the random values that a case recorded.
+class RecordedChoices : public core::SteadyChoices {
  public:
   std::deque<std::uint64_t> draws;
-  std::vector<std::size_t> places;  // of the n-th partition with a leader among them in the order of their numbers
-  std::uint64_t below(Choice what, std::uint64_t bound) override {
-    if (what != Choice::sticky_partition) return SteadyChoices::below(what, bound);
+  std::vector<std::size_t> places;  // for each available partition in Java's order, its index in numeric order
+  std::uint64_t below(Choice choice, std::uint64_t bound) override {
+    if (choice != Choice::sticky_partition) return SteadyChoices::below(choice, bound);
     if (draws.empty()) throw std::logic_error{"a draw that Kafka does not make"};
     const std::uint64_t drawn = draws.front() % bound;
     draws.pop_front();
-    return bound == places.size() ? places[drawn] : drawn;  // else weighted: by number there too
+    return bound == places.size() ? places[drawn] : drawn;  // Java also orders weighted choices by number.
   }
 };
 
 class AccumulatorScript {
  public:
-  /// A case tells new leaders at the next ready(). So many appends since the last one went by the old ones.
-  AccumulatorScript(const Json& golden_case, std::size_t by_the_old)
+  /// A case records new leaders only at the next ready(). The first `stale_appends` appends after a ready() still use
+  /// the old leaders.
+  AccumulatorScript(const Json& golden_case, std::size_t stale_appends)
       : golden_case_{golden_case},
-        by_the_old_{by_the_old},
+        stale_appends_{stale_appends},
         config_{config_of(golden_case)},
         accumulator_{config_},
         metadata_{ClientConfig{}, {node_of(0)}} {
@@ -59,7 +60,7 @@ class AccumulatorScript {
       now_ = at(event);
       const std::string op = event.at("op").get<std::string>();
       appends_ = op == "ready" ? 0 : appends_ + (op == "append" ? 1 : 0);
-      if (op == "append" ? appends_ > by_the_old_ : op == "ready") learn_next(i, false);
+      if (op == "append" ? appends_ > stale_appends_ : op == "ready") learn_next(i, false);
       step(op, "event " + std::to_string(i) + ", " + op, event);
     }
     return comparison_.verdict();
@@ -109,11 +110,13 @@ class AccumulatorScript {
   }
 
   // --- leaders ----------------------------------------------------------------------------------------------------
-  /// What the first ready() from that event on tells of leaders; `any`: or a later one.
+  /// Applies the leaders of the first ready() from `event` on. With `any`, skips ready() events without leaders.
   void learn_next(std::size_t event, bool any) {
     const Json& events = golden_case_.at("events");
-    const auto tells = [&](const Json& one) { return one.at("op") == "ready" && (!any || one.contains("events")); };
-    while (event < events.size() && !tells(events[event])) ++event;
+    const auto has_leaders = [&](const Json& candidate) {
+      return candidate.at("op") == "ready" && (!any || candidate.contains("events"));
+    };
+    while (event < events.size() && !has_leaders(events[event])) ++event;
     if (event == events.size() || event == learned_ || !events[event].contains("events")) return;
     learned_ = event;
     learn(events[event].at("events").front().at("leaders"));
@@ -125,17 +128,17 @@ class AccumulatorScript {
     MetadataResponse reply;
     for (std::int32_t id = 0; id < 8; ++id) reply.brokers.push_back(node_of(id));
     for (const auto& [name, leader] : leaders.items()) {
-      const std::string told = leader.get<std::string>();
-      const std::size_t epoch = told.find('@');
+      const std::string description = leader.get<std::string>();
+      const std::size_t epoch = description.find('@');
       reply.partitions.push_back(
           {partition(name), ErrorCode::NONE,
-           told.starts_with("none") ? BrokerId{} : BrokerId{node_of(std::stoi(told)).value()},
-           epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(told.substr(epoch + 1))}});
+           description.starts_with("none") ? BrokerId{} : BrokerId{node_of(std::stoi(description)).value()},
+           epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(epoch + 1))}});
     }
     std::sort(reply.partitions.begin(), reply.partitions.end(),
               [](const auto& a, const auto& b) { return a.partition < b.partition; });
     core::Steps steps;
-    Turn turn = steps.at(refreshes_ += 3'600'000);  // metadata has a clock of its own here
+    Turn turn = steps.at(refreshes_ += 3'600'000);  // The metadata has its own clock in this script.
     core::NetworkClient network{0, ClientConfig{}, 5};
     for (const NodeId node : std::vector<NodeId>{metadata_.nodes()}) {
       network.ready(node, turn);
@@ -148,24 +151,26 @@ class AccumulatorScript {
     const auto available = metadata_.available(kTopic);
     choices_.places.clear();
     for (const std::int32_t number : order_) {
-      const auto found = std::find(available.begin(), available.end(), renamed(number));
+      const auto found = std::find(available.begin(), available.end(), to_simulated(number));
       if (found != available.end()) choices_.places.push_back(static_cast<std::size_t>(found - available.begin()));
     }
   }
 
-  /// Partitions bear their place in Java's order as number, so that both look at them in the same order. Not where
-  /// draws are weighted: there Java goes by numbers, and drains are compared without their order.
-  std::int32_t renamed(std::int32_t number) const {
+  /// Renumbers a partition by its position in Java's hash order, so that both sides iterate in the same order. The
+  /// adaptive partitioner is an exception: Java then uses numeric order, and drains are compared without their order.
+  std::int32_t to_simulated(std::int32_t number) const {
     if (config_.partitioner_adaptive) return number;
     const auto found = std::find(order_.begin(), order_.end(), number);
     return found == order_.end() ? number : static_cast<std::int32_t>(found - order_.begin());
   }
-  std::int32_t named(std::int32_t place) const {
+  std::int32_t to_recorded(std::int32_t place) const {
     const bool known = !config_.partitioner_adaptive && static_cast<std::size_t>(place) < order_.size();
     return known ? order_[static_cast<std::size_t>(place)] : place;
   }
-  TopicPartition partition(const Json& name) const { return {kTopic, renamed(number_of(name.get<std::string>()))}; }
-  TopicPartition partition(const std::string& name) const { return {kTopic, renamed(number_of(name))}; }
+  TopicPartition partition(const Json& name) const {
+    return {kTopic, to_simulated(number_of(name.get<std::string>()))};
+  }
+  TopicPartition partition(const std::string& name) const { return {kTopic, to_simulated(number_of(name))}; }
 
   // --- records ----------------------------------------------------------------------------------------------------
   /// The end of a partition's queue.
@@ -190,22 +195,22 @@ class AccumulatorScript {
     Outbox out;
     Turn turn{now_, now_, choices_, out};
     RecordRun run{records_++, 1, record_bytes(event), now_, Duration{}};
-    run.time_offset = Instant{} - now_;  // all have the same CreateTime
+    run.time_offset = Instant{} - now_;  // All records have the same CreateTime.
     const std::int32_t number = event.at("partition").get<std::int32_t>();
     const PartitionChoice choice =
-        number < 0 ? PartitionChoice::keyless() : PartitionChoice::partition(renamed(number));
+        number < 0 ? PartitionChoice::keyless() : PartitionChoice::partition(to_simulated(number));
     const Accumulator::Appended appended = accumulator_.append(kTopic, choice, run, Instant::min(), metadata_, turn);
     comparison_.same(where + ", draws left", 0, choices_.draws.size());
     if (!comparison_.same(where + ", throws", event.contains("throws"), appended.out_of_memory)) return;
     if (appended.out_of_memory) return;
-    for (const auto& [at, tail] : tails()) {
-      const Tail& old = before[at];
+    for (const auto& [index, tail] : tails()) {
+      const Tail& old = before[index];
       const bool fresh = tail.number != old.number;
       if (!fresh && tail.bytes == old.bytes) continue;
       Json seen{{"batch_is_full", tail.batches > 1 || tail.full},
                 {"new_batch", fresh},
                 {"appended_bytes", fresh ? tail.bytes : tail.bytes - old.bytes}};
-      if (event.contains("chosen")) seen["chosen"] = named(at);
+      if (event.contains("chosen")) seen["chosen"] = to_recorded(index);
       Json expected;
       for (const auto& [key, unused] : seen.items()) expected[key] = event.at(key);
       comparison_.same(where, expected, seen);
@@ -218,8 +223,8 @@ class AccumulatorScript {
     for (const NodeId node : ready.nodes) nodes.push_back(node.value() - 1);
     comparison_.same(where, event.at("ready_nodes"), nodes);
     comparison_.same(where + ", unknown leaders", event.contains("unknown_leader_topics"), ready.unknown_leaders);
-    // Behind a partition whose node is ready, others of that node are not looked at: their order counts, which is by
-    // number. Tests whose waits were drawn do not tell them.
+    // Once a node is ready, its remaining partitions are skipped, so the next check time depends on their order.
+    // Recorded tests with a random backoff omit that time.
     if (ready.nodes.empty() && (event.contains("next_check_ms") || golden_case_.contains("generated_by_real_code")))
       comparison_.same(where + ", next check", event.value("next_check_ms", std::int64_t{-1}),
                        ready.next_check == kNever ? -1 : in_ms(ready.next_check - now_));
@@ -240,7 +245,7 @@ class AccumulatorScript {
   }
 
   Json described(const ProducerBatch& batch) const {
-    return {{"tp", topic_name() + "-" + std::to_string(named(batch.partition.partition))},
+    return {{"tp", topic_name() + "-" + std::to_string(to_recorded(batch.partition.partition))},
             {"records", batch.record_count},
             {"bytes", batch.size_bytes},
             {"attempts", batch.attempts},
@@ -266,15 +271,15 @@ class AccumulatorScript {
   }
 
   const Json& golden_case_;
-  std::size_t by_the_old_;
+  std::size_t stale_appends_;
   std::size_t appends_ = 0;
   ProducerConfig config_;
   Accumulator accumulator_;
   ClientMetadata metadata_;
   Comparison comparison_;
-  ToldChoices choices_;
+  RecordedChoices choices_;
   Instant now_{};
-  bool flushing_ = false;  // nobody waits for its end there
+  bool flushing_ = false;  // The recorded tests never wait for a flush to end.
   std::int64_t records_ = 0, refreshes_ = 0;
   std::optional<std::size_t> learned_;
   std::vector<std::int32_t> order_;
@@ -307,8 +312,8 @@ Verdict judge(const Json& golden_case) {
   if (golden_case.at("kind") == "sender") return judge_sender(golden_case);
   const std::size_t events = golden_case.at("events").size();
   const Verdict verdict = AccumulatorScript{golden_case, events}.judge();
-  for (std::size_t by_the_old = 0; by_the_old < events && !verdict.passed(); ++by_the_old)
-    if (const Verdict other = AccumulatorScript{golden_case, by_the_old}.judge(); other.passed()) return other;
+  for (std::size_t stale_appends = 0; stale_appends < events && !verdict.passed(); ++stale_appends)
+    if (const Verdict other = AccumulatorScript{golden_case, stale_appends}.judge(); other.passed()) return other;
   return verdict;
 }
 
@@ -323,7 +328,7 @@ bool has_own_times(const Json& golden_case) {
   const std::string source = golden_case.value("source", "");
   return source.ends_with("testNextReadyCheckDelay") || source.ends_with("WhenABatchIsBeingRetried");
 }
-bool order_counts(const Json& golden_case) {
+bool depends_on_drain_order(const Json& golden_case) {
   if (golden_case.at("kind") != "accumulator" || !golden_case.at("config").at("accumulator").at("adaptive").get<bool>())
     return false;
   for (const Json& event : golden_case.at("events"))
@@ -333,7 +338,7 @@ bool order_counts(const Json& golden_case) {
 bool mutes_nodes(const Json& golden_case) {
   return golden_case.contains("config") && golden_case.at("config").at("accumulator").at("availability_timeout_ms") > 0;
 }
-bool tells_no_leaders(const Json& golden_case) {
+bool omits_leaders(const Json& golden_case) {
   bool drains = false;
   for (const Json& event : golden_case.value("events", Json::array())) {
     if (event.at("op") == "ready" && event.contains("events")) return false;
@@ -347,22 +352,24 @@ bool tells_no_leaders(const Json& golden_case) {
 Adapter producer_adapter() {
   return {"producer",
           judge,
-          {{of_a_transaction, "transactions have a file of their own"},
-           {steps_no_sender, "calls single methods of a sender, or its callbacks call it"},
-           {answers_nobody, "answers to acks=0, which real brokers never send"},
+          {{is_transactional, "transactions have a file of their own"},
+           {calls_sender_internals, "calls single methods of a sender, or its callbacks call it"},
+           {uses_acks_zero, "answers to acks=0, which real brokers never send"},
            {metadata_changes, "leaders change, or a topic expires, while requests wait"},
            {has_unknown_errors, "errors that no broker here sends"},
            {sends_old_format, "record formats before 2 are gone from 4.x"},
-           {answers_cross, "answers out of their connection's order, or to a part of a request: no broker sends them"},
+           {has_out_of_order_responses,
+            "answers out of their connection's order, or to a part of a request: no broker sends them"},
            {sends_before_reading, "an answer makes room for the next request before the client has read it"},
-           {breaks_between, "a connection breaks between two rounds of the loop: here that is a round"},
+           {disconnects_between_iterations, "a connection breaks between two rounds of the loop: here that is a round"},
            {expires_before_others, "after batches expired the loop goes round again at once, not when the case says"},
            {is_compressed, "compression is a ratio here"},
            {is_old_format, "record formats before 2 are gone from 4.x"},
-           {tells_no_leaders, "the leaders are not told"},
+           {omits_leaders, "the leaders are not told"},
            {mutes_nodes, "which nodes take requests is not told"},
            {has_own_times, "the test hands over times of its own"},
-           {order_counts, "a full request ends with the hash table's order, and draws go by number: not both here"}}};
+           {depends_on_drain_order,
+            "a full request ends with the hash table's order, and draws go by number: not both here"}}};
 }
 
 }  // namespace kafkasim::golden

@@ -1,4 +1,4 @@
-// What the adapters of producer.jsonl share.
+// Helpers that the adapters of producer.jsonl share.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace kafkasim::golden {
 
 inline Duration ms(const Json& value) { return std::chrono::milliseconds{integer(value)}; }
-/// Brokers are numbered from 0 there.
+/// The recordings number brokers from 0.
 inline BrokerId node_of(std::int64_t id) { return BrokerId{static_cast<std::int32_t>(id) + 1}; }
 inline std::int32_t number_of(const std::string& partition) {
   return std::stoi(partition.substr(partition.rfind('-') + 1));
@@ -32,7 +32,7 @@ inline std::int32_t record_bytes(const Json& append) {
   return static_cast<std::int32_t>(length(body) + body);
 }
 
-/// Java's client keeps partitions in a hash table, and looks at them in its order.
+/// The partition numbers in the iteration order of the hash table in which the Java client keeps them.
 inline std::vector<std::int32_t> hashed_order(const std::string& topic, std::size_t count) {
   std::uint32_t name = 0;
   for (const char letter : topic) name = 31 * name + static_cast<std::uint8_t>(letter);
@@ -48,23 +48,23 @@ inline std::vector<std::int32_t> hashed_order(const std::string& topic, std::siz
   return order;
 }
 
-/// What happened within an event.
-const Json& inner(const Json& event);
-/// Leaders of a case's partitions, as last told.
+/// The events that are nested in `event`.
+const Json& nested_events(const Json& event);
+/// The partition leaders in the last metadata update of a case.
 const Json& leaders_of(const Json& golden_case);
 
-/// Judges a case of kind "sender" (producer_sender.cpp): a producer whose network thread goes round when the case says.
+/// Checks a case of kind "sender" (producer_sender.cpp). The case decides when the sender thread runs an iteration.
 Verdict judge_sender(const Json& golden_case);
-/// Cases of that kind that are not judged (producer_sender_cases.cpp).
-bool of_a_transaction(const Json& golden_case);
-bool steps_no_sender(const Json& golden_case);
-bool answers_nobody(const Json& golden_case);
+/// Predicates for the "sender" cases that are skipped (producer_sender_cases.cpp). producer.cpp lists the reasons.
+bool is_transactional(const Json& golden_case);
+bool calls_sender_internals(const Json& golden_case);
+bool uses_acks_zero(const Json& golden_case);
 bool metadata_changes(const Json& golden_case);
-bool answers_cross(const Json& golden_case);
+bool has_out_of_order_responses(const Json& golden_case);
 bool sends_before_reading(const Json& golden_case);
 bool expires_before_others(const Json& golden_case);
 bool has_unknown_errors(const Json& golden_case);
 bool sends_old_format(const Json& golden_case);
-bool breaks_between(const Json& golden_case);
+bool disconnects_between_iterations(const Json& golden_case);
 
 }  // namespace kafkasim::golden

@@ -1,6 +1,6 @@
-// producer.jsonl, kind "sender": idempotent producers and those without sequences, their requests, retries, expiry and
-// epochs (P-12..P-42). Its network thread looks only when a case says so: an application that goes on sending holds it
-// back, and a record that no request could carry lets it look, or holds it again.
+// producer.jsonl, kind "sender": requests, retries, expiry and epochs of producers with and without idempotence
+// (P-12..P-42). The sender thread must run only when the case says so. The script pauses and resumes it by sending an
+// oversized record, with or without announcing that more records follow.
 #include <map>
 #include <optional>
 #include <set>
@@ -19,9 +19,9 @@ using core::Producer;
 
 const TopicId kTopic{0};
 constexpr std::int32_t kTooLarge = 1 << 30;
-/// A broker that leads nothing: what is not about records goes there, and waits for no answers to records.
+/// A broker that leads no partition. It gets all requests except Produce, so they never wait behind a Produce request.
 constexpr std::int64_t kSpare = 4;
-constexpr Duration kNeverHere = std::chrono::hours{24 * 365};
+constexpr Duration kOneYear = std::chrono::hours{24 * 365};
 
 class SenderScript {
  public:
@@ -35,9 +35,9 @@ class SenderScript {
     order_ = hashed_order(topic_, leaders_.size());
     look_ahead(0);
     step([](Producer& producer, Turn& turn) { producer.on_start(turn); });
-    now_ = kBegin - std::chrono::hours{1};  // it may ask for metadata again
+    now_ = kBegin - std::chrono::hours{1};  // The metadata backoff has elapsed.
     wake();
-    hold();  // the topic's partitions come with it
+    pause_sender();  // This also fetches the topic's partitions.
   }
 
   Verdict judge() {
@@ -49,9 +49,9 @@ class SenderScript {
       if (op == "append") append(event);
       if (op == "run_once") {
         look_ahead(i);
-        go_round(where, event);
+        run_once(where, event);
       }
-      if (op == "disconnect") broken_.push_back(event.at("node").get<std::string>());
+      if (op == "disconnect") disconnected_.push_back(event.at("node").get<std::string>());
       if (op == "end") comparison_.same(where, event.at("incomplete"), finished_ != appended_);
     }
     return comparison_.verdict();
@@ -74,16 +74,16 @@ class SenderScript {
     config.buffer_memory = integer(queues.at("buffer_memory"));
     config.client.retry_backoff = ms(queues.at("retry_backoff_ms"));
     config.client.retry_backoff_max = ms(queues.at("retry_backoff_max_ms"));
-    // A case tells itself when a connection ends, and it stands again at once.
-    config.client.request_timeout = config.client.metadata_max_age = config.client.connections_max_idle = kNeverHere;
+    // Only the case ends a connection, and the client reconnects immediately.
+    config.client.request_timeout = config.client.metadata_max_age = config.client.connections_max_idle = kOneYear;
     config.client.rebootstrap = false;
-    config.client.send_buffer = 1;  // a request is being written until the round ends: each node gets one in a round
+    config.client.send_buffer = 1;  // A write lasts until the iteration ends: one request per node.
     config.client.reconnect_backoff = config.client.reconnect_backoff_max = Duration{};
     return config;
   }
 
-  /// A case gives its sender new metadata between two rounds. Here the client asks for it after an error, so a
-  /// response holds the leader epochs that the case sets before the round that follows event `current`.
+  /// A case gives its sender new metadata between two iterations. The simulated client requests it after an error, so a
+  /// response holds the leader epochs that the case sets before the iteration that follows event `current`.
   void look_ahead(std::size_t current) {
     const Json& events = golden_case_.at("events");
     for (std::size_t i = current; i < events.size() && (i == current || events[i].at("op") != "run_once"); ++i)
@@ -104,8 +104,8 @@ class SenderScript {
     ++appended_;
     send(record_bytes(event), PartitionChoice::partition(place_of(partition)), true);
   }
-  void hold() { send(kTooLarge, PartitionChoice::partition(0), true); }
-  void let_go() { send(kTooLarge, PartitionChoice::partition(0), false); }
+  void pause_sender() { send(kTooLarge, PartitionChoice::partition(0), true); }
+  void resume_sender() { send(kTooLarge, PartitionChoice::partition(0), false); }
   void send(std::int32_t bytes, PartitionChoice choice, bool more) {
     RecordRun run{records_++, 1, bytes, now_, Duration{}};
     run.time_offset = Instant{} - now_;
@@ -116,30 +116,31 @@ class SenderScript {
   void wake() {
     step([](Producer& producer, Turn& turn) { producer.on_timer({TimerKind::sender, 0}, turn); });
   }
-  void go_round(const std::string& where, const Json& event) {
+  void run_once(const std::string& where, const Json& event) {
     sent_.clear();
     done_ = Json::array();
-    let_go();
+    resume_sender();
     wake();
-    hold();
+    pause_sender();
     Json expected = Json::object(), done = Json::array();
-    for (const Json& one : inner(event)) {
-      if (one.at("op") == "send_produce") expected[std::to_string(integer(one.at("node")))] = without_age(one);
-      asked_ |= one.at("op") == "send";
+    for (const Json& nested : nested_events(event)) {
+      if (nested.at("op") == "send_produce") expected[std::to_string(integer(nested.at("node")))] = without_age(nested);
+      awaits_producer_id_ |= nested.at("op") == "send";
     }
     if (!comparison_.same(where + ", sent", expected, Json(sent_))) return;
-    // A round that fails batches is followed by the next one at once, which may ask again before the case does.
+    // After an iteration that fails batches the next one follows immediately. It can request a producer id earlier than
+    // the case does.
     const bool early = init_.has_value() && !done_.empty();
-    if (!comparison_.same(where + ", asks for a producer id", asked_ || early, init_.has_value())) return;
+    if (!comparison_.same(where + ", asks for a producer id", awaits_producer_id_ || early, init_.has_value())) return;
     for (const Written& written : std::exchange(written_, {}))
       step([&](Producer& producer, Turn& turn) { producer.on_written(written.channel, written.correlation, turn); });
 
-    for (const Json& one : inner(event)) {
-      if (one.at("op") == "disconnect") broken_.push_back(one.at("node").get<std::string>());
-      if (one.at("op") == "receive") receive(one);
-      if (one.at("op") == "batch_done") done.push_back(told(one));
-      for (const Json& effect : inner(one))
-        if (effect.at("op") == "batch_done") done.push_back(told(effect));
+    for (const Json& nested : nested_events(event)) {
+      if (nested.at("op") == "disconnect") disconnected_.push_back(nested.at("node").get<std::string>());
+      if (nested.at("op") == "receive") receive(nested);
+      if (nested.at("op") == "batch_done") done.push_back(batch_result(nested));
+      for (const Json& effect : nested_events(nested))
+        if (effect.at("op") == "batch_done") done.push_back(batch_result(effect));
     }
     comparison_.same(where + ", done", done, done_);
   }
@@ -147,37 +148,37 @@ class SenderScript {
   void receive(const Json& answer) {
     if (answer.at("api") == "InitProducerId") {
       if (!init_) throw std::logic_error{"nobody asked for a producer id"};
-      const Written asked = *std::exchange(init_, std::nullopt);
-      asked_ = false;
+      const Written request = *std::exchange(init_, std::nullopt);
+      awaits_producer_id_ = false;
       if (answer.contains("disconnected")) {
-        broken_.clear();
-        return lose(asked.channel);
+        disconnected_.clear();
+        return disconnect(request.channel);
       }
-      const Json& told = answer.at("resp");
+      const Json& recorded = answer.at("resp");
       ErrorCode error{};
-      if (!parse_error_code(told.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
-      return respond(asked, InitProducerIdResponse{error, ProducerId{integer(told.at("producer_id"))},
-                                                   ProducerEpoch{told.at("producer_epoch").get<std::int16_t>()}});
+      if (!parse_error_code(recorded.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
+      return respond(request, InitProducerIdResponse{error, ProducerId{integer(recorded.at("producer_id"))},
+                                                     ProducerEpoch{recorded.at("producer_epoch").get<std::int16_t>()}});
     }
     if (answer.contains("disconnected")) {
-      for (const std::string& node : std::exchange(broken_, {})) lose(node_of(std::stoi(node)).value());
+      for (const std::string& node : std::exchange(disconnected_, {})) disconnect(node_of(std::stoi(node)).value());
       return;
     }
     ProduceResponse response;
     std::set<std::int32_t> places;
-    for (const auto& [name, told] : answer.at("partitions").items()) {
+    for (const auto& [name, recorded] : answer.at("partitions").items()) {
       ErrorCode error{};
-      if (!parse_error_code(told.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
+      if (!parse_error_code(recorded.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
       response.partitions.push_back(
-          {{kTopic, place_of(name)}, error, offset(told.at("offset")), offset(told.at("log_start")), {}});
+          {{kTopic, place_of(name)}, error, offset(recorded.at("offset")), offset(recorded.at("log_start")), {}});
       places.insert(place_of(name));
     }
     std::set<ChannelId> seen;
-    for (auto flight = flights_.begin(); flight != flights_.end(); ++flight) {
-      if (!seen.insert(flight->written.channel).second || flight->places != places) continue;
-      const Written asked = flight->written;
-      flights_.erase(flight);
-      return respond(asked, std::move(response));
+    for (auto pending = in_flight_.begin(); pending != in_flight_.end(); ++pending) {
+      if (!seen.insert(pending->written.channel).second || pending->places != places) continue;
+      const Written request = pending->written;
+      in_flight_.erase(pending);
+      return respond(request, std::move(response));
     }
     throw std::logic_error{"an answer to no request in flight"};
   }
@@ -186,46 +187,47 @@ class SenderScript {
     ChannelId channel = 0;
     Correlation correlation = 0;
   };
-  struct Flight {
+  struct InFlightRequest {
     Written written;
     std::set<std::int32_t> places;
   };
 
-  void lose(ChannelId channel) {
-    std::erase_if(flights_, [channel](const Flight& flight) { return flight.written.channel == channel; });
+  void disconnect(ChannelId channel) {
+    std::erase_if(in_flight_, [channel](const InFlightRequest& pending) { return pending.written.channel == channel; });
     step([channel](Producer& producer, Turn& turn) { producer.on_disconnected(channel, false, turn); });
   }
-  template <class Answer>
-  void respond(Written to, Answer&& answer) {
+  template <class ResponseType>
+  void respond(Written to, ResponseType&& answer) {
     step([&](Producer& producer, Turn& turn) {
-      producer.on_response(to.channel, to.correlation, Response{std::forward<Answer>(answer)}, turn);
+      producer.on_response(to.channel, to.correlation, Response{std::forward<ResponseType>(answer)}, turn);
     });
   }
 
-  /// Connections stand at once, metadata comes at once; producer ids and answers to records come when the case says.
-  template <class What>
-  void step(What&& what) {
+  /// Runs one turn. Connections and metadata succeed immediately. The case supplies the responses to InitProducerId and
+  /// Produce.
+  template <class Call>
+  void step(Call&& call) {
     Outbox out;
     Turn turn{now_, now_, choices_, out};
-    what(producer_, turn);
+    call(producer_, turn);
     for (Effect& effect : out.effects()) perform(effect);
   }
   void perform(Effect& effect) {
     if (const auto* open = std::get_if<OpenChannel>(&effect))
       step([&](Producer& producer, Turn& turn) { producer.on_connected(open->channel, turn); });
-    if (const auto* note = std::get_if<Note>(&effect)) hear(*note);
+    if (const auto* note = std::get_if<Note>(&effect)) on_note(*note);
     const auto* request = std::get_if<SendRequest>(&effect);
     if (request == nullptr) return;
     const Written written{request->channel, request->correlation};
     if (const auto* produce = std::get_if<ProduceRequest>(&request->request)) {
       if (request->send_buffer > 0) written_.push_back(written);
-      Flight flight{written, {}};
+      InFlightRequest pending{written, {}};
       Json& batches = sent_[std::to_string(request->channel - 1)] = Json::array();
-      for (const ProduceRequest::Partition& one : produce->partitions) {
-        flight.places.insert(one.partition.partition);
-        batches.push_back(described(one));
+      for (const ProduceRequest::Partition& entry : produce->partitions) {
+        pending.places.insert(entry.partition.partition);
+        batches.push_back(described(entry));
       }
-      flights_.push_back(std::move(flight));
+      in_flight_.push_back(std::move(pending));
       return;
     }
     if (request->send_buffer > 0)
@@ -239,27 +241,27 @@ class SenderScript {
     MetadataResponse reply;
     for (std::int64_t id = 0; id <= kSpare; ++id) reply.brokers.push_back(node_of(id));
     for (const auto& [name, leader] : leaders_.items()) {
-      const std::string told = epochs_.value(name, leader).get<std::string>();
-      const std::size_t epoch = told.find('@');
+      const std::string description = epochs_.value(name, leader).get<std::string>();
+      const std::size_t epoch = description.find('@');
       reply.partitions.push_back(
           {{kTopic, place_of(name)},
            ErrorCode::NONE,
            node_of(std::stoi(leader.get<std::string>())),
-           epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(told.substr(epoch + 1))}});
+           epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(epoch + 1))}});
     }
     std::sort(reply.partitions.begin(), reply.partitions.end(),
               [](const auto& a, const auto& b) { return a.partition < b.partition; });
     return reply;
   }
 
-  // --- what happened ----------------------------------------------------------------------------------------------
+  // --- Results ------------------------------------------------------------------------------------------------------
   void finish(Json done, PayloadId payload) {
     const std::int64_t records = counts_[payload.serial];
     finished_ += records;
     done["records"] = records;
     done_.push_back(std::move(done));
   }
-  void hear(const Note& note) {
+  void on_note(const Note& note) {
     if (const auto* closed = std::get_if<BatchClosed>(&note)) {
       std::int64_t& records = counts_[closed->payload.serial];
       for (const RecordRun& run : closed->runs) records += run.count;
@@ -271,23 +273,23 @@ class SenderScript {
       finish({{"tp", name_of(failed->partition)}, {"error", std::string{exception_name(failed->error)}}},
              failed->payload);
   }
-  static Json told(const Json& done) {
-    Json one{{"tp", done.at("batch").at("tp")}, {"records", done.at("batch").at("records")}};
+  static Json batch_result(const Json& done) {
+    Json result{{"tp", done.at("batch").at("tp")}, {"records", done.at("batch").at("records")}};
     if (done.contains("errors"))
-      one["error"] = done.at("errors").front();
+      result["error"] = done.at("errors").front();
     else
-      one["offset"] = done.at("offset");
-    return one;
+      result["offset"] = done.at("offset");
+    return result;
   }
-  Json described(const ProduceRequest::Partition& one) {
-    Json batch{{"tp", name_of(one.partition)},
-               {"records", one.batch.record_count},
-               {"bytes", one.batch.size_bytes},
-               {"attempts", attempts_[one.batch.payload.serial]}};
+  Json described(const ProduceRequest::Partition& entry) {
+    Json batch{{"tp", name_of(entry.partition)},
+               {"records", entry.batch.record_count},
+               {"bytes", entry.batch.size_bytes},
+               {"attempts", attempts_[entry.batch.payload.serial]}};
     if (producer_.config().enable_idempotence) {
-      batch["seq"] = one.batch.base_sequence;
-      batch["epoch"] = one.batch.producer_epoch.value();
-      batch["pid"] = one.batch.producer_id.value();
+      batch["seq"] = entry.batch.base_sequence;
+      batch["epoch"] = entry.batch.producer_epoch.value();
+      batch["pid"] = entry.batch.producer_id.value();
     }
     return batch;
   }
@@ -301,17 +303,17 @@ class SenderScript {
   const Json& leaders_;
   Json epochs_ = Json::object();  // see look_ahead()
   std::string topic_;
-  std::vector<std::int32_t> order_;  // partitions bear their place in it: both sides look at them in the same order
+  std::vector<std::int32_t> order_;  // Java's hash order. A partition's index in it is its simulated number.
   Producer producer_;
   Comparison comparison_;
   core::SteadyChoices choices_;
   Instant now_{};
   std::int64_t records_ = 0, appended_ = 0, finished_ = 0;
   std::optional<Written> init_;
-  bool asked_ = false;  // the case's sender waits for a producer id
+  bool awaits_producer_id_ = false;  // The recorded sender waits for a producer id.
   std::vector<Written> written_;
-  std::vector<Flight> flights_;      // oldest first
-  std::vector<std::string> broken_;  // nodes whose connections ended; their requests have not heard of it
+  std::vector<InFlightRequest> in_flight_;  // oldest first
+  std::vector<std::string> disconnected_;   // nodes whose disconnect the producer has not seen yet
   std::map<std::string, Json> sent_;
   Json done_ = Json::array();
   std::map<std::uint32_t, std::int64_t> counts_;

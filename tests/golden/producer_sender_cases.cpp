@@ -1,4 +1,4 @@
-// producer.jsonl, kind "sender": which cases are not judged, and what the adapter reads of the others.
+// producer.jsonl, kind "sender": the predicates that select the skipped cases, and accessors for the other cases.
 #include <map>
 #include <optional>
 #include <set>
@@ -9,7 +9,7 @@
 
 namespace kafkasim::golden {
 
-const Json& inner(const Json& event) {
+const Json& nested_events(const Json& event) {
   static const Json kNone = Json::array();
   return event.contains("events") ? event.at("events") : kNone;
 }
@@ -26,80 +26,80 @@ namespace {
 
 bool is_sender(const Json& golden_case) { return golden_case.at("kind") == "sender"; }
 
-/// Whatever their epochs.
-bool same_leaders(const Json& some, const Json& others) {
-  if (some.size() != others.size()) return false;
-  for (const auto& [name, leader] : some.items())
-    if (!others.contains(name) || std::stoi(leader.get<std::string>()) != std::stoi(others.at(name).get<std::string>()))
+/// Whether both maps have the same leaders, ignoring leader epochs.
+bool same_leaders(const Json& a, const Json& b) {
+  if (a.size() != b.size()) return false;
+  for (const auto& [name, leader] : a.items())
+    if (!b.contains(name) || std::stoi(leader.get<std::string>()) != std::stoi(b.at(name).get<std::string>()))
       return false;
   return true;
 }
 
-/// The produce requests of a case, in flight by node.
-class Flights {
+/// Tracks the Produce requests of a case that are in flight to each node.
+class InFlightTracker {
  public:
-  explicit Flights(const Json& golden_case) {
+  explicit InFlightTracker(const Json& golden_case) {
     for (const Json& event : golden_case.at("events")) {
       now_ = integer(event.at("t"));
-      if (event.at("op") == "disconnect") broken_.insert(event.at("node").get<std::string>());
+      if (event.at("op") == "disconnect") disconnected_.insert(event.at("node").get<std::string>());
       if (event.at("op") != "run_once") continue;
-      for (const Json& one : inner(event)) see(one);
-      for (const std::string& node : std::exchange(broken_, {})) cross_ |= !flights_[node].empty();
+      for (const Json& nested : nested_events(event)) track(nested);
+      for (const std::string& node : std::exchange(disconnected_, {})) out_of_order_ |= !in_flight_[node].empty();
     }
   }
-  /// An answer comes before that to an older request of its connection, or without some of its partitions.
-  bool cross() const { return cross_; }
-  std::size_t most() const { return most_; }
+  /// Whether a response overtakes an older one on its connection, or lacks some of its partitions.
+  bool out_of_order() const { return out_of_order_; }
+  std::size_t max_in_flight() const { return max_in_flight_; }
 
  private:
-  struct Flight {
+  struct InFlightRequest {
     std::set<std::string> partitions;
     std::vector<Json> batches;
   };
 
-  void see(const Json& one) {
-    if (one.at("op") == "disconnect") broken_.insert(one.at("node").get<std::string>());
-    if (one.at("op") == "send_produce") {
-      std::vector<Flight>& sent = flights_[std::to_string(integer(one.at("node")))];
-      Flight& flight = sent.emplace_back();
-      for (const Json& batch : one.at("batches")) {
-        flight.partitions.insert(batch.at("tp").get<std::string>());
-        flight.batches.push_back(dated(batch));
+  void track(const Json& nested) {
+    if (nested.at("op") == "disconnect") disconnected_.insert(nested.at("node").get<std::string>());
+    if (nested.at("op") == "send_produce") {
+      std::vector<InFlightRequest>& sent = in_flight_[std::to_string(integer(nested.at("node")))];
+      InFlightRequest& request = sent.emplace_back();
+      for (const Json& batch : nested.at("batches")) {
+        request.partitions.insert(batch.at("tp").get<std::string>());
+        request.batches.push_back(with_creation_time(batch));
       }
-      most_ = std::max(most_, sent.size());
+      max_in_flight_ = std::max(max_in_flight_, sent.size());
     }
-    if (one.at("op") == "receive" && one.at("api") == "Produce") answer(one);
+    if (nested.at("op") == "receive" && nested.at("api") == "Produce") answer(nested);
   }
-  void answer(const Json& one) {
-    for (auto& [node, sent] : flights_) {
-      if (sent.empty() || !answers(one, node, sent.front())) continue;
+  void answer(const Json& nested) {
+    for (auto& [node, sent] : in_flight_) {
+      if (sent.empty() || !answers(nested, node, sent.front())) continue;
       sent.erase(sent.begin());
       return;
     }
-    cross_ = true;
+    out_of_order_ = true;
   }
-  bool answers(const Json& one, const std::string& node, const Flight& flight) const {
-    if (one.contains("disconnected")) {
-      if (!broken_.contains(node)) return false;
+  bool answers(const Json& nested, const std::string& node, const InFlightRequest& request) const {
+    if (nested.contains("disconnected")) {
+      if (!disconnected_.contains(node)) return false;
     } else {
       std::set<std::string> partitions;
-      for (const auto& [name, unused] : one.at("partitions").items()) partitions.insert(name);
-      if (partitions != flight.partitions) return false;
+      for (const auto& [name, unused] : nested.at("partitions").items()) partitions.insert(name);
+      if (partitions != request.partitions) return false;
     }
-    const Json& effects = inner(one);  // none for what expired before
+    const Json& effects = nested_events(nested);  // Batches that expired earlier have no events.
     return std::all_of(effects.begin(), effects.end(), [&](const Json& effect) {
       if (!effect.contains("batch")) return true;
-      const Json batch = dated(effect.at("batch"));
-      return std::any_of(flight.batches.begin(), flight.batches.end(),
+      const Json batch = with_creation_time(effect.at("batch"));
+      return std::any_of(request.batches.begin(), request.batches.end(),
                          [&](const Json& sent) { return is_same(sent, batch); });
     });
   }
-  Json dated(Json batch) const {
+  Json with_creation_time(Json batch) const {
     batch["created"] = now_ - integer(batch.at("age_ms"));
     batch.erase("age_ms");
     return batch;
   }
-  /// A new epoch numbers batches anew, also in flight.
+  /// Ignores the new sequence number that a batch gets from an epoch bump, which also applies to batches in flight.
   static bool is_same(Json sent, const Json& batch) {
     if (sent.contains("epoch") && batch.contains("epoch") && sent.at("epoch") != batch.at("epoch")) {
       sent["epoch"] = batch.at("epoch");
@@ -109,20 +109,20 @@ class Flights {
   }
 
   std::int64_t now_ = 0;
-  std::map<std::string, std::vector<Flight>> flights_;  // oldest first
-  std::set<std::string> broken_;
-  std::size_t most_ = 0;
-  bool cross_ = false;
+  std::map<std::string, std::vector<InFlightRequest>> in_flight_;  // oldest first
+  std::set<std::string> disconnected_;
+  std::size_t max_in_flight_ = 0;
+  bool out_of_order_ = false;
 };
 
 }  // namespace
 
-bool of_a_transaction(const Json& golden_case) {
+bool is_transactional(const Json& golden_case) {
   if (!is_sender(golden_case) || !golden_case.at("config").contains("transaction_manager")) return false;
   return !golden_case.at("config").at("transaction_manager").at("transactional_id").is_null();
 }
 
-bool steps_no_sender(const Json& golden_case) {
+bool calls_sender_internals(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
   static const std::set<std::string> kSteps{"append",
                                             "run_once",
@@ -140,13 +140,13 @@ bool steps_no_sender(const Json& golden_case) {
     const std::string op = event.at("op").get<std::string>();
     begun |= op == "append";
     if (!kSteps.contains(op) || (begun && op.starts_with("new_"))) return true;
-    for (const Json& one : inner(event))
-      if (one.at("op") == "append" || one.at("op") == "run_once" || one.contains("throws")) return true;
+    for (const Json& nested : nested_events(event))
+      if (nested.at("op") == "append" || nested.at("op") == "run_once" || nested.contains("throws")) return true;
   }
   return false;
 }
 
-bool answers_nobody(const Json& golden_case) {
+bool uses_acks_zero(const Json& golden_case) {
   return is_sender(golden_case) && golden_case.at("config").at("sender").at("acks") == 0;
 }
 
@@ -157,30 +157,33 @@ bool metadata_changes(const Json& golden_case) {
   for (const Json& event : golden_case.at("events")) {
     ran |= event.at("op") == "run_once";
     if (ran && event.at("op") == "metadata_update" && event.at("partitions") != leaders) return true;
-    for (const Json& one : inner(event))
-      if (one.at("op") == "metadata" && !same_leaders(one.at("leaders"), leaders)) return true;
+    for (const Json& nested : nested_events(event))
+      if (nested.at("op") == "metadata" && !same_leaders(nested.at("leaders"), leaders)) return true;
   }
   return false;
 }
 
-bool answers_cross(const Json& golden_case) { return is_sender(golden_case) && Flights{golden_case}.cross(); }
+bool has_out_of_order_responses(const Json& golden_case) {
+  return is_sender(golden_case) && InFlightTracker{golden_case}.out_of_order();
+}
 
 bool sends_before_reading(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
-  return Flights{golden_case}.most() > (golden_case.at("config").at("sender").at("max_in_flight_one") == true ? 1 : 5);
+  return InFlightTracker{golden_case}.max_in_flight() >
+         (golden_case.at("config").at("sender").at("max_in_flight_one") == true ? 1 : 5);
 }
 
 bool expires_before_others(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
-  std::optional<std::int64_t> expired;  // in the round before
+  std::optional<std::int64_t> expired;  // time of an expiry in the previous iteration
   for (const Json& event : golden_case.at("events")) {
     if (event.at("op") != "run_once") continue;
     const std::int64_t now = integer(event.at("t"));
     const std::optional<std::int64_t> before = std::exchange(expired, std::nullopt);
-    for (const Json& one : inner(event)) {
-      if (one.at("op") == "batch_done") expired = now;
-      if (one.at("op") != "send_produce" || !before) continue;
-      for (const Json& batch : one.at("batches"))
+    for (const Json& nested : nested_events(event)) {
+      if (nested.at("op") == "batch_done") expired = now;
+      if (nested.at("op") != "send_produce" || !before) continue;
+      for (const Json& batch : nested.at("batches"))
         if (now - integer(batch.at("age_ms")) <= *before) return true;
     }
   }
@@ -190,10 +193,10 @@ bool expires_before_others(const Json& golden_case) {
 bool has_unknown_errors(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
   for (const Json& event : golden_case.at("events"))
-    for (const Json& one : inner(event)) {
-      const Json partitions = one.value("partitions", Json::object());  // items() only refers to it
-      for (const auto& [name, told] : partitions.items())
-        if (ErrorCode error{}; !parse_error_code(told.at("error").get<std::string>(), error) ||
+    for (const Json& nested : nested_events(event)) {
+      const Json partitions = nested.value("partitions", Json::object());  // items() does not keep a temporary alive.
+      for (const auto& [name, result] : partitions.items())
+        if (ErrorCode error{}; !parse_error_code(result.at("error").get<std::string>(), error) ||
                                error == ErrorCode::CLUSTER_AUTHORIZATION_FAILED)
           return true;
     }
@@ -202,23 +205,24 @@ bool has_unknown_errors(const Json& golden_case) {
 
 bool sends_old_format(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
-  constexpr std::int64_t kHeader = 61;  // of a batch of format 2
+  constexpr std::int64_t kHeader = 61;  // header size of a batch in message format 2
   for (const Json& event : golden_case.at("events"))
-    for (const Json& one : inner(event))
-      for (const Json& batch : one.value("batches", Json::array()))
+    for (const Json& nested : nested_events(event))
+      for (const Json& batch : nested.value("batches", Json::array()))
         if (integer(batch.at("bytes")) < kHeader) return true;
   return false;
 }
 
-bool breaks_between(const Json& golden_case) {
+bool disconnects_between_iterations(const Json& golden_case) {
   if (!is_sender(golden_case)) return false;
   std::string broken;
   for (const Json& event : golden_case.at("events")) {
     if (event.at("op") == "disconnect") broken = event.at("node").get<std::string>();
     if (event.at("op") != "run_once") continue;
-    for (const Json& one : inner(event))
-      if (!broken.empty() && (one.at("op") == "batch_done" ||  // expired: it could not be sent
-                              (one.at("op") == "send_produce" && std::to_string(integer(one.at("node"))) == broken)))
+    for (const Json& nested : nested_events(event))
+      if (!broken.empty() &&
+          (nested.at("op") == "batch_done" ||  // The batch expired unsent.
+           (nested.at("op") == "send_produce" && std::to_string(integer(nested.at("node"))) == broken)))
         return true;
     broken.clear();
   }

@@ -1,5 +1,5 @@
-// producer-transactions.jsonl, transactional producers: which requests their transactions make, in which order, and
-// what each answer means for the application. Batches, their sequences and their expiry are an input here.
+// producer-transactions.jsonl: which requests a transactional producer sends, in which order, and what each response
+// means for the application. Batches, their sequence numbers and their expiry are taken from the case.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -33,11 +33,12 @@ ErrorCode error_of(const Json& text) {
   return code;
 }
 
-// A call that was not allowed, or what became of one. Since 4.1 what a client gave up trying is told as abortable.
+// The name of the exception that the application sees, or "" for no error.
 std::string exception(ErrorCode error) { return error == ErrorCode::NONE ? "" : std::string{exception_name(error)}; }
-std::string told_by_4_3(const std::string& before) {
-  const bool tried_enough = before == "TimeoutException" || before == "InvalidTxnStateException";
-  return tried_enough ? std::string{exception_name(ErrorCode::TRANSACTION_ABORTABLE)} : before;
+// Maps a recorded exception to that of Kafka 4.3. Since 4.1 a client that stops retrying reports an abortable error.
+std::string exception_in_4_3(const std::string& before) {
+  const bool retries_exhausted = before == "TimeoutException" || before == "InvalidTxnStateException";
+  return retries_exhausted ? std::string{exception_name(ErrorCode::TRANSACTION_ABORTABLE)} : before;
 }
 
 class ProducerScript {
@@ -75,17 +76,18 @@ class ProducerScript {
     return TopicId{static_cast<std::int32_t>(id & 0xffff)};
   }
 
-  // The application's call. It has waited for the call before, unless it makes the same one again or is refused for it.
+  // Makes the application's call. The previous call has completed, unless this call repeats it or is rejected because
+  // of it.
   std::optional<ErrorCode> call(const std::string& op, const Json& event) {
     using enum TransactionManager::Operation;
     const bool ends = op == "begin_commit" || op == "begin_abort";
-    const bool again = ends && !event.contains("throws") && nested(event).empty();
+    const bool repeated = ends && !event.contains("throws") && nested(event).empty();
     const bool refused = event.value("throws", std::string{}) == "IllegalStateException";
     const bool is_call = ends || op == "init_transactions" || op == "begin_transaction" || op == "send_offsets" ||
                          op == "maybe_add_partition";
     if (!is_call) return std::nullopt;
     transactions_.stop_waiting();
-    if (!again && (!refused || op == last_call_)) transactions_.take_result();
+    if (!repeated && (!refused || op == last_call_)) transactions_.take_result();
     if (ends || op == "init_transactions") last_call_ = op;
     if (op == "init_transactions") return transactions_.start(init);
     if (op == "begin_transaction") return transactions_.begin();
@@ -97,7 +99,7 @@ class ProducerScript {
         {GroupId{0}, Generation{event.at("generation").get<std::int32_t>()}, event.at("member").get<std::string>()});
   }
 
-  // One round of the network thread, up to what the recorded one did.
+  // Replays one iteration of the sender thread, as far as the recorded iteration went.
   void run_once(const Json& events, Comparison& comparison, const std::string& where) {
     if (std::exchange(disconnected_, false) && events.empty() && next()) {
       next_.reset();
@@ -110,11 +112,11 @@ class ProducerScript {
       else if (op == "split")
         batches_ += std::ssize(event.at("into")) - 1;
       else if (op == "state")
-        by_itself(event);
+        on_state_event(event);
       else if (op == "txn_result")
         ended(event, comparison, where);
       else if (op == "send" && event.at("api") != "Metadata")
-        comparison.same(where + " sends", asked(event), next() ? told(*next_) : Json());
+        comparison.same(where + " sends", describe_recorded(event), next() ? describe(*next_) : Json());
       else if (op == "receive" && event.at("api") != "Metadata")
         receive(event, comparison, where);
       if (!comparison.passed()) return;
@@ -126,27 +128,27 @@ class ProducerScript {
     return next_.has_value();
   }
 
-  // What was queued ended without a request.
+  // Handles a queued operation that completed without a request.
   void ended(const Json& event, Comparison& comparison, const std::string& where) {
     next();
     result(event, comparison, where);
   }
 
   void result(const Json& event, Comparison& comparison, const std::string& where) {
-    const std::string of = event.at("of").get<std::string>();
-    if (of == "FindCoordinator" || of == "AddPartitionsToTxn") return;
+    const std::string api = event.at("of").get<std::string>();
+    if (api == "FindCoordinator" || api == "AddPartitionsToTxn") return;
     const std::string error = event.at("error").get<std::string>();
     TransactionManager copy = transactions_;
     const std::optional<ErrorCode> seen = copy.take_result();
-    // With a new epoch to come the application waits for that instead.
+    // If an epoch bump follows, the application waits for that instead.
     if (!seen && error == "NONE" && transactions_.state() == TransactionManager::State::initializing) return;
     const std::string expected = error == "NONE" ? "" : error;
     const std::string got = seen ? exception(*seen) : "nothing";
-    comparison.same(where + " result of " + of, told_by_4_3(expected), told_by_4_3(got));
+    comparison.same(where + " result of " + api, exception_in_4_3(expected), exception_in_4_3(got));
   }
 
-  // Sequences that nobody will send any more.
-  void by_itself(const Json& event) {
+  // An abortable error without a failed request comes from unresolved sequence numbers.
+  void on_state_event(const Json& event) {
     const bool broken = event.at("state") == "ABORTABLE_ERROR" && event.at("error") == "KafkaException";
     if (broken && !transactions_.has_error()) transactions_.on_unresolved();
   }
@@ -197,74 +199,74 @@ class ProducerScript {
                                     ProducerEpoch{response.at("producer_epoch").get<std::int16_t>()}};
     if (api == "AddPartitionsToTxn") {
       AddPartitionsToTxnResponse answer;
-      auto& one = answer.transactions.emplace_back();
-      for (const Json& of : response.at("results_by_topic_v3_and_below"))
-        for (const Json& part : of.at("results_by_partition"))
-          one.partitions.push_back(
-              {{topic(of.at("name").get<std::string>()), part.at("partition_index").get<std::int32_t>()},
+      auto& transaction = answer.transactions.emplace_back();
+      for (const Json& topic_result : response.at("results_by_topic_v3_and_below"))
+        for (const Json& part : topic_result.at("results_by_partition"))
+          transaction.partitions.push_back(
+              {{topic(topic_result.at("name").get<std::string>()), part.at("partition_index").get<std::int32_t>()},
                ErrorCode{part.at("partition_error_code").get<std::int16_t>()}});
       return answer;
     }
     if (api == "AddOffsetsToTxn") return AddOffsetsToTxnResponse{error_of(response.at("error"))};
     if (api == "EndTxn") return EndTxnResponse{error_of(response.at("error")), {}, {}};
-    ErrorCode worst = ErrorCode::NONE;  // here the partitions of an answer fail together
-    for (const Json& of : response.at("topics"))
-      for (const Json& part : of.at("partitions"))
+    ErrorCode worst = ErrorCode::NONE;  // In the simulator all partitions of a response fail together.
+    for (const Json& topic_result : response.at("topics"))
+      for (const Json& part : topic_result.at("partitions"))
         if (const ErrorCode error = error_of(part.at("error")); error != ErrorCode::NONE) worst = error;
     return TxnOffsetCommitResponse{worst};
   }
 
-  // A request as both sides can tell it.
-  static Json asked(const Json& event) {
+  // Describes a recorded request by the fields that describe() also has for a simulated request.
+  static Json describe_recorded(const Json& event) {
     const Json& request = event.at("req");
-    Json told = Json::array({event.at("api")});
-    if (request.contains("key_type")) told.push_back(request.at("key_type") == 1 ? "transaction" : "group");
+    Json fields = Json::array({event.at("api")});
+    if (request.contains("key_type")) fields.push_back(request.at("key_type") == 1 ? "transaction" : "group");
     if (request.contains("v3_and_below_producer_id"))
-      told.insert(told.end(), {request.at("v3_and_below_producer_id"), request.at("v3_and_below_producer_epoch"),
-                               request.at("v3_and_below_topics").size()});
+      fields.insert(fields.end(), {request.at("v3_and_below_producer_id"), request.at("v3_and_below_producer_epoch"),
+                                   request.at("v3_and_below_topics").size()});
     if (request.contains("producer_id"))
-      told.insert(told.end(), {request.at("producer_id"), request.at("producer_epoch")});
-    if (request.contains("committed")) told.push_back(request.at("committed"));
+      fields.insert(fields.end(), {request.at("producer_id"), request.at("producer_epoch")});
+    if (request.contains("committed")) fields.push_back(request.at("committed"));
     if (request.contains("generation_id"))
-      told.insert(told.end(), {request.at("generation_id"), request.at("member_id")});
-    return told;
+      fields.insert(fields.end(), {request.at("generation_id"), request.at("member_id")});
+    return fields;
   }
-  static Json told(const TransactionManager::Next& next) {
-    Json told = Json::array({std::string{api_name(next.request)}});
+  static Json describe(const TransactionManager::Next& next) {
+    Json fields = Json::array({std::string{api_name(next.request)}});
     const auto identity = [&](const auto& request) {
-      told.insert(told.end(), {request.producer_id.value(), request.producer_epoch.value()});
+      fields.insert(fields.end(), {request.producer_id.value(), request.producer_epoch.value()});
     };
     if (const auto* find = std::get_if<FindCoordinatorRequest>(&next.request))
-      told.push_back(find->transactional_id.known() ? "transaction" : "group");
+      fields.push_back(find->transactional_id.known() ? "transaction" : "group");
     if (const auto* init = std::get_if<InitProducerIdRequest>(&next.request)) identity(*init);
     if (const auto* add = std::get_if<AddPartitionsToTxnRequest>(&next.request)) {
       identity(add->transactions.front());
       std::vector<TopicId> topics;
       for (const TopicPartition tp : add->transactions.front().partitions) topics.push_back(tp.topic);
       topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
-      told.push_back(topics.size());
+      fields.push_back(topics.size());
     }
     if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&next.request)) identity(*offsets);
     if (const auto* end = std::get_if<EndTxnRequest>(&next.request)) {
       identity(*end);
-      told.push_back(end->committed);
+      fields.push_back(end->committed);
     }
     if (const auto* commit = std::get_if<TxnOffsetCommitRequest>(&next.request)) {
       identity(*commit);
-      told.insert(told.end(), {Json(commit->generation.value()), Json(commit->member_id)});
+      fields.insert(fields.end(), {Json(commit->generation.value()), Json(commit->member_id)});
     }
-    return told;
+    return fields;
   }
 
-  // The last state that the recording tells.
+  // Keeps the last recorded state.
   void follow(const Json& event) {
     if (event.at("op") == "state") state_ = event.at("state").get<std::string>();
-    for (const Json& one : nested(event)) follow(one);
+    for (const Json& child : nested(event)) follow(child);
   }
 
   TransactionManager transactions_;
-  std::optional<TransactionManager::Next> next_;  // asked for, and not answered
-  std::int64_t batches_ = 0;                      // without an answer
+  std::optional<TransactionManager::Next> next_;  // the request in flight
+  std::int64_t batches_ = 0;                      // unacknowledged batches
   bool disconnected_ = false;
   std::string last_call_;
   Instant now_{};
@@ -275,11 +277,11 @@ bool no_transactions(const Json& golden_case) {
   return golden_case.at("kind") != "sender" || !golden_case.at("config").contains("transaction_manager") ||
          golden_case.at("config").at("transaction_manager").at("transactional_id").is_null();
 }
-bool state_by_hand(const Json& golden_case) {
+bool sets_state_directly(const Json& golden_case) {
   const Json& events = golden_case.at("events");
   return std::any_of(events.begin(), events.end(), [](const Json& event) { return event.at("op") == "state"; });
 }
-// Of AddOffsetsToTxn: abortable then, fatal by 4.3.
+// This AddOffsetsToTxn error was abortable in the recorded version and is fatal in 4.3.
 bool answer_has_changed(const Json& golden_case) {
   return any_event(golden_case.at("events"), [](const Json& event) {
     return event.value("api", std::string{}) == "AddOffsetsToTxn" && event.contains("resp") &&
@@ -293,7 +295,7 @@ bool access_control(const Json& golden_case) {
 bool old_brokers(const Json& golden_case) {
   if (golden_case.at("source") ==
       "TransactionManagerTest.testAbortTransactionAndResetSequenceNumberOnUnknownProducerId")
-    return true;  // no epoch can be raised there (before KIP-360)
+    return true;  // Brokers before KIP-360 cannot bump an epoch.
   return any_event(golden_case.at("events"), [](const Json& event) {
     return event.contains("unsupported_version") ||
            event.value("error", std::string{}) == "UnsupportedForMessageFormatException";
@@ -316,7 +318,7 @@ Adapter producer_transactions_adapter() {
           judge,
           {{no_transactions, "no transactional producer in it"},
            {access_control, "access control is not modelled"},
-           {state_by_hand, "the test puts the state there by hand"},
+           {sets_state_directly, "the test puts the state there by hand"},
            {answer_has_changed, "the answer of then has changed by 4.3"},
            {old_brokers, "brokers that do not know a request, or old message formats, are not modelled"}}};
 }

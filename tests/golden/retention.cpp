@@ -10,7 +10,7 @@ Instant at_ms(std::int64_t ms) { return kStart + Duration{ms * 1'000'000}; }
 
 bool empty(const Json& segment) { return segment.at("base") == segment.at("next"); }
 
-/// One batch a segment.
+/// Builds a log with one batch per segment.
 core::Log log_of(const Json& segments) {
   core::Log log{TopicConfig{}, offset(segments.front().at("base"))};
   for (const Json& segment : segments) {

@@ -1,4 +1,4 @@
-// txn-coordinator.jsonl: the states of one transactional id, and what each of them answers (R4.9-R4.16).
+// txn-coordinator.jsonl: the states of one transactional id, and the responses in each state (R4.9-R4.16).
 #include <algorithm>
 #include <deque>
 #include <memory>
@@ -41,7 +41,7 @@ class CountingIds final : public core::ProducerIdSource {
   std::int64_t next_;
 };
 
-/// A coordinator whose log and markers are steps of the case.
+/// Replays a case against a coordinator. Steps of the case complete its log writes and its markers.
 class Script {
  public:
   Script(Comparison& comparison, std::int32_t version, std::int64_t next_id, Duration max_timeout)
@@ -61,14 +61,14 @@ class Script {
   void load(const TransactionRecord& record) {
     turn([&](Turn& t) { coordinator_.load(0, LeaderEpoch{0}, {RecordContentsPtr{TransactionRecords{record}}}, t); });
   }
-  /// Nothing is in the log.
+  /// Loads an empty log.
   void load() {
     turn([&](Turn& t) { coordinator_.load(0, LeaderEpoch{0}, {}, t); });
   }
-  /// The rest of the case no longer holds.
-  bool over() const { return over_; }
+  /// Whether the rest of the case does not apply to Kafka 4.3.
+  bool stopped() const { return stopped_; }
   const core::TransactionMetadata* metadata() const { return coordinator_.transaction(kId); }
-  /// The answer to an InitProducerId, with the log that takes it.
+  /// Sends InitProducerId, commits its log write and returns the response.
   Json init(const InitProducerIdRequest& request) {
     replies_ = Json::array();
     turn([&](Turn& t) { coordinator_.on_init_producer_id({}, request, ids_, t); });
@@ -81,7 +81,7 @@ class Script {
     replies_ = Json::array();
     const std::string op = step.at("op").get<std::string>();
     const RequestToken from{static_cast<std::uint32_t>(number), 0};
-    asked_.push_back(op);
+    ops_.push_back(op);
     if (op == "set_state") return set_state(step.at("state"));
     turn([&](Turn& t) {
       if (op == "init_producer_id") {
@@ -92,11 +92,11 @@ class Script {
         }
         coordinator_.on_init_producer_id(from, request, ids_, t);
       } else if (op == "add_partitions" || op == "verify_partitions") {
-        AddPartitionsToTxnRequest::Transaction asked{
+        AddPartitionsToTxnRequest::Transaction transaction{
             kId, producer_id(step.at("pid")), producer_epoch(step.at("epoch")), op == "verify_partitions", {}};
         for (const Json& tp : step.at("partitions"))
-          asked.partitions.push_back({TopicId{0}, tp.get<std::string>().back() - '0'});
-        coordinator_.on_add_partitions(from, {{asked}, version_ == 2}, image_, t);
+          transaction.partitions.push_back({TopicId{0}, tp.get<std::string>().back() - '0'});
+        coordinator_.on_add_partitions(from, {{transaction}, version_ == 2}, image_, t);
       } else if (op == "end_txn") {
         coordinator_.on_end_txn(from,
                                 {kId, producer_id(step.at("pid")), producer_epoch(step.at("epoch")),
@@ -118,10 +118,10 @@ class Script {
         throw std::invalid_argument("step " + op);
       }
     });
-    // Each partition leaves the transaction as its marker is written; the recorded classes had no markers to write.
+    // A partition leaves the transaction when its marker is written. The recorded classes wrote no markers.
     if (op == "markers_written") recorded_["partitions"] = expected_["partitions"] = Json::array();
-    over_ = names_the_last_epoch(step) || leaves_the_end(step);
-    if (over_) return;
+    stopped_ = repeats_last_epoch(step) || loses_leadership_while_completing(step);
+    if (stopped_) return;
     epoch_ = step.value("epoch", -1);
     compare(step.at("expect"), step.value("error", "") == "NONE", "step " + std::to_string(number) + " " + op);
   }
@@ -138,7 +138,7 @@ class Script {
     config.transaction_version = version;
     config.transaction_state_log_num_partitions = 1;
     config.transaction_max_timeout = max_timeout;
-    config.transaction_abort_interval = Duration{1};  // the cases say when it looks
+    config.transaction_abort_interval = Duration{1};  // The case decides when the check runs.
     return config;
   }
 
@@ -146,7 +146,7 @@ class Script {
   void turn(Step step) {
     NoChoices choices;
     Outbox out;
-    Turn t{now_ + Duration{++turns_}, now_, choices, out};  // so that each sweep is due
+    Turn t{now_ + Duration{++turns_}, now_, choices, out};  // Time advances so that each check is due.
     step(t);
     for (const core::PendingWrite& write : coordinator_.take_writes()) appends_.push_back(write.token);
     for (core::PendingMarker& order : coordinator_.take_markers()) markers_.push_back(std::move(order));
@@ -183,22 +183,23 @@ class Script {
     recorded_ = expected_ = state;
   }
 
-  // The recorded classes answer AddPartitions in one word.
-  static Json in_one_word(Json reply, const Json& expected) {
+  // The recorded classes respond to AddPartitionsToTxn with one error code for all partitions.
+  static Json with_single_error(Json reply, const Json& expected) {
     if (expected.contains("partitions") || !reply.contains("partitions")) return reply;
     reply["error"] = reply.at("partitions").front();
     reply.erase("partitions");
     return reply;
   }
 
-  // Since 4.0 the end of a transaction keeps its epoch as the last one, so that this is a repetition and gets an
-  // answer. The rest of the case is another story.
-  bool names_the_last_epoch(const Json& step) const {
+  // Since 4.0 the end of a transaction keeps its epoch as the last epoch, so this request counts as a retry and
+  // succeeds. The rest of the case then differs.
+  bool repeats_last_epoch(const Json& step) const {
     return version_ == 2 && step.at("op") == "init_producer_id" && ended() && step.contains("expected_epoch") &&
            step.at("expected_epoch") == expected_.at("last_epoch");
   }
-  // Another coordinator writes the end; Kafka's log, which steps stand for here, says so and this one lets go of it.
-  bool leaves_the_end(const Json& step) const {
+  // The final write fails because the coordinator has moved. In Kafka the log then makes the old coordinator drop the
+  // transaction; the steps of a case only stand in for that log.
+  bool loses_leadership_while_completing(const Json& step) const {
     const Json pending = expected_.value("pending", Json());
     return step.value("error", "") == "NOT_LEADER_OR_FOLLOWER" && pending.is_string() &&
            pending.get<std::string>().starts_with("Complete");
@@ -206,19 +207,19 @@ class Script {
   static bool ends(const Json& state) { return state.value("state", "").starts_with("Complete"); }
   bool ended() const { return ends(expected_); }
 
-  // The recorded classes are of October 2024: what 4.3 answers instead.
-  Json since_then(Json reply) const {
-    const std::string& asked = asked_.at(reply.at("to").get<std::size_t>());
+  // Converts a response of the recorded classes, which date from October 2024, to the response of Kafka 4.3.
+  Json reply_in_4_3(Json reply) const {
+    const std::string& op = ops_.at(reply.at("to").get<std::size_t>());
     const std::string error = reply.value("error", "");
-    // A next producer id and epoch come with version 2 only.
-    if (asked == "end_txn" && version_ < 2 && error == "NONE") reply.update({{"pid", -1}, {"epoch", -1}});
-    // A step under way is looked at before anything else: the client may know its producer id already.
-    const bool waits = asked == "add_partitions" || (asked == "end_txn" && version_ == 2);
+    // Only version 2 returns the next producer id and epoch.
+    if (op == "end_txn" && version_ < 2 && error == "NONE") reply.update({{"pid", -1}, {"epoch", -1}});
+    // A pending transition is checked first, because the client may already know its new producer id.
+    const bool waits = op == "add_partitions" || (op == "end_txn" && version_ == 2);
     const bool pending = !expected_.value("pending", Json()).is_null();
     if (waits && pending && (error == "INVALID_PRODUCER_ID_MAPPING" || error == "PRODUCER_FENCED"))
       reply["error"] = "CONCURRENT_TRANSACTIONS";
-    // With the present epoch it is the end of the next transaction, of which nothing is there to commit.
-    else if (asked == "end_txn" && version_ == 2 && error == "PRODUCER_FENCED" && ended() &&
+    // With the current epoch the request ends the next transaction, which has nothing to commit.
+    else if (op == "end_txn" && version_ == 2 && error == "PRODUCER_FENCED" && ended() &&
              epoch_ == expected_.at("epoch"))
       reply["error"] = "INVALID_TXN_STATE";
     return reply;
@@ -227,10 +228,10 @@ class Script {
   void compare(const Json& expect, bool logged, const std::string& where) {
     Json expected = Json::array();
     for (const Json& reply : expect.value("replies", Json::array()))
-      if (reply.at("to") != "timeout") expected.push_back(since_then(reply));
+      if (reply.at("to") != "timeout") expected.push_back(reply_in_4_3(reply));
     Json seen = Json::array();
     for (std::size_t i = 0; i < replies_.size(); ++i)
-      seen.push_back(in_one_word(replies_[i], i < expected.size() ? expected[i] : Json::object()));
+      seen.push_back(with_single_error(replies_[i], i < expected.size() ? expected[i] : Json::object()));
     compare_.same(where + " replies", expected, seen);
     compare_.same(where + " appends", expect.value("appends_pending", 0), appends_.size());
     Json markers = Json::array();
@@ -240,13 +241,13 @@ class Script {
                          {"epoch", order.marker.producer_epoch.value()},
                          {"partitions", order.marker.partitions.size()}});
     compare_.same(where + " markers", expect.value("markers_pending", Json::array()), markers);
-    if (expect.contains("state") || logged) learn(expect.value("state", Json::object()), logged);
-    if (metadata() != nullptr) compare_.same(where + " state", expected_, present());
+    if (expect.contains("state") || logged) update_expected(expect.value("state", Json::object()), logged);
+    if (metadata() != nullptr) compare_.same(where + " state", expected_, current_state());
   }
 
-  // Since 4.0 a logged step takes over all of the new state: nothing has begun where nothing is open, the end of a
-  // transaction leaves the last epoch alone, and the producer id before the step is noted.
-  void learn(const Json& changes, bool logged) {
+  // Since 4.0 a logged transition applies the whole new state. An Empty id has no start time, the end of a transaction
+  // keeps the last epoch, and the previous producer id is recorded.
+  void update_expected(const Json& changes, bool logged) {
     recorded_.update(changes);
     Json now = recorded_;
     if (logged) now["prev_pid"] = expected_.at("pid");
@@ -257,7 +258,7 @@ class Script {
     expected_ = now;
   }
 
-  Json present() const {
+  Json current_state() const {
     const TransactionRecord& now = metadata()->current();
     const auto pending = metadata()->pending();
     Json partitions = Json::array();
@@ -283,11 +284,11 @@ class Script {
   MetadataImage image_;
   std::deque<std::uint64_t> appends_;
   std::deque<core::PendingMarker> markers_;
-  std::vector<std::string> asked_;  // by number of the step
+  std::vector<std::string> ops_;  // the operation of each step
   std::int64_t turns_ = 0;
-  std::int64_t epoch_ = -1;  // that the step names
-  bool over_ = false;
-  Json recorded_ = Json::object();  // the state as the case has it; `expected_`: as 4.3 has it
+  std::int64_t epoch_ = -1;  // the epoch in the current step
+  bool stopped_ = false;
+  Json recorded_ = Json::object();  // The state in the case. `expected_` is the state in Kafka 4.3.
   Json replies_ = Json::array();
   Json expected_ = Json::object();
 };
@@ -308,7 +309,7 @@ Verdict judge_transitions(const Json& golden_case) {
   return {expected.dump(), seen.dump()};
 }
 
-// One question to a transactional id in some state.
+// Checks one InitProducerId request for a transactional id in a given state.
 Verdict judge_init(const Json& golden_case) {
   Comparison comparison;
   Script script{comparison, 0, 1000, std::chrono::minutes{15}};
@@ -333,12 +334,12 @@ Verdict judge_init(const Json& golden_case) {
   }
   Json reply = script.init(request);
   Json expected = golden_case.at("expect");
-  Json& told = expected.at("reply");
-  if (told.contains("throws")) told = {{"error", "UNKNOWN_SERVER_ERROR"}};
-  // What is decided is on its way to its end, which is looked at before anything else.
+  Json& expected_reply = expected.at("reply");
+  if (expected_reply.contains("throws")) expected_reply = {{"error", "UNKNOWN_SERVER_ERROR"}};
+  // A prepared transaction is still completing, and the coordinator checks that first.
   if (record.state == TransactionState::prepare_commit || record.state == TransactionState::prepare_abort)
-    told = {{"error", "CONCURRENT_TRANSACTIONS"}};
-  if (!told.contains("pid")) reply.erase("pid"), reply.erase("epoch");
+    expected_reply = {{"error", "CONCURRENT_TRANSACTIONS"}};
+  if (!expected_reply.contains("pid")) reply.erase("pid"), reply.erase("epoch");
   reply.erase("to");
   const TransactionRecord& now = script.metadata()->current();
   Json seen{{"reply", reply},
@@ -348,7 +349,7 @@ Verdict judge_init(const Json& golden_case) {
             {"last_epoch", now.last_producer_epoch.value()},
             {"previous_pid", now.previous_producer_id.value()},
             {"timeout_ms", now.timeout.count() / 1'000'000}};
-  // Since 4.0 each logged step notes the producer id before it.
+  // Since 4.0 each logged transition records the previous producer id.
   if (record.state != now.state) expected["previous_pid"] = golden_case.at("pid");
   comparison.same("answer", expected, seen);
   return comparison.verdict();
@@ -361,7 +362,8 @@ Verdict judge_script(const Json& golden_case) {
                 ms(config.at("max_timeout_ms"))};
   const Json& steps = golden_case.at("steps");
   if (steps.front().at("op") != "set_state") script.load();
-  for (std::size_t i = 0; i < steps.size() && comparison.passed() && !script.over(); ++i) script.perform(steps[i], i);
+  for (std::size_t i = 0; i < steps.size() && comparison.passed() && !script.stopped(); ++i)
+    script.perform(steps[i], i);
   return comparison.verdict();
 }
 
@@ -370,16 +372,16 @@ Verdict judge(const Json& golden_case) {
   return golden_case.contains("steps") ? judge_script(golden_case) : judge_init(golden_case);
 }
 
-bool of_the_client(const Json& golden_case) {
+bool is_client_case(const Json& golden_case) {
   return golden_case.value("of", "") == "producer client transaction manager";
 }
-bool half_an_identity(const Json& golden_case) {
-  const auto half = [](const Json& asked) {
-    return asked.contains("expected_pid") && (asked.at("expected_pid") < 0) != (asked.at("expected_epoch") < 0);
+bool has_partial_identity(const Json& golden_case) {
+  const auto half = [](const Json& request) {
+    return request.contains("expected_pid") && (request.at("expected_pid") < 0) != (request.at("expected_epoch") < 0);
   };
   return half(golden_case) || (golden_case.contains("steps") && any_step(golden_case, half));
 }
-// Version 2: a step that raises the epoch against a producer, before the one that ends its transaction.
+// Whether, with version 2, a step bumps the epoch to fence a producer before another step aborts its transaction.
 bool fenced_twice(const Json& golden_case) {
   return golden_case.contains("config") && golden_case.at("config").at("transaction_version") == 2 &&
          any_step(golden_case, [](const Json& step) {
@@ -393,8 +395,8 @@ bool fenced_twice(const Json& golden_case) {
 Adapter txn_coordinator_adapter() {
   return {"txn-coordinator",
           judge,
-          {{of_the_client, "the producer's own states"},
-           {half_an_identity, "a producer id without an epoch is refused before it gets there"},
+          {{is_client_case, "the producer's own states"},
+           {has_partial_identity, "a producer id without an epoch is refused before it gets there"},
            {fenced_twice, "since 4.0 a fence and the abort that follows raise the epoch once, not twice"}}};
 }
 

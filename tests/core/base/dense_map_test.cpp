@@ -1,4 +1,4 @@
-// The judge's map against a plain one: without gaps, with gaps, from any first key.
+// Compares the dense map with std::map, for any first key and with or without gaps between the keys.
 #include "core/base/dense_map.hpp"
 
 #include <map>
@@ -8,13 +8,13 @@
 
 namespace kafkasim::sim::dense_map_test {
 
-TEST_CASE("a dense map agrees with a plain one", "[check]") {
+TEST_CASE("a dense map behaves like std::map", "[check]") {
   Stream random{31};
   const auto below = [&random](std::uint64_t bound) { return static_cast<std::int32_t>(random.below(bound)); };
   PartitionMap<int> dense;
   std::map<TopicPartition, int> plain;
   for (int step = 0; step < 4000; ++step) {
-    // -1: no partition was chosen.
+    // Partition -1 means that no partition was chosen.
     const TopicPartition tp{TopicId{below(3)}, below(20) - 1};
     if (below(4) == 0) {
       dense.erase(tp);
@@ -32,10 +32,10 @@ TEST_CASE("a dense map agrees with a plain one", "[check]") {
       REQUIRE(dense.at(wanted) == expected->second);
     }
   }
-  auto at = dense.begin();
+  auto it = dense.begin();
   for (const auto& [tp, value] : plain) {
-    CHECK(at->first == tp);
-    CHECK(at++->second == value);
+    CHECK(it->first == tp);
+    CHECK(it++->second == value);
   }
 }
 

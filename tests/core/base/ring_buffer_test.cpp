@@ -1,4 +1,4 @@
-// A queue in a ring of memory, beside a std::deque.
+// Compares the ring buffer with std::deque.
 #include "core/base/ring_buffer.hpp"
 
 #include <algorithm>
@@ -13,38 +13,38 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
-namespace kafkasim::ring_test {
+namespace kafkasim::ring_buffer_test {
 
-TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring_buffer]") {
+TEST_CASE("a ring buffer behaves like std::deque at any position of its front", "[base][ring_buffer]") {
   RingBuffer<std::string> ring;
   std::deque<std::string> model;
-  sim::Stream draws{7};
+  sim::Stream random{7};
   std::size_t longest = 0;
   for (int step = 0; step < 5000; ++step) {
-    const std::string text = "too long to lie in the string itself " + std::to_string(step);
-    const std::size_t at = draws.below(model.size() + 1);
+    const std::string text = "too long for the small string buffer " + std::to_string(step);
+    const std::size_t at = random.below(model.size() + 1);
     const auto place = model.begin() + static_cast<std::ptrdiff_t>(at);
-    const std::uint64_t what = draws.below(100);
-    if (what < 40) {
+    const std::uint64_t operation = random.below(100);
+    if (operation < 40) {
       ring.push_back(text);
       model.push_back(text);
-    } else if (what < 47) {
+    } else if (operation < 47) {
       ring.push_front(text);
       model.push_front(text);
-    } else if (what < 55) {
+    } else if (operation < 55) {
       ring.insert(at, text);
       model.insert(place, text);
-    } else if (what < 63 && at < model.size()) {
+    } else if (operation < 63 && at < model.size()) {
       ring.erase(at);
       model.erase(place);
-    } else if (what < 90 && !model.empty()) {
+    } else if (operation < 90 && !model.empty()) {
       ring.pop_front();
       model.pop_front();
-    } else if (what < 92) {
-      const auto odd = [](const std::string& one) { return one.back() % 2 == 1; };
+    } else if (operation < 92) {
+      const auto odd = [](const std::string& element) { return element.back() % 2 == 1; };
       ring.erase_if(odd);
       std::erase_if(model, odd);
-    } else if (what < 96) {
+    } else if (operation < 96) {
       const RingBuffer<std::string> copy = ring;
       REQUIRE(copy == ring);
       ring = copy;
@@ -56,7 +56,7 @@ TEST_CASE("a ring is a deque, wherever its front has got to", "[base][ring_buffe
   CHECK(sim::hash_state(ring) == sim::hash_state(model));
 }
 
-TEST_CASE("a ring lets go of an element when it leaves, and of none twice", "[base][ring_buffer]") {
+TEST_CASE("a ring buffer destroys each removed element exactly once", "[base][ring_buffer]") {
   const auto held = std::make_shared<int>();
   {
     RingBuffer<std::shared_ptr<int>> ring;
@@ -71,4 +71,4 @@ TEST_CASE("a ring lets go of an element when it leaves, and of none twice", "[ba
   CHECK_THROWS_AS(RingBuffer<int>{}.pop_front(), InvariantViolation);
 }
 
-}  // namespace kafkasim::ring_test
+}  // namespace kafkasim::ring_buffer_test

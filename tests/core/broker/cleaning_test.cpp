@@ -1,4 +1,4 @@
-// When a broker compacts its logs, and what others see of it (R1.23, S-1).
+// When a broker compacts its logs, and how followers replicate a compacted log (R1.23, S-1).
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,7 +21,7 @@ TopicConfig compacted() {
   return config;
 }
 
-/// Records with these keys, a batch each.
+/// Produces one record per key, each in its own batch.
 void write(Cluster& cluster, const std::vector<KeyHash>& keys) {
   for (const KeyHash key : keys) {
     ProduceRequest request = produce(Acks::leader, 1);
@@ -38,19 +38,19 @@ std::string offsets(Cluster& cluster, std::int32_t broker) {
   return text;
 }
 
-/// Seconds at which a broker has written a segment anew.
+/// The times, in seconds, at which the broker rewrote a segment.
 std::vector<std::int64_t> passes(const Cluster& cluster, std::int32_t broker) {
-  std::vector<std::int64_t> at;
+  std::vector<std::int64_t> seconds;
   if (const auto notes = cluster.notes.find(BrokerId{broker}); notes != cluster.notes.end())
     for (const auto& [when, note] : notes->second)
-      if (std::holds_alternative<LogCompacted>(note)) at.push_back(nanoseconds(when) / 1'000'000'000);
-  return at;
+      if (std::holds_alternative<LogCompacted>(note)) seconds.push_back(nanoseconds(when) / 1'000'000'000);
+  return seconds;
 }
 
 }  // namespace
 
-// The first round comes half a period after the first segment was closed.
-TEST_CASE("every 15 s a broker looks for logs to clean, and each cleans its own replica", "[broker][cleaner]") {
+// The first pass starts half a period after the first segment was closed.
+TEST_CASE("each broker checks every 15 s for logs to compact and compacts its own replica", "[broker][cleaner]") {
   Cluster cluster{2, compacted()};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -71,7 +71,7 @@ TEST_CASE("every 15 s a broker looks for logs to clean, and each cleans its own 
   CHECK(passes(cluster, 1).back() == 23);
 }
 
-TEST_CASE("without a closed segment nobody cleans, and without log.cleaner.enable neither", "[broker][cleaner]") {
+TEST_CASE("compaction needs a closed segment and log.cleaner.enable", "[broker][cleaner]") {
   for (const bool enabled : {true, false}) {
     BrokerConfig config;
     config.log_cleaner_enable = enabled;
@@ -84,8 +84,7 @@ TEST_CASE("without a closed segment nobody cleans, and without log.cleaner.enabl
   }
 }
 
-TEST_CASE("a slow cleaner shows its work segment by segment; a crash leaves it half done, the next start goes on",
-          "[broker][cleaner]") {
+TEST_CASE("a throttled cleaner works segment by segment and continues after a crash", "[broker][cleaner]") {
   BrokerConfig config;
   config.log_cleaner_io_max_bytes = 100;
   Cluster cluster{1, compacted(), config};
@@ -93,7 +92,7 @@ TEST_CASE("a slow cleaner shows its work segment by segment; a crash leaves it h
   write(cluster, {1, 1, 1, 1, 1});
   cluster.run_until(ms(8'000));
   CHECK(offsets(cluster, 1) == "1 2 3 4");
-  cluster.run_until(ms(16'000));  // it has read four segments for their keys, and the first one to write it anew
+  cluster.run_until(ms(16'000));  // The cleaner has read the keys of four segments and rewritten the first.
   CHECK(offsets(cluster, 1) == "2 3 4");
   cluster.crash(1);
   CHECK_FALSE(cluster.disks.at(BrokerId{1}).replicas.at(kOrders).cleaned.known());
@@ -102,7 +101,7 @@ TEST_CASE("a slow cleaner shows its work segment by segment; a crash leaves it h
   CHECK(offsets(cluster, 1) == "3 4");
 }
 
-TEST_CASE("a follower copies what its leader's cleaner has left", "[broker][cleaner]") {
+TEST_CASE("a follower replicates the records that remain after compaction on the leader", "[broker][cleaner]") {
   Cluster cluster{2, compacted()};
   cluster.start();
   cluster.run_until(ms(100));

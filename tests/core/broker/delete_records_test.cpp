@@ -1,4 +1,4 @@
-// DeleteRecords at a leader with real followers: when it is answered, and with what.
+// DeleteRecords at a leader with followers: when the leader responds, and with which result.
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
@@ -15,10 +15,10 @@ struct TenRecords {
     cluster.send(1, produce(Acks::all, 1, 30s, 10));
     cluster.run_for(2s);
   }
-  int ask(std::int64_t before, std::int32_t broker = 1) {
+  int delete_before(std::int64_t before, std::int32_t broker = 1) {
     return cluster.send(broker, DeleteRecordsRequest{kOrders, Offset{before}, 5s});
   }
-  std::string said(int number) {
+  std::string outcome(int number) {
     if (!cluster.reply(number)) return "waits";
     const auto answer = cluster.answer<DeleteRecordsResponse>(number);
     return answer.error == ErrorCode::NONE ? "below " + std::to_string(answer.low_watermark.value())
@@ -35,45 +35,46 @@ TEST_CASE("records are deleted up to the high watermark, and only by the leader"
   struct Case {
     std::int64_t before;
     std::int32_t broker;
-    std::string said;
+    std::string outcome;
     std::int64_t log_start;
   };
   const auto row = GENERATE(Case{4, 1, "below 4", 4}, Case{10, 1, "below 10", 10}, Case{-1, 1, "below 10", 10},
                             Case{11, 1, "OFFSET_OUT_OF_RANGE", 0}, Case{4, 2, "NOT_LEADER_OR_FOLLOWER", 0});
   CAPTURE(row.before, row.broker);
-  TenRecords it;
-  const int number = it.ask(row.before, row.broker);
-  it.cluster.run_for(2s);
-  CHECK(it.said(number) == row.said);
-  CHECK(it.log_start(1) == row.log_start);
+  TenRecords fixture;
+  const int number = fixture.delete_before(row.before, row.broker);
+  fixture.cluster.run_for(2s);
+  CHECK(fixture.outcome(number) == row.outcome);
+  CHECK(fixture.log_start(1) == row.log_start);
 }
 
-TEST_CASE("the answer waits for the followers, which hear of it with their next fetch", "[broker][delete]") {
-  TenRecords it;
-  it.cluster.freeze(3);
-  const int number = it.ask(4);
-  it.cluster.run_for(2s);
-  CHECK(it.log_start(1) == 4);
-  CHECK(it.log_start(2) == 4);
-  CHECK(it.said(number) == "waits");
-  SECTION("until all are there") {
-    it.cluster.thaw(3);
-    it.cluster.run_for(2s);
-    CHECK(it.said(number) == "below 4");
+TEST_CASE("DeleteRecords waits for the followers, which learn the log start offset from their next fetch",
+          "[broker][delete]") {
+  TenRecords fixture;
+  fixture.cluster.freeze(3);
+  const int number = fixture.delete_before(4);
+  fixture.cluster.run_for(2s);
+  CHECK(fixture.log_start(1) == 4);
+  CHECK(fixture.log_start(2) == 4);
+  CHECK(fixture.outcome(number) == "waits");
+  SECTION("it succeeds when all followers have deleted the records") {
+    fixture.cluster.thaw(3);
+    fixture.cluster.run_for(2s);
+    CHECK(fixture.outcome(number) == "below 4");
   }
-  SECTION("or its time is over") {
-    it.cluster.run_for(4s);
-    CHECK(it.said(number) == "REQUEST_TIMED_OUT");
+  SECTION("it times out when a follower does not fetch") {
+    fixture.cluster.run_for(4s);
+    CHECK(fixture.outcome(number) == "REQUEST_TIMED_OUT");
   }
 }
 
-TEST_CASE("what is deleted already stays so", "[broker][delete]") {
-  TenRecords it;
-  it.ask(6);
-  it.cluster.run_for(2s);
-  const int number = it.ask(3);
-  it.cluster.run_for(2s);
-  CHECK(it.said(number) == "below 6");
+TEST_CASE("DeleteRecords does not move the log start offset back", "[broker][delete]") {
+  TenRecords fixture;
+  fixture.delete_before(6);
+  fixture.cluster.run_for(2s);
+  const int number = fixture.delete_before(3);
+  fixture.cluster.run_for(2s);
+  CHECK(fixture.outcome(number) == "below 6");
 }
 
 }  // namespace kafkasim::core::test

@@ -5,7 +5,7 @@
 
 namespace kafkasim::core::test {
 
-TEST_CASE("a leader knows a batch by its sequence number and says so", "[broker]") {
+TEST_CASE("a leader detects a duplicate batch by its sequence number and reports it (R4.2 a)", "[broker]") {
   Cluster cluster{1};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -14,8 +14,8 @@ TEST_CASE("a leader knows a batch by its sequence number and says so", "[broker]
   batch.producer_id = ProducerId{5};
   batch.producer_epoch = ProducerEpoch{0};
   batch.base_sequence = 0;
-  for (const bool again : {false, true}) {
-    CAPTURE(again);
+  for (const bool is_retry : {false, true}) {
+    CAPTURE(is_retry);
     const int number = cluster.send(1, request);
     cluster.run_for(50ms);
     REQUIRE(cluster.reply(number));
@@ -27,7 +27,7 @@ TEST_CASE("a leader knows a batch by its sequence number and says so", "[broker]
   std::vector<BatchKnown> known;
   for (const auto& [at, note] : cluster.notes[BrokerId{1}]) {
     if (std::holds_alternative<LogAppended>(note)) ++appended;
-    if (const auto* one = std::get_if<BatchKnown>(&note)) known.push_back(*one);
+    if (const auto* duplicate = std::get_if<BatchKnown>(&note)) known.push_back(*duplicate);
   }
   CHECK(appended == 1);
   CHECK(known == std::vector<BatchKnown>{{kOrders, Offset{0}, PayloadId{1001, 7}}});

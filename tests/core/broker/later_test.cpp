@@ -12,47 +12,50 @@ std::int64_t log_end_at(Cluster& cluster, std::int32_t broker, TopicPartition tp
   return cluster.broker(broker).partition(tp)->log().log_end().value();
 }
 
-/// When that broker cut its replica of orders-0.
-Instant cut_at(const Cluster& cluster, BrokerId broker) {
+/// The time at which the broker truncated its replica of orders-0.
+Instant truncated_at(const Cluster& cluster, BrokerId broker) {
   for (const auto& [when, note] : cluster.notes.at(broker))
-    if (const auto* cut = std::get_if<LogTruncated>(&note); cut != nullptr && cut->partition == kOrders) return when;
+    if (const auto* truncation = std::get_if<LogTruncated>(&note);
+        truncation != nullptr && truncation->partition == kOrders)
+      return when;
   return kNever;
 }
 
-std::ptrdiff_t blocks_asked_for(const Cluster& cluster) {
+std::ptrdiff_t block_requests(const Cluster& cluster) {
   return std::count_if(cluster.to_controller.begin(), cluster.to_controller.end(),
                        [](const std::string& line) { return line.find("AllocateProducerIds") != std::string::npos; });
 }
 
 }  // namespace
 
-TEST_CASE("a controller that refuses a block of producer ids is left alone for 50 ms (R4.1)", "[broker][ids][later]") {
+TEST_CASE("a broker backs off for 50 ms after the controller rejects AllocateProducerIds (R4.1)",
+          "[broker][ids][later]") {
   Cluster cluster{1};
   cluster.controller().id_errors = {ErrorCode::STALE_BROKER_EPOCH};
   cluster.start();
   cluster.run_until(ms(1000));
-  for (const int wanted : {1, 1, 1, 2}) {
+  for (const int expected : {1, 1, 1, 2}) {
     cluster.send(1, InitProducerIdRequest{});
     cluster.run_for(20ms);
-    CHECK(blocks_asked_for(cluster) == wanted);
+    CHECK(block_requests(cluster) == expected);
   }
 }
 
-TEST_CASE("a controller that has not answered for a minute is asked for a block by the next producer (R4.1)",
+TEST_CASE("after AllocateProducerIds has timed out, the next InitProducerId triggers a new request (R4.1)",
           "[broker][ids][later]") {
   Cluster cluster{1};
   cluster.start();
   cluster.run_until(ms(1000));
   cluster.freeze(kController.value());
   cluster.send(1, InitProducerIdRequest{});
-  cluster.run_for(60060ms);  // the second request, of 31.05 s, has run out as well
-  const auto asked = blocks_asked_for(cluster);
+  cluster.run_for(60060ms);  // The second request, sent at 31.05 s, has also timed out.
+  const auto requests_before = block_requests(cluster);
   cluster.send(1, InitProducerIdRequest{});
   cluster.run_for(100ms);
-  CHECK(blocks_asked_for(cluster) == asked + 1);
+  CHECK(block_requests(cluster) == requests_before + 1);
 }
 
-TEST_CASE("a consumer that waits at a follower hears when what it waits behind is cut off (R2.13, R2.34)",
+TEST_CASE("a fetch that waits at a follower fails when the log is truncated below its offset (R2.13, R2.34)",
           "[broker][fetch][later]") {
   Cluster cluster{3};
   cluster.start();
@@ -64,16 +67,17 @@ TEST_CASE("a consumer that waits at a follower hears when what it waits behind i
   cluster.run_for(1s);
   REQUIRE(cluster.broker(2).partition(kOrders)->high_watermark() == Offset{1});
   const int parked = cluster.send(2, consume(1, 60s));
-  cluster.elect(kOrders, 3, {3});  // uncleanly: it has nothing
+  cluster.elect(kOrders, 3, {3});  // An unclean election: broker 3 has no records.
   cluster.restart(3);
   cluster.run_for(10s);
   REQUIRE(log_end_at(cluster, 2) == 0);
   REQUIRE(cluster.reply(parked));
-  CHECK(cluster.reply(parked)->at == cut_at(cluster, BrokerId{2}));
+  CHECK(cluster.reply(parked)->at == truncated_at(cluster, BrokerId{2}));
   CHECK(name(cluster.answer<FetchResponse>(parked).partitions.at(0).error) == "OFFSET_OUT_OF_RANGE");
 }
 
-TEST_CASE("a broker on its way out copies no more of what it has left the ISR of (R3.18)", "[broker][fetcher][later]") {
+TEST_CASE("a broker in controlled shutdown stops replicating a partition after leaving its ISR (R3.18)",
+          "[broker][fetcher][later]") {
   Cluster cluster{3};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -88,8 +92,7 @@ TEST_CASE("a broker on its way out copies no more of what it has left the ISR of
   CHECK(log_end_at(cluster, 3) == 1);
 }
 
-TEST_CASE("a broker that ends in order leaves its high watermarks as they are, not as of the last checkpoint (R1.35)",
-          "[broker][life][later]") {
+TEST_CASE("a clean shutdown checkpoints the current high watermarks (R1.35)", "[broker][life][later]") {
   Cluster cluster{2};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -101,18 +104,18 @@ TEST_CASE("a broker that ends in order leaves its high watermarks as they are, n
   CHECK(cluster.disks.at(BrokerId{1}).replicas.at(kOrders).high_watermark == Offset{1});
 }
 
-TEST_CASE("a follower names all its partitions again when its connection broke (KIP-227)", "[broker][fetcher][later]") {
+TEST_CASE("a follower sends a full fetch request after its connection broke (KIP-227)", "[broker][fetcher][later]") {
   Cluster cluster{2};
   cluster.start();
   cluster.run_until(ms(2000));
   const std::int64_t full = cluster.fetch_bytes.front();
   CHECK(cluster.fetch_bytes.back() < full);
   cluster.freeze(1);
-  cluster.run_for(32s);  // replica.socket.timeout.ms and a back-off
+  cluster.run_for(32s);  // replica.socket.timeout.ms plus a backoff
   CHECK(cluster.fetch_bytes.back() == full);
 }
 
-TEST_CASE("a coordinator that lost its partition and leads it again owes nothing to the writes of before (R5.2, R5.4)",
+TEST_CASE("a re-elected group coordinator does not wait for the writes of its earlier term (R5.2, R5.4)",
           "[broker][group][later]") {
   const OffsetCommitRequest commit{GroupId{0}, Generation{}, "", {{kOrders, Offset{5}, LeaderEpoch{0}}}};
   Cluster cluster{2};
@@ -124,7 +127,7 @@ TEST_CASE("a coordinator that lost its partition and leads it again owes nothing
   cluster.elect(kOffsets, 2, {1, 2});
   cluster.thaw(2);
   cluster.run_for(3s);
-  REQUIRE(log_end_at(cluster, 1, kOffsets) < 3);  // cut off: broker 2 never had them
+  REQUIRE(log_end_at(cluster, 1, kOffsets) < 3);  // Truncated: broker 2 never had the records.
   cluster.elect(kOffsets, 1, {1, 2});
   cluster.run_for(3s);
   const int number = cluster.send(1, commit);
@@ -133,7 +136,7 @@ TEST_CASE("a coordinator that lost its partition and leads it again owes nothing
   CHECK(name(cluster.answer<OffsetCommitResponse>(number).error) == "NONE");
 }
 
-TEST_CASE("a marker for a group's offsets is answered when the group coordinator has logged it (R4.12, R4.14)",
+TEST_CASE("a marker for the offsets topic is acknowledged after the group coordinator has written it (R4.12, R4.14)",
           "[broker][group][later]") {
   Cluster cluster{2};
   cluster.start();

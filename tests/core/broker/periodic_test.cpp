@@ -5,10 +5,10 @@
 
 namespace kafkasim::core::test {
 
-// Phases are half a period: the first checkpoints come at 2.5 s and at 30 s.
-TEST_CASE("checkpoints: high watermarks every 5 s, recovery points every minute (R1.35, S-5)", "[broker]") {
+// Each task first runs after half its period: the first checkpoints are written at 2.5 s and at 30 s.
+TEST_CASE("high watermarks are checkpointed every 5 s and recovery points every minute (R1.35, S-5)", "[broker]") {
   struct Case {
-    std::int64_t crash;  // ms; a record a second is stored and flushed before, from 1.1 s on
+    std::int64_t crash;  // In ms. Until then, one record per second is written and flushed, from 1.1 s on.
     int high_watermark, recovery_point;
   };
   const Case cases[] = {{7'400, 2, 0}, {7'600, 7, 0}, {30'050, 27, 29}, {90'050, 87, 89}};
@@ -24,19 +24,19 @@ TEST_CASE("checkpoints: high watermarks every 5 s, recovery points every minute 
     }
     cluster.run_until(ms(row.crash));
     cluster.crash(1);
-    const StoredReplica& left = cluster.disks.at(BrokerId{1}).replicas.at(kOrders);
-    CHECK(left.high_watermark == Offset{row.high_watermark});
-    CHECK(left.recovery_point == Offset{row.recovery_point});
+    const StoredReplica& stored = cluster.disks.at(BrokerId{1}).replicas.at(kOrders);
+    CHECK(stored.high_watermark == Offset{row.high_watermark});
+    CHECK(stored.recovery_point == Offset{row.recovery_point});
   }
 }
 
-TEST_CASE("old segments go every 5 min, old producers every 10 min (R1.14, R4.6)", "[broker]") {
-  TopicConfig kept_short;
-  kept_short.segment_bytes = 200;
-  kept_short.retention_bytes = 0;
+TEST_CASE("retention runs every 5 min and producer expiration every 10 min (R1.14, R4.6)", "[broker]") {
+  TopicConfig short_retention;
+  short_retention.segment_bytes = 200;
+  short_retention.retention_bytes = 0;
   BrokerConfig config;
   config.producer_id_expiration = 1min;
-  Cluster cluster{1, kept_short, config, 1, {}, false};
+  Cluster cluster{1, short_retention, config, 1, {}, false};
   cluster.start();
   cluster.run_until(ms(301'000));  // the first runs were at 150 s and at 300 s
   ProduceRequest idempotent = produce_to(kOffsets, Acks::leader, 1);
@@ -58,25 +58,26 @@ TEST_CASE("old segments go every 5 min, old producers every 10 min (R1.14, R4.6)
   CHECK(producers() == 0);
 }
 
-TEST_CASE("a power loss costs what the flusher had not come by (LogManager.flushDirtyLogs)", "[broker]") {
+TEST_CASE("the flusher flushes a log that was last flushed at least flush.ms ago (LogManager.flushDirtyLogs)",
+          "[broker]") {
   struct Case {
-    Duration looks;        // log.flush.scheduler.interval.ms
-    Duration age;          // flush.ms
-    std::int64_t records;  // one every 100 ms from 1 s on
-    std::int64_t flushed;  // of them, at the end
+    Duration check_interval;  // log.flush.scheduler.interval.ms
+    Duration age;             // flush.ms
+    std::int64_t records;     // one every 100 ms from 1 s on
+    std::int64_t flushed;     // records that are flushed at the end
   };
-  // It looks at half its interval first, as if it had run for long; a log counts as flushed when the broker started.
+  // The first check comes after half the interval. A log counts as flushed at the start of the broker.
   const Case cases[] = {{kNever.time_since_epoch(), 100ms, 40, 0},
                         {1s, kNever.time_since_epoch(), 40, 0},
                         {1s, 1s, 40, 35},
                         {1s, 3s, 40, 25},
                         {200ms, 0ms, 10, 9}};
   for (const Case& row : cases) {
-    CAPTURE(nanoseconds(row.looks), nanoseconds(row.age));
+    CAPTURE(nanoseconds(row.check_interval), nanoseconds(row.age));
     TopicConfig topic;
     topic.flush_interval = row.age;
     BrokerConfig config;
-    config.log_flush_check = row.looks;
+    config.log_flush_check = row.check_interval;
     Cluster cluster{1, topic, config};
     cluster.start();
     for (std::int64_t i = 0; i < row.records; ++i) {
@@ -88,7 +89,7 @@ TEST_CASE("a power loss costs what the flusher had not come by (LogManager.flush
   }
 }
 
-TEST_CASE("clients do not write to the topics of coordinators (ReplicaManager.appendToLocalLog)", "[broker]") {
+TEST_CASE("clients cannot produce to internal topics (ReplicaManager.appendToLocalLog)", "[broker]") {
   Cluster cluster{1};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -98,7 +99,7 @@ TEST_CASE("clients do not write to the topics of coordinators (ReplicaManager.ap
   CHECK(cluster.broker(1).partition(kOffsets)->log().log_end() == Offset{0});
 }
 
-TEST_CASE("a fetch that waits for many bytes is answered when the log is rolled at its offset (DelayedFetch)",
+TEST_CASE("a fetch that waits for min bytes completes when the segment of its offset is rolled (DelayedFetch)",
           "[broker]") {
   TopicConfig topic;
   topic.segment_bytes = 400;  // two batches of 161 bytes
@@ -106,14 +107,14 @@ TEST_CASE("a fetch that waits for many bytes is answered when the log is rolled 
   cluster.start();
   cluster.run_until(ms(1000));
   for (const std::uint32_t serial : {1U, 2U}) cluster.send(1, produce(Acks::leader, serial));
-  const int waits = cluster.send(1, consume(2, 500ms, 1000));
+  const int at_end = cluster.send(1, consume(2, 500ms, 1000));
   const int behind = cluster.send(1, consume(1, 500ms, 1000));
   cluster.run_for(10ms);
-  CHECK_FALSE(cluster.reply(waits));
+  CHECK_FALSE(cluster.reply(at_end));
   CHECK_FALSE(cluster.reply(behind));
   cluster.send(1, produce(Acks::leader, 3));
   cluster.run_for(10ms);
-  CHECK(cluster.reply(waits));
+  CHECK(cluster.reply(at_end));
   CHECK(cluster.reply(behind));
   const int later = cluster.send(1, consume(3, 500ms, 1000));
   cluster.send(1, produce(Acks::leader, 4));

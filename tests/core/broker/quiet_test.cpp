@@ -6,7 +6,8 @@
 
 namespace kafkasim::core::test {
 
-TEST_CASE("when a quiet partition gets a record, its leader knows when each follower last had all (R2.15)",
+// A leader skips idle partitions when it handles a fetch. It must still know the fetch times of their followers.
+TEST_CASE("when an idle partition gets a record, its leader knows when each follower was last caught up (R2.15)",
           "[broker][fetcher]") {
   Cluster cluster{3};
   cluster.start();
@@ -20,7 +21,7 @@ TEST_CASE("when a quiet partition gets a record, its leader knows when each foll
     CHECK(follower.last_caught_up == follower.last_fetch_time);
     return cluster.now() - follower.last_fetch_time;
   };
-  // A fetch without news waits 500 ms at the leader; the next one is there two hops later.
+  // An empty fetch waits 500 ms at the leader. The next fetch arrives two network hops later.
   CHECK(since_fetch(2) <= 500ms + 2 * kHop);
   CHECK(since_fetch(3) > 10s - 2 * kHop);
   CHECK(since_fetch(3) <= 10s + 500ms + 2 * kHop);

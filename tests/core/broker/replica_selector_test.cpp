@@ -1,4 +1,4 @@
-// Which replica a leader sends a reader to (RackAwareReplicaSelector).
+// Which replica a leader names as a consumer's preferred read replica (RackAwareReplicaSelector).
 #include "core/broker/replica/replica_selector.hpp"
 
 #include "tests/core/replication/replicas.hpp"
@@ -7,7 +7,8 @@
 namespace kafkasim::test {
 namespace {
 
-/// Broker 1 leads in rack a; 2, 3 and 4 sit in rack b, 4 is no replica. All is copied up to offset 10.
+/// Broker 1 is the leader, in rack a. Brokers 2, 3 and 4 are in rack b, and broker 4 is not a replica. All replicas
+/// have the records up to offset 10.
 Bench three_in_two_racks() {
   Bench bench;
   bench.metadata.brokers[b1].rack = "a";
@@ -26,29 +27,29 @@ constexpr std::int32_t kLeader = BrokerId{}.value();
 
 }  // namespace
 
-TEST_CASE("a reader is sent to an in-sync replica in its rack that has the offset", "[replication]") {
+TEST_CASE("a consumer is sent to an in-sync replica in its rack that has the offset", "[replication]") {
   Bench bench = three_in_two_racks();
-  CHECK(chosen(bench, "b", 10) == 3);  // of equals the one with the highest id
+  CHECK(chosen(bench, "b", 10) == 3);  // The highest id wins a tie.
   CHECK(chosen(bench, "a", 10) == kLeader);
   CHECK(chosen(bench, "c", 10) == kLeader);
   CHECK(chosen(bench, "", 10) == kLeader);
-  SECTION("the one that is closest behind goes first") {
+  SECTION("the replica with the highest log end offset is preferred") {
     bench.produce(5);
     bench.now += 5ms;
     bench.fetch(b2, 15);
     CHECK(chosen(bench, "b", 10) == 2);
     CHECK(chosen(bench, "b", 12) == 2);
   }
-  SECTION("who had all lately goes before who had it long ago") {
+  SECTION("the replica that caught up most recently is preferred") {
     bench.now += 5ms;
     bench.fetch(b2, 10);
     CHECK(chosen(bench, "b", 10) == 2);
   }
-  SECTION("who lacks the offset is left out") {
+  SECTION("a replica that lacks the offset is skipped") {
     bench.produce(5);
     CHECK(chosen(bench, "b", 11) == kLeader);
   }
-  SECTION("who is out of sync is left out, and so is who is fenced") {
+  SECTION("a replica that is out of sync or fenced is skipped") {
     bench.elect(b1, 2, {b1, b2});
     bench.fetch(b2, 10);
     bench.fetch(b3, 10);
@@ -56,7 +57,7 @@ TEST_CASE("a reader is sent to an in-sync replica in its rack that has the offse
     bench.metadata.brokers[b2].fenced = true;
     CHECK(chosen(bench, "b", 10) == kLeader);
   }
-  SECTION("a follower sends nobody anywhere") {
+  SECTION("a follower names no preferred replica") {
     bench.elect(b2, 3, {b2});
     CHECK(chosen(bench, "b", 5) == kLeader);
   }

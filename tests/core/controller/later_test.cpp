@@ -6,7 +6,7 @@ namespace kafkasim::core::testing::later_test {
 namespace {
 
 /// Brokers 1 and 2 are unfenced; 2 has applied the metadata up to record 20.
-BrokerRegistry of_two() {
+BrokerRegistry two_brokers() {
   BrokerRegistry registry;
   registry.registered(b(1), false, 10);
   registry.registered(b(2), false, 11);
@@ -14,46 +14,46 @@ BrokerRegistry of_two() {
   return registry;
 }
 
-/// Broker 1, which leads nothing any more, asks whether it may go.
-bool may_go(const BrokerRegistry& registry) {
+/// Whether broker 1, which leads no partition any more, is allowed to shut down.
+bool may_shut_down(const BrokerRegistry& registry) {
   return registry.next({b(1), BrokerEpoch{11}, 20, false, true}, false) == BrokerControlState::shutdown_now;
 }
 
-TEST_CASE("leave to go waits for the records of the first request, however often it is asked for (R3.18)", "[later]") {
-  BrokerRegistry registry = of_two();
+TEST_CASE("a repeated controlled shutdown request keeps the metadata offset of the first (R3.18)", "[later]") {
+  BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.shutting_down(b(1), 30);
-  CHECK(may_go(registry));
+  CHECK(may_shut_down(registry));
 }
 
-TEST_CASE("a broker whose registration has just changed holds others back until its next heartbeat (R3.18)",
+TEST_CASE("a broker whose registration changed delays a controlled shutdown until its next heartbeat (R3.18)",
           "[later]") {
-  BrokerRegistry registry = of_two();
+  BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.changed(b(2), false);
-  CHECK_FALSE(may_go(registry));
+  CHECK_FALSE(may_shut_down(registry));
   registry.touch(b(2), false, 20);
-  CHECK(may_go(registry));
+  CHECK(may_shut_down(registry));
 }
 
-TEST_CASE("brokers on their way out do not wait for each other (R3.18)", "[later]") {
-  BrokerRegistry registry = of_two();
+TEST_CASE("brokers in controlled shutdown do not wait for each other (R3.18)", "[later]") {
+  BrokerRegistry registry = two_brokers();
   registry.registered(b(3), false, 12);
   registry.touch(b(3), false, 15);
   registry.shutting_down(b(1), 20);
-  CHECK_FALSE(may_go(registry));
+  CHECK_FALSE(may_shut_down(registry));
   registry.shutting_down(b(3), 20);
-  CHECK(may_go(registry));
+  CHECK(may_shut_down(registry));
 }
 
-TEST_CASE("a broker that is fenced on its way out is a fenced one like others (R3.14, R3.18)", "[later]") {
-  BrokerRegistry registry = of_two();
+TEST_CASE("a broker that is fenced during controlled shutdown is in the fenced state (R3.14, R3.18)", "[later]") {
+  BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.touch(b(1), true, 20);
   CHECK(registry.current(b(1)) == BrokerControlState::fenced);
 }
 
-TEST_CASE("each metadata fetch that is parked ends with its own wait (R3.34)", "[later]") {
+TEST_CASE("each delayed metadata fetch completes after its own maximum wait (R3.34)", "[later]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {};
   host.start();
@@ -65,8 +65,7 @@ TEST_CASE("each metadata fetch that is parked ends with its own wait (R3.34)", "
   CHECK(host.replies[1].first == at(300ms));
 }
 
-TEST_CASE("the session of a process that is gone ends unheard when the next one is registered (R3.12, R3.15)",
-          "[later]") {
+TEST_CASE("the expired session of an old process does not fence the newly registered one (R3.12, R3.15)", "[later]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {b(2), b(3)};
   host.choices.script[Choice::timer_phase] = {1'000'000'000};  // checks at 1, 2.125, ..., 10 s
@@ -82,7 +81,7 @@ TEST_CASE("the session of a process that is gone ends unheard when the next one 
   CHECK(fenced == "fenced unfenced ");
 }
 
-TEST_CASE("a broker that was fenced while it stood still is unfenced by its next heartbeat (R3.14, R3.15)", "[later]") {
+TEST_CASE("a broker that was fenced while frozen is unfenced by its next heartbeat (R3.14, R3.15)", "[later]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {b(2), b(3)};
   host.start();

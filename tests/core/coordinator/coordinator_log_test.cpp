@@ -1,4 +1,4 @@
-// The log of a coordinator: which load or write is due next, and what is still owed afterwards (R5.2-R5.4).
+// A coordinator's log: the deadlines of partition loads and of pending writes (R5.2-R5.4).
 #include "core/coordinator/coordinator_log.hpp"
 
 #include <cstdint>
@@ -17,7 +17,7 @@ constexpr Instant at(std::int64_t seconds) { return kStart + std::chrono::second
 
 }  // namespace
 
-TEST_CASE("loads end by themselves, the shortest first", "[coordinator][later]") {
+TEST_CASE("partition loads complete in the order of their end times", "[coordinator][later]") {
   CoordinatorLog log{TopicId{1}};
   log.begin_load(0, LeaderEpoch{5}, at(3));
   log.begin_load(1, LeaderEpoch{6}, at(1));
@@ -31,7 +31,7 @@ TEST_CASE("loads end by themselves, the shortest first", "[coordinator][later]")
   CHECK(log.next_load() == kNever);
 }
 
-TEST_CASE("a write is committed, or its time is over: its coordinator hears of it once", "[coordinator][later]") {
+TEST_CASE("a pending write is reported once, either as committed or as expired", "[coordinator][later]") {
   CoordinatorLog log{TopicId{1}};
   log.wait(0, {Offset{1}, 10, at(9)});
   log.wait(0, {Offset{2}, 11, at(6)});

@@ -5,7 +5,7 @@
 namespace kafkasim::core::group_later_test {
 namespace {
 
-BrokerConfig forgetting_after_a_day() {
+BrokerConfig one_day_retention() {
   BrokerConfig config;
   config.offsets_retention = 24h;
   return config;
@@ -13,9 +13,9 @@ BrokerConfig forgetting_after_a_day() {
 
 }  // namespace
 
-TEST_CASE("a member that joins again has the session timeout that it names then (R5.12, R5.14)", "[later]") {
+TEST_CASE("a member that rejoins gets the session timeout of its new request (R5.12, R5.14)", "[later]") {
   GroupBench bench;
-  bench.form({"a"});  // 6 s; a session of 10 s
+  bench.form({"a"});  // Formed at 6 s, with a session timeout of 10 s.
   bench.join("a", bench.id("a"), 300s, {"range"}, 20s);
   bench.sync("a", 2);
   bench.until(26s - 1ns);
@@ -24,14 +24,14 @@ TEST_CASE("a member that joins again has the session timeout that it names then 
   CHECK(bench.group().state() == GroupState::empty);
 }
 
-TEST_CASE("who waits for its assignment is told when the next rebalance begins (R5.9, R5.11)", "[later]") {
+TEST_CASE("a pending SyncGroup fails when its rebalance is interrupted (R5.9, R5.11)", "[later]") {
   GroupBench bench;
   bench.enter("a");
   bench.enter("b");
   bench.until(6s);
   const auto waiting = bench.sync("b", 1);
   REQUIRE(bench.replied(waiting) == kNever);
-  SECTION("a newcomer") {
+  SECTION("a new member joins") {
     bench.enter("c");
     CHECK(bench.error<SyncGroupResponse>(waiting) == "REBALANCE_IN_PROGRESS");
   }
@@ -41,7 +41,7 @@ TEST_CASE("who waits for its assignment is told when the next rebalance begins (
   }
 }
 
-TEST_CASE("a commit that is refused during a rebalance is no sign of life (R5.14, R5.17)", "[later]") {
+TEST_CASE("a commit that is rejected during a rebalance does not renew the session (R5.14, R5.17)", "[later]") {
   GroupBench bench;
   bench.enter("a");
   bench.enter("b");
@@ -54,32 +54,31 @@ TEST_CASE("a commit that is refused during a rebalance is no sign of life (R5.14
   CHECK(bench.group().member(bench.id("b")) != nullptr);
 }
 
-TEST_CASE("an Empty group whose commit is being written is not forgotten (R5.19)", "[later]") {
-  GroupBench bench{forgetting_after_a_day()};
+TEST_CASE("an Empty group does not expire while a commit is being written (R5.19)", "[later]") {
+  GroupBench bench{one_day_retention()};
   bench.until(10min - 1s);
   bench.log_commits_at_once = false;
   bench.commit("", -1, 7);
-  bench.until(10min);  // the sweep
+  bench.until(10min);  // The expiry check runs.
   CHECK(bench.pending_.size() == 1);
   bench.write_done(ErrorCode::NONE);
   CHECK(bench.committed() == 7);
 }
 
-TEST_CASE("an id that a group gave out lapses unheard when the group is forgotten first (KIP-394, R5.19)", "[later]") {
-  GroupBench bench{forgetting_after_a_day()};
+TEST_CASE("a pending member id expires without effect after its group was deleted (KIP-394, R5.19)", "[later]") {
+  GroupBench bench{one_day_retention()};
   bench.form({"a"});
   bench.leave("a");
   bench.until(10min - 5s);
-  bench.join("b", "");  // and never comes back
+  bench.join("b", "");  // The client never rejoins with its member id.
   bench.until(10min + 6s);
   CHECK(bench.coordinator_.group(GroupBench::kGroup) == nullptr);
 }
 
-TEST_CASE("a new group whose first record is not committed in time was never there: who joined is told (R5.4)",
-          "[later]") {
-  BrokerConfig patient;
-  patient.group_initial_rebalance_delay = 10s;
-  GroupBench bench{patient};
+TEST_CASE("JoinGroup fails if the first record of a new group is not committed in time (R5.4)", "[later]") {
+  BrokerConfig long_delay;
+  long_delay.group_initial_rebalance_delay = 10s;
+  GroupBench bench{long_delay};
   bench.log_commits_at_once = false;
   const auto joined = bench.enter("a");
   bench.until(5s - 1ns);

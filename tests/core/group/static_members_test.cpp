@@ -7,7 +7,7 @@ namespace {
 
 using State = GroupStateChanged::State;
 
-/// Two static members in generation 1, a leads and has orders-0; both told the same rebalance timeout.
+/// Two static members in generation 1 with the same rebalance timeout. Member a is the leader and owns orders-0.
 GroupBench formed(Duration rebalance_timeout = 300s) {
   GroupBench bench;
   bench.enter_static("a", "i1", rebalance_timeout);
@@ -19,7 +19,7 @@ GroupBench formed(Duration rebalance_timeout = 300s) {
   return bench;
 }
 
-TEST_CASE("a static member is let in at its first JoinGroup, and its id begins with its instance id", "[group]") {
+TEST_CASE("a static member joins with its first JoinGroup, and its member id starts with its instance id", "[group]") {
   GroupBench bench;
   const std::uint32_t join = bench.enter_static("a", "i1");
   CHECK(bench.error<JoinGroupResponse>(join).empty());  // parked, no MEMBER_ID_REQUIRED
@@ -27,7 +27,7 @@ TEST_CASE("a static member is let in at its first JoinGroup, and its id begins w
   CHECK(bench.reply<JoinGroupResponse>(join)->member_id == "i1-1");
 }
 
-TEST_CASE("a static member that is back finds its place; the process before it is fenced", "[group]") {
+TEST_CASE("a restarted static member keeps its assignment, and the old process is fenced", "[group]") {
   GroupBench bench = formed();
   const std::size_t changes = bench.changes_.size();
   const std::uint32_t join = bench.enter_static("b2", "i2");
@@ -40,7 +40,7 @@ TEST_CASE("a static member that is back finds its place; the process before it i
   CHECK(bench.changes_.size() == changes);  // no rebalance
 }
 
-TEST_CASE("a leader that is back hears who is there, and that the assignment stands (KIP-814)", "[group]") {
+TEST_CASE("a restarted static leader gets the member list and skips the assignment (KIP-814)", "[group]") {
   GroupBench bench = formed();
   const JoinGroupResponse* reply = bench.reply<JoinGroupResponse>(bench.enter_static("a2", "i1"));
   REQUIRE(reply != nullptr);
@@ -49,7 +49,7 @@ TEST_CASE("a leader that is back hears who is there, and that the assignment sta
   CHECK(reply->skip_assignment);
 }
 
-TEST_CASE("a new id that cannot be written is none: the old process stays the member", "[group]") {
+TEST_CASE("the old process stays the member if the new member id cannot be written", "[group]") {
   GroupBench bench = formed();
   bench.log_commits_at_once = false;
   const std::uint32_t join = bench.enter_static("b2", "i2");
@@ -60,7 +60,7 @@ TEST_CASE("a new id that cannot be written is none: the old process stays the me
   CHECK(bench.error<HeartbeatResponse>(bench.heartbeat("b", 1)) == "NONE");
 }
 
-TEST_CASE("between join phase and assignment a static member's return starts the rebalance anew", "[group]") {
+TEST_CASE("a static member that restarts during CompletingRebalance triggers a new rebalance", "[group]") {
   GroupBench bench;
   bench.enter_static("a", "i1");
   bench.enter_static("b", "i2");
@@ -71,7 +71,7 @@ TEST_CASE("between join phase and assignment a static member's return starts the
   CHECK(bench.group().state() == State::preparing_rebalance);
 }
 
-TEST_CASE("a static member that misses a join phase keeps its place until its session ends", "[group]") {
+TEST_CASE("a static member that misses a join phase stays in the group until its session expires", "[group]") {
   GroupBench bench = formed(8s);
   bench.enter("c", 8s);
   bench.join("a", bench.id("a"), 8s);
@@ -79,7 +79,8 @@ TEST_CASE("a static member that misses a join phase keeps its place until its se
   CHECK(bench.group().state() == State::completing_rebalance);
   CHECK(bench.group().members().size() == 3);
   CHECK(bench.group().generation() == Generation{2});
-  // Back before that: it gets its share, yet its old id is still missed (README of the recordings, fact 11).
+  // The member restarts in time and gets its assignment. The coordinator still expects a SyncGroup from the old member
+  // id, as recorded from Kafka.
   bench.sync("a", 2);
   bench.sync("c", 2);
   CHECK(bench.error<JoinGroupResponse>(bench.enter_static("b2", "i2", 8s)) == "NONE");
@@ -90,7 +91,7 @@ TEST_CASE("a static member that misses a join phase keeps its place until its se
   CHECK(bench.group().reason() == RebalanceReason::pending_sync);
 }
 
-TEST_CASE("with nobody but missing static members a join phase goes on", "[group]") {
+TEST_CASE("a join phase does not complete while the group has only absent static members", "[group]") {
   GroupBench bench = formed(8s);
   bench.enter("c", 8s);
   bench.leave("c");
@@ -98,14 +99,13 @@ TEST_CASE("with nobody but missing static members a join phase goes on", "[group
   bench.until(15s);
   CHECK(bench.group().state() == State::preparing_rebalance);
   CHECK(bench.group().generation() == Generation{1});
-  bench.until(17s);  // their sessions of 10 s are over
+  bench.until(17s);  // The sessions of 10 s have expired.
   CHECK(bench.group().state() == State::empty);
 }
 
-TEST_CASE("an operator's tool removes a static member by its instance id alone", "[group]") {
+TEST_CASE("an admin client removes a static member by its instance id alone", "[group]") {
   GroupBench bench = formed();
   const auto leave = [&bench](const std::string& instance) {
-    std::vector<ErrorCode> errors;
     bench.turn([&](GroupCoordinator& it, Turn& t) { it.on_leave({99, 0}, {GroupBench::kGroup, {{"", instance}}}, t); });
     return bench.reply<LeaveGroupResponse>(99)->members.front();
   };
@@ -114,7 +114,7 @@ TEST_CASE("an operator's tool removes a static member by its instance id alone",
   CHECK(bench.group().members().size() == 1);
 }
 
-TEST_CASE("a full group does not know its static member again", "[group]") {
+TEST_CASE("a full group rejects a restarted static member", "[group]") {
   BrokerConfig config;
   config.group_max_size = 1;
   GroupBench bench{config};
@@ -124,24 +124,25 @@ TEST_CASE("a full group does not know its static member again", "[group]") {
   CHECK(bench.error<JoinGroupResponse>(bench.enter_static("a2", "i1")) == "GROUP_MAX_SIZE_REACHED");
 }
 
-TEST_CASE("eager and cooperative members side by side speak what all know", "[group]") {
+TEST_CASE("a group of eager and cooperative members selects a protocol that all support", "[group]") {
   struct Row {
     std::vector<std::string> first, second;
     std::string protocol;
   };
   const Row rows[] = {
-      {{"range", "cooperative-sticky"}, {"range"}, "range"},  // the first rolling restart has begun
+      {{"range", "cooperative-sticky"}, {"range"}, "range"},  // during the first rolling restart
       {{"cooperative-sticky", "range"}, {"cooperative-sticky", "range"}, "cooperative-sticky"},
-      {{"cooperative-sticky"}, {"cooperative-sticky", "range"}, "cooperative-sticky"},  // so has the second
-      {{"cooperative-sticky"}, {"range"}, ""},                                          // one restart instead of two
+      // during the second rolling restart
+      {{"cooperative-sticky"}, {"cooperative-sticky", "range"}, "cooperative-sticky"},
+      {{"cooperative-sticky"}, {"range"}, ""},  // one restart instead of two
   };
   for (const Row& row : rows) {
     GroupBench bench;
     for (const auto& [client, protocols] : {std::pair{"a", row.first}, std::pair{"b", row.second}}) {
-      const auto* asked = bench.reply<JoinGroupResponse>(bench.join(client, "", 300s, protocols));
-      if (asked->error == ErrorCode::MEMBER_ID_REQUIRED) bench.join(client, asked->member_id, 300s, protocols);
+      const auto* response = bench.reply<JoinGroupResponse>(bench.join(client, "", 300s, protocols));
+      if (response->error == ErrorCode::MEMBER_ID_REQUIRED) bench.join(client, response->member_id, 300s, protocols);
       if (row.protocol.empty() && client == std::string{"b"})
-        CHECK(asked->error == ErrorCode::INCONSISTENT_GROUP_PROTOCOL);
+        CHECK(response->error == ErrorCode::INCONSISTENT_GROUP_PROTOCOL);
     }
     bench.until(6s);
     if (!row.protocol.empty()) CHECK(bench.group().protocol() == row.protocol);

@@ -1,4 +1,4 @@
-// What compaction takes from a log, and when; what it must leave (R1.24-R1.28).
+// Log compaction: which records it removes, when it removes them, and which it must keep (R1.24-R1.28).
 #include "core/log/cleaner.hpp"
 
 #include <sstream>
@@ -15,7 +15,8 @@ namespace {
 
 constexpr Duration kDay = 24h;
 
-/// A batch of records as long as "k0" with "v00": "a b" has two, "-a" deletes.
+/// A batch with one record per word: "a b" has two records, and "-a" is a tombstone. Each record has the size of key
+/// "k0" with value "v00".
 Batch keyed(const std::string& text, Instant at = kStart) {
   RecordKeys keys;
   std::istringstream words{text};
@@ -23,16 +24,16 @@ Batch keyed(const std::string& text, Instant at = kStart) {
     const bool tombstone = word.front() == '-';
     keys.push_back({key_hash(word.substr(tombstone ? 1 : 0)), tombstone ? 9 : 12, tombstone});
   }
-  Batch made = kafkasim::test::batch(static_cast<std::int32_t>(keys.size()), kBatchHeaderBytes);
-  for (const RecordKey& key : keys) made.size_bytes += key.record_bytes;
-  made.keys = RecordKeysPtr{std::move(keys)};
-  made.max_timestamp = at;
-  return made;
+  Batch result = kafkasim::test::batch(static_cast<std::int32_t>(keys.size()), kBatchHeaderBytes);
+  for (const RecordKey& key : keys) result.size_bytes += key.record_bytes;
+  result.keys = RecordKeysPtr{std::move(keys)};
+  result.max_timestamp = at;
+  return result;
 }
 
 void write(Log& log, Batch next) { REQUIRE(log.append_as_leader(next, LeaderEpoch{0}).error == ErrorCode::NONE); }
 
-/// Batches apart by commas, segments by bars; the last segment is the active one.
+/// Builds a log from text. Commas separate batches and bars separate segments. The last segment is the active one.
 Log log_of(const std::string& text, const TopicConfig& config = {}) {
   Log log{config};
   std::istringstream segments{text};
@@ -53,7 +54,7 @@ char letter_of(KeyHash key) {
   return '?';
 }
 
-/// "0a 3-b": offsets and keys of all that is left.
+/// The offsets and keys of the remaining records, such as "0a 3-b".
 std::string records(const Log& log) {
   std::string text;
   for (const Batch& batch : log.batches()) {
@@ -66,7 +67,7 @@ std::string records(const Log& log) {
   return text;
 }
 
-/// "0:365 10:0": where segments begin and how many bytes each has.
+/// The base offset and the size in bytes of each segment, such as "0:365 10:0".
 std::string segments(const Log& log) {
   std::string text;
   for (std::size_t i = 0; i < log.segments().size(); ++i) {
@@ -78,7 +79,7 @@ std::string segments(const Log& log) {
   return text;
 }
 
-/// Returns where the next pass begins.
+/// Runs one compaction pass. Returns the offset at which the next pass begins.
 Offset clean(Log& log, Offset cleaned = {}, Instant wall = kStart) {
   CompactionPass pass{log, cleanable(log, cleaned, log.log_end(), wall), wall};
   while (!pass.done()) pass.write_next(log);
@@ -87,16 +88,16 @@ Offset clean(Log& log, Offset cleaned = {}, Instant wall = kStart) {
 
 }  // namespace
 
-TEST_CASE("of each key the newest record stays, at its offset", "[cleaner]") {
+TEST_CASE("compaction keeps the newest record of each key at its offset", "[cleaner]") {
   struct Row {
     const char* log;
     const char* left;
   };
   for (const Row& row :
        {Row{"a, b, a, c |", "1b 2a 3c"}, Row{"a b a c |", "1b 2a 3c"}, Row{"a | b, a | c |", "1b 2a 3c"},
-        // what the active segment has does not count, and stays
+        // The cleaner neither reads nor changes the active segment.
         Row{"a, b | a, a", "0a 1b 2a 3a"}, Row{"a, a", "0a 1a"},
-        // a delete is a value like any other until its horizon
+        // A tombstone is kept like any other value until its delete horizon.
         Row{"a, -a, b |", "1-a 2b"}, Row{"-a, a |", "1a"}}) {
     INFO(row.log);
     Log log = log_of(row.log);
@@ -108,7 +109,7 @@ TEST_CASE("of each key the newest record stays, at its offset", "[cleaner]") {
   }
 }
 
-TEST_CASE("five keys in turn: what two passes leave on the disk (recorded)", "[cleaner]") {
+TEST_CASE("two passes over five rotating keys leave the same segments as Kafka (recorded)", "[cleaner]") {
   TopicConfig config;
   config.segment_bytes = 800;
   Log log{config};
@@ -126,12 +127,12 @@ TEST_CASE("five keys in turn: what two passes leave on the disk (recorded)", "[c
   write_up_to(47);
   CHECK(clean(log, cleaned) == Offset{40});
   CHECK(segments(log) == "0:0 30:365 40:511");
-  // Readers go on over the gap.
+  // A read skips the gap.
   const ReadResult from_the_start = log.read(Offset{0}, log.log_end(), 1 << 20, true);
   CHECK(from_the_start.records.front().base_offset == Offset{35});
 }
 
-TEST_CASE("a tombstone stays for delete.retention.ms after the pass that met it (KIP-534)", "[cleaner]") {
+TEST_CASE("a tombstone stays for delete.retention.ms after the first pass over it (KIP-534)", "[cleaner]") {
   Log log = log_of("a, -a, b |");
   Offset cleaned = clean(log, {}, kStart + 1h);
   CHECK(log.batches().front().delete_horizon == kStart + 1h + kDay);
@@ -145,7 +146,7 @@ TEST_CASE("a tombstone stays for delete.retention.ms after the pass that met it 
   CHECK(records(log) == "2b 3c 4d");
 }
 
-TEST_CASE("a log is due when enough of it is dirty; the active segment does not count (recorded)", "[cleaner]") {
+TEST_CASE("a log is due for compaction by its dirty ratio, without the active segment (recorded)", "[cleaner]") {
   TopicConfig config;
   struct Row {
     std::int64_t clean, dirty;
@@ -166,7 +167,7 @@ TEST_CASE("a log is due when enough of it is dirty; the active segment does not 
   CHECK(part.dirty_ratio() == 333'333);
 }
 
-TEST_CASE("young records, open transactions and what is not replicated end the part that can be cleaned", "[cleaner]") {
+TEST_CASE("the cleanable range ends at young records, open transactions and the high watermark", "[cleaner]") {
   TopicConfig config;
   config.min_compaction_lag = 1min;
   Log log{config};
@@ -176,14 +177,14 @@ TEST_CASE("young records, open transactions and what is not replicated end the p
     log.roll();
   }
   struct Row {
-    const char* what;
+    const char* description;
     Duration wall;
     std::int64_t high_watermark, first_uncleanable, end;
   };
   for (const Row& row : {Row{"all are old", 1h, 8, 8, 8}, Row{"the third is a minute old", 3min, 8, 6, 6},
-                         Row{"and now it is not", 3min - 1ms, 8, 4, 4}, Row{"the high watermark is lower", 1h, 5, 5, 4},
-                         Row{"nothing is replicated", 1h, 0, 0, 0}}) {
-    INFO(row.what);
+                         Row{"the third is just under a minute old", 3min - 1ms, 8, 4, 4},
+                         Row{"the high watermark is lower", 1h, 5, 5, 4}, Row{"nothing is replicated", 1h, 0, 0, 0}}) {
+    INFO(row.description);
     const CleanableRange part = cleanable(log, {}, Offset{row.high_watermark}, kStart + row.wall);
     CHECK(part.first_uncleanable == Offset{row.first_uncleanable});
     CHECK(part.end == Offset{row.end});
@@ -200,7 +201,7 @@ TEST_CASE("young records, open transactions and what is not replicated end the p
   CHECK(cleanable(log, {}, log.log_end(), kStart + 1h).end == Offset{8});
 }
 
-TEST_CASE("max.compaction.lag.ms makes a log due however clean it is, and rolls its active segment", "[cleaner]") {
+TEST_CASE("max.compaction.lag.ms rolls the active segment and overrides the dirty ratio", "[cleaner]") {
   TopicConfig config;
   config.compacts = true;
   config.max_compaction_lag = 10s;
@@ -217,7 +218,7 @@ TEST_CASE("max.compaction.lag.ms makes a log due however clean it is, and rolls 
   CHECK_FALSE(cleanable(log, cleaned, log.log_end(), kStart + 1h).due(config));
 }
 
-TEST_CASE("a checkpoint that does not fit the log any more starts anew", "[cleaner]") {
+TEST_CASE("a cleaner checkpoint outside the log is reset to the log start offset", "[cleaner]") {
   Log log = log_of("a | b | c");
   CHECK(cleanable(log, Offset{2}, log.log_end(), kStart).first_dirty == Offset{2});
   CHECK(cleanable(log, Offset{9}, log.log_end(), kStart).first_dirty == Offset{0});
@@ -225,8 +226,7 @@ TEST_CASE("a checkpoint that does not fit the log any more starts anew", "[clean
   CHECK(cleanable(log, Offset{0}, log.log_end(), kStart).first_dirty == Offset{1});
 }
 
-TEST_CASE("aborted records go at once; their marker goes when a later pass finds nothing of them (R1.28)",
-          "[cleaner]") {
+TEST_CASE("aborted records are removed by the first pass, and their marker by a later pass (R1.28)", "[cleaner]") {
   Log log;
   std::int32_t sequence = 0;
   const auto in_transaction = [&](const std::string& keys) {
@@ -239,9 +239,9 @@ TEST_CASE("aborted records go at once; their marker goes when a later pass finds
     write(log, next);
   };
   const auto end = [&](bool commit) {
-    const TransactionMarker told{
+    const TransactionMarker contents{
         .commit = commit, .coordinator_epoch = CoordinatorEpoch{0}, .producer_id = ProducerId{7}};
-    Batch marker = marker_batch(told, ProducerEpoch{0});
+    Batch marker = marker_batch(contents, ProducerEpoch{0});
     write(log, marker);
   };
   const auto markers = [&] {
@@ -263,38 +263,38 @@ TEST_CASE("aborted records go at once; their marker goes when a later pass finds
   in_transaction("c");    // 4
   end(true);              // 5
   next_pass(0h);
-  CHECK(records(log) == "0a 4c 6z");  // the aborted value of a has not taken the older one
+  CHECK(records(log) == "0a 4c 6z");  // The aborted value of key a has not replaced the older value.
   CHECK(markers() == "3 5 ");
   CHECK(log.aborted_index().size() == 1);
-  next_pass(1h);  // finds nothing of the aborted one: from now on its marker has a day
+  next_pass(1h);  // This pass finds no aborted record, so the marker expires a day later.
   CHECK(markers() == "3 5 ");
   CHECK(log.aborted_index().empty());
   next_pass(25h - 1ms);
   CHECK(markers() == "3 5 ");
   next_pass(25h);
-  CHECK(markers() == "5 ");  // its record is still there
+  CHECK(markers() == "5 ");  // The commit marker stays while its record exists.
 }
 
-TEST_CASE("a batch without records stays where something is known by it alone", "[cleaner]") {
+TEST_CASE("an empty batch is kept while it is the last batch of an active producer", "[cleaner]") {
   Log log;
-  const auto by = [](std::int64_t producer, std::int32_t sequence, const char* keys) {
+  const auto batch_from = [](std::int64_t producer, std::int32_t sequence, const char* keys) {
     Batch next = keyed(keys);
     next.producer_id = ProducerId{producer};
     next.producer_epoch = ProducerEpoch{0};
     next.base_sequence = sequence;
     return next;
   };
-  write(log, by(7, 0, "a"));
-  write(log, by(7, 1, "a"));
+  write(log, batch_from(7, 0, "a"));
+  write(log, batch_from(7, 1, "a"));
   write(log, keyed("a"));
   log.roll();
   log.on_high_watermark(log.log_end());
   const Offset cleaned = clean(log);
-  REQUIRE(log.batches().size() == 2);  // the last one of the producer, and the newest of the key
+  REQUIRE(log.batches().size() == 2);  // the producer's last batch, and the key's newest record
   CHECK(log.batches()[0].record_count == 0);
   CHECK(log.batches()[0].size_bytes == kBatchHeaderBytes);
-  log.load(Offset{0});  // a start after a crash knows the producer by it
-  Batch repeated = by(7, 1, "a"), next = by(7, 2, "a");
+  log.load(Offset{0});  // Recovery after a crash restores the producer state from the empty batch.
+  Batch repeated = batch_from(7, 1, "a"), next = batch_from(7, 2, "a");
   CHECK(log.append_as_leader(repeated, LeaderEpoch{0}).duplicate);
   CHECK(log.append_as_leader(next, LeaderEpoch{0}).appended());
   log.roll();
@@ -305,8 +305,8 @@ TEST_CASE("a batch without records stays where something is known by it alone", 
   CHECK(log.batches().size() == 1);
 }
 
-TEST_CASE("a batch that lost records is as long as Kafka writes it (recorded)", "[cleaner]") {
-  // The horizon lies 4 s behind the pass: the record's time takes two bytes as its difference to that.
+TEST_CASE("a rewritten batch has the same size as in Kafka (recorded)", "[cleaner]") {
+  // The delete horizon is 4 s after the pass. The record's timestamp is stored relative to it, in two bytes.
   TopicConfig config;
   config.delete_retention = 4s;
   Log log = log_of("-a |", config);
@@ -315,7 +315,7 @@ TEST_CASE("a batch that lost records is as long as Kafka writes it (recorded)", 
   CHECK(segments(log) == "0:71 1:0");
 }
 
-TEST_CASE("coordinators' records are compacted by what they are about, and replay to the same", "[cleaner]") {
+TEST_CASE("coordinator records are compacted by their logical key", "[cleaner]") {
   const auto commit = [](std::int32_t group, std::int64_t offset) {
     OffsetCommitRecord record;
     record.group = GroupId{group};
@@ -350,7 +350,7 @@ TEST_CASE("coordinators' records are compacted by what they are about, and repla
   CHECK(std::get<GroupRecords>(*shortened.contents) == GroupRecords{commit(3, 1), commit(4, 2)});
 }
 
-TEST_CASE("a pass over several groups shows each as soon as it is written", "[cleaner]") {
+TEST_CASE("each group of segments is replaced as soon as the cleaner has written it", "[cleaner]") {
   TopicConfig config;
   config.segment_bytes = 146;  // two batches
   Log log = log_of("a, b | a, b | a, b |", config);

@@ -11,7 +11,7 @@ using kafkasim::test::replicated;
 namespace {
 
 /// Producer 7 wrote offsets 0 and 1, producer 8 offsets 2 and 3, each in batches of one; a segment holds two.
-Log of_two_producers() {
+Log two_producer_log() {
   TopicConfig config;
   config.segment_bytes = 200;
   Log log{config};
@@ -22,8 +22,8 @@ Log of_two_producers() {
   return log;
 }
 
-/// "7x1 8x1": producers and how many of their batches are known.
-std::string remembered(const Log& log) {
+/// Each producer id with the number of its cached batches, such as "7x1 8x1".
+std::string producer_summary(const Log& log) {
   std::string text;
   for (const auto& [id, entry] : log.producers().entries())
     text += (text.empty() ? "" : " ") + std::to_string(id.value()) + "x" + std::to_string(entry.batches.size());
@@ -32,7 +32,7 @@ std::string remembered(const Log& log) {
 
 }  // namespace
 
-TEST_CASE("a producer's time runs from its newest batch (R4.6)", "[log][later]") {
+TEST_CASE("a producer id expires relative to its newest batch (R4.6)", "[log][later]") {
   core::ProducerState state;
   for (const int i : {0, 1}) {
     Batch next = idempotent(7, 0, i);
@@ -46,7 +46,7 @@ TEST_CASE("a producer's time runs from its newest batch (R4.6)", "[log][later]")
   CHECK(state.entries().empty());
 }
 
-TEST_CASE("producers that were forgotten do not come back with a cut (R4.6, R4.7)", "[log][later]") {
+TEST_CASE("a truncation does not restore expired producers (R4.6, R4.7)", "[log][later]") {
   Log log;
   for (int i = 0; i < 4; ++i) {
     Batch next = idempotent(7, 0, i);
@@ -55,34 +55,34 @@ TEST_CASE("producers that were forgotten do not come back with a cut (R4.6, R4.7
   log.retire_below(Offset{2});
   log.expire_producers(Instant{} + 24h, 24h);
   log.truncate_to(Offset{2});
-  CHECK(remembered(log) == "");
+  CHECK(producer_summary(log) == "");
 }
 
-TEST_CASE("a cut to the start of a segment finds the snapshot that the roll made (R4.7)", "[log][later]") {
-  Log log = of_two_producers();
+TEST_CASE("a truncation to the start of a segment uses the snapshot taken at the roll (R4.7)", "[log][later]") {
+  Log log = two_producer_log();
   log.increment_log_start(Offset{1});
   log.truncate_to(Offset{2});
-  CHECK(remembered(log) == "7x1");
+  CHECK(producer_summary(log) == "7x1");
 }
 
-TEST_CASE("a cut makes a snapshot, and the next cut to the same place finds it (R4.7)", "[log][later]") {
-  Log log = of_two_producers();
+TEST_CASE("a truncation takes a snapshot, which a second truncation to the same offset uses (R4.7)", "[log][later]") {
+  Log log = two_producer_log();
   log.truncate_to(Offset{3});
-  log.increment_log_start(Offset{2});  // older snapshots are of no use any more
-  Batch again = idempotent(8, 0, 1);
-  log.append_as_leader(again, LeaderEpoch{1});
+  log.increment_log_start(Offset{2});  // This makes older snapshots unusable.
+  Batch retry = idempotent(8, 0, 1);
+  log.append_as_leader(retry, LeaderEpoch{1});
   log.truncate_to(Offset{3});
-  CHECK(remembered(log) == "7x1 8x1");
+  CHECK(producer_summary(log) == "7x1 8x1");
 }
 
-TEST_CASE("an unclean start of a log that is empty knows no producer (R4.6)", "[log][later]") {
-  Log log = of_two_producers();
+TEST_CASE("an empty log has no producer state after an unclean restart (R4.6)", "[log][later]") {
+  Log log = two_producer_log();
   log.increment_log_start(Offset{4});
   log.load(Offset{0});
-  CHECK(remembered(log) == "");
+  CHECK(producer_summary(log) == "");
 }
 
-TEST_CASE("a log that was cut inside a batch ends before it after a start, and so does what is flushed",
+TEST_CASE("after a truncation inside a batch and a restart, the log and its flushed part end before that batch",
           "[log][later]") {
   Log log;
   for (const std::int64_t base : {0, 5}) log.append_as_follower(replicated(base, 0, 5));
@@ -93,7 +93,7 @@ TEST_CASE("a log that was cut inside a batch ends before it after a start, and s
   CHECK(log.flushed_end() == Offset{5});
 }
 
-TEST_CASE("flush.messages: with as many records, not with one more (R1.7)", "[log][later]") {
+TEST_CASE("a log is flushed as soon as it has flush.messages unflushed records (R1.7)", "[log][later]") {
   TopicConfig config;
   config.flush_messages = 3;
   Log log{config};

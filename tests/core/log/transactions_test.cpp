@@ -1,5 +1,4 @@
-// How far readers of committed records see, and whose aborted records they pass, after cuts and starts too (R4.20,
-// R4.21).
+// The last stable offset and the index of aborted transactions after truncations and restarts (R4.20, R4.21).
 #include <optional>
 
 #include "tests/core/log/batches.hpp"
@@ -17,14 +16,15 @@ void write_in_transaction(Log& log, std::int32_t sequence) {
 }
 
 void end_transaction(Log& log, bool commit) {
-  const TransactionMarker told{
+  const TransactionMarker contents{
       .commit = commit, .coordinator_epoch = CoordinatorEpoch{0}, .producer_id = ProducerId{7}};
-  Batch marker = marker_batch(told, ProducerEpoch{0});
+  Batch marker = marker_batch(contents, ProducerEpoch{0});
   REQUIRE(log.append_as_leader(marker, LeaderEpoch{0}).error == ErrorCode::NONE);
 }
 
-/// Offset 0 is aborted by the marker at 1, offset 2 committed by the one at 3. The segment rolls inside the first.
-Log of_two_transactions() {
+/// The marker at offset 1 aborts offset 0, and the marker at offset 3 commits offset 2. The segment rolls inside the
+/// first transaction.
+Log two_transaction_log() {
   Log log;
   write_in_transaction(log, 0);
   log.roll();
@@ -37,28 +37,28 @@ Log of_two_transactions() {
 
 }  // namespace
 
-TEST_CASE("a cut opens the transactions whose markers it takes, and no others; a start opens none (R4.20)", "[log]") {
+TEST_CASE("only a truncation that removes its marker reopens a transaction (R4.20)", "[log]") {
   struct Case {
-    const char* what;
-    std::int64_t truncate;  // 4: no cut, but a start
+    const char* description;
+    std::int64_t truncation_offset;  // 4 means a restart instead of a truncation.
     std::optional<Offset> recovery_point;
     std::int64_t stable;
     std::size_t aborted;
   };
   const Case cases[] = {
-      {"the first marker is cut off", 1, {}, 0, 0},
-      {"the first transaction stays aborted, though the snapshot knows it as open", 2, {}, 2, 1},
-      {"the second marker is cut off", 3, {}, 2, 1},
-      {"a start after a clean stop", 4, {}, 4, 1},
-      {"a start after a crash", 4, Offset{0}, 4, 1},
+      {"the first marker is truncated", 1, {}, 0, 0},
+      {"the first transaction stays aborted, although it is open in the snapshot", 2, {}, 2, 1},
+      {"the second marker is truncated", 3, {}, 2, 1},
+      {"a restart after a clean shutdown", 4, {}, 4, 1},
+      {"a restart after a crash", 4, Offset{0}, 4, 1},
   };
   for (const Case& row : cases)
-    for (const std::int64_t retired : {std::int64_t{0}, row.truncate}) {  // what left the memory counts as before
-      INFO(row.what << ", retired below " << retired);
-      Log log = of_two_transactions();
+    for (const std::int64_t retired : {std::int64_t{0}, row.truncation_offset}) {  // Retired batches must still count.
+      INFO(row.description << ", retired below " << retired);
+      Log log = two_transaction_log();
       log.retire_below(Offset{retired});
-      if (row.truncate < 4)
-        log.truncate_to(Offset{row.truncate});
+      if (row.truncation_offset < 4)
+        log.truncate_to(Offset{row.truncation_offset});
       else
         log.load(row.recovery_point);
       log.on_high_watermark(log.log_end());

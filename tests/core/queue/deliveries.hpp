@@ -1,4 +1,4 @@
-// Queues on a bench: what they hand out, as text.
+// Helpers for the queue tests: they build messages and format deliveries as text.
 #pragma once
 
 #include <string>
@@ -8,18 +8,18 @@
 
 namespace kafkasim::queue {
 
-/// The message of that number from the only sender.
+/// The message with this number from sender 0.
 inline Message order(std::int64_t number, std::int64_t group = -1) {
   return {.sender = 0, .number = number, .group = group};
 }
 
-/// "1:0 2:1 1:2*": worker, order, a star when it was handed out before.
+/// Formats deliveries as "worker:number", such as "1:0 2:1 1:2*". A star marks a redelivery.
 inline std::string text(const std::vector<Delivery>& deliveries) {
-  std::string all;
-  for (const Delivery& one : deliveries)
-    all += (all.empty() ? "" : " ") + std::to_string(one.worker.value()) + ":" + std::to_string(one.message.number) +
-           (one.times > 1 ? "*" : "");
-  return all;
+  std::string result;
+  for (const Delivery& delivery : deliveries)
+    result += (result.empty() ? "" : " ") + std::to_string(delivery.worker.value()) + ":" +
+              std::to_string(delivery.message.number) + (delivery.times > 1 ? "*" : "");
+  return result;
 }
 
 }  // namespace kafkasim::queue

@@ -11,7 +11,7 @@
 namespace kafkasim::queue::direct_call_test {
 namespace {
 
-DirectCall after(std::initializer_list<Outcome> outcomes) {
+DirectCall call_after(std::initializer_list<Outcome> outcomes) {
   core::SteadyChoices choices;
   DirectCall call{order(0)};
   for (const Outcome outcome : outcomes) call.ended(outcome, CallSettings{}, choices);
@@ -20,7 +20,7 @@ DirectCall after(std::initializer_list<Outcome> outcomes) {
 
 }  // namespace
 
-TEST_CASE("a call is done, has failed, or nobody knows (DC-2, DC-6)", "[queue]") {
+TEST_CASE("a direct call ends as done, failed or unknown (DC-2, DC-6)", "[queue]") {
   using State = DirectCall::State;
   struct Case {
     std::initializer_list<Outcome> outcomes;
@@ -36,23 +36,23 @@ TEST_CASE("a call is done, has failed, or nobody knows (DC-2, DC-6)", "[queue]")
       {{Outcome::unknown, Outcome::refused, Outcome::refused}, State::unknown, 3},
   };
   for (const Case& row : cases) {
-    const DirectCall call = after(row.outcomes);
+    const DirectCall call = call_after(row.outcomes);
     CHECK(call.state() == row.state);
     CHECK(call.attempts() == row.attempts);
   }
 }
 
-TEST_CASE("the pause between attempts doubles up to its limit (DC-6)", "[queue]") {
+TEST_CASE("the backoff between attempts doubles up to its limit (DC-6)", "[queue]") {
   core::SteadyChoices choices;
-  choices.fixed[Choice::backoff_jitter] = 500;  // of 1,000 steps: half of it
+  choices.fixed[Choice::backoff_jitter] = 500;  // 500 of 1,000 steps: half of the backoff
   DirectCall call{order(0)};
-  const CallSettings patient{.attempts = 8};
+  const CallSettings many_attempts{.attempts = 8};
   std::vector<Duration> pauses;
-  while (const auto pause = call.ended(Outcome::refused, patient, choices)) pauses.push_back(*pause);
+  while (const auto pause = call.ended(Outcome::refused, many_attempts, choices)) pauses.push_back(*pause);
   CHECK(pauses == std::vector<Duration>{500ms, 1s, 2s, 4s, 8s, 10s, 10s});
 }
 
-TEST_CASE("a service refuses calls when no instance is there, and knows nothing of those of a dead one", "[queue]") {
+TEST_CASE("a service rejects calls without an instance and drops the calls of an instance that leaves", "[queue]") {
   constexpr WorkerId kFirst{1}, kSecond{2};
   Service service;
   CHECK_FALSE(service.call(order(0)));

@@ -16,7 +16,7 @@ RabbitQueue filled(std::int64_t orders, const RabbitSettings& settings = {}) {
 
 }  // namespace
 
-TEST_CASE("a RabbitMQ queue hands out in its order, one each in turn (RQ-8)", "[queue]") {
+TEST_CASE("a RabbitMQ queue delivers in order, round-robin, up to the prefetch limit (RQ-8)", "[queue]") {
   struct Case {
     std::int32_t prefetch;
     const char* expected;
@@ -32,7 +32,7 @@ TEST_CASE("a RabbitMQ queue hands out in its order, one each in turn (RQ-8)", "[
   }
 }
 
-TEST_CASE("who had no room joins the row at its end", "[queue]") {
+TEST_CASE("consumers at their prefetch limit rejoin the rotation in the order of their acks", "[queue]") {
   RabbitQueue queue = filled(6);
   queue.consume(kFirst, 1);
   queue.consume(kSecond, 1);
@@ -42,19 +42,19 @@ TEST_CASE("who had no room joins the row at its end", "[queue]") {
   CHECK(text(queue.deliver(kStart)) == "2:2 1:3");
 }
 
-TEST_CASE("an acknowledged message is gone for everybody (RQ-7)", "[queue]") {
+TEST_CASE("an acknowledged message is removed for all consumers (RQ-7)", "[queue]") {
   RabbitQueue queue = filled(2);
   queue.consume(kFirst, 0);
   CHECK(text(queue.deliver(kStart)) == "1:0 1:1");
   CHECK(queue.ack(kFirst, 0));
-  CHECK_FALSE(queue.ack(kFirst, 0));   // a second time
-  CHECK_FALSE(queue.ack(kSecond, 1));  // another's
+  CHECK_FALSE(queue.ack(kFirst, 0));   // already acknowledged
+  CHECK_FALSE(queue.ack(kSecond, 1));  // delivered to another consumer
   CHECK(queue.ack(kFirst, 1));
   queue.consume(kSecond, 0);
   CHECK(queue.deliver(kStart).empty());
 }
 
-TEST_CASE("what a dead worker had comes next (RQ-9, RQ-13)", "[queue]") {
+TEST_CASE("the unacknowledged messages of a closed consumer are redelivered first (RQ-9, RQ-13)", "[queue]") {
   for (const bool quorum : {false, true}) {
     INFO("quorum " << quorum);
     RabbitQueue queue = filled(6, {.quorum = quorum});
@@ -66,7 +66,7 @@ TEST_CASE("what a dead worker had comes next (RQ-9, RQ-13)", "[queue]") {
   }
 }
 
-TEST_CASE("a returned message goes to its old place, or before all others in a quorum queue (RQ-9)", "[queue]") {
+TEST_CASE("a requeued message returns to its old position, or to the front of a quorum queue (RQ-9)", "[queue]") {
   struct Case {
     bool quorum;
     const char* expected;
@@ -84,34 +84,34 @@ TEST_CASE("a returned message goes to its old place, or before all others in a q
   }
 }
 
-TEST_CASE("a quorum queue hands a poison message out 21 times, if each return counts (RQ-12)", "[queue]") {
+TEST_CASE("a quorum queue dead-letters a message after 21 deliveries if it is rejected each time (RQ-12)", "[queue]") {
   struct Case {
-    const char* how;
+    const char* description;
     bool quorum;
-    bool (RabbitQueue::*give_back)(WorkerId, std::int64_t);
-    int handed_out;  // of 100 attempts
+    bool (RabbitQueue::*requeue)(WorkerId, std::int64_t);
+    int delivery_count;  // of 100 attempts
   };
   const Case cases[] = {{"quorum, reject", true, &RabbitQueue::reject, 21},
                         {"quorum, nack", true, &RabbitQueue::nack, 100},
                         {"classic, reject", false, &RabbitQueue::reject, 100}};
   for (const Case& row : cases) {
-    INFO(row.how);
+    INFO(row.description);
     RabbitQueue queue = filled(1, {.quorum = row.quorum});
     queue.consume(kFirst, 1);
-    int handed_out = 0;
+    int delivery_count = 0;
     for (int attempt = 0; attempt < 100; ++attempt) {
       const auto deliveries = queue.deliver(kStart);
       if (deliveries.empty()) break;
-      ++handed_out;
-      CHECK(deliveries.front().times == handed_out);
-      CHECK((queue.*row.give_back)(kFirst, deliveries.front().tag));
+      ++delivery_count;
+      CHECK(deliveries.front().times == delivery_count);
+      CHECK((queue.*row.requeue)(kFirst, deliveries.front().tag));
     }
-    CHECK(handed_out == row.handed_out);
-    CHECK(queue.dead_letters().size() == (handed_out == 21 ? 1U : 0U));
+    CHECK(delivery_count == row.delivery_count);
+    CHECK(queue.dead_letters().size() == (delivery_count == 21 ? 1U : 0U));
   }
 }
 
-TEST_CASE("a discarded message is a dead letter at once (RQ-10)", "[queue]") {
+TEST_CASE("a discarded message is dead-lettered immediately (RQ-10)", "[queue]") {
   RabbitQueue queue = filled(2);
   queue.consume(kFirst, 1);
   CHECK(text(queue.deliver(kStart)) == "1:0");
@@ -120,7 +120,7 @@ TEST_CASE("a discarded message is a dead letter at once (RQ-10)", "[queue]") {
   CHECK(text(queue.deliver(kStart)) == "1:1");
 }
 
-TEST_CASE("a single active consumer gets everything until it goes (RQ-19)", "[queue]") {
+TEST_CASE("a single active consumer gets all messages until it closes (RQ-19)", "[queue]") {
   RabbitQueue queue = filled(4, {.single_active_consumer = true});
   queue.consume(kFirst, 2);
   queue.consume(kSecond, 2);
@@ -132,7 +132,7 @@ TEST_CASE("a single active consumer gets everything until it goes (RQ-19)", "[qu
   CHECK(text(queue.deliver(kStart)) == "2:1* 2:2*");
 }
 
-TEST_CASE("a quorum queue takes back what is not acknowledged for half an hour (RQ-14)", "[queue]") {
+TEST_CASE("a quorum queue requeues a message that is unacknowledged for 30 min (RQ-14)", "[queue]") {
   RabbitQueue queue = filled(2, {.quorum = true});
   queue.consume(kFirst, 1);
   CHECK(queue.deliver(kStart + 1min).size() == 1);
@@ -150,7 +150,7 @@ TEST_CASE("a quorum queue takes back what is not acknowledged for half an hour (
   CHECK(classic.time_out(kStart + 24h).empty());
 }
 
-TEST_CASE("a power loss takes what a classic queue had not written back (RQ-4)", "[queue]") {
+TEST_CASE("a classic queue loses its unflushed messages in a power loss (RQ-4)", "[queue]") {
   struct Case {
     bool quorum;
     Duration written_until;

@@ -10,7 +10,7 @@ namespace {
 constexpr WorkerId kFirst{1}, kSecond{2};
 constexpr std::int32_t kBilling = 0, kAudit = 1;
 
-/// 100 orders a second for ten seconds, from a minute on.
+/// A server that received 100 orders per second for ten seconds, starting at 1 min.
 RedisServer after_a_sale(RedisPersistence saving, Duration last_save) {
   RedisServer server{saving, kStart + last_save};
   for (std::int64_t i = 0; i < 1000; ++i) server.change(kStart + 1min + i * 10ms).add(order(i));
@@ -33,7 +33,7 @@ TEST_CASE("every group reads the whole stream, from where it was created (RS-2)"
   CHECK(stream.length() == 4);
 }
 
-TEST_CASE("what a dead consumer had stays its own until somebody claims it (RS-4, RS-5)", "[queue]") {
+TEST_CASE("the entries of a dead consumer stay pending until another consumer claims them (RS-4, RS-5)", "[queue]") {
   RedisStream stream;
   for (std::int64_t i = 0; i < 5; ++i) stream.add(order(i));
   stream.create_group(kBilling, true);
@@ -49,39 +49,39 @@ TEST_CASE("what a dead consumer had stays its own until somebody claims it (RS-4
   CHECK(stream.pending(kBilling) == 4);
 }
 
-TEST_CASE("what a Redis server has left after a power loss (RS-8)", "[queue]") {
+TEST_CASE("the persistence mode decides how many entries survive a Redis failure (RS-8)", "[queue]") {
   struct Case {
-    const char* what;
+    const char* description;
     RedisPersistence saving;
     Duration last_save;
-    bool power;
+    bool power_loss;
     std::int64_t least, most;  // of 1,000 orders
   };
   const Case cases[] = {
       {"snapshots, the last one just before", RedisPersistence::snapshots, 59s, true, 0, 0},
       {"snapshots, the last one long ago", RedisPersistence::snapshots, -10min, true, 100, 110},
-      {"the same, only the process dies", RedisPersistence::snapshots, -10min, false, 100, 110},
+      {"snapshots, the last one long ago, process crash", RedisPersistence::snapshots, -10min, false, 100, 110},
       {"every second", RedisPersistence::every_second, 0s, true, 900, 1000},
-      {"the same, only the process dies", RedisPersistence::every_second, 0s, false, 1000, 1000},
+      {"every second, process crash", RedisPersistence::every_second, 0s, false, 1000, 1000},
       {"always", RedisPersistence::always, 0s, true, 1000, 1000},
   };
   for (const Case& row : cases) {
-    INFO(row.what);
+    INFO(row.description);
     RedisServer server = after_a_sale(row.saving, row.last_save);
-    const std::size_t lost = server.crash(kStart + 70s, row.power).size();
+    const std::size_t lost = server.crash(kStart + 70s, row.power_loss).size();
     CHECK(server.stream().length() >= row.least);
     CHECK(server.stream().length() <= row.most);
     CHECK(server.stream().length() + static_cast<std::int64_t>(lost) == 1000);
   }
 }
 
-TEST_CASE("groups come back as they were saved (RS-8)", "[queue]") {
+TEST_CASE("a Redis restart restores consumer groups to their saved state (RS-8)", "[queue]") {
   RedisServer server{RedisPersistence::every_second};
   server.change(kStart).add(order(0));
   server.change(kStart).create_group(kBilling, true);
   CHECK(server.change(kStart + 2s).read(kBilling, kFirst, 1, kStart + 2s).size() == 1);
   CHECK(server.crash(kStart + 2500ms, true).empty());
-  CHECK(server.stream().unread(kBilling) == 1);  // it was read after the last flush
+  CHECK(server.stream().unread(kBilling) == 1);  // The read came after the last flush.
 }
 
 }  // namespace kafkasim::queue::redis_stream_test

@@ -16,7 +16,7 @@ SqsQueue filled(std::int64_t orders, const SqsSettings& settings = {}, std::int6
 
 }  // namespace
 
-TEST_CASE("a received message is hidden until it is deleted or its time is over (SQ-2)", "[queue]") {
+TEST_CASE("a received message is hidden until it is deleted or its visibility timeout expires (SQ-2)", "[queue]") {
   SqsQueue queue = filled(3);
   CHECK(text(queue.receive(kFirst, 2, kStart)) == "1:0 1:1");
   CHECK(text(queue.receive(kSecond, 10, kStart + 1s)) == "2:2");
@@ -33,12 +33,12 @@ TEST_CASE("a call returns ten messages at most (SQ-1)", "[queue]") {
   CHECK(queue.receive(kFirst, 3, kStart).size() == 3);
 }
 
-TEST_CASE("the latest receipt handle counts (SQ-4)", "[queue]") {
+TEST_CASE("only the latest receipt handle deletes a message (SQ-4)", "[queue]") {
   for (const bool fifo : {false, true}) {
     INFO("fifo " << fifo);
     SqsQueue queue = filled(1, {.fifo = fifo});
     const std::int64_t old = queue.receive(kFirst, 1, kStart).front().tag;
-    // Nobody has received it since: a standard queue still deletes it.
+    // A standard queue accepts an expired handle if the message was not received again.
     SqsQueue late = queue;
     CHECK(late.remove(old, kStart + 40s) == !fifo);
     const std::int64_t latest = queue.receive(kSecond, 1, kStart + 30s).front().tag;
@@ -48,7 +48,7 @@ TEST_CASE("the latest receipt handle counts (SQ-4)", "[queue]") {
   }
 }
 
-TEST_CASE("the visibility time-out is set anew from now, to 12 h after the receive (SQ-3)", "[queue]") {
+TEST_CASE("a changed visibility timeout counts from now and ends at most 12 h after the receive (SQ-3)", "[queue]") {
   SqsQueue queue = filled(1);
   const std::int64_t handle = queue.receive(kFirst, 1, kStart).front().tag;
   CHECK(queue.change_visibility(handle, 10min, kStart + 20s));
@@ -60,7 +60,7 @@ TEST_CASE("the visibility time-out is set anew from now, to 12 h after the recei
   CHECK_FALSE(queue.change_visibility(handle, 1min, kStart + 3min));
 }
 
-TEST_CASE("a redrive policy moves what was received too often (SQ-6)", "[queue]") {
+TEST_CASE("a redrive policy dead-letters a message that was received too often (SQ-6)", "[queue]") {
   SqsQueue queue = filled(1, {.max_receive_count = 10});
   int receives = 0;
   for (Instant now = kStart; now < kStart + 1h; now += 30s)
@@ -72,7 +72,7 @@ TEST_CASE("a redrive policy moves what was received too often (SQ-6)", "[queue]"
   for (Instant now = kStart; now < kStart + 1h; now += 30s) CHECK(endless.receive(kFirst, 1, now).size() == 1);
 }
 
-TEST_CASE("messages go when they are too old, read or not (SQ-7)", "[queue]") {
+TEST_CASE("messages expire after the retention period, received or not (SQ-7)", "[queue]") {
   SqsQueue queue = filled(5);
   CHECK(queue.receive(kFirst, 1, kStart + 95h).size() == 1);
   CHECK(queue.stored(kStart + 95h) == 5);
@@ -103,7 +103,7 @@ TEST_CASE("a standard queue deletes a visible message by its latest receipt hand
   CHECK(queue.stored(kStart + 31s) == 1);
 }
 
-TEST_CASE("a FIFO queue drops what it was sent within five minutes (SQ-9)", "[queue]") {
+TEST_CASE("a FIFO queue deduplicates messages within five minutes (SQ-9)", "[queue]") {
   SqsQueue fifo{SqsSettings{.fifo = true}};
   SqsQueue standard;
   for (const Duration at : {0s, 299s, 300s, 301s}) {

@@ -5,8 +5,7 @@
 using namespace kafkasim;
 using namespace kafkasim::test;
 
-TEST_CASE("metadata of a change that the leader knows from its answer ends what it has proposed since (R2.25)",
-          "[replication][later]") {
+TEST_CASE("metadata for an already acknowledged ISR change cancels a later proposal (R2.25)", "[replication][later]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});
   bench.fetch(b3, 0);
@@ -15,14 +14,14 @@ TEST_CASE("metadata of a change that the leader knows from its answer ends what 
   bench.fetch(b2, 1);
   bench.now += 31s;
   bench.fetch(b2, 1);
-  REQUIRE(bench.partition.check_isr(bench.view()));  // without broker 3
+  REQUIRE(bench.partition.check_isr(bench.view()));  // The leader proposes an ISR without broker 3.
   bench.registration.isr = {b1, b2, b3};
   CHECK_FALSE(bench.partition.apply(bench.registration, bench.settings, bench.view()).ignored);
   CHECK_FALSE(bench.partition.pending());
-  CHECK(bench.partition.check_isr(bench.view()));  // and proposes it again
+  CHECK(bench.partition.check_isr(bench.view()));  // The leader repeats the proposal.
 }
 
-TEST_CASE("a follower that joins with its fetch lets go of the high watermark with the same fetch (R2.20, R2.27)",
+TEST_CASE("one fetch can both propose a follower for the ISR and advance the high watermark (R2.20, R2.27)",
           "[replication][later]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2, b3});
@@ -30,27 +29,27 @@ TEST_CASE("a follower that joins with its fetch lets go of the high watermark wi
   bench.elect(b1, 1, {b1, b2});
   bench.produce(2);
   bench.fetch(b2, 2);
-  REQUIRE(bench.partition.high_watermark() == Offset{0});  // broker 3 was in sync lately: it holds it back
+  REQUIRE(bench.partition.high_watermark() == Offset{0});  // Broker 3 was recently caught up, so it counts.
   const auto joined = bench.fetch(b3, 2);
   CHECK(joined.isr_proposed);
   CHECK(joined.hw_moved);
   CHECK(bench.partition.high_watermark() == Offset{2});
 }
 
-TEST_CASE("an answer that has changed nothing ends a proposal, too: the next one may follow (R2.25)",
-          "[replication][later]") {
+TEST_CASE("an AlterPartition response without a change also completes the proposal (R2.25)", "[replication][later]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});
   bench.fetch(b3, 0);
-  const auto asked = bench.partition.take_alter_request(broker_epoch(b1));
-  REQUIRE(asked);
+  const auto request = bench.partition.take_alter_request(broker_epoch(b1));
+  REQUIRE(request);
   const auto outcome = bench.partition.on_alter_response(
-      {kOrders, ErrorCode::NONE, b1, asked->leader_epoch, {b1, b2}, asked->partition_epoch}, bench.view());
+      {kOrders, ErrorCode::NONE, b1, request->leader_epoch, {b1, b2}, request->partition_epoch}, bench.view());
   CHECK(outcome.committed);
   CHECK(bench.fetch(b3, 0).isr_proposed);
 }
 
-TEST_CASE("a follower that is about to join is enough for what is committed already (R2.41)", "[replication][later]") {
+TEST_CASE("a follower that is proposed for the ISR counts towards min.insync.replicas after an append (R2.41)",
+          "[replication][later]") {
   Bench bench;
   bench.settings.topic.min_insync_replicas = 2;
   bench.elect(b1, 1, {b1, b2});
@@ -62,7 +61,7 @@ TEST_CASE("a follower that is about to join is enough for what is committed alre
   CHECK(bench.partition.check_produce(done.required_offset) == ErrorCode::NONE);
 }
 
-TEST_CASE("the fetches of a broker's earlier process count until the new one is unfenced (KIP-903)",
+TEST_CASE("fetches with an old broker epoch are accepted until the new process is unfenced (KIP-903)",
           "[replication][later]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});

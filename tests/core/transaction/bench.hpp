@@ -1,5 +1,5 @@
-// A transaction coordinator on a bench: a producer's requests and time by hand, and a log that takes writes at once or
-// when told.
+// A test bench for the transaction coordinator. The test sends a producer's requests, advances time, and can delay the
+// writes to the transaction log.
 #pragma once
 
 #include <algorithm>
@@ -17,8 +17,8 @@ inline constexpr TransactionalId kTransfers{0};
 inline constexpr TopicPartition kOrders{TopicId{0}, 0};
 inline constexpr TopicPartition kStock{TopicId{0}, 1};
 
-/// Hands out 1000, 1001, ...
-class Ids final : public ProducerIdSource {
+/// Allocates the producer ids 1000, 1001 and so on.
+class SequentialIds final : public ProducerIdSource {
  public:
   InitProducerIdResponse claim(Turn&) override { return {ErrorCode::NONE, ProducerId{next_++}, ProducerEpoch{0}}; }
 
@@ -31,22 +31,23 @@ class LowestChoice final : public Choices {
   std::uint64_t below(Choice, std::uint64_t) override { return 0; }
 };
 
-/// One transactional id, "transfers", and the producer that uses it. `version`: transaction.version of both.
+/// A coordinator with one transactional id, "transfers", and its producer. Both use transaction.version `version`.
 class Bench {
  public:
   explicit Bench(std::int32_t version, BrokerConfig config = {})
-      : coordinator{catalogue(), with(config, version)}, version_{version} {
+      : coordinator{catalogue(), with_version(config, version)}, version_{version} {
     turn([&](Turn& t) { coordinator.start(false, t); });
     load();
   }
 
+  /// Calls `step` with a Turn, then processes the resulting log writes, timers and responses.
   template <class Step>
   void turn(Step&& step) {
     LowestChoice choices;
     Outbox out;
     Turn t{now, now, choices, out};
     step(t);
-    settle(t);
+    process_writes(t);
     for (const Effect& effect : out.effects()) {
       if (const auto* timer = std::get_if<SetTimer>(&effect)) timer_ = timer->at;
       if (const auto* reply = std::get_if<SendReply>(&effect)) replies_[reply->to.connection] = reply->response;
@@ -61,9 +62,9 @@ class Bench {
     now = kStart + at;
   }
 
-  // --- the producer: each returns a ticket for said() ---------------------------------------------------------------
+  // --- Producer requests. Each returns a ticket for response_error(). ------------------------------------------------
 
-  /// `epoch`: the one that it has, after an error; -1: it begins.
+  /// Sends InitProducerId. `epoch` is the producer's current epoch after an error, or -1 for a new producer.
   std::uint32_t init(int epoch = -1) {
     InitProducerIdRequest request{kTransfers, 60s, {}, {}};
     if (epoch >= 0) {
@@ -71,10 +72,11 @@ class Bench {
       request.producer_epoch = ProducerEpoch{static_cast<std::int16_t>(epoch)};
     }
     const std::uint32_t ticket =
-        ask([&](RequestToken to, Turn& t) { coordinator.on_init_producer_id(to, request, ids_, t); });
-    if (const auto* given = reply<InitProducerIdResponse>(ticket); given != nullptr && given->producer_id.known()) {
-      producer_ = given->producer_id;
-      epoch_ = given->producer_epoch;
+        send_request([&](RequestToken to, Turn& t) { coordinator.on_init_producer_id(to, request, ids_, t); });
+    if (const auto* response = reply<InitProducerIdResponse>(ticket);
+        response != nullptr && response->producer_id.known()) {
+      producer_ = response->producer_id;
+      epoch_ = response->producer_epoch;
     }
     return ticket;
   }
@@ -83,49 +85,49 @@ class Bench {
     for (const TopicPartition tp : partitions) image.partitions[tp] = PartitionRegistration{};
     const AddPartitionsToTxnRequest request{{{kTransfers, producer_, epoch_, false, std::move(partitions)}},
                                             version_ >= 2};
-    return ask([&](RequestToken to, Turn& t) { coordinator.on_add_partitions(to, request, image, t); });
+    return send_request([&](RequestToken to, Turn& t) { coordinator.on_add_partitions(to, request, image, t); });
   }
-  /// init() and add().
+  /// Calls init() and add().
   void begin(std::vector<TopicPartition> partitions) {
     init();
     add(std::move(partitions));
   }
   std::uint32_t end(bool commit) {
     const EndTxnRequest request{kTransfers, producer_, epoch_, commit, version_ >= 2};
-    return ask([&](RequestToken to, Turn& t) { coordinator.on_end_txn(to, request, ids_, t); });
+    return send_request([&](RequestToken to, Turn& t) { coordinator.on_end_txn(to, request, ids_, t); });
   }
-  /// "" = no answer yet; "NONE", or the error's name.
-  std::string said(std::uint32_t ticket) const {
+  /// The name of the response's error code, or "" if there is no response yet.
+  std::string response_error(std::uint32_t ticket) const {
     if (!replies_.contains(ticket)) return "";
-    if (const auto* given = reply<InitProducerIdResponse>(ticket)) return std::string{name(given->error)};
+    if (const auto* response = reply<InitProducerIdResponse>(ticket)) return std::string{name(response->error)};
     if (const auto* added = reply<AddPartitionsToTxnResponse>(ticket))
       return std::string{name(added->transactions.at(0).partitions.at(0).error)};
     return std::string{name(std::get<EndTxnResponse>(replies_.at(ticket)).error)};
   }
 
-  // --- its surroundings ---------------------------------------------------------------------------------------------
+  // --- The transaction log, the partitions and leadership ------------------------------------------------------------
 
-  /// Off: writes are held until answer_log().
+  /// If false, writes are held until answer_log() is called.
   bool logs_at_once = true;
   std::size_t held() const { return held_.size(); }
-  /// Of the oldest write that is held.
+  /// Completes the oldest held write with `error`.
   void answer_log(ErrorCode error) {
     const PendingWrite write = held_.front();
     held_.erase(held_.begin());
-    turn([&](Turn& t) { done(write, error, t); });
+    turn([&](Turn& t) { complete_write(write, error, t); });
   }
-  /// A partition has answered the newest marker.
-  bool marked(TopicPartition partition, ErrorCode error = ErrorCode::NONE) {
-    for (PendingMarker& one : coordinator.take_markers()) order = std::move(one);
-    bool again = false;
-    turn([&](Turn& t) { again = coordinator.on_marker(order, partition, error, t); });
-    return again;
+  /// Delivers a partition's response to the newest marker. Returns whether the marker must be resent.
+  bool answer_marker(TopicPartition partition, ErrorCode error = ErrorCode::NONE) {
+    for (PendingMarker& marker : coordinator.take_markers()) order = std::move(marker);
+    bool needs_retry = false;
+    turn([&](Turn& t) { needs_retry = coordinator.on_marker(order, partition, error, t); });
+    return needs_retry;
   }
-  /// Another broker leads the partition of `__transaction_state` ...
+  /// Moves the leadership of the `__transaction_state` partition to another broker.
   void resign() {
     turn([&](Turn& t) { coordinator.on_resigned(0, t); });
   }
-  /// ... and this one again: it reads what was logged.
+  /// Makes this broker the leader and loads the committed records.
   void load() {
     const LeaderEpoch epoch{++leader_epoch_};
     turn([&](Turn& t) {
@@ -136,17 +138,17 @@ class Bench {
 
   TransactionCoordinator coordinator;
   Instant now = kStart;
-  PendingMarker order;  // the newest marker that marked() saw
-  /// "Ongoing 1000/0": state, producer id and epoch; "unknown": the coordinator knows nothing of it.
+  PendingMarker order;  // the newest marker that answer_marker() saw
+  /// The state, producer id and epoch, such as "Ongoing 1000/0", or "unknown" if the coordinator does not have the id.
   std::string state() const {
-    const TransactionMetadata* const known = coordinator.transaction(kTransfers);
-    if (known == nullptr) return "unknown";
-    return std::string{name(known->current().state)} + " " + std::to_string(known->current().producer_id.value()) +
-           "/" + std::to_string(known->current().producer_epoch.value());
+    const TransactionMetadata* const metadata = coordinator.transaction(kTransfers);
+    if (metadata == nullptr) return "unknown";
+    return std::string{name(metadata->current().state)} + " " + std::to_string(metadata->current().producer_id.value()) +
+           "/" + std::to_string(metadata->current().producer_epoch.value());
   }
 
  private:
-  static BrokerConfig with(BrokerConfig config, std::int32_t version) {
+  static BrokerConfig with_version(BrokerConfig config, std::int32_t version) {
     config.transaction_state_log_num_partitions = 1;
     config.transaction_version = version;
     return config;
@@ -156,33 +158,33 @@ class Bench {
         Catalogue{{"orders", "__transaction_state"}, {}, {}, {"transfers"}, TopicId{1}});
   }
 
-  template <class Answer>
-  const Answer* reply(std::uint32_t ticket) const {
+  template <class ResponseType>
+  const ResponseType* reply(std::uint32_t ticket) const {
     const auto found = replies_.find(ticket);
-    return found == replies_.end() ? nullptr : std::get_if<Answer>(&found->second);
+    return found == replies_.end() ? nullptr : std::get_if<ResponseType>(&found->second);
   }
   template <class Call>
-  std::uint32_t ask(Call&& call) {
+  std::uint32_t send_request(Call&& call) {
     const std::uint32_t ticket = next_ticket_++;
     turn([&](Turn& t) { call(RequestToken{ticket, 0}, t); });
     return ticket;
   }
-  void done(const PendingWrite& write, ErrorCode error, Turn& t) {
+  void complete_write(const PendingWrite& write, ErrorCode error, Turn& t) {
     if (error == ErrorCode::NONE) log_.push_back(write.records);
     coordinator.on_write_done(write.token, error, t);
   }
-  void settle(Turn& t) {
+  void process_writes(Turn& t) {
     for (auto writes = coordinator.take_writes(); !writes.empty(); writes = coordinator.take_writes())
       for (PendingWrite& write : writes) {
         if (logs_at_once)
-          done(write, ErrorCode::NONE, t);
+          complete_write(write, ErrorCode::NONE, t);
         else
           held_.push_back(std::move(write));
       }
   }
 
   std::int32_t version_;
-  Ids ids_;
+  SequentialIds ids_;
   ProducerId producer_;
   ProducerEpoch epoch_;
   std::int32_t leader_epoch_ = 0;

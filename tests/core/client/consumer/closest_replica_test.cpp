@@ -1,4 +1,4 @@
-// Reading from the closest replica (KIP-392; C-13): where fetches go, and when they go back to the leader.
+// Fetching from the closest replica (KIP-392; C-13): where fetches go, and when they return to the leader.
 #include "tests/core/client/consumer/member.hpp"
 #include "tests/support/catch.hpp"
 
@@ -12,23 +12,23 @@ ConsumerConfig in_a_rack() {
   return config;
 }
 
-/// A reader of orders-0, which broker 1 leads and broker 2 has closer by.
-FakeCluster reader(const ConsumerConfig& config = in_a_rack()) {
+/// A consumer of orders-0. Broker 1 is the leader and broker 2 is the closest replica.
+FakeCluster rack_aware_consumer(const ConsumerConfig& config = in_a_rack()) {
   FakeCluster cluster{config, false};
   cluster.append(orders(0), 1, 5);
   cluster.closer[orders(0)] = BrokerId{2};
   return cluster;
 }
 
-TEST_CASE("the leader names a closer replica, and the same poll reads there") {
-  FakeCluster cluster = reader();
+TEST_CASE("the leader names a preferred read replica, and the same poll fetches from it") {
+  FakeCluster cluster = rack_aware_consumer();
   CHECK(cluster.poll(1s) == "orders-0 0..4");
   CHECK(cluster.take("Fetch") == "Fetch->1 orders-0@0/e0\nFetch->2 orders-0@0/e0\nFetch->2 orders-0@5/e0\n");
   CHECK(cluster.consumer.reads_from(orders(0)) == BrokerId{2});
 }
 
-TEST_CASE("after metadata.max.age.ms the leader is asked again") {
-  FakeCluster cluster = reader();
+TEST_CASE("a consumer fetches from the leader again after metadata.max.age.ms") {
+  FakeCluster cluster = rack_aware_consumer();
   cluster.poll(1s);
   cluster.poll(9s);
   cluster.take();
@@ -37,8 +37,8 @@ TEST_CASE("after metadata.max.age.ms the leader is asked again") {
   CHECK(cluster.consumer.reads_from(orders(0)) == BrokerId{2});
 }
 
-TEST_CASE("a replica that is too far behind sends its reader back to the leader") {
-  FakeCluster cluster = reader();
+TEST_CASE("a consumer returns to the leader when its preferred replica is too far behind") {
+  FakeCluster cluster = rack_aware_consumer();
   cluster.poll(1s);
   cluster.closer_end = 3;
   cluster.append(orders(0), 1, 5);
@@ -48,8 +48,8 @@ TEST_CASE("a replica that is too far behind sends its reader back to the leader"
   CHECK(cluster.consumer.reads_from(orders(0)) == BrokerId{1});
 }
 
-TEST_CASE("a replica whose broker is gone is forgotten with the request that failed") {
-  FakeCluster cluster = reader();
+TEST_CASE("a consumer drops its preferred replica when a fetch from it fails") {
+  FakeCluster cluster = rack_aware_consumer();
   cluster.poll(1s);
   cluster.kill(BrokerId{2});
   cluster.closer.clear();
@@ -58,13 +58,13 @@ TEST_CASE("a replica whose broker is gone is forgotten with the request that fai
   CHECK(cluster.consumer.reads_from(orders(0)) == BrokerId{1});
 }
 
-TEST_CASE("a new leader is asked first") {
-  FakeCluster cluster = reader();
+TEST_CASE("a consumer fetches from a new leader before it returns to its preferred replica") {
+  FakeCluster cluster = rack_aware_consumer();
   cluster.poll(1s);
   cluster.logs[orders(0)].leader = BrokerId{3};
   cluster.logs[orders(0)].epoch = LeaderEpoch{1};
   cluster.take();
-  cluster.poll(12s);  // metadata gets old
+  cluster.poll(12s);  // The metadata expires.
   const std::string fetches = cluster.take("Fetch->");
   CHECK(fetches.find("Fetch->3 orders-0@5/e1\nFetch->2 orders-0@5/e1\n") != std::string::npos);
 }

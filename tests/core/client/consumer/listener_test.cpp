@@ -1,4 +1,4 @@
-// A rebalance listener that does something (C-51): who waits for it, and what it may do meanwhile.
+// Rebalance listeners that take time (C-51): which calls wait for a listener, and which calls a listener may make.
 #include "tests/core/client/consumer/member.hpp"
 #include "tests/support/catch.hpp"
 
@@ -23,14 +23,14 @@ FakeCluster asked_to_rejoin() {
 
 }  // namespace
 
-TEST_CASE("poll() stands still while the listener is at work, and it can still commit") {
+TEST_CASE("poll() blocks while the rebalance listener runs, and the listener can commit") {
   FakeCluster cluster = asked_to_rejoin();
   cluster.start_poll(30s);
   CHECK(cluster.take() == "revoked orders-0 orders-1\nlistener revoked\n");
   cluster.pass(2s);
   CHECK(cluster.in_poll);
   CHECK(cluster.take("JoinGroup").empty());
-  CHECK(cluster.consumer.assignment().size() == 2);  // it is still the owner
+  CHECK(cluster.consumer.assignment().size() == 2);  // The member still owns its partitions.
   cluster.commit_sync(9);
   CHECK(cluster.take() == "OffsetCommit->2 gen=1 orders-0=5 orders-1=0\ncall 9 ok\n");
   cluster.listener_returned();
@@ -42,7 +42,7 @@ TEST_CASE("poll() stands still while the listener is at work, and it can still c
   CHECK_FALSE(cluster.in_poll);
 }
 
-TEST_CASE("unsubscribe() and close() wait for it before they leave the group") {
+TEST_CASE("unsubscribe() and close() wait for the rebalance listener before they leave the group") {
   FakeCluster cluster = member(without_commits());
   cluster.consumer.listen({.revoked = true, .assigned = false});
   const bool closes = GENERATE(false, true);
@@ -59,7 +59,7 @@ TEST_CASE("unsubscribe() and close() wait for it before they leave the group") {
   CHECK(cluster.consumer.closed() == closes);
 }
 
-TEST_CASE("close() during a listener comes after it") {
+TEST_CASE("close() during a rebalance listener takes effect after the listener returns") {
   FakeCluster cluster = asked_to_rejoin();
   cluster.start_poll(1s);
   cluster.close();

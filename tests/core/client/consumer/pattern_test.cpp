@@ -1,10 +1,10 @@
-// Subscription by pattern: topics come with the metadata, and a new one makes the member join again (C-40).
+// Pattern subscriptions: the metadata lists the topics, and a new matching topic makes the member rejoin (C-40).
 #include "tests/core/client/consumer/member.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::core::test {
 
-TEST_CASE("a pattern's topics are those that are there, and new ones are found when metadata is refreshed") {
+TEST_CASE("a pattern subscription covers existing topics and finds new ones at a metadata refresh") {
   ConsumerConfig config = from_earliest();
   config.client.metadata_max_age = 5s;
   FakeCluster cluster{config, FakeCluster::Reads::pattern};
@@ -17,9 +17,9 @@ TEST_CASE("a pattern's topics are those that are there, and new ones are found w
   CHECK(cluster.take("assigned") == "assigned gen=2 orders-0 orders-1 other-0\n");
 }
 
-TEST_CASE("a member joins with what its leader found first") {
+TEST_CASE("a member accepts an assigned topic that only the group leader has discovered") {
   FakeCluster cluster{from_earliest(), FakeCluster::Reads::pattern};
-  cluster.assignment = Assignment{orders(0), {kOther, 0}};  // it does not know of that one yet
+  cluster.assignment = Assignment{orders(0), {kOther, 0}};  // The member does not know the other topic yet.
   cluster.poll(1s);
   CHECK(cluster.take("assigned") == "assigned gen=1 orders-0 other-0\n");
   CHECK(cluster.consumer.assignment().size() == 2);

@@ -17,7 +17,7 @@ ConsumerConfig static_member() {
   return config;
 }
 
-/// What a member of a group with another leader goes through.
+/// A member that owns orders-0 and orders-1, in a group that another member leads.
 FakeCluster led_by_another(const ConsumerConfig& config) {
   FakeCluster cluster{config};
   cluster.assignment = Assignment{orders(0), orders(1)};
@@ -28,7 +28,7 @@ FakeCluster led_by_another(const ConsumerConfig& config) {
   return cluster;
 }
 
-TEST_CASE("a cooperative member reads on while it joins, and gives up only what others get") {
+TEST_CASE("a cooperative member keeps consuming during a rebalance and revokes only the partitions that move") {
   FakeCluster cluster = led_by_another(cooperative());
   cluster.errors["Heartbeat"] = {ErrorCode::REBALANCE_IN_PROGRESS};
   cluster.pass(4s);
@@ -36,7 +36,7 @@ TEST_CASE("a cooperative member reads on while it joins, and gives up only what 
   cluster.append(orders(0), 1, 2);
   CHECK(cluster.poll(1s) == "orders-0 5..6");
   cluster.append(orders(0), 1, 2);
-  CHECK(cluster.poll(1s) == "orders-0 7..8");  // its JoinGroup still waits
+  CHECK(cluster.poll(1s) == "orders-0 7..8");  // The JoinGroup request is still pending.
   CHECK(cluster.take("ed ").empty());          // neither revoked nor assigned
   cluster.commit_sync(1);
   CHECK(cluster.take("call") == "call 1 throws RebalanceInProgressException\n");
@@ -48,7 +48,7 @@ TEST_CASE("a cooperative member reads on while it joins, and gives up only what 
   CHECK(cluster.consumer.assignment() == std::vector{orders(0)});
 }
 
-TEST_CASE("a cooperative member that keeps all joins once") {
+TEST_CASE("a cooperative member that keeps all its partitions joins only once") {
   FakeCluster cluster = led_by_another(cooperative());
   cluster.errors["Heartbeat"] = {ErrorCode::REBALANCE_IN_PROGRESS};
   cluster.assignment = Assignment{orders(0), orders(1), orders(2)};
@@ -57,7 +57,7 @@ TEST_CASE("a cooperative member that keeps all joins once") {
   CHECK(cluster.take("ed ") == "assigned gen=2 orders-2 beside orders-0 orders-1\n");
 }
 
-TEST_CASE("with an eager assignor in its list a member is eager (C-38)") {
+TEST_CASE("a member uses the eager protocol if any of its assignors is eager (C-38)") {
   ConsumerConfig config = cooperative();
   config.partition_assignment_strategy = {"cooperative-sticky", "range"};
   FakeCluster cluster = led_by_another(config);
@@ -67,7 +67,7 @@ TEST_CASE("with an eager assignor in its list a member is eager (C-38)") {
   CHECK(cluster.take("ed ") == "revoked orders-0 orders-1\nassigned gen=2 orders-0 orders-1\n");
 }
 
-TEST_CASE("a cooperative member that has lost its place loses all its partitions") {
+TEST_CASE("a cooperative member that was removed from the group loses all its partitions") {
   FakeCluster cluster = led_by_another(cooperative());
   cluster.errors["Heartbeat"] = {ErrorCode::UNKNOWN_MEMBER_ID};
   cluster.pass(4s);
@@ -76,7 +76,7 @@ TEST_CASE("a cooperative member that has lost its place loses all its partitions
   CHECK(cluster.take("orders-1") == "lost orders-0 orders-1\n");
 }
 
-TEST_CASE("a static member closes and is slow without a LeaveGroup") {
+TEST_CASE("a static member sends no LeaveGroup on close() or after max.poll.interval.ms") {
   ConsumerConfig config = static_member();
   config.max_poll_interval = 8s;
   FakeCluster slow = member(config);
@@ -85,24 +85,24 @@ TEST_CASE("a static member closes and is slow without a LeaveGroup") {
   CHECK(slow.consumer.member_state() == consumer::MemberState::unjoined);
   FakeCluster closing = member(config);
   closing.close();
-  const std::string all = closing.take();
-  CHECK(all.find("revoked orders-0 orders-1\n") != std::string::npos);
-  CHECK(all.find("LeaveGroup") == std::string::npos);
+  const std::string transcript = closing.take();
+  CHECK(transcript.find("revoked orders-0 orders-1\n") != std::string::npos);
+  CHECK(transcript.find("LeaveGroup") == std::string::npos);
 }
 
-TEST_CASE("a consumer that stood still past max.poll.interval.ms in a poll has lost its place when it goes on") {
+TEST_CASE("a consumer that is frozen in a poll for longer than max.poll.interval.ms loses its partitions") {
   ConsumerConfig config = static_member();
   config.max_poll_interval = 8s;
   FakeCluster cluster = member(config);
   cluster.start_poll(100ms);
   cluster.freeze(12s);
   cluster.poll(10ms);
-  const std::string all = cluster.take();
-  CHECK(all.find("lost orders-0 orders-1\n") != std::string::npos);
-  CHECK(all.find("JoinGroup->2 member= ") != std::string::npos);  // as somebody new, under its instance id
+  const std::string transcript = cluster.take();
+  CHECK(transcript.find("lost orders-0 orders-1\n") != std::string::npos);
+  CHECK(transcript.find("JoinGroup->2 member= ") != std::string::npos);  // A new member with the same instance id.
 }
 
-TEST_CASE("a member whose instance id another process has taken dies of it at its next poll (C-50)") {
+TEST_CASE("a static member that is fenced in a heartbeat throws at its next poll (C-50)") {
   FakeCluster cluster = member(static_member());
   cluster.errors["Heartbeat"] = {ErrorCode::FENCED_INSTANCE_ID};
   cluster.pass(4s);
@@ -110,7 +110,7 @@ TEST_CASE("a member whose instance id another process has taken dies of it at it
   CHECK(cluster.take("LeaveGroup").empty());
 }
 
-TEST_CASE("a commit that hears of the other process first is as fatal, and so is every call after it") {
+TEST_CASE("a static member that is fenced in a commit throws at every later call") {
   ConsumerConfig config = static_member();
   config.enable_auto_commit = false;
   FakeCluster cluster = member(config);

@@ -1,4 +1,4 @@
-// A producer that stood still: its sockets are read before its time-outs are looked at, one answer from each
+// A producer that resumes after a freeze reads one response from each socket before it checks for request timeouts
 // (Selector.poll).
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
@@ -8,7 +8,7 @@ using namespace kafkasim::core;
 using namespace kafkasim::core::bench;
 
 namespace {
-ProducerConfig unsequenced() {
+ProducerConfig non_idempotent() {
   ProducerConfig config;
   config.enable_idempotence = false;
   config.linger = 0ms;
@@ -16,8 +16,8 @@ ProducerConfig unsequenced() {
 }
 }  // namespace
 
-TEST_CASE("answers that came while a producer was frozen count, however late they are read") {
-  Bench bench{unsequenced(), 2};
+TEST_CASE("a response that arrived during a freeze is accepted even after the request timeout") {
+  Bench bench{non_idempotent(), 2};
   bench.lead(1, 2, 0);
   bench.send(1, PartitionChoice::partition(0));
   bench.run_to(50);
@@ -34,8 +34,8 @@ TEST_CASE("answers that came while a producer was frozen count, however late the
         "40100 acked #4 at 1\n");
 }
 
-TEST_CASE("of several answers on one connection the first is read; the others have timed out and are stored twice") {
-  Bench bench{unsequenced()};
+TEST_CASE("after a long freeze only the first response on a connection is read, and the other batches are duplicated") {
+  Bench bench{non_idempotent()};
   bench.send(1);
   bench.run_to(100);
   bench.story();
@@ -48,8 +48,8 @@ TEST_CASE("of several answers on one connection the first is read; the others ha
   CHECK(bench.log() == std::vector<std::int64_t>{0, 1, 2, 2});
 }
 
-TEST_CASE("a short freeze costs nothing") {
-  Bench bench{unsequenced()};
+TEST_CASE("a freeze shorter than the request timeout causes no retry") {
+  Bench bench{non_idempotent()};
   bench.send(1);
   bench.run_to(100);
   bench.story();

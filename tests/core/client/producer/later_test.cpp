@@ -6,14 +6,14 @@
 namespace kafkasim::core::bench::later_test {
 namespace {
 
-ProducerConfig at_once(bool idempotent = false) {
+ProducerConfig without_linger(bool idempotent = false) {
   ProducerConfig config;
   config.enable_idempotence = idempotent;
   config.linger = 0ms;
   return config;
 }
 
-/// One record is stored; then broker 1 keeps its requests. The story starts at 100 ms.
+/// Stores one record, then makes broker 1 hold all requests. The bench's transcript starts at 100 ms.
 void hold_after_one(Bench& bench) {
   bench.send(1);
   bench.run_to(100);
@@ -23,8 +23,8 @@ void hold_after_one(Bench& bench) {
 
 }  // namespace
 
-TEST_CASE("a broker without producer ids is asked again after retry.backoff.ms (P-37)", "[later]") {
-  Bench bench{at_once(true)};
+TEST_CASE("InitProducerId is retried after retry.backoff.ms when the broker has no producer ids (P-37)", "[later]") {
+  Bench bench{without_linger(true)};
   bench.producer_ids = false;
   bench.send(1);
   bench.run_to(50);
@@ -35,8 +35,8 @@ TEST_CASE("a broker without producer ids is asked again after retry.backoff.ms (
   CHECK(bench.count("identity 7 epoch 0") == 1);
 }
 
-TEST_CASE("a send() that waits for its topic asks until there is one (P-2)", "[later]") {
-  Bench bench{at_once()};
+TEST_CASE("a blocked send() requests metadata until its topic exists (P-2)", "[later]") {
+  Bench bench{without_linger()};
   bench.topic_exists = false;
   bench.send(1);
   bench.run_to(1'000);
@@ -47,8 +47,8 @@ TEST_CASE("a send() that waits for its topic asks until there is one (P-2)", "[l
   CHECK(bench.log() == std::vector<std::int64_t>{0});
 }
 
-TEST_CASE("a batch that comes back takes no more records (P-24)", "[later]") {
-  Bench bench{at_once()};
+TEST_CASE("no records are appended to a batch that waits for a retry (P-24)", "[later]") {
+  Bench bench{without_linger()};
   hold_after_one(bench);
   bench.send(1);
   bench.run_to(110);
@@ -60,8 +60,8 @@ TEST_CASE("a batch that comes back takes no more records (P-24)", "[later]") {
   CHECK(bench.log() == std::vector<std::int64_t>{0, 1, 2});
 }
 
-TEST_CASE("with batches that wait the thread wakes for a request that expires (S-42)", "[later]") {
-  ProducerConfig config = at_once();
+TEST_CASE("the sender thread wakes up for a request timeout while batches are queued (S-42)", "[later]") {
+  ProducerConfig config = without_linger();
   config.client.request_timeout = 1s;
   config.max_in_flight = 1;
   Bench bench{config};
@@ -75,11 +75,11 @@ TEST_CASE("with batches that wait the thread wakes for a request that expires (S
   CHECK(bench.count("timed out") == 1);
 }
 
-TEST_CASE("the parts of a batch that was too large are numbered anew like any other (P-23, P-40)", "[later]") {
-  Bench bench{at_once(true)};
+TEST_CASE("the parts of a split batch get new sequence numbers after an epoch bump (P-23, P-40)", "[later]") {
+  Bench bench{without_linger(true)};
   hold_after_one(bench);
   bench.send(2);
-  for (const std::int64_t at : {110, 120}) {  // the first split leaves it whole: it is no larger than batch.size
+  for (const std::int64_t at : {110, 120}) {  // The first split keeps the batch whole, as it fits batch.size.
     bench.run_to(at);
     bench.answer(1, ErrorCode::MESSAGE_TOO_LARGE);
   }
@@ -93,13 +93,14 @@ TEST_CASE("the parts of a batch that was too large are numbered anew like any ot
 
 namespace {
 
-/// A batch with one record; with the next sequence if it is sent.
+/// A batch with one record and no sequence number.
 ProducerBatch one_record(std::int32_t partition) {
   ProducerBatch batch;
   batch.partition = {TopicId{0}, partition};
   batch.record_count = 1;
   return batch;
 }
+// A batch with one record and the next sequence number of its partition.
 ProducerBatch sent(Sequences& sequences, std::int32_t partition) {
   ProducerBatch batch = one_record(partition);
   sequences.stamp(batch);
@@ -108,7 +109,7 @@ ProducerBatch sent(Sequences& sequences, std::int32_t partition) {
 
 }  // namespace
 
-TEST_CASE("a new epoch ends the wait for sequences that nobody will send (P-40, P-41)", "[later]") {
+TEST_CASE("an epoch bump ends the wait for unresolved sequence numbers (P-40, P-41)", "[later]") {
   Sequences sequences;
   sequences.set_identity(ProducerId{7}, ProducerEpoch{0});
   const ProducerBatch lost = sent(sequences, 0);
@@ -125,7 +126,7 @@ TEST_CASE("a new epoch ends the wait for sequences that nobody will send (P-40, 
   CHECK(sequences.may_drain(one_record(0)));
 }
 
-TEST_CASE("with a new epoch other partitions wait for what was sent with the old one (P-40)", "[later]") {
+TEST_CASE("after an epoch bump a partition waits for its batches of the old epoch (P-40)", "[later]") {
   Sequences sequences;
   sequences.set_identity(ProducerId{7}, ProducerEpoch{0});
   const ProducerBatch old = sent(sequences, 0);
