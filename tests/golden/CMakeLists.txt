@@ -4,7 +4,7 @@ target_link_libraries(kafkasim_golden PRIVATE nlohmann_json::nlohmann_json)
 kafkasim_sources(kafkasim_golden PCH world
   SOURCES adapters.cpp assignor_sequences.cpp assignors.cpp compaction.cpp consumer.cpp controller.cpp
     controller_cases.cpp delayed.cpp election.cpp epoch_cache.cpp group_script.cpp isr_hw.cpp list_offsets.cpp main.cpp
-    member_words.cpp placement.cpp producer_sender_cases.cpp replicas.cpp truncation.cpp
+    member_script_messages.cpp placement.cpp producer_sender_cases.cpp replicas.cpp truncation.cpp
   SOURCES classic_group.cpp member_script.cpp offsets.cpp producer_sender.cpp producer_state.cpp retention.cpp
   SOURCES producer.cpp
   SOURCES producer_transactions.cpp

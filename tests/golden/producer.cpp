@@ -9,7 +9,7 @@
 #include "core/client/producer/accumulator.hpp"
 #include "core/network/exponential_backoff.hpp"
 #include "tests/core/network/steady.hpp"
-#include "tests/golden/producer_parts.hpp"
+#include "tests/golden/producer_common.hpp"
 
 namespace kafkasim::golden {
 namespace {

@@ -5,7 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "tests/golden/producer_parts.hpp"
+#include "tests/golden/producer_common.hpp"
 
 namespace kafkasim::golden {
 

@@ -1,10 +1,8 @@
-// What a coordinator forgets: old offsets, groups without any (R5.19); who leaves, and who never came back.
+// How a group coordinator expires old offsets and groups without offsets (R5.19).
 #include "tests/core/group/group_bench.hpp"
 #include "tests/support/catch.hpp"
 
-using namespace kafkasim;
-using namespace kafkasim::core;
-
+namespace kafkasim::core::group_expiry_test {
 namespace {
 
 BrokerConfig one_day_retention() {
@@ -75,52 +73,25 @@ TEST_CASE("a new coordinator does not load expired offsets") {
   CHECK_FALSE(group_exists(next));
 }
 
-TEST_CASE("an initial rebalance ends with an empty group when the join of its only member times out (R5.14)") {
-  BrokerConfig config;
-  config.group_initial_rebalance_delay = 10min;
-  GroupBench bench{config};
-  const auto join = bench.enter("a");
-  bench.until(5min - 1ns);
-  CHECK(bench.group().state() == GroupState::preparing_rebalance);
-  bench.until(5min);
-  CHECK(bench.error<JoinGroupResponse>(join) == "UNKNOWN_MEMBER_ID");
-  CHECK(bench.group().state() == GroupState::empty);
-  CHECK(bench.group().generation() == Generation{1});
+TEST_CASE("an Empty group does not expire while a commit is being written (R5.19)", "[later]") {
+  GroupBench bench{one_day_retention()};
+  bench.until(10min - 1s);
+  bench.log_commits_at_once = false;
+  bench.commit("", -1, 7);
+  bench.until(10min);  // The expiry check runs.
+  CHECK(bench.pending_.size() == 1);
+  bench.write_done(ErrorCode::NONE);
+  CHECK(bench.committed() == 7);
 }
 
-TEST_CASE("a LeaveGroup request removes several members and returns a result for each (R5.15)") {
-  GroupBench bench;
-  bench.form({"a", "b"});
-  const auto rejoined = bench.rejoin("a");
-  const MemberId pending = bench.reply<JoinGroupResponse>(bench.join("c", ""))->member_id;
-  const LeaveGroupRequest request{GroupBench::kGroup, {{bench.id("a")}, {bench.id("b")}, {pending}, {"nobody"}}};
-  bench.turn([&](GroupCoordinator& it, Turn& t) { it.on_leave({99, 0}, request, t); });
-  const auto* reply = bench.reply<LeaveGroupResponse>(99);
-  REQUIRE(reply != nullptr);
-  CHECK(reply->members ==
-        std::vector<ErrorCode>{ErrorCode::NONE, ErrorCode::NONE, ErrorCode::NONE, ErrorCode::UNKNOWN_MEMBER_ID});
-  CHECK(bench.error<JoinGroupResponse>(rejoined) == "UNKNOWN_MEMBER_ID");  // Its JoinGroup was pending.
-  CHECK(bench.group().state() == GroupState::empty);
-  CHECK(bench.group().generation() == Generation{2});
+TEST_CASE("a pending member id expires without effect after its group was deleted (KIP-394, R5.19)", "[later]") {
+  GroupBench bench{one_day_retention()};
+  bench.form({"a"});
+  bench.leave("a");
+  bench.until(10min - 5s);
+  bench.join("b", "");  // The client never rejoins with its member id.
+  bench.until(10min + 6s);
+  CHECK(bench.coordinator_.group(GroupBench::kGroup) == nullptr);
 }
 
-TEST_CASE("a follower that rejoins with a newer generation in its subscription starts a rebalance (KIP-792)") {
-  GroupBench bench;
-  bench.form({"a", "b"});
-  JoinGroupRequest request;
-  request.group = GroupBench::kGroup;
-  request.member_id = bench.id("b");
-  request.client_id = "b";
-  request.session_timeout = 10s;
-  request.rebalance_timeout = 300s;
-  request.protocols = {"range"};
-  request.subscription = {GroupBench::kOrders};
-  const auto rejoin = [&](std::uint32_t ticket) {
-    bench.turn([&](GroupCoordinator& it, Turn& t) { it.on_join({ticket, 0}, JoinGroupRequest{request}, t); });
-  };
-  rejoin(98);
-  CHECK(bench.error<JoinGroupResponse>(98) == "NONE");  // The subscription is unchanged.
-  request.subscription_generation = Generation{1};
-  rejoin(99);
-  CHECK(bench.group().state() == GroupState::preparing_rebalance);
-}
+}  // namespace kafkasim::core::group_expiry_test

@@ -143,8 +143,9 @@ class Bench {
   std::string state() const {
     const TransactionMetadata* const metadata = coordinator.transaction(kTransfers);
     if (metadata == nullptr) return "unknown";
-    return std::string{name(metadata->current().state)} + " " + std::to_string(metadata->current().producer_id.value()) +
-           "/" + std::to_string(metadata->current().producer_epoch.value());
+    return std::string{name(metadata->current().state)} + " " +
+           std::to_string(metadata->current().producer_id.value()) + "/" +
+           std::to_string(metadata->current().producer_epoch.value());
   }
 
  private:

@@ -8,7 +8,7 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::gaps_test {
+namespace kafkasim::compacted_log_test {
 namespace {
 
 using Offsets = std::vector<std::int64_t>;
@@ -200,4 +200,4 @@ TEST_CASE("a batch keeps its last sequence number when compaction removes its la
   CHECK(log.append_as_leader(next, LeaderEpoch{0}).first_offset == Offset{5});
 }
 
-}  // namespace kafkasim::gaps_test
+}  // namespace kafkasim::compacted_log_test

@@ -1,9 +1,11 @@
-// A batch that comes once more (R4.2 a).
+// Batches that a leader does not append: duplicates, and client writes to internal topics.
+#include <vector>
+
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::produce_validation_test {
 
 TEST_CASE("a leader detects a duplicate batch by its sequence number and reports it (R4.2 a)", "[broker]") {
   Cluster cluster{1};
@@ -33,4 +35,14 @@ TEST_CASE("a leader detects a duplicate batch by its sequence number and reports
   CHECK(known == std::vector<BatchKnown>{{kOrders, Offset{0}, PayloadId{1001, 7}}});
 }
 
-}  // namespace kafkasim::core::test
+TEST_CASE("clients cannot produce to internal topics (ReplicaManager.appendToLocalLog)", "[broker]") {
+  Cluster cluster{1};
+  cluster.start();
+  cluster.run_until(ms(1000));
+  const int number = cluster.send(1, produce_to(kOffsets, Acks::leader, 1));
+  cluster.run_for(10ms);
+  CHECK(name(cluster.answer<ProduceResponse>(number).partitions.at(0).error) == "INVALID_TOPIC_EXCEPTION");
+  CHECK(cluster.broker(1).partition(kOffsets)->log().log_end() == Offset{0});
+}
+
+}  // namespace kafkasim::core::test::produce_validation_test

@@ -11,7 +11,7 @@
 #include "tests/core/transaction/bench.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::senders_test {
+namespace kafkasim::core::inter_broker_requests_test {
 namespace {
 
 constexpr NodeId kBrokerTwo{2};
@@ -191,4 +191,4 @@ TEST_CASE("a marker is resent immediately after a disconnect or a retriable erro
   CHECK(sender.awake(decided.coordinator));
 }
 
-}  // namespace kafkasim::core::senders_test
+}  // namespace kafkasim::core::inter_broker_requests_test

@@ -1,12 +1,13 @@
-// What a log does later because of what was done to it before: cuts, snapshots, what counts as flushed.
+// The producer state of a log after expiration, truncation and restart (R4.6, R4.7).
+#include <string>
+
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
-using namespace kafkasim;
+namespace kafkasim::producer_snapshot_test {
+
 using core::Log;
-using kafkasim::test::batch;
-using kafkasim::test::idempotent;
-using kafkasim::test::replicated;
+using test::idempotent;
 
 namespace {
 
@@ -82,21 +83,4 @@ TEST_CASE("an empty log has no producer state after an unclean restart (R4.6)", 
   CHECK(producer_summary(log) == "");
 }
 
-TEST_CASE("after a truncation inside a batch and a restart, the log and its flushed part end before that batch",
-          "[log][later]") {
-  Log log;
-  for (const std::int64_t base : {0, 5}) log.append_as_follower(replicated(base, 0, 5));
-  log.flush();
-  log.truncate_to(Offset{7});
-  log.load();
-  CHECK(log.log_end() == Offset{5});
-  CHECK(log.flushed_end() == Offset{5});
-}
-
-TEST_CASE("a log is flushed as soon as it has flush.messages unflushed records (R1.7)", "[log][later]") {
-  TopicConfig config;
-  config.flush_messages = 3;
-  Log log{config};
-  Batch three = batch(3);
-  CHECK(log.append_as_leader(three, LeaderEpoch{0}).flushed_to == Offset{3});
-}
+}  // namespace kafkasim::producer_snapshot_test

@@ -6,7 +6,7 @@
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test::settings_test {
+namespace kafkasim::core::test::dynamic_settings_test {
 namespace {
 
 using Change = void (*)(BrokerConfig&);
@@ -285,4 +285,4 @@ TEST_CASE("a broker rejects invalid changes; a thread pool can at most halve or 
   CHECK(cluster.pools[BrokerId{2}].empty());
 }
 
-}  // namespace kafkasim::core::test::settings_test
+}  // namespace kafkasim::core::test::dynamic_settings_test

@@ -8,7 +8,7 @@
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test::cleaning_test {
+namespace kafkasim::core::test::compaction_test {
 namespace {
 
 /// A segment holds one record of 161 bytes.
@@ -116,4 +116,4 @@ TEST_CASE("a follower replicates the records that remain after compaction on the
   CHECK(cluster.broker(2).partition(kOrders)->log().log_end() == Offset{4});
 }
 
-}  // namespace kafkasim::core::test::cleaning_test
+}  // namespace kafkasim::core::test::compaction_test

@@ -1,4 +1,4 @@
-// What a fetch, an answer or metadata causes at a partition's leader afterwards.
+// How a leader's proposed ISR change ends, and what it affects while it is pending (R2.25).
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
@@ -59,15 +59,4 @@ TEST_CASE("a follower that is proposed for the ISR counts towards min.insync.rep
   CHECK(bench.partition.check_produce(done.required_offset) == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND);
   REQUIRE(bench.fetch(b2, 1).isr_proposed);
   CHECK(bench.partition.check_produce(done.required_offset) == ErrorCode::NONE);
-}
-
-TEST_CASE("fetches with an old broker epoch are accepted until the new process is unfenced (KIP-903)",
-          "[replication][later]") {
-  Bench bench;
-  bench.elect(b1, 1, {b1, b2});
-  bench.metadata.brokers[b2].epoch = BrokerEpoch{2000};
-  for (const bool fenced : {true, false}) {
-    bench.metadata.brokers[b2].fenced = fenced;
-    CHECK(bench.fetch(b2, 0).answer.error == (fenced ? ErrorCode::NONE : ErrorCode::NOT_LEADER_OR_FOLLOWER));
-  }
 }
