@@ -44,7 +44,9 @@ class Run {
   }
   const GroupHistory& group(const std::string& name) const { return *view().history().group(name); }
   /// Instant of the timeline's entry `index`.
-  double struck(std::size_t index) const { return seconds(view().timeline().entries.at(index).struck - kStart); }
+  double applied_at(std::size_t index) const {
+    return seconds(view().timeline().entries.at(index).applied_at - kStart);
+  }
 
  private:
   Simulation simulation_;

@@ -25,7 +25,7 @@ TEST_CASE("Q1, Q2: fencing after a crash, and how much longer a producer waits",
     const Run run{kLeaderCrash, {"alive(broker 1) at kill", "elections(t-0) == 1"}, seed};
     INFO("seed " << seed);
     CHECK(run.holds());
-    const double killed = run.struck(0);
+    const double killed = run.applied_at(0);
     const double fenced = run.first<BrokerFencing>(killed, [](const auto&) { return true; });
     REQUIRE(fenced > 0);
     fencing.add(fenced - killed);
@@ -63,7 +63,7 @@ timeline:
         text, {"isr(t-0) == [1, 2]", "isr_shrinks(t-0) == 1", "elections(t-0) == 0", "not fenced(broker 3)"}, seed};
     INFO("seed " << seed);
     CHECK(run.holds());
-    const double apart = run.struck(0);
+    const double apart = run.applied_at(0);
     const double shrunk = run.first<PartitionChanged>(apart, [](const auto&) { return true; });
     delay.add(shrunk - apart);
     // Caught up at its last fetch, at most a fetch or two (50 ms apart here) before the cut.

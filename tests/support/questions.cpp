@@ -6,6 +6,9 @@
 
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim::testing {
@@ -26,7 +29,7 @@ std::map<std::string, Words> arguments_of(const Scenario& scenario) {
   for (const TopicSpec& one : scenario.topics)
     topic(one, one.assignment.empty() ? one.partitions : static_cast<int>(one.assignment.size()));
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::create_topic) topic(entry.topic, 1);
+    if (entry.is<verbs::CreateTopic>()) topic(entry.get<verbs::CreateTopic>().topic, 1);
   for (int i = 1; i <= scenario.cluster.brokers; ++i) brokers.push_back("broker " + std::to_string(i));
   for (const ProducerSpec& one : scenario.producers) of["P"].push_back(one.name);
   for (const GroupSpec& group : scenario.consumers) {
@@ -46,7 +49,7 @@ std::map<std::string, Words> arguments_of(const Scenario& scenario) {
   add(of["X"], of["P"]);
   add(of["X"], of["M"]);
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::hold && !entry.id.empty()) of["hold"].push_back(entry.id);
+    if (entry.is<verbs::Hold>() && !entry.id.empty()) of["hold"].push_back(entry.id);
   of["statistic"] = {"mean", "mode", "min", "p50", "p90", "p99", "p999", "max"};
   of["part"] = {"client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory"};
   of["error"] = {"NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT"};
@@ -125,8 +128,7 @@ std::shared_ptr<const Scenario> with_expectations(const Scenario& scenario, cons
 std::shared_ptr<const Scenario> with_timeline_expectations(const Scenario& scenario) {
   auto asked = std::make_shared<Scenario>(scenario);
   Entry look;
-  look.verb = Verb::expect;
-  look.lines.push_back({.text = "controller() == 101", .place = {}, .any = {}});
+  look.emplace<verbs::Expect>().lines.push_back({.text = "controller() == 101", .place = {}, .any = {}});
   asked->timeline.clear();
   for (const Entry& entry : scenario.timeline) {
     asked->timeline.push_back(entry);

@@ -10,6 +10,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -58,13 +59,15 @@ void fold_repeats(std::vector<StoryLine>& lines) {
 void name_waits(Narration& story) {
   for (const ActionFact& action : story.index.facts.actions) {
     const Entry& entry = story.index.view.scenario().timeline[action.entry];
-    if (entry.verb != Verb::wait || entry.wait_for || entry.id.empty() || action.ended) continue;
+    if (!verbs::waits_for_condition(entry) || entry.id.empty() || action.ended) continue;
     const auto met = std::find_if(story.lines.begin(), story.lines.end(), [&](const StoryLine& line) {
       return line.entry.empty() && !line.is_reaction && covers_event(line, action.stamp.event);
     });
     if (met == story.lines.end()) {
-      story.add(action.stamp, StoryKind::action, 30, {"story.condition-met", {{"condition", entry.condition}}}).entry =
-          entry.id;
+      story
+          .add(action.stamp, StoryKind::action, 30,
+               {"story.condition-met", {{"condition", entry.get<verbs::Wait>().condition.text}}})
+          .entry = entry.id;
       continue;
     }
     met->entry = entry.id;

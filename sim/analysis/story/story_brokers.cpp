@@ -4,6 +4,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/check/verdict.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -40,7 +41,7 @@ void narrate_log_directories(Narration& story) {
 bool ends_a_restart(const FactIndex& index, const StartFact& start) {
   return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
     return action.ended && action.stamp.at == start.stamp.at &&
-           index.view.scenario().timeline[action.entry].verb == Verb::restart;
+           index.view.scenario().timeline[action.entry].is<verbs::Restart>();
   });
 }
 

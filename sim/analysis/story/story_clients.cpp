@@ -4,6 +4,7 @@
 
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -37,7 +38,7 @@ void narrate_rate_steps(Narration& story, HostIndex producer) {
   if (spec.manual_start) return;
   Instant end = std::min({index.view.now(), index.facts.traffic_end.at, spec.stop ? kStart + *spec.stop : kNever});
   for (const ActionFact& action : index.facts.actions)
-    if (index.view.scenario().timeline[action.entry].verb == Verb::rate &&
+    if (index.view.scenario().timeline[action.entry].is<verbs::Rate>() &&
         has_element(index.view.timeline().entries[action.entry].hosts, producer))
       end = std::min(end, action.stamp.at);
   Instant at = kStart + spec.start.low;

@@ -3,8 +3,13 @@
 
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -18,28 +23,29 @@ std::vector<std::string> assigned_names(const std::vector<AssignedPartition>& pa
   return names;
 }
 
-std::vector<Message> offset_messages(const CallSpec& call) {
+std::vector<Message> offset_messages(const PartitionOffsets& given) {
   std::vector<Message> offsets;
-  for (const auto& [partition, offset] : call.offsets)
+  for (const auto& [partition, offset] : given)
     offsets.push_back({"story.offset", {{"partition", assigned_names({partition})}, {"offset", offset}}});
   return offsets;
 }
 
 // The target of a seek or of an offset reset.
-std::vector<Message> seek_target(const CallSpec& call) {
-  if (!call.offsets.empty()) return offset_messages(call);
-  const Duration time = call.time.time;
-  const char* id = call.to == CallSpec::To::beginning ? "story.target.beginning"
-                   : call.to == CallSpec::To::end     ? "story.target.end"
-                   : call.to == CallSpec::To::offset  ? "story.target.offset"
-                   : !call.time.from_now              ? "story.target.time"
-                   : time < Duration{}                ? "story.target.past"
-                                                      : "story.target.future";
+std::vector<Message> seek_target(const SeekTarget& target) {
+  if (!target.offsets.empty()) return offset_messages(target.offsets);
+  const Duration time = target.time.time;
+  const char* id = target.to == SeekTarget::To::beginning ? "story.target.beginning"
+                   : target.to == SeekTarget::To::end     ? "story.target.end"
+                   : target.to == SeekTarget::To::offset  ? "story.target.offset"
+                   : !target.time.from_now                ? "story.target.time"
+                   : time < Duration{}                    ? "story.target.past"
+                                                          : "story.target.future";
   return {Message{
-      id, {{"partitions", assigned_names(call.partitions)}, {"offset", call.offset}, {"time", std::max(time, -time)}}}};
+      id,
+      {{"partitions", assigned_names(target.partitions)}, {"offset", target.offset}, {"time", std::max(time, -time)}}}};
 }
 
-std::vector<Message> degradations(const DegradeSpec& link) {
+std::vector<Message> degradations(const verbs::Degrade& link) {
   std::vector<Message> parts;
   if (link.latency.first > 0) parts.push_back({"story.link.latency", {{"latency", Duration{link.latency.first}}}});
   if (link.jitter.first > 0) parts.push_back({"story.link.jitter", {{"jitter", Duration{link.jitter.first}}}});
@@ -65,17 +71,20 @@ class EntryMessages {
         state_{index.view.timeline().entries[entry]} {}
 
   Message action() const {
-    Message message = by_operator(entry_.verb) ? admin_request() : on_consumer(entry_.verb) ? call() : other_action();
-    if (entry_.lasts) message.set({"span", state_.ended != kNever ? state_.ended - state_.struck : entry_.lasts->low});
+    Message message = entry_.verb().admin_request   ? admin_request()
+                      : entry_.verb().consumer_call ? call()
+                                                    : other_action();
+    if (entry_.lasts)
+      message.set({"span", state_.ended != kNever ? state_.ended - state_.applied_at : entry_.lasts->low});
     return message.set(hosts()).set({"does", verb_word(entry_, several())});
   }
 
   Message end() const {
-    if (entry_.verb == Verb::partition) return {"story.partition-heals"};
-    const VerbWords& words = row_of(entry_.verb).words;
-    const std::string does = several() ? words.end_several : words.end;
+    if (entry_.is<verbs::Partition>()) return {"story.partition-heals"};
+    const VerbWords& words = entry_.verb().words;
+    const std::string does = several() ? words.end_plural : words.end_singular;
     if (does.empty()) return {};
-    return {"story.action-ends", {hosts(), {"does", does}, {"from", targets(entry_.from)}}};
+    return {"story.action-ends", {hosts(), {"does", does}, {"from", targets(verbs::from_targets(entry_))}}};
   }
 
  private:
@@ -99,87 +108,77 @@ class EntryMessages {
     constexpr std::size_t kMostNamed = 4;
     if (state_.hosts.empty()) return {"hosts", targets(entry_.targets)};
     std::vector<HostIndex> sorted = state_.hosts;
-    if (!entry_.one_by_one) std::sort(sorted.begin(), sorted.end());
+    if (!verbs::is_rolling_restart(entry_)) std::sort(sorted.begin(), sorted.end());
     const std::vector<std::string> names = index_.names(sorted);
     if (names.size() <= kMostNamed) return {"hosts", names};
     return {"hosts", Message{"story.many-hosts", {{"first", names.front()}, {"others", names.size() - 1}}}};
   }
 
+  // A verb that is not named here gets the general message, which consists of its targets and its VerbWords.
   Message other_action() const {
-    switch (entry_.verb) {
-      case Verb::partition:
-        return network_partition();
-      case Verb::isolate:
-        return {entry_.except_clients ? "story.isolate-except-clients" : "story.isolate"};
-      case Verb::cut:
-        return {entry_.direction == Direction::both  ? "story.cut"
-                : entry_.direction == Direction::out ? "story.cut-outgoing"
-                                                     : "story.cut-incoming",
-                {{"from", targets(entry_.from)}}};
-      case Verb::degrade:
-        return {"story.degrade", {{"to", targets(entry_.to)}, {"changes", degradations(entry_.degrade)}}};
-      case Verb::hold:
-      case Verb::drop:
-        return intercepted();
-      case Verb::release:
-        return {"story.release", {{"id", entry_.undo_id}}};
-      case Verb::heal:
-        return {entry_.heal_all ? "story.heal-all" : "story.heal", {{"id", entry_.undo_id}}};
-      case Verb::undo:
-        return {"story.undo", {{"id", entry_.undo_id}}};
-      case Verb::note:
-        return {"story.note", {{"text", entry_.text}}};
-      case Verb::send:
-      case Verb::resend:
-        return send();
-      case Verb::rate:
-        return {"story.rate", {present_if(!rate_text(entry_.rate).empty(), {"rate", Rate{entry_.rate.per_1000s}})}};
-      case Verb::clock:
-        return {"story.clock",
-                {present_if(entry_.clock.by > Duration{}, {"ahead", entry_.clock.by}),
-                 present_if(entry_.clock.by < Duration{}, {"behind", -entry_.clock.by})}};
-      default:
-        return {entry_.one_by_one ? "story.rolling-restart" : "story.action"};
-    }
+    if (const auto* partition = entry_.get_if<verbs::Partition>()) return network_partition(*partition);
+    if (const auto* isolate = entry_.get_if<verbs::Isolate>())
+      return {isolate->except_clients ? "story.isolate-except-clients" : "story.isolate"};
+    if (const auto* cut = entry_.get_if<verbs::Cut>())
+      return {cut->direction == verbs::Direction::both  ? "story.cut"
+              : cut->direction == verbs::Direction::out ? "story.cut-outgoing"
+                                                        : "story.cut-incoming",
+              {{"from", targets(cut->from)}}};
+    if (const auto* degrade = entry_.get_if<verbs::Degrade>())
+      return {"story.degrade", {{"to", targets(degrade->to)}, {"changes", degradations(*degrade)}}};
+    if (entry_.is<verbs::Hold, verbs::Drop>()) return intercepted(entry_.get<verbs::MessageFault>());
+    if (const auto* release = entry_.get_if<verbs::Release>()) return {"story.release", {{"id", release->id}}};
+    if (const auto* heal = entry_.get_if<verbs::Heal>())
+      return {heal->all_faults ? "story.heal-all" : "story.heal", {{"id", heal->id}}};
+    if (const auto* undo = entry_.get_if<verbs::Undo>()) return {"story.undo", {{"id", undo->id}}};
+    if (const auto* note = entry_.get_if<verbs::Note>()) return {"story.note", {{"text", note->text}}};
+    if (const auto* records = entry_.get_if<verbs::SendRecords>()) return send(*records);
+    if (const auto* rate = entry_.get_if<verbs::Rate>())
+      return {"story.rate", {present_if(!rate_text(rate->to).empty(), {"rate", Rate{rate->to.per_1000s}})}};
+    if (const auto* clock = entry_.get_if<verbs::Clock>())
+      return {"story.clock",
+              {present_if(clock->by > Duration{}, {"ahead", clock->by}),
+               present_if(clock->by < Duration{}, {"behind", -clock->by})}};
+    return {verbs::is_rolling_restart(entry_) ? "story.rolling-restart" : "story.action"};
   }
 
-  Message network_partition() const {
+  Message network_partition(const verbs::Partition& partition) const {
     std::vector<Message> sides;
-    for (const std::vector<Target>& side : entry_.sides) sides.push_back({"story.side", {{"hosts", targets(side)}}});
+    for (const std::vector<Target>& side : partition.sides) sides.push_back({"story.side", {{"hosts", targets(side)}}});
     return {"story.partition", {{"sides", sides}}};
   }
 
-  Message intercepted() const {
-    const std::int64_t count = entry_.messages.count.value_or(0);
-    return {entry_.verb == Verb::hold ? "story.hold" : "story.drop",
+  Message intercepted(const verbs::MessageFault& fault) const {
+    const std::int64_t count = fault.count.value_or(0);
+    return {entry_.is<verbs::Hold>() ? "story.hold" : "story.drop",
             {present_if(count > 0, {"count", count}),
              {"single", count == 1},
-             {"type", entry_.text},
-             {"from", targets(entry_.from)},
-             {"to", targets(entry_.to)}}};
+             {"type", fault.type},
+             {"from", targets(fault.from)},
+             {"to", targets(fault.to)}}};
   }
 
-  Message send() const {
+  static Message send(const verbs::SendRecords& sent) {
     std::vector<std::string> deleted_keys;
-    std::int64_t records = entry_.send.records + std::ssize(entry_.send.values) + std::ssize(entry_.send.again);
-    for (const std::vector<GivenRecord>& batch : entry_.send.batches)
-      for (const GivenRecord& record : batch) {
-        ++records;
+    for (const std::vector<verbs::GivenRecord>& batch : sent.batches)
+      for (const verbs::GivenRecord& record : batch)
         if (record.key && !record.value) deleted_keys.push_back(*record.key);
-      }
     return {"story.send",
-            {{"records", records},
+            {{"records", sent.record_count()},
              {"tombstones", deleted_keys},
-             present_if(entry_.send.commits.has_value(), {"commits", entry_.send.commits.value_or(false)})}};
+             present_if(sent.commits.has_value(), {"commits", sent.commits.value_or(false)})}};
   }
 
   Message call() const {
-    const CallSpec& spec = entry_.call;
-    if (entry_.verb == Verb::poll) return poll();
-    if (entry_.verb == Verb::seek) return {"story.seek", {{"target", seek_target(spec)}}};
-    if (entry_.verb == Verb::commit)
-      return {spec.async ? "story.commit-async" : "story.commit", {{"offsets", offset_messages(spec)}}};
-    return {"story.call", {{"partitions", assigned_names(spec.partitions)}, {"topics", spec.topics}}};
+    if (entry_.is<verbs::Poll>()) return poll();
+    if (const auto* seek = entry_.get_if<verbs::Seek>()) return {"story.seek", {{"target", seek_target(seek->target)}}};
+    if (const auto* commit = entry_.get_if<verbs::Commit>())
+      return {commit->async ? "story.commit-async" : "story.commit", {{"offsets", offset_messages(commit->offsets)}}};
+    if (const auto* flow = entry_.get_if<verbs::FlowControl>())
+      return {"story.call", {{"partitions", assigned_names(flow->partitions)}}};
+    if (const auto* subscribe = entry_.get_if<verbs::Subscribe>())
+      return {"story.call", {{"topics", subscribe->topics}}};
+    return {"story.call"};
   }
 
   Message poll() const {
@@ -201,67 +200,65 @@ class EntryMessages {
 
   Message admin_request() const {
     const bool succeeded = state_.got.empty() ? state_.status != EntryStatus::started : state_.got == "ok";
-    return admin_operation()
-        .set({"succeeded", succeeded})
-        .set({"topic", entry_.topic.name})
-        .set({"group", entry_.call.group})
-        .set({"partitions", assigned_names(entry_.partitions)});
+    Message message = admin_operation().set({"succeeded", succeeded});
+    if (const auto* request = entry_.get_if<verbs::TopicRequest>()) message.set({"topic", request->topic.name});
+    if (const auto* request = entry_.get_if<verbs::GroupRequest>()) message.set({"group", request->group});
+    if (const auto* request = entry_.get_if<verbs::PartitionRequest>())
+      message.set({"partitions", assigned_names(request->partitions)});
+    return message;
   }
 
   Message admin_operation() const {
-    const CallSpec& spec = entry_.call;
-    std::vector<std::string> replicas;
-    for (const int broker : entry_.replicas) replicas.push_back(std::to_string(broker));
-    switch (entry_.verb) {
-      case Verb::create_topic:
-        return {"story.admin.create-topic"};
-      case Verb::add_partitions:
-        return {"story.admin.add-partitions", {{"count", entry_.topic.partitions}}};
-      case Verb::alter_config:
-        return configuration_change();
-      case Verb::delete_group:
-        return {"story.admin.delete-group"};
-      case Verb::reset_offsets:
-        return {"story.admin.reset-offsets", {{"target", seek_target(spec)}}};
-      case Verb::delete_records:
-        return {spec.offset < 0 ? "story.admin.delete-all-records" : "story.admin.delete-records",
-                {{"offset", spec.offset}}};
-      case Verb::reassign:
-        return {replicas.empty() ? "story.admin.cancel-reassignment" : "story.admin.reassign", {{"ids", replicas}}};
-      case Verb::fence:
-        return {"story.admin.fence"};
-      case Verb::abort_transaction:
-        return {"story.admin.abort-transaction"};
-      default:
-        return {entry_.unclean ? "story.admin.unclean-election" : "story.admin.preferred-election"};
+    if (entry_.is<verbs::CreateTopic>()) return {"story.admin.create-topic"};
+    if (const auto* add = entry_.get_if<verbs::AddPartitions>())
+      return {"story.admin.add-partitions", {{"count", add->topic.partitions}}};
+    if (const auto* change = entry_.get_if<verbs::AlterConfig>()) return configuration_change(*change);
+    if (entry_.is<verbs::DeleteGroup>()) return {"story.admin.delete-group"};
+    if (const auto* reset = entry_.get_if<verbs::ResetOffsets>())
+      return {"story.admin.reset-offsets", {{"target", seek_target(reset->target)}}};
+    if (const auto* deletion = entry_.get_if<verbs::DeleteRecords>())
+      return {deletion->before < 0 ? "story.admin.delete-all-records" : "story.admin.delete-records",
+              {{"offset", deletion->before}}};
+    if (const auto* reassign = entry_.get_if<verbs::Reassign>()) {
+      std::vector<std::string> replicas;
+      for (const int broker : reassign->replicas) replicas.push_back(std::to_string(broker));
+      return {replicas.empty() ? "story.admin.cancel-reassignment" : "story.admin.reassign", {{"ids", replicas}}};
     }
+    if (entry_.is<verbs::Fence>()) return {"story.admin.fence"};
+    if (entry_.is<verbs::AbortTransaction>()) return {"story.admin.abort-transaction"};
+    if (const auto* elect = entry_.get_if<verbs::Elect>())
+      return {elect->unclean ? "story.admin.unclean-election" : "story.admin.preferred-election"};
+    return {"story.admin.request", {{"verb", entry_.verb().name}}};
   }
 
-  Message configuration_change() const {
-    if (entry_.broker)
-      return {*entry_.broker == 0 ? "story.admin.alter-all-brokers" : "story.admin.alter-broker",
-              {{"broker", std::to_string(*entry_.broker)}, {"settings", entry_.settings}}};
+  Message configuration_change(const verbs::AlterConfig& change) const {
+    if (change.broker)
+      return {*change.broker == 0 ? "story.admin.alter-all-brokers" : "story.admin.alter-broker",
+              {{"broker", std::to_string(*change.broker)}, {"settings", change.settings}}};
     std::vector<Message> changes;
-    for (const std::string& setting : entry_.settings)
+    for (const std::string& setting : change.settings)
       changes.push_back({"story.setting-change",
                          {{"setting", setting},
-                          {"from", previous_value(setting)},
-                          {"to", topic_setting(entry_.topic.config, setting)}}});
+                          {"from", previous_value(change.topic.name, setting)},
+                          {"to", topic_setting(change.topic.config, setting)}}});
     return {"story.admin.alter-topic", {{"changes", changes}}};
   }
 
   // The value from the topic's creation or from the last successful change.
-  std::string previous_value(const std::string& setting) const {
+  std::string previous_value(const std::string& topic_name, const std::string& setting) const {
     std::string value;
     for (const TopicSpec& topic : scenario_.topics)
-      if (topic.name == entry_.topic.name) value = topic_setting(topic.config, setting);
+      if (topic.name == topic_name) value = topic_setting(topic.config, setting);
     for (const ActionFact& action : index_.facts.actions) {
       if (action.entry == number_) break;
       const Entry& earlier = scenario_.timeline[action.entry];
-      const bool sets = earlier.verb == Verb::create_topic ||
-                        (earlier.verb == Verb::alter_config && has_element(earlier.settings, setting));
-      if (sets && earlier.topic.name == entry_.topic.name && index_.view.timeline().entries[action.entry].got == "ok")
-        value = topic_setting(earlier.topic.config, setting);
+      const bool sets =
+          earlier.is<verbs::CreateTopic>() ||
+          (earlier.is<verbs::AlterConfig>() && has_element(earlier.get<verbs::AlterConfig>().settings, setting));
+      if (!sets) continue;
+      const TopicSpec& topic = earlier.get<verbs::TopicRequest>().topic;
+      if (topic.name == topic_name && index_.view.timeline().entries[action.entry].got == "ok")
+        value = topic_setting(topic.config, setting);
     }
     return value;
   }

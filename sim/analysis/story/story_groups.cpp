@@ -7,6 +7,7 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -127,7 +128,7 @@ class GroupNarrator {
   bool is_awaited(const RebalanceFact& rebalance) const {
     return std::any_of(index_.facts.actions.begin(), index_.facts.actions.end(), [&](const ActionFact& action) {
       const Entry& entry = index_.view.scenario().timeline[action.entry];
-      return action.stamp == rebalance.begin && entry.verb == Verb::wait && !entry.id.empty();
+      return action.stamp == rebalance.begin && entry.is<verbs::Wait>() && !entry.id.empty();
     });
   }
 

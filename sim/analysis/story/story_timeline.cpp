@@ -5,7 +5,11 @@
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/timeline.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -24,9 +28,9 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
            target.kind == TargetKind::controller;
   });
   if (!by_name) return {"story.role", {{"role", written_targets(entry.targets)}}};
-  if (!row_of(entry.verb).fault || entry.verb == Verb::restart) return {};
+  if (!entry.verb().fault || entry.is<verbs::Restart>()) return {};
   const FactIndex& index = story.index;
-  const Instant before = std::max(kStart, state.struck - Duration{1});  // a failover can follow at the same time
+  const Instant before = std::max(kStart, state.applied_at - Duration{1});  // a failover can follow at the same time
   std::map<HostIndex, std::vector<TopicPartition>> partitions_by_leader;
   for (const auto& [tp, facts] : index.facts.partitions) {
     const PartitionRegistration* registration = story.is_internal(tp.topic) ? nullptr : index.registration(tp, before);
@@ -36,20 +40,22 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
   }
   std::vector<Message> roles;
   for (const auto& [broker, partitions] : partitions_by_leader)
-    roles.push_back({state.hosts.size() == 1 && entry.from.empty() ? "story.role.leader" : "story.role.leads",
-                     {{"broker", index.name(broker)}, {"partitions", index.names(partitions)}}});
+    roles.push_back(
+        {state.hosts.size() == 1 && verbs::from_targets(entry).empty() ? "story.role.leader" : "story.role.leads",
+         {{"broker", index.name(broker)}, {"partitions", index.names(partitions)}}});
   return clauses(std::move(roles));
 }
 
 // The meaning of an error code for this request.
-Message error_meaning(Verb verb, const std::string& result) {
+Message error_meaning(const Verb& verb, const std::string& result) {
   const auto is = [&](ErrorCode error) { return result == name(error); };
-  const bool about_group = verb == Verb::reset_offsets || verb == Verb::delete_group;
+  const bool about_group = verb.is<verbs::ResetOffsets, verbs::DeleteGroup>();
   if (about_group && (is(ErrorCode::UNKNOWN_MEMBER_ID) || is(ErrorCode::NON_EMPTY_GROUP)))
     return {"story.error.group-not-empty"};
   if (is(ErrorCode::INVALID_REPLICATION_FACTOR)) return {"story.error.too-few-brokers"};
-  if (is(ErrorCode::INVALID_PARTITIONS) && verb == Verb::add_partitions) return {"story.error.only-increase"};
-  if (is(ErrorCode::OFFSET_OUT_OF_RANGE) && verb == Verb::delete_records) return {"story.error.beyond-high-watermark"};
+  if (is(ErrorCode::INVALID_PARTITIONS) && verb.is<verbs::AddPartitions>()) return {"story.error.only-increase"};
+  if (is(ErrorCode::OFFSET_OUT_OF_RANGE) && verb.is<verbs::DeleteRecords>())
+    return {"story.error.beyond-high-watermark"};
   if (is(ErrorCode::PREFERRED_LEADER_NOT_AVAILABLE)) return {"story.error.preferred-unavailable"};
   return {};
 }
@@ -57,19 +63,19 @@ Message error_meaning(Verb verb, const std::string& result) {
 bool is_unassigned(const FactIndex& index, const EntryState& state) {
   return std::all_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex member) {
     const GroupHistory* group = index.view.history().group(index.group_spec(index.node(member).spec).name);
-    return group != nullptr && group->reads_since > state.struck && !group->rebalances.empty();
+    return group != nullptr && group->reads_since > state.applied_at && !group->rebalances.empty();
   });
 }
 
 Message result_of(const Narration& story, const Entry& entry, const EntryState& state) {
   if (!state.got.empty() && state.got != "ok")
-    return {"story.result", {{"result", state.got}, {"meaning", error_meaning(entry.verb, state.got)}}};
-  if (state.got.empty() && by_operator(entry.verb) && state.status == EntryStatus::started)
+    return {"story.result", {{"result", state.got}, {"meaning", error_meaning(entry.verb(), state.got)}}};
+  if (state.got.empty() && entry.verb().admin_request && state.status == EntryStatus::started)
     return {"story.no-response"};
-  if (entry.verb == Verb::add_partitions) return {"story.records-stay"};
-  if (entry.verb == Verb::note) return {"story.is-note"};  // its text need not have happened
-  if (entry.verb == Verb::pause && is_unassigned(story.index, state)) return {"story.nothing-assigned"};
-  const bool lossy = entry.verb == Verb::degrade && entry.degrade.loss.numerator > 0;
+  if (entry.is<verbs::AddPartitions>()) return {"story.records-stay"};
+  if (entry.is<verbs::Note>()) return {"story.is-note"};  // its text need not have happened
+  if (entry.is<verbs::Pause>() && is_unassigned(story.index, state)) return {"story.nothing-assigned"};
+  const bool lossy = entry.is<verbs::Degrade>() && entry.get<verbs::Degrade>().loss.numerator > 0;
   return clauses({roles_of(story, entry, state), lossy ? Message{"story.retransmission"} : Message{}});
 }
 
@@ -79,8 +85,9 @@ bool is_continued(const View& view, std::size_t number) {
   const EntryState& ended = view.timeline().entries[number];
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const EntryState& other = view.timeline().entries[i];
-    if (entries[i].verb != entries[number].verb || other.struck > ended.ended || other.ended <= ended.ended) continue;
-    if (written_targets(entries[i].from) == written_targets(entries[number].from) &&
+    if (entries[i].verb() != entries[number].verb() || other.applied_at > ended.ended || other.ended <= ended.ended)
+      continue;
+    if (written_targets(verbs::from_targets(entries[i])) == written_targets(verbs::from_targets(entries[number])) &&
         std::all_of(ended.hosts.begin(), ended.hosts.end(),
                     [&](HostIndex host) { return has_element(other.hosts, host); }))
       return true;
@@ -89,15 +96,15 @@ bool is_continued(const View& view, std::size_t number) {
 }
 
 bool is_thawed(const FactIndex& index, const ActionFact& end) {
-  return index.view.scenario().timeline[end.entry].verb == Verb::freeze &&
+  return index.view.scenario().timeline[end.entry].is<verbs::Freeze>() &&
          std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
-           return action.stamp.at == end.stamp.at && index.view.scenario().timeline[action.entry].verb == Verb::thaw;
+           return action.stamp.at == end.stamp.at && index.view.scenario().timeline[action.entry].is<verbs::Thaw>();
          });
 }
 
 void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin_event) {
   const FactIndex& index = story.index;
-  const VerbRow& row = row_of(index.view.scenario().timeline[action.entry].verb);
+  const Verb& verb = index.view.scenario().timeline[action.entry].verb();
   const EntryState& state = index.view.timeline().entries[action.entry];
   Message message = end_message(index, action.entry);
   if (!message || is_continued(index.view, action.entry) || is_thawed(index, action)) return;
@@ -107,24 +114,24 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
            has_element(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
   });
   StoryLine& line =
-      story.add(action.stamp, row.fault ? StoryKind::fault : StoryKind::action, row.weight - 25, std::move(message),
-                clauses({{"story.after", {{"span", action.stamp.at - state.struck}}},
-                         offline && row.part == Part::disks ? Message{"story.stays-offline"} : Message{}}));
+      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight - 25, std::move(message),
+                clauses({{"story.after", {{"span", action.stamp.at - state.applied_at}}},
+                         offline && verb.affects == Affects::disks ? Message{"story.stays-offline"} : Message{}}));
   line.cause = begin_event;
   line.is_reaction = action.is_reaction;
 }
 
 void narrate_action(Narration& story, const ActionFact& action) {
   const Entry& entry = story.index.view.scenario().timeline[action.entry];
-  const VerbRow& row = row_of(entry.verb);
+  const Verb& verb = entry.verb();
   const bool periodic = entry.when.kind == When::Kind::every;
   StoryLine& line =
-      story.add(action.stamp, row.fault ? StoryKind::fault : StoryKind::action, row.weight,
+      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
                 action_message(story.index, action.entry),
                 clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;
-  line.is_reaction = action.is_reaction || entry.verb == Verb::note;
+  line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
 }
 
 Message entry_label(const Entry& entry) {
@@ -138,25 +145,26 @@ void narrate_failed_entries(Narration& story) {
   for (std::size_t i = 0; i < index.view.scenario().timeline.size(); ++i) {
     const Entry& entry = index.view.scenario().timeline[i];
     const EntryState& state = index.view.timeline().entries[i];
-    if (state.struck == kNever || state.status != EntryStatus::failed || state.got.empty() ||
+    if (state.applied_at == kNever || state.status != EntryStatus::failed || state.got.empty() ||
         std::any_of(index.facts.actions.begin(), index.facts.actions.end(),
                     [&](const ActionFact& action) { return action.entry == i; }))
       continue;
-    const Message message = by_operator(entry.verb) ? action_message(index, i)
-                                                    : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
-    story.add({state.struck, 0}, StoryKind::action, 90, message, result_of(story, entry, state)).entry = entry.id;
+    const Message message = entry.verb().admin_request ? action_message(index, i)
+                                                       : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
+    story.add({state.applied_at, 0}, StoryKind::action, 90, message, result_of(story, entry, state)).entry = entry.id;
   }
 }
 
 Message why_not_due(const View& view, std::size_t number) {
   const std::vector<Entry>& entries = view.scenario().timeline;
   const When& when = entries[number].when;
-  if (entries[number].verb == Verb::wait) return {"story.never-met", {{"condition", entries[number].condition}}};
+  if (entries[number].is<verbs::Wait>())
+    return {"story.never-met", {{"condition", entries[number].get<verbs::Wait>().condition.text}}};
   if (when.kind == When::Kind::condition)
     return {"story.never-met",
             {{"condition", when.condition}, present_if(when.lasting > Duration{}, {"span", when.lasting})}};
   if (when.kind != When::Kind::previous || number == 0) return {};
-  const bool began = view.timeline().entries[number - 1].struck != kNever || entries[number - 1].verb == Verb::wait;
+  const bool began = view.timeline().entries[number - 1].applied_at != kNever || entries[number - 1].is<verbs::Wait>();
   return began ? Message{"story.never-finished", {{"entry", entry_label(entries[number - 1])}}} : Message{};
 }
 
@@ -167,15 +175,16 @@ void narrate_omissions(Narration& story) {
     const Entry& entry = view.scenario().timeline[i];
     const EntryState& state = view.timeline().entries[i];
     const bool started = state.status == EntryStatus::started;
-    if (entry.verb == Verb::restart && entry.one_by_one && started && state.restarted < state.hosts.size()) {
+    if (verbs::is_rolling_restart(entry) && started && state.restarted < state.hosts.size()) {
       const std::vector<HostIndex> rest{state.hosts.begin() + static_cast<std::ptrdiff_t>(state.restarted),
                                         state.hosts.end()};
       omitted.push_back({"story.entry.restart", {{"hosts", story.index.names(rest)}}});
-      if (!entry.condition.empty()) reasons.push_back({"story.never-met", {{"condition", entry.condition}}});
+      if (const WrittenCondition* awaited = entry.action().awaited_condition())
+        reasons.push_back({"story.never-met", {{"condition", awaited->text}}});
     }
-    if (state.struck != kNever || entry.verb == Verb::expect) continue;
+    if (state.applied_at != kNever || entry.is<verbs::Expect>()) continue;
     // A wait that timed out is reported as a failure, and a wait that never began is not reported.
-    if (entry.verb == Verb::wait && (!started || entry.wait_for)) continue;
+    if (entry.is<verbs::Wait>() && (!started || verbs::waits_for_duration(entry))) continue;
     omitted.push_back(entry_label(entry));
     reasons.push_back(why_not_due(view, i));
   }
@@ -190,8 +199,8 @@ void narrate_timeline(Narration& story) {
   const Facts& facts = story.index.facts;
   std::map<std::size_t, std::uint64_t> begin_events;
   for (const ActionFact& action : facts.actions) {
-    const Verb verb = story.index.view.scenario().timeline[action.entry].verb;
-    if (verb == Verb::expect || verb == Verb::wait) continue;
+    const Verb& verb = story.index.view.scenario().timeline[action.entry].verb();
+    if (verb.is<verbs::Expect, verbs::Wait>()) continue;
     if (action.ended) {
       narrate_end(story, action, begin_events[action.entry]);
     } else {

@@ -39,9 +39,8 @@ void put(Node& map, std::string key, Node value) {
 
 bool injects_fault(const Node& entry) {
   return std::any_of(entry.fields.begin(), entry.fields.end(), [](const Field& field) {
-    const auto rows = verb_rows();
-    return std::any_of(rows.begin(), rows.end(),
-                       [&](const VerbRow& row) { return row.fault && row.name == field.key; });
+    const VerbReader* reader = find_verb(field.key);
+    return reader != nullptr && reader->verb->fault;
   });
 }
 

@@ -56,7 +56,7 @@ ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
 
 CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
                       const Exploration& found) {
-  run.strike(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
+  run.schedule_dormant_entry(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
   const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
   return {point, outcome, outcome.twice > found.baseline.twice || outcome.missing > found.baseline.missing};
 }

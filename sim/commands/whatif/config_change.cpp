@@ -9,6 +9,8 @@
 
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
@@ -45,11 +47,11 @@ class Placeholders {
     for (const TopicSpec& spec : scenario.topics)
       if (spec.name == topic) topic_ = &spec;
     for (const Entry& entry : scenario.timeline)
-      if (entry.verb == Verb::restart && entry.one_by_one && !entry.targets.empty() &&
+      if (verbs::is_rolling_restart(entry) && !entry.targets.empty() &&
           entry.targets.front().text.find("broker") != std::string::npos)
         rolling_restart_ = entry.id;
     for (const Entry& entry : scenario.timeline)
-      if (entry.verb == Verb::elect && entry.unclean) unclean_election_ = entry.id;
+      if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);

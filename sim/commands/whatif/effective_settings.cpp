@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/record/result/symptom_kind.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
@@ -22,9 +23,10 @@ std::string value_in(const Entry& entry, std::string_view path) {
     const std::string prefix = "timeline." + entry.id + "." + std::string{word} + ".";
     return path.starts_with(prefix) ? path.substr(prefix.size()) : std::string_view{};
   };
-  if (const std::string_view name = below("set"); !name.empty())
-    return value_of(setting_values(entry.topic.config), name);
-  for (const SettingText& setting : entry.differing)
+  const auto* change = entry.get_if<verbs::AlterConfig>();
+  if (const std::string_view name = below("set"); change != nullptr && !name.empty())
+    return value_of(setting_values(change->topic.config), name);
+  for (const SettingText& setting : entry.action().new_settings())
     if (setting.name == below("config")) return setting.text;
   return "";
 }
@@ -47,19 +49,21 @@ bool follow_timeline(std::string& set, const Scenario& scenario) {
   const std::string owner = set.substr(0, config), name = set.substr(config + 8, sign - config - 8);
   const Entry* latest = nullptr;
   for (const Entry& entry : scenario.timeline) {
-    const bool topic = entry.verb == Verb::alter_config && owner == "topics." + entry.topic.name &&
-                       std::find(entry.settings.begin(), entry.settings.end(), name) != entry.settings.end();
-    const bool client = std::any_of(entry.targets.begin(), entry.targets.end(),
-                                    [&](const Target& target) {
-                                      return owner == "producers." + target.name || owner == "consumers." + target.name;
-                                    }) &&
-                        std::any_of(entry.differing.begin(), entry.differing.end(),
-                                    [&](const SettingText& setting) { return setting.name == name; });
+    const auto* change = entry.get_if<verbs::AlterConfig>();
+    const std::span<const SettingText> settings = entry.action().new_settings();
+    const bool topic = change != nullptr && owner == "topics." + change->topic.name &&
+                       std::find(change->settings.begin(), change->settings.end(), name) != change->settings.end();
+    const bool client =
+        std::any_of(entry.targets.begin(), entry.targets.end(),
+                    [&](const Target& target) {
+                      return owner == "producers." + target.name || owner == "consumers." + target.name;
+                    }) &&
+        std::any_of(settings.begin(), settings.end(), [&](const SettingText& setting) { return setting.name == name; });
     if (topic || client) latest = &entry;
   }
   if (latest == nullptr) return true;
   if (latest->id.empty()) return false;
-  set = "timeline." + latest->id + (latest->verb == Verb::alter_config ? ".set." : ".config.") + set.substr(config + 8);
+  set = "timeline." + latest->id + (latest->is<verbs::AlterConfig>() ? ".set." : ".config.") + set.substr(config + 8);
   return true;
 }
 

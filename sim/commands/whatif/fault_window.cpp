@@ -24,7 +24,7 @@ std::optional<std::size_t> last_fault(const Scenario& scenario, const std::vecto
     const Entry& entry = scenario.timeline[i];
     const bool fixed = entry.when.kind == When::Kind::at && entry.when.at.low == entry.when.at.high;
     const bool blamed = needed.empty() || std::find(needed.begin(), needed.end(), entry_text(entry)) != needed.end();
-    if (fixed && blamed && is_fault(entry.verb) && kStart + entry.when.at.low <= symptom_time + 1s) last = i;
+    if (fixed && blamed && entry.verb().time_sensitive && kStart + entry.when.at.low <= symptom_time + 1s) last = i;
   }
   return last;
 }

@@ -58,7 +58,7 @@ WhatIfRun PrefixSnapshot::without(std::size_t entry, Instant at, const Symptom& 
 
 WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
   Snapshot snapshot = before(at);
-  snapshot.run.strike(rescheduled(*scenario_, entry, at - kStart), entry);
+  snapshot.run.schedule_dormant_entry(rescheduled(*scenario_, entry, at - kStart), entry);
   return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
 }
 

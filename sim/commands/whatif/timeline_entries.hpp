@@ -13,8 +13,6 @@ namespace kafkasim::sim {
 struct Finding;
 struct Result;
 
-/// Whether the verb stops, slows or isolates something. Verbs that repair are not faults.
-bool is_fault(Verb verb);
 /// Names an entry for the user: "'crash: leader of orders-0'".
 std::string entry_text(const Entry& entry);
 /// The indices of a few entries that may have led to a finding: first those that it blames, then the nearest in time.

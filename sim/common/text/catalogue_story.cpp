@@ -85,6 +85,9 @@ std::span<const Template> story_templates() {
        "an admin client {succeeded?aborts|tries to abort} a transaction in {partitions}"},
       {"story.admin.preferred-election", "an admin client requests a preferred leader election[ for {partitions}]"},
       {"story.admin.unclean-election", "an admin client requests an unclean leader election[ for {partitions}]"},
+      {"story.admin.request",
+       "an admin client {succeeded?runs|tries to run} {verb}[ for {hosts}][ for {partitions}][ for topic {topic}]"
+       "[ for group {group}]"},
       {"story.condition-met", "condition met: {condition}"},
       {"story.never-happened", "never happened: {entries}"},
       {"story.entry-fails", "{entry} fails and has no effect"},

@@ -4,6 +4,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/drill_setup.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -14,7 +15,7 @@ constexpr std::size_t kDrillClockWidth = 10;
 // Whether the timeline entry with this id only waits, and does nothing to the cluster.
 bool is_wait(const Scenario& scenario, const std::string& id) {
   return std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [&](const Entry& entry) { return entry.verb == Verb::wait && entry.id == id; });
+                     [&](const Entry& entry) { return entry.is<verbs::Wait>() && entry.id == id; });
 }
 
 // The actions up to `until` and the cluster's reactions. Lines with findings are omitted, as they would give away the

@@ -3,6 +3,7 @@
 #include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -24,8 +25,8 @@ const DistributionSpec& processing_of(const World& world, const ConsumerDriver& 
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& entry = world.scenario().timeline[i];
     for (const FaultOn& fault : world.timeline.entries[i].in_force) {
-      if (entry.verb != Verb::slow || fault.host != driver.host || fault.since < since) continue;
-      spec = &entry.process;
+      if (!entry.is<verbs::Slow>() || fault.host != driver.host || fault.since < since) continue;
+      spec = &entry.get<verbs::Slow>().process;
       since = fault.since;
     }
   }

@@ -113,8 +113,7 @@ void Recording::before(std::uint64_t number, const Event& event) {
     if (admin_ && requester() == admin_) admin_request_ = std::get<Request>(envelope.body);
   } else if (event.kind == event_kind::entry) {
     entry_ = entry_of(world(), event);
-    const Verb verb = world().scenario().timeline[*entry_].verb;
-    if (verb == Verb::power_loss || verb == Verb::lose_data) snapshot_logs();
+    if (world().scenario().timeline[*entry_].verb().can_lose_data) snapshot_logs();
   } else if (event.kind == event_kind::end && world().phase == Phase::traffic) {
     snapshot_logs();  // an entry that repeats can be due
   }
@@ -147,7 +146,7 @@ void Recording::call_returned(HostIndex origin, const CallReturned& returned) {
     record_failed_call(origin, {.error = returned.error, .exception = std::string{returned.exception}, .since = began});
   } else if (host(origin).role == Role::producer) {
     const ProducerDriver& driver = producer_driver(origin);
-    if (driver.member && driver.calling && driver.calling->call == Verb::commit)
+    if (driver.member && driver.calling && driver.calling->call == ProducerMethod::commit_transaction)
       record_transaction_commit(*driver.member);
   }
 }

@@ -8,6 +8,10 @@
 #include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -18,7 +22,7 @@ bool is_in_force(const EntryState& state, HostIndex host) {
 }
 
 // The log directory that a disk fault applies to: -1 for all of them, none if the broker lacks the named partition.
-std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, const DiskFaultSpec& fault) {
+std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, const verbs::DiskFault& fault) {
   if (fault.dir > 0 || !fault.dir_of) return fault.dir - 1;
   const TopicPartition tp{View{world}.topic(fault.dir_of->topic), fault.dir_of->partition};
   const core::LogDir* disk = disk_of(host);
@@ -31,11 +35,12 @@ Impairment log_dir_failure(const World& world, const Host& host, std::int32_t di
   Impairment failure{.kind = ImpairmentKind::disk_full, .host = host.index, .log_dir = dir};
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& entry = world.scenario().timeline[i];
-    if (entry.verb != Verb::fill_disk && entry.verb != Verb::fail_disk) continue;
-    const std::optional<std::int32_t> named = faulty_dir(world, host, entry.disk);
+    const auto* fault = entry.get_if<verbs::DiskFailure>();
+    if (fault == nullptr) continue;
+    const std::optional<std::int32_t> named = faulty_dir(world, host, *fault);
     if (!is_in_force(world.timeline.entries[i], host.index) || (named != dir && named != -1)) continue;
     failure.entry = i;
-    if (entry.verb == Verb::fail_disk) failure.kind = ImpairmentKind::disk_failed;
+    if (entry.is<verbs::FailDisk>()) failure.kind = ImpairmentKind::disk_failed;
     break;
   }
   return failure;
@@ -75,17 +80,17 @@ void ImpairmentTracker::update_process(const World& world, const Host& host) {
 void ImpairmentTracker::open_stop(const World& world, const Host& host) {
   TrackedHost& tracked = hosts_[host.index];
   const bool ended = host.generation != tracked.generation;
-  const Verb verb = entry_ ? world.scenario().timeline[*entry_].verb : Verb::note;
+  const Verb& verb = entry_ ? world.scenario().timeline[*entry_].verb() : verbs::Note::kVerb;
   const bool closes =
       host.up() && tracked.driver && world.consumers[*tracked.driver].step == ConsumerDriver::Step::closing;
   Impairment stop{.kind = ImpairmentKind::shut_down, .host = host.index, .entry = entry_};
-  if (verb == Verb::power_loss && (ended || (tracked.powered && !host.powered))) {
+  if (verb.is<verbs::PowerLoss>() && (ended || (tracked.powered && !host.powered))) {
     stop.kind = ImpairmentKind::power_lost;
-  } else if (verb == Verb::crash && ended) {
+  } else if (verb.is<verbs::Crash>() && ended) {
     stop.kind = ImpairmentKind::crashed;
   } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
-  } else if (verb != Verb::shutdown && verb != Verb::restart && verb != Verb::leave) {
+  } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave>()) {
     if (host.role == Role::admin) return;
     stop.entry = tracked.leaving;
     if (host.role == Role::broker) {
@@ -117,7 +122,7 @@ void ImpairmentTracker::update_log_dirs(const World& world, const Host& host) {
 // Updates slow disks and wrong clocks.
 void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry) {
   const Entry& spec = world.scenario().timeline[entry];
-  if (spec.verb != Verb::slow_disk && spec.verb != Verb::clock) return;
+  if (!spec.is<verbs::SlowDisk, verbs::Clock>()) return;
   const EntryState& state = world.timeline.entries[entry];
   Ids& ids = by_entry_[entry];
   for (const std::size_t id : ids)
@@ -126,9 +131,9 @@ void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry
   for (const FaultOn& fault : state.in_force) {
     if (std::any_of(ids.begin(), ids.end(), [&](std::size_t id) { return at(id).host == fault.host; })) continue;
     Impairment impairment{.kind = ImpairmentKind::wrong_clock, .host = fault.host, .entry = entry};
-    impairment.value = spec.verb == Verb::clock ? spec.clock.by : spec.disk.fsync;
-    if (spec.verb == Verb::slow_disk) {
-      const std::optional<std::int32_t> dir = faulty_dir(world, world.hosts[fault.host], spec.disk);
+    impairment.value = spec.is<verbs::Clock>() ? spec.get<verbs::Clock>().by : spec.get<verbs::SlowDisk>().fsync;
+    if (spec.is<verbs::SlowDisk>()) {
+      const std::optional<std::int32_t> dir = faulty_dir(world, world.hosts[fault.host], spec.get<verbs::SlowDisk>());
       if (!dir || world.hosts[fault.host].role != Role::broker) continue;
       impairment.kind = ImpairmentKind::slow_disk;
       impairment.log_dir = *dir;
@@ -141,7 +146,7 @@ void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry
 void ImpairmentTracker::update_processing(const World& world) {
   std::map<HostIndex, std::pair<Instant, std::size_t>> latest_slow;
   for (std::size_t entry = 0; entry < by_entry_.size(); ++entry) {
-    if (world.scenario().timeline[entry].verb != Verb::slow) continue;
+    if (!world.scenario().timeline[entry].is<verbs::Slow>()) continue;
     for (const FaultOn& fault : world.timeline.entries[entry].in_force)
       latest_slow[fault.host] = std::max(latest_slow[fault.host], std::pair{fault.since, entry});
   }
@@ -152,7 +157,7 @@ void ImpairmentTracker::update_processing(const World& world) {
   }
   for (const auto& [host, fault] : latest_slow) {
     if (hosts_[host].slowed) continue;
-    const Duration mean = mean_time(world.scenario().timeline[fault.second].process);
+    const Duration mean = mean_time(world.scenario().timeline[fault.second].get<verbs::Slow>().process);
     if (mean <= usual_processing(world, host).value_or(mean)) continue;
     hosts_[host].slowed =
         open({.kind = ImpairmentKind::slow_processing, .host = host, .entry = fault.second, .value = mean});
@@ -161,15 +166,15 @@ void ImpairmentTracker::update_processing(const World& world) {
 
 // Handles the entries that act once and leave no fault in force: `lose_data`, `leave` and `sleep`.
 void ImpairmentTracker::update_one_time_faults(const World& world, std::size_t entry) {
-  const Verb verb = world.scenario().timeline[entry].verb;
+  const Verb& verb = world.scenario().timeline[entry].verb();
   const EntryState& state = world.timeline.entries[entry];
   if ((world.touched & domain::timeline) == 0 || state.status == EntryStatus::failed) return;
   for (const HostIndex host : state.hosts) {
-    if (verb == Verb::lose_data) close(open({.kind = ImpairmentKind::data_lost, .host = host, .entry = entry}));
+    if (verb.is<verbs::LoseData>()) close(open({.kind = ImpairmentKind::data_lost, .host = host, .entry = entry}));
     if (!hosts_[host].driver) continue;
-    if (verb == Verb::leave && world.consumers[*hosts_[host].driver].close_after) hosts_[host].leaving = entry;
+    if (verb.is<verbs::Leave>() && world.consumers[*hosts_[host].driver].close_after) hosts_[host].leaving = entry;
     const auto is_pending = [host](const Sleeper& sleeper) { return sleeper.host == host && !sleeper.id; };
-    if (verb == Verb::sleep && std::none_of(sleepers_.begin(), sleepers_.end(), is_pending))
+    if (verb.is<verbs::Sleep>() && std::none_of(sleepers_.begin(), sleepers_.end(), is_pending))
       sleepers_.push_back({.host = host, .entry = entry, .span = world.scenario().timeline[entry].lasts->low});
   }
 }

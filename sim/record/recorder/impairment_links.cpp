@@ -3,6 +3,7 @@
 
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -32,12 +33,13 @@ void ImpairmentTracker::update_links(const World& world, std::size_t entry) {
   const EntryState& state = world.timeline.entries[entry];
   if (!state.active && by_entry_[entry].empty()) return;
   Impairment fault{.kind = ImpairmentKind::partitioned, .links = state.cuts, .entry = entry};
-  if (spec.verb == Verb::isolate || spec.verb == Verb::cut || spec.verb == Verb::partition) {
+  if (spec.verb().blocks_links) {
     std::sort(fault.links.begin(), fault.links.end());
     fault.links.erase(std::unique(fault.links.begin(), fault.links.end()), fault.links.end());
     cover_links(world, fault);
   }
-  if (spec.verb != Verb::degrade) return;
+  const auto* degrade = spec.get_if<verbs::Degrade>();
+  if (degrade == nullptr) return;
   Duration delay{};
   for (const auto& [link, degradations] : world.network.degradations()) {
     const auto found = std::find_if(degradations.begin(), degradations.end(),
@@ -51,9 +53,9 @@ void ImpairmentTracker::update_links(const World& world, std::size_t entry) {
     fault.value = value;
     cover_links(world, fault);
   };
-  if (!spec.degrade.latency.is_zero() || !spec.degrade.jitter.is_zero()) keep(ImpairmentKind::slow_link, delay);
-  if (spec.degrade.loss.numerator > 0) keep(ImpairmentKind::lossy_link, {});
-  if (spec.degrade.bandwidth_bits > 0) keep(ImpairmentKind::narrow_link, {});
+  if (!degrade->latency.is_zero() || !degrade->jitter.is_zero()) keep(ImpairmentKind::slow_link, delay);
+  if (degrade->loss.numerator > 0) keep(ImpairmentKind::lossy_link, {});
+  if (degrade->bandwidth_bits > 0) keep(ImpairmentKind::narrow_link, {});
 }
 
 // Makes the entry's impairments of this kind cover exactly `fault.links`.
@@ -78,10 +80,10 @@ void ImpairmentTracker::cover_links(const World& world, const Impairment& fault)
 
 // A hold or a drop selects some kinds of messages, so it impairs a direction only once it has caught one there.
 void ImpairmentTracker::update_message_faults(const World& world, std::size_t entry) {
-  const Verb verb = world.scenario().timeline[entry].verb;
-  if (verb != Verb::hold && verb != Verb::drop) return;
+  const Verb& verb = world.scenario().timeline[entry].verb();
+  if (!verb.is<verbs::Hold, verbs::Drop>()) return;
   const EntryState& state = world.timeline.entries[entry];
-  const ImpairmentKind kind = verb == Verb::hold ? ImpairmentKind::messages_held : ImpairmentKind::messages_dropped;
+  const ImpairmentKind kind = verb.is<verbs::Hold>() ? ImpairmentKind::messages_held : ImpairmentKind::messages_dropped;
   Ids& ids = by_entry_[entry];
   if (ids.empty() && state.catching)
     ids.push_back(

@@ -64,7 +64,7 @@ void ImpairmentTracker::update(const World& world) {
       update_host_faults(world, entry);
     }
     update_processing(world);
-    if (entry_ && target_ == entry_step::strike) update_one_time_faults(world, *entry_);
+    if (entry_ && target_ == entry_step::apply) update_one_time_faults(world, *entry_);
   }
   if (timeline || (world.touched & domain::hosts) != 0) {
     for (const Host& host : world.hosts) {

@@ -7,15 +7,14 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/view.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim {
 
-std::string verb_name(const Entry& entry) { return std::string{row_of(entry.verb).name}; }
+std::string verb_name(const Entry& entry) { return std::string{entry.verb().name}; }
 
 std::string verb_word(const Entry& entry, bool several) {
-  const VerbWords& words = row_of(entry.verb).words;
-  return several ? words.several : words.one;
+  const VerbWords& words = entry.verb().words;
+  return several ? words.plural : words.singular;
 }
 
 std::string hosts_text(const View& view, const std::vector<HostIndex>& hosts) {

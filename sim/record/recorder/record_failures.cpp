@@ -12,13 +12,13 @@ constexpr Duration kSendSeriesGap = 2min;  // send() can block for a minute befo
 std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calling) {
   if (!calling) return std::nullopt;
   switch (calling->call) {
-    case Verb::start:
+    case ProducerMethod::init_transactions:
       return BlockingCall::init_transactions;
-    case Verb::commit:
+    case ProducerMethod::commit_transaction:
       return BlockingCall::commit_transaction;
-    case Verb::abort:
+    case ProducerMethod::abort_transaction:
       return BlockingCall::abort_transaction;
-    case Verb::send_offsets:
+    case ProducerMethod::send_offsets:
       return BlockingCall::send_offsets;
     default:
       return BlockingCall::flush;

@@ -5,6 +5,7 @@
 #include "sim/run/check/positions.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -104,7 +105,7 @@ PositionFact::Source Recording::source_of_seek(HostIndex member) const {
   const ConsumerDriver& driver = consumer_driver(member);
   const bool begins = driver.step == ConsumerDriver::Step::listening || event_kind_ == event_kind::started;
   if (begins && keeps_own_offsets(driver.member)) return PositionFact::Source::own_offsets;
-  const bool scripted = driver.calling && world().scenario().timeline[*driver.calling].verb == Verb::seek;
+  const bool scripted = driver.calling && world().scenario().timeline[*driver.calling].is<verbs::Seek>();
   return scripted ? PositionFact::Source::seek : PositionFact::Source::seek_after_failure;
 }
 

@@ -5,6 +5,8 @@
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -25,11 +27,11 @@ void Recording::record_entries() {
   };
   for (std::size_t i = 0; i < entries_.size(); ++i) {
     const EntryState& state = world().timeline.entries[i];
-    const Verb verb = world().scenario().timeline[i].verb;
+    const Verb& verb = world().scenario().timeline[i].verb();
     EntrySnapshot& seen = entries_[i];
-    const bool took_effect = state.status != EntryStatus::failed || only_looks(verb);
-    if (std::exchange(seen.struck, state.struck) != state.struck && took_effect)
-      add({.stamp = {state.struck, now_.event}, .entry = i, .is_reaction = verb == Verb::wait && entry_ != i});
+    const bool took_effect = state.status != EntryStatus::failed || verb.only_observes;
+    if (std::exchange(seen.applied_at, state.applied_at) != state.applied_at && took_effect)
+      add({.stamp = {state.applied_at, now_.event}, .entry = i, .is_reaction = verb.is<verbs::Wait>() && entry_ != i});
     if (std::exchange(seen.ended, state.ended) != state.ended) add({.stamp = now_, .entry = i, .ended = true});
     seen.done = seen.done || state.status == EntryStatus::done;
   }
@@ -59,7 +61,7 @@ void Recording::record_processes() {
 void Recording::record_end_of_traffic() {
   facts_.traffic_end = now_;
   for (const EntryState& entry : world().timeline.entries)  // observers do not see the event in which a `wait` ends
-    if (entry.struck != kNever) facts_.traffic_end.at = std::max(facts_.traffic_end.at, entry.struck);
+    if (entry.applied_at != kNever) facts_.traffic_end.at = std::max(facts_.traffic_end.at, entry.applied_at);
   for (std::size_t group = 0; group < groups_.size(); ++group)
     facts_.groups[group].at_end_of_traffic = offsets_of(group);
   if (world().phase != Phase::settling) return;
@@ -71,7 +73,7 @@ void Recording::record_end_of_traffic() {
 void Recording::record_scripted_poll(HostIndex origin, const PollReturned& returned) {
   constexpr std::int64_t kMaxValues = 6;
   const std::optional<std::size_t> entry = consumer_driver(origin).calling;
-  if (!entry || world().scenario().timeline[*entry].verb != Verb::poll || entries_[*entry].done) return;
+  if (!entry || !world().scenario().timeline[*entry].is<verbs::Poll>() || entries_[*entry].done) return;
   PollFact& fact = facts_.polls[*entry];
   for (const PolledRecords& range : returned.records) {
     const std::int64_t first = range.first.value();

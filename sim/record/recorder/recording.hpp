@@ -91,7 +91,7 @@ class Recording {
   };
   /// The state of a timeline entry when the recorder last inspected it.
   struct EntrySnapshot {
-    Instant struck = kNever, ended = kNever;
+    Instant applied_at = kNever, ended = kNever;
     bool done = false;
   };
 

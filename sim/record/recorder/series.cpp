@@ -9,7 +9,7 @@
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -230,17 +230,17 @@ std::string faults_csv(const View& view) {
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const Entry& entry = entries[i];
     const EntryState& state = view.timeline().entries[i];
-    if (state.struck == kNever || entry.verb == Verb::wait || entry.verb == Verb::expect) continue;
-    std::string struck;
-    for (const HostIndex host : state.hosts) struck += (struck.empty() ? "" : " + ") + view.host(host).name;
-    std::string label = entry.verb == Verb::note
-                            ? entry.text
+    if (state.applied_at == kNever || entry.is<verbs::Wait, verbs::Expect>()) continue;
+    std::string hosts;
+    for (const HostIndex host : state.hosts) hosts += (hosts.empty() ? "" : " + ") + view.host(host).name;
+    std::string label = entry.is<verbs::Note>()
+                            ? entry.get<verbs::Note>().text
                             : hosts_text(view, state.hosts) + " " + verb_word(entry, state.hosts.size() != 1);
     if (state.hosts.size() > 3) label = std::to_string(state.hosts.size()) + " machines " + verb_word(entry, true);
-    text += csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(struck) + "," +
-            seconds_text(state.struck - kStart) + "," +
-            (state.ended == kNever ? "" : seconds_text(state.ended - kStart)) + "," +
-            (row_of(entry.verb).fault ? "1" : "0") + "," + csv_field(label) + "\n";
+    text += csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(hosts) + "," +
+            seconds_text(state.applied_at - kStart) + "," +
+            (state.ended == kNever ? "" : seconds_text(state.ended - kStart)) + "," + (entry.verb().fault ? "1" : "0") +
+            "," + csv_field(label) + "\n";
   }
   return text;
 }

@@ -3,6 +3,7 @@
 
 #include "sim/record/recorder/wait_reader.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -117,7 +118,7 @@ void WaitReader::expand_disk(const Wait& wait) {
   Duration longest = 2 * usual;
   for (const std::size_t id : impairments_->in_force(wait.host, wait.host, ImpairmentKind::slow_disk)) {
     const Impairment& fault = impairments_->at(id);
-    const Ratio& factor = world_->scenario().timeline[fault.entry.value()].disk.factor;
+    const Ratio& factor = world_->scenario().timeline[fault.entry.value()].get<verbs::SlowDisk>().factor;
     const Duration time = usual / factor.denominator * factor.numerator + (wait.limit != 0 ? fault.value : Duration{});
     if ((fault.log_dir >= 0 && fault.log_dir != wait.observed) || time < longest) continue;
     slowest = id;

@@ -16,17 +16,17 @@ Instant ready_time(const core::ProducerBatch& batch, Duration linger) {
   return batch.full() ? std::clamp(last.timestamp(last.count - 1), batch.created, lingered) : lingered;
 }
 
-std::optional<BlockingCall> call_for(Verb verb) {
-  switch (verb) {
-    case Verb::flush:
+std::optional<BlockingCall> call_for(ProducerMethod method) {
+  switch (method) {
+    case ProducerMethod::flush:
       return BlockingCall::flush;
-    case Verb::start:
+    case ProducerMethod::init_transactions:
       return BlockingCall::init_transactions;
-    case Verb::commit:
+    case ProducerMethod::commit_transaction:
       return BlockingCall::commit_transaction;
-    case Verb::abort:
+    case ProducerMethod::abort_transaction:
       return BlockingCall::abort_transaction;
-    case Verb::send_offsets:
+    case ProducerMethod::send_offsets:
       return BlockingCall::send_offsets;
     default:
       return std::nullopt;

@@ -4,7 +4,6 @@
 
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim::page {
 namespace {
@@ -31,27 +30,8 @@ std::string_view impairment_of(const World& world, const Host& host) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const EntryState& state = world.timeline.entries[i];
     if (!state.active || std::find(state.hosts.begin(), state.hosts.end(), host.index) == state.hosts.end()) continue;
-    switch (world.scenario().timeline[i].verb) {
-      case Verb::slow:
-        return "slow";
-      case Verb::slow_disk:
-        return "slow disk";
-      case Verb::fill_disk:
-        return "full disk";
-      case Verb::fail_disk:
-        return "failed disk";
-      case Verb::degrade:
-        return "bad link";
-      case Verb::clock:
-        return "wrong clock";
-      case Verb::isolate:
-      case Verb::cut:
-      case Verb::partition:
-        if (!state.cuts.empty()) return "partly cut off";
-        break;
-      default:
-        break;
-    }
+    const Verb& verb = world.scenario().timeline[i].verb();
+    if (!verb.machine_state.empty() && !(verb.blocks_links && state.cuts.empty())) return verb.machine_state;
   }
   return "running";
 }
@@ -100,7 +80,7 @@ void HostTracker::update(const World& world, Instant at) {
     const bool open = !activations_[i].empty() && activations_[i].back().to == kNever;
     if (state.active && !open) activations_[i].push_back({at, kNever, state.hosts});
     if (!state.active && open) activations_[i].back().to = at;
-    if (state.struck != kNever && row_of(world.scenario().timeline[i].verb).fault) fault_free_ = false;
+    if (state.applied_at != kNever && world.scenario().timeline[i].verb().fault) fault_free_ = false;
   }
   for (const Host& host : world.hosts) {
     auto& states = hosts_[host.index].states;

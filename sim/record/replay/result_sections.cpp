@@ -14,8 +14,8 @@
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim::page {
 namespace {
@@ -35,7 +35,8 @@ const Figures* find(const Named<Figures>& entries, std::string_view name) {
 }
 
 std::string fault_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts) {
-  if (hosts.empty()) return entry.text.empty() ? verb_name(entry) : verb_name(entry) + ": " + entry.text;
+  const auto* messages = entry.get_if<verbs::MessageFault>();
+  if (hosts.empty()) return messages == nullptr ? verb_name(entry) : verb_name(entry) + ": " + messages->type;
   if (hosts.size() > 3) return std::to_string(hosts.size()) + " machines " + verb_word(entry, true);
   std::vector<std::string> names;
   names.reserve(hosts.size());
@@ -210,10 +211,10 @@ void write_faults(JsonWriter& json, const View& view, const HostTracker& tracker
   json.key("faults").begin_array();
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const EntryState& state = view.timeline().entries[i];
-    if (state.struck == kNever || !row_of(entries[i].verb).fault) continue;
+    if (state.applied_at == kNever || !entries[i].verb().fault) continue;
     // An entry that cannot be reverted is never active, so the tracker has no period for it.
     std::vector<HostTracker::Activation> activations = tracker.activations(i);
-    if (activations.size() < 2) activations = {{state.struck, state.ended, state.hosts}};
+    if (activations.size() < 2) activations = {{state.applied_at, state.ended, state.hosts}};
     for (std::size_t n = 0; n < std::min(activations.size(), kMaxActivations); ++n) {
       json.begin_object();
       write_text(json, "id", entries[i].id);

@@ -7,8 +7,8 @@
 #include "sim/record/replay/editable_settings.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim::page {
 namespace {
@@ -53,12 +53,12 @@ std::string range_text(const DurationRange& range) {
 
 // Describes a timeline entry in enough detail to show whether two runs had the same faults.
 std::string timeline_entry_text(const Entry& entry) {
-  std::string text{row_of(entry.verb).name};
+  std::string text{entry.verb().name};
   for (const Target& target : entry.targets) text += " " + target.text;
   if (entry.when.kind == When::Kind::at) text += " at " + range_text(entry.when.at);
   if (entry.when.kind == When::Kind::condition) text += " when " + entry.when.condition;
   if (entry.lasts) text += " for " + range_text(*entry.lasts);
-  for (const SettingText& setting : entry.differing) text += " " + setting.name + "=" + setting.text;
+  for (const SettingText& setting : entry.action().new_settings()) text += " " + setting.name + "=" + setting.text;
   return text;
 }
 
@@ -125,7 +125,7 @@ void write_settings(JsonWriter& json, const World& world) {
   json.end_object();
   json.key("timeline").begin_array();
   for (const Entry& entry : scenario.timeline)
-    if (!only_looks(entry.verb) && entry.verb != Verb::wait) json.string(timeline_entry_text(entry));
+    if (!entry.verb().only_observes && !entry.is<verbs::Wait>()) json.string(timeline_entry_text(entry));
   json.end_array();
   write_editable_settings(json, scenario);
   json.end_object();

@@ -13,7 +13,6 @@
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/timeline.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -70,7 +69,7 @@ class Filler {
       one.overlooked = ask.overlooked;
       one.next = ask.next;
       one.concerned = ask.concerns(view_.scenario().variant);
-      one.until = struck(ask.until);
+      one.until = applied_at(ask.until);
       for (const AnswerSpec& offered : ask.answers) {
         AnswerResult& answer = one.answers.emplace_back();
         answer.text = offered.text;
@@ -87,8 +86,8 @@ class Filler {
     for (std::size_t i = 0; i < view_.scenario().timeline.size(); ++i) {
       const Entry& entry = view_.scenario().timeline[i];
       const EntryState& state = view_.timeline().entries[i];
-      EntryResult one{entry.id, std::nullopt, std::string{row_of(entry.verb).name}, {}, state.got};
-      if (state.struck != kNever) one.at = state.struck;
+      EntryResult one{entry.id, std::nullopt, std::string{entry.verb().name}, {}, state.got};
+      if (state.applied_at != kNever) one.at = state.applied_at;
       for (const HostIndex host : state.hosts) one.hosts.push_back(view_.host(host).name);
       result_.timeline.push_back(std::move(one));
     }
@@ -243,11 +242,11 @@ class Filler {
   }
 
   // When the entry with that id took effect.
-  std::optional<Instant> struck(const std::string& id) const {
+  std::optional<Instant> applied_at(const std::string& id) const {
     const std::vector<Entry>& entries = view_.scenario().timeline;
     for (std::size_t i = 0; i < entries.size(); ++i)
-      if (!id.empty() && entries[i].id == id && view_.timeline().entries[i].struck != kNever)
-        return view_.timeline().entries[i].struck;
+      if (!id.empty() && entries[i].id == id && view_.timeline().entries[i].applied_at != kNever)
+        return view_.timeline().entries[i].applied_at;
     return std::nullopt;
   }
 

@@ -46,7 +46,7 @@ Instant partitioned_since(const View& view, const GroupHistory& group, HostIndex
   for (const EntryState& entry : view.timeline().entries)
     for (const auto& [from, to] : entry.cuts)
       if ((from == member && to == coordinator->index) || (from == coordinator->index && to == member))
-        since = std::min(since, entry.struck);
+        since = std::min(since, entry.applied_at);
   return since;
 }
 

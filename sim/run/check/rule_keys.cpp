@@ -9,13 +9,16 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 bool asks_for_partitions(const Scenario& scenario) {
   return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
-    return entry.verb == Verb::add_partitions || entry.send.partition.has_value();
+    const auto* send = entry.get_if<verbs::SendRecords>();
+    return entry.is<verbs::AddPartitions>() || (send != nullptr && send->partition.has_value());
   });
 }
 
@@ -79,7 +82,8 @@ struct Keys {
 bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer) {
   // A new version of the application may have another mind.
   const bool changes = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
-    return std::any_of(entry.differing.begin(), entry.differing.end(),
+    const std::span<const SettingText> settings = entry.action().new_settings();
+    return std::any_of(settings.begin(), settings.end(),
                        [](const SettingText& one) { return one.name == "partitioner.ignore.keys"; });
   });
   return asks_for_partitions(scenario) || changes || producer.config.partitioner_ignore_keys ||

@@ -9,6 +9,8 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/type_check.hpp"
 #include "sim/scenario/expression/lexer.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/yaml/invalid_definitions.hpp"
 
 namespace kafkasim::sim {
@@ -37,8 +39,10 @@ bool is_own_name(const Scenario& scenario, const std::string& word) {
   };
   return in(scenario.topics) || in(scenario.producers) || in(scenario.consumers) || in(scenario.queues) ||
          in(scenario.senders) || in(scenario.receivers) ||
-         std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [&word](const Entry& entry) { return entry.id == word || entry.topic.name == word; });
+         std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&word](const Entry& entry) {
+           const auto* request = entry.get_if<verbs::TopicRequest>();
+           return entry.id == word || (request != nullptr && request->topic.name == word);
+         });
 }
 
 // Values alone: nothing that a run could change.
@@ -291,9 +295,8 @@ void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnos
   };
   for (const Entry& entry : scenario.timeline) {
     if (entry.when.kind == When::Kind::condition) one(entry.when.condition, entry.when.condition_place, true);
-    if (entry.verb == Verb::restart && !entry.condition.empty()) one(entry.condition, entry.condition_place, true);
-    if (entry.verb == Verb::wait && !entry.wait_for) one(entry.condition, entry.condition_place, true);
-    lines(entry.lines, true);
+    if (const WrittenCondition* awaited = entry.action().awaited_condition()) one(awaited->text, awaited->place, true);
+    if (const auto* expect = entry.get_if<verbs::Expect>()) lines(expect->lines, true);
   }
   lines(scenario.expect, false);
   for (const AskSpec& ask : scenario.ask)

@@ -43,7 +43,7 @@ class Evaluator {
       case TimeScope::Kind::always:
         return first_false(test, scopes_.interval_of(line)) == kNever;
       case TimeScope::Kind::unchanged_after:
-        return unchanged(test, scopes_.struck(line.entry), view_.now());
+        return unchanged(test, scopes_.applied_at(line.entry), view_.now());
     }
     return false;
   }
@@ -99,7 +99,7 @@ class Evaluator {
         return so_far(line.test) ? Moment{Moment::Kind::within, kStart, line.scope.at}
                                  : Moment{Moment::Kind::at, line.scope.at};
       case TimeScope::Kind::at_entry: {
-        const Instant at = scopes_.struck(entry);
+        const Instant at = scopes_.applied_at(entry);
         return so_far(line.test) ? Moment{Moment::Kind::within, kStart, scopes_.follows(entry) ? at : at - Duration{1}}
                                  : Moment{Moment::Kind::before, at, {}, entry};
       }
@@ -209,10 +209,10 @@ class Evaluator {
     if (node.name.name->measure == Measure::final) {
       // Dated by answers, for one of which the entry may have waited, or by the death of a process.
       const bool answered = scopes_.follows(entry) && node.name.name->name != "lost_unacked";
-      return answered ? series.at(scopes_.struck(entry)) : series.before(scopes_.struck(entry));
+      return answered ? series.at(scopes_.applied_at(entry)) : series.before(scopes_.applied_at(entry));
     }
     const std::optional<Value> known = value_before_entry(view_.metric_history(), node.key, entry.entry, entry.end);
-    return known ? *known : series.before(scopes_.struck(entry));
+    return known ? *known : series.before(scopes_.applied_at(entry));
   }
 
   // A counter that has not been looked at yet stands at 0.
@@ -255,7 +255,7 @@ class Evaluator {
 
   Value elapsed(const Test& test, EntryInstant entry) {
     if (!scopes_.known(entry)) return Value::none();
-    const Instant from = scopes_.struck(entry);
+    const Instant from = scopes_.applied_at(entry);
     const bool now = is_true(test, {Moment::Kind::at, from, {}});
     // A condition that held already cannot be waited for.
     if (now && is_true(test, {Moment::Kind::before, from, {}})) return Value::none();

@@ -4,6 +4,7 @@
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -53,18 +54,20 @@ std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verd
   for (std::size_t i = 0; i < timeline.entries.size(); ++i) {
     const Entry& entry = view.scenario().timeline[i];
     const EntryState& state = timeline.entries[i];
-    if (state.status == EntryStatus::failed && entry.verb == Verb::wait)
+    const auto* wait = entry.get_if<verbs::Wait>();
+    if (state.status == EntryStatus::failed && wait != nullptr)
       outcomes.push_back(
-          {"wait: " + entry.condition, false, "not true within " + duration_text(entry.within), entry.place});
-    if (state.status == EntryStatus::started && entry.verb == Verb::wait && !entry.wait_for)
-      outcomes.push_back({"wait: " + entry.condition, false, "not true before the run ended", entry.place});
-    if (state.status == EntryStatus::failed && (entry.verb == Verb::lose_data || entry.verb == Verb::resend))
-      outcomes.push_back({entry.verb == Verb::resend ? "resend" : "lose_data", false, state.got, entry.place});
-    if (entry.verb == Verb::expect && state.status == EntryStatus::waiting)
-      for (const ExpectLine& line : entry.lines) outcomes.push_back({line.text, false, "never evaluated", line.place});
-    if (!entry.gets.empty() && state.struck != kNever && !same_result(state.got, entry.gets))
+          {"wait: " + wait->condition.text, false, "not true within " + duration_text(wait->within), entry.place});
+    if (state.status == EntryStatus::started && wait != nullptr && !wait->duration)
+      outcomes.push_back({"wait: " + wait->condition.text, false, "not true before the run ended", entry.place});
+    if (state.status == EntryStatus::failed && entry.verb().reports_failure)
+      outcomes.push_back({std::string{entry.verb().name}, false, state.got, entry.place});
+    if (entry.is<verbs::Expect>() && state.status == EntryStatus::waiting)
+      for (const ExpectLine& line : entry.get<verbs::Expect>().lines)
+        outcomes.push_back({line.text, false, "never evaluated", line.place});
+    if (!entry.gets.empty() && state.applied_at != kNever && !same_result(state.got, entry.gets))
       outcomes.push_back({"gets: " + entry.gets, false, state.got.empty() ? "no result" : state.got, entry.place});
-    else if (!entry.gets.empty() && state.struck != kNever && state.unanswered > 0)
+    else if (!entry.gets.empty() && state.applied_at != kNever && state.unanswered > 0)
       outcomes.push_back({"gets: " + entry.gets, false, "some calls did not return", entry.place});
   }
   for (const ExpectLine& item : view.scenario().expect) outcomes.push_back(evaluate_item(item, view, verdict));

@@ -1,6 +1,7 @@
 #include "sim/run/expect/metric_uses.hpp"
 
 #include "sim/run/expect/compiled.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -38,8 +39,9 @@ std::vector<MetricUse> metric_uses(const Scenario& scenario) {
   for (const Entry& entry : scenario.timeline) {
     if (entry.when.kind == When::Kind::condition)
       collector.add_line(entry.when.condition, entry.when.condition_place, true);
-    collector.add_line(entry.condition, entry.condition_place, true);
-    collector.add_lines(entry.lines);
+    if (const WrittenCondition* awaited = entry.action().awaited_condition())
+      collector.add_line(awaited->text, awaited->place, true);
+    if (const auto* expect = entry.get_if<verbs::Expect>()) collector.add_lines(expect->lines);
   }
   collector.add_lines(scenario.expect);
   for (const AskSpec& ask : scenario.ask)

@@ -5,6 +5,7 @@
 
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 
@@ -17,7 +18,7 @@ std::string TimeScopes::missing(const CompiledLine& line, bool run_ended) const 
     return (run_ended ? "the run ended at " : "the run has only reached ") + elapsed_text(view_.now());
   for (const auto& [id, at] : {std::pair{&scope.id, &line.entry}, std::pair{&scope.to, &line.to}})
     if (!id->empty() && !known(*at)) return "'" + *id + (at->end ? "' never came" : "' never happened");
-  if (scope.kind == TimeScope::Kind::from_to && struck(line.to) < struck(line.entry))
+  if (scope.kind == TimeScope::Kind::from_to && applied_at(line.to) < applied_at(line.entry))
     return "'" + scope.to + "' came before '" + scope.id + "'";
   return "";
 }
@@ -27,7 +28,7 @@ std::optional<RunInterval> TimeScopes::window_of(const CompiledLine& line) const
     case TimeScope::Kind::at_instant:
       return RunInterval{kStart, line.scope.at};
     case TimeScope::Kind::at_entry:
-      return RunInterval{kStart, struck(line.entry), true};
+      return RunInterval{kStart, applied_at(line.entry), true};
     case TimeScope::Kind::before:
     case TimeScope::Kind::after:
     case TimeScope::Kind::during:
@@ -42,15 +43,15 @@ RunInterval TimeScopes::interval_of(const CompiledLine& line) const {
   const Instant now = view_.now();
   switch (line.scope.kind) {
     case TimeScope::Kind::before:
-      return {kStart, struck(line.entry), true};
+      return {kStart, applied_at(line.entry), true};
     case TimeScope::Kind::after:
-      return {struck(line.entry), now};
+      return {applied_at(line.entry), now};
     case TimeScope::Kind::during: {
-      const Instant undone = struck({line.entry.entry, true});
-      return {struck(line.entry), std::min(undone, now), undone <= now};
+      const Instant undone = applied_at({line.entry.entry, true});
+      return {applied_at(line.entry), std::min(undone, now), undone <= now};
     }
     case TimeScope::Kind::from_to:
-      return {struck(line.entry), struck(line.to), true};
+      return {applied_at(line.entry), applied_at(line.to), true};
     default:
       return {kStart, now};
   }
@@ -71,16 +72,16 @@ Moment TimeScopes::span_of(const CompiledLine& line) const {
   return span;
 }
 
-Instant TimeScopes::struck(EntryInstant at) const {
+Instant TimeScopes::applied_at(EntryInstant at) const {
   if (at.time) return *at.time;
   const EntryState& state = view_.timeline().entries.at(at.entry);
-  return at.end ? state.ended : state.struck;
+  return at.end ? state.ended : state.applied_at;
 }
 
 bool TimeScopes::follows(EntryInstant at) const {
   const Entry& entry = view_.scenario().timeline[at.entry];
   return !at.end && (entry.when.kind == When::Kind::previous || entry.when.kind == When::Kind::condition ||
-                     entry.verb == Verb::wait);
+                     entry.is<verbs::Wait>());
 }
 
 }  // namespace kafkasim::sim

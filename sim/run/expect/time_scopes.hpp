@@ -44,8 +44,8 @@ class TimeScopes {
   Moment span_of(const CompiledLine& line) const;
 
   /// When the entry was applied or reverted; kNever if that has not happened.
-  Instant struck(EntryInstant at) const;
-  bool known(EntryInstant at) const { return struck(at) != kNever; }
+  Instant applied_at(EntryInstant at) const;
+  bool known(EntryInstant at) const { return applied_at(at) != kNever; }
   /// Whether the entry acts because of something at the same instant, such as a response or a condition.
   bool follows(EntryInstant at) const;
 

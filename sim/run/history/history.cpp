@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/run/history/takeovers.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -32,11 +33,12 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
   }
   for (std::size_t t = 0; t < scenario.topics.size(); ++t)
     min_isr_[TopicId{static_cast<std::int32_t>(t)}] = scenario.topics[t].config.min_insync_replicas;
-  for (const Entry& entry : scenario.timeline)
-    for (std::int32_t t = 0; entry.verb == Verb::create_topic && t < static_cast<std::int32_t>(names_->topics.size());
-         ++t)
-      if (names_->topics[static_cast<std::size_t>(t)] == entry.topic.name)
-        min_isr_.try_emplace(TopicId{t}, entry.topic.config.min_insync_replicas);
+  for (const Entry& entry : scenario.timeline) {
+    const auto* create = entry.get_if<verbs::CreateTopic>();
+    for (std::int32_t t = 0; create != nullptr && t < static_cast<std::int32_t>(names_->topics.size()); ++t)
+      if (names_->topics[static_cast<std::size_t>(t)] == create->topic.name)
+        min_isr_.try_emplace(TopicId{t}, create->topic.config.min_insync_replicas);
+  }
   const auto id_of = [this](const std::string& topic) {
     const auto found = std::find(names_->topics.begin(), names_->topics.end(), topic);
     return TopicId{static_cast<std::int32_t>(found - names_->topics.begin())};

@@ -11,7 +11,10 @@
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/call_outcomes.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -61,9 +64,10 @@ int partitions_ever(const Scenario& scenario, std::string_view name) {
   for (const TopicSpec& topic : scenario.topics)
     if (topic.name == name) count = count_of(topic);
   for (const Entry& entry : scenario.timeline) {
-    if (entry.topic.name != name) continue;
-    if (entry.verb == Verb::create_topic) count = std::max(count, count_of(entry.topic));
-    if (entry.verb == Verb::add_partitions) count = std::max(count, entry.topic.partitions);
+    const auto* request = entry.get_if<verbs::TopicRequest>();
+    if (request == nullptr || request->topic.name != name) continue;
+    if (entry.is<verbs::CreateTopic>()) count = std::max(count, count_of(request->topic));
+    if (entry.is<verbs::AddPartitions>()) count = std::max(count, request->topic.partitions);
   }
   return count;
 }
@@ -94,8 +98,8 @@ struct Binder {
   // Members can join it later.
   bool grows(const GroupSpec& group) const {
     return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](const Entry& entry) {
-      return entry.verb == Verb::join && std::any_of(entry.targets.begin(), entry.targets.end(),
-                                                     [&](const Target& target) { return target.name == group.name; });
+      return entry.is<verbs::Join>() && std::any_of(entry.targets.begin(), entry.targets.end(),
+                                                    [&](const Target& target) { return target.name == group.name; });
     });
   }
 
@@ -207,7 +211,7 @@ struct Binder {
     }
     if (kind == "hold") {
       for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
-        if (scenario.timeline[i].verb == Verb::hold && scenario.timeline[i].id == only && !only.empty())
+        if (scenario.timeline[i].is<verbs::Hold>() && scenario.timeline[i].id == only && !only.empty())
           return subject.number = static_cast<std::int64_t>(i), true;
       return false;
     }
@@ -301,7 +305,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   };
   for (const TopicSpec& topic : scenario.topics) add(topic);
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::create_topic) add(entry.topic);
+    if (const auto* create = entry.get_if<verbs::CreateTopic>()) add(create->topic);
   return words;
 }
 

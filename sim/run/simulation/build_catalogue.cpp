@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <memory>
 
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 bool commits_offsets(const Scenario& scenario) {
-  const auto sends_offsets = [](const Entry& entry) { return entry.verb == Verb::send_offsets; };
+  const auto sends_offsets = [](const Entry& entry) { return entry.is<verbs::SendOffsets>(); };
   return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), sends_offsets) ||
          std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
                      [](const GroupSpec& group) { return group.has_id(); });
@@ -35,9 +37,10 @@ CataloguePtr build_catalogue(const Scenario& scenario) {
   names->offsets_topic = internal(kOffsetsTopic, commits_offsets(scenario));
   if (!names->transactional_ids.empty()) names->transactions_topic = internal(kTransactionsTopic, true);
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::create_topic &&
-        std::find(names->topics.begin(), names->topics.end(), entry.topic.name) == names->topics.end())
-      names->topics.push_back(entry.topic.name);
+    if (const auto* create = entry.get_if<verbs::CreateTopic>();
+        create != nullptr &&
+        std::find(names->topics.begin(), names->topics.end(), create->topic.name) == names->topics.end())
+      names->topics.push_back(create->topic.name);
   for (const GroupSpec& group : scenario.consumers) names->groups.push_back(group.name);
   return names;
 }

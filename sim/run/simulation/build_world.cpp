@@ -23,6 +23,8 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -77,15 +79,14 @@ struct Builder {
     std::vector<Diagnostic> unused;
     for (const Entry& entry : scenario.timeline) {
       plan->acting_number.push_back(static_cast<std::uint32_t>(plan->acting.size()));
-      if (!only_looks(entry.verb)) plan->acting.push_back(plan->acting_number.size() - 1);
+      if (!entry.verb().only_observes) plan->acting.push_back(plan->acting_number.size() - 1);
       conditions->when.push_back(
           entry.when.kind == When::Kind::condition
               ? compile_condition(entry.when.condition, entry.when.condition_place, scenario, unused)
               : Condition{});
-      const bool awaits = (entry.verb == Verb::wait && !entry.wait_for) || entry.verb == Verb::restart;
-      conditions->wait.push_back(awaits && !entry.condition.empty()
-                                     ? compile_condition(entry.condition, entry.condition_place, scenario, unused)
-                                     : Condition{});
+      const WrittenCondition* awaited = entry.action().awaited_condition();
+      conditions->wait.push_back(awaited != nullptr ? compile_condition(awaited->text, awaited->place, scenario, unused)
+                                                    : Condition{});
       conditions->expectations.push_back(expectations_of(entry, unused));
       if (watches(entry)) plan->watchful.push_back(conditions->expectations.size() - 1);
     }
@@ -116,7 +117,8 @@ struct Builder {
 
   std::vector<TimelineExpectation> expectations_of(const Entry& entry, std::vector<Diagnostic>& diagnostics) const {
     std::vector<TimelineExpectation> items;
-    for (const ExpectLine& line : entry.lines) {
+    if (!entry.is<verbs::Expect>()) return items;
+    for (const ExpectLine& line : entry.get<verbs::Expect>().lines) {
       TimelineExpectation item{.text = line.text, .alternatives = {}};
       const auto compile = [&](const ExpectLine& one) {
         return compile_condition(one.text, one.place, scenario, diagnostics);
@@ -168,7 +170,7 @@ struct Builder {
       add_host(Role::producer, NodeId{}, producer.name, producer.rack);
     for (std::size_t g = 0; g < scenario.consumers.size(); ++g) group_hosts(g);
     if (std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                    [](const Entry& entry) { return by_operator(entry.verb); }))
+                    [](const Entry& entry) { return entry.verb().admin_request; }))
       add_host(Role::admin, NodeId{}, "operator", "");
     for (const QueueSpec& queue : scenario.queues) add_host(Role::queue, NodeId{}, queue.name, "");
     for (const SenderSpec& sender : scenario.senders) add_host(Role::sender, NodeId{}, sender.name, "");
@@ -194,10 +196,11 @@ struct Builder {
       last = std::max(last, member.number);
     }
     for (const Entry& entry : scenario.timeline) {
-      if (entry.verb != Verb::join) continue;
+      const auto* join = entry.get_if<verbs::Join>();
+      if (join == nullptr) continue;
       for (const Target& target : entry.targets)
-        for (int i = 0; target.name == group.name && i < entry.members * times(entry); ++i) {
-          MemberSpec member = entry.targets.size() == 1 ? entry.member : group.prototype;
+        for (int i = 0; target.name == group.name && i < join->members * times(entry); ++i) {
+          MemberSpec member = entry.targets.size() == 1 ? join->member : group.prototype;
           member.number = ++last;
           add_member(g, member, true);
         }
@@ -483,7 +486,7 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
   for (const Host& host : builder.world.hosts) names.push_back(host.name);
   // A poll() that the timeline makes is told with what it returned.
   const bool polls = std::any_of(builder.scenario.timeline.begin(), builder.scenario.timeline.end(),
-                                 [](const Entry& entry) { return entry.verb == Verb::poll; });
+                                 [](const Entry& entry) { return entry.is<verbs::Poll>(); });
   builder.world.history =
       History{builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const MetricUse& use) {
                 const bool of_readers = (use.name->domains & domain::consumers) != 0;

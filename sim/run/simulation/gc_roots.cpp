@@ -10,7 +10,9 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/build_catalogue.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -33,8 +35,7 @@ std::string reason_to_keep(const MetricUse& use) {
 
 bool has_keys(const Scenario& scenario, const ProducerSpec& producer) {
   return producer.key.kind != KeySpec::Kind::none ||
-         std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [](const Entry& entry) { return !entry.send.batches.empty(); });
+         std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
 }
 
 // The long-term average of the records per second that a producer sends.
@@ -75,9 +76,10 @@ Duration max_run_time(const Scenario& scenario) {
   if (scenario.duration) return *scenario.duration + scenario.settle;
   Duration total = planned_duration(scenario) + scenario.settle + 1h;
   for (const Entry& entry : scenario.timeline)
-    total += entry.when.lasting +
-             (entry.verb == Verb::wait ? std::max(entry.within, entry.wait_for.value_or(0s)) : 0s) +
-             (entry.lasts ? entry.lasts->high : 0s);
+    total +=
+        entry.when.lasting +
+        (entry.is<verbs::Wait>() ? std::max(entry.get<verbs::Wait>().within, verbs::wait_duration(entry).low) : 0s) +
+        (entry.lasts ? entry.lasts->high : 0s);
   return total;
 }
 
@@ -86,8 +88,10 @@ bool brokers_may_compact(const Scenario& scenario) {
   for (const auto& [broker, config] : scenario.cluster.broker_configs)
     if (config.log_compacts) return true;
   for (const Entry& entry : scenario.timeline) {
-    if (entry.broker && with_settings(BrokerConfig{}, entry.set_on_brokers).log_compacts) return true;
-    for (const SettingText& setting : entry.differing)
+    const auto* change = entry.get_if<verbs::AlterConfig>();
+    if (change != nullptr && change->broker && with_settings(BrokerConfig{}, change->set_on_brokers).log_compacts)
+      return true;
+    for (const SettingText& setting : entry.action().new_settings())
       if (setting.name == "log.cleanup.policy" && setting.text.find("compact") != std::string::npos) return true;
   }
   return false;
@@ -104,7 +108,8 @@ void for_each_compacted(const Scenario& scenario, Visit&& visit) {
   };
   for (const TopicSpec& topic : scenario.topics) check_topic(topic, topic.place);
   for (const Entry& entry : scenario.timeline)
-    if (entry.verb == Verb::create_topic || entry.verb == Verb::alter_config) check_topic(entry.topic, entry.place);
+    if (entry.is<verbs::CreateTopic, verbs::AlterConfig>())
+      check_topic(entry.get<verbs::TopicRequest>().topic, entry.place);
 }
 
 const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
@@ -122,10 +127,8 @@ bool tracks_each_record(const Scenario& scenario) {
 
 bool no_broker_faults(const Scenario& scenario) {
   if (scenario.cluster.disk.capacity_bytes) return false;  // a broker whose disks are full stops by itself
-  return std::all_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
-    const VerbRow& row = row_of(entry.verb);
-    return !row.fault || row.part == Part::links;
-  });
+  return std::all_of(scenario.timeline.begin(), scenario.timeline.end(),
+                     [](const Entry& entry) { return !entry.verb().fault || entry.verb().affects == Affects::links; });
 }
 
 std::vector<std::string> compacted_topics(const Scenario& scenario) {
@@ -140,8 +143,7 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
     if (!reason.empty()) found.push_back({place, std::move(reason)});
   };
   for (const MetricUse& use : metric_uses(scenario)) add(use.place, reason_to_keep(use));
-  for (const Entry& entry : scenario.timeline)
-    if (const auto keeps = row_of(entry.verb).keeps) add(entry.place, keeps(entry, scenario));
+  for (const Entry& entry : scenario.timeline) add(entry.place, std::string{entry.action().needs_history(scenario)});
   for_each_compacted(scenario, [&add](const std::string& name, const Place& place) {
     add(place, "'" + name + "' is compacted, and the log cleaner reads the whole log");
   });
@@ -168,7 +170,7 @@ bool commits_may_expire(const Scenario& scenario, const GroupSpec& group) {
                                  [](const MemberSpec& member) { return member.stop.has_value(); });
   return stops || !group.assign.empty() ||
          std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                     [](const Entry& entry) { return row_of(entry.verb).fault || entry.verb == Verb::leave; });
+                     [](const Entry& entry) { return entry.verb().fault || entry.is<verbs::Leave>(); });
 }
 
 std::vector<GcRoot> late_consumer_roots(const Scenario& scenario) {

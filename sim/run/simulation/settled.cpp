@@ -10,6 +10,7 @@
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -92,12 +93,12 @@ struct Pending {
     const Scenario& scenario = world.scenario();
     const Instant bound = scenario.duration ? later(kStart + *scenario.duration, scenario.settle) : kNever;
     for (std::size_t i = 0; i < scenario.timeline.size(); ++i) {
-      const Verb verb = scenario.timeline[i].verb;
+      const Verb& verb = scenario.timeline[i].verb();
       const EntryState& state = world.timeline.entries[i];
-      if (verb == Verb::restart && state.starting)
+      if (verb.is<verbs::Restart>() && state.starting)
         for (std::size_t h = 0; h < std::min<std::size_t>(state.restarted, state.hosts.size()); ++h)
           if (state.hosts[h] == host.index) return true;
-      if (verb != Verb::crash && verb != Verb::power_loss && verb != Verb::shutdown) continue;
+      if (!verb.stops_process) continue;
       for (const FaultOn& fault : state.in_force)
         if (fault.host == host.index && fault.until >= world.now() && fault.until < bound) return true;
     }

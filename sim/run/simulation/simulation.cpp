@@ -108,14 +108,14 @@ void Simulation::run() {
   }
 }
 
-void Simulation::strike(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
+void Simulation::schedule_dormant_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
   const Duration at = scenario->timeline.at(entry).when.at.low;
   go_on_with(std::move(scenario));
-  schedule_entry(world_, kStart + at, entry, entry_step::strike);
+  schedule_entry(world_, kStart + at, entry, entry_step::apply);
 }
 
 void Simulation::change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
-  INVARIANT(world_.timeline.entries.at(entry).struck == kNever, "an entry is changed before it strikes");
+  INVARIANT(world_.timeline.entries.at(entry).applied_at == kNever, "an entry is changed before it strikes");
   auto plan = std::make_shared<Plan>(go_on_with(std::move(scenario)));
   auto conditions = std::make_shared<TimelineConditions>(*plan->conditions);
   plan->conditions = conditions;
@@ -179,7 +179,7 @@ void Simulation::dispatch(const Event& event) {
 void Simulation::end_step(std::uint16_t step) {
   if (step == kDurationOver) {
     if (world_.phase != Phase::traffic) return;
-    strike_at_the_end(world_);
+    apply_at_the_end(world_);
     stop_traffic(world_);
     if (world_.scenario().settle == Duration{}) {
       world_.phase = Phase::over;

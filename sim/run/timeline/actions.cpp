@@ -6,11 +6,12 @@
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -19,7 +20,7 @@ using Hosts = std::vector<HostIndex>;
 
 bool contains(const Hosts& hosts, HostIndex host) { return std::find(hosts.begin(), hosts.end(), host) != hosts.end(); }
 
-// The entry strikes these machines now; where it is in force already it goes on.
+// The entry applies to these machines now; where it is in force already it goes on.
 void take_hold(const World& world, EntryState& state) {
   for (const HostIndex index : state.hosts) {
     const FaultOn fresh{index, world.hosts[index].generation, world.now(), kNever};
@@ -39,36 +40,31 @@ bool is_client(const Host& host) {
 
 }  // namespace
 
-namespace strikes {
-
-bool heal(World& world, std::size_t index) {
-  const Entry& entry = world.scenario().timeline[index];
+bool verbs::Heal::apply(World& world, std::size_t /*index*/) const {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& other = world.scenario().timeline[i];
-    if (row_of(other.verb).part == Part::links && (entry.heal_all || other.id == entry.undo_id)) sim::undo(world, i);
+    if (other.verb().affects == Affects::links && (all_faults || other.id == id)) undo(world, i);
   }
   return true;
 }
 
-bool undo(World& world, std::size_t index) {
-  const std::string& id = world.scenario().timeline[index].undo_id;
+bool verbs::Reversal::apply(World& world, std::size_t /*index*/) const {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
-    if (world.scenario().timeline[i].id == id) sim::undo(world, i);
+    if (world.scenario().timeline[i].id == id) undo(world, i);
   return true;
 }
 
-bool wait(World& world, std::size_t index) {
-  const Entry& entry = world.scenario().timeline[index];
+bool verbs::Wait::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
-  const Duration bound = entry.wait_draw ? draw_instant(world, index, *entry.wait_draw) : entry.within;
+  const Duration bound = duration ? draw_instant(world, index, *duration) : within;
   state.deadline = world.now() + bound;
   schedule_entry(world, state.deadline, index, entry_step::deadline);
-  if (entry.wait_for || !world.plan->conditions->wait[index].holds(View{world})) return false;
-  state.struck = world.now();
+  if (duration || !world.plan->conditions->wait[index].holds(View{world})) return false;
+  state.applied_at = world.now();
   return heard_of(world, index);
 }
 
-bool expect(World& world, std::size_t index) {
+bool verbs::Expect::apply(World& world, std::size_t index) {
   for (const TimelineExpectation& item : world.plan->conditions->expectations[index]) {
     TimelineCheck check;
     check.entry = index;
@@ -88,20 +84,19 @@ bool expect(World& world, std::size_t index) {
   return true;
 }
 
-}  // namespace strikes
+bool verbs::Note::apply(World& /*world*/, std::size_t /*index*/) { return true; }
 
 bool act(World& world, std::size_t index) {
   const Entry& entry = world.scenario().timeline[index];
-  const VerbRow& row = row_of(entry.verb);
+
   EntryState& state = world.timeline.entries[index];
   // Faults of links have several lists of targets, which know of each other.
-  if (row.part != Part::links) {
+  if (entry.verb().affects != Affects::links) {
     state.hosts = resolve(world, entry.targets, index);
-    if (row.undoable) take_hold(world, state);
+    if (entry.verb().undoable) take_hold(world, state);
   }
   state.active = true;
-  const VerbAction action = action_of(entry.verb);
-  return action.apply == nullptr || action.apply(world, index);
+  return apply_action(world, index);
 }
 
 void end_entry(World& world, std::size_t index) {
@@ -120,8 +115,7 @@ void undo(World& world, std::size_t index) {
   if (!state.active) return;
   const std::vector<FaultOn> over = std::exchange(state.in_force, {});
   end_entry(world, index);
-  const VerbAction action = action_of(world.scenario().timeline[index].verb);
-  if (action.undo != nullptr) action.undo(world, index, over);
+  revert_action(world, index, over);
 }
 
 void last_until(World& world, std::size_t index, Instant end) {
@@ -141,14 +135,13 @@ void expire(World& world, std::size_t index) {
     over.push_back(one);
     return true;
   });
-  if (!over.empty()) action_of(world.scenario().timeline[index].verb).undo(world, index, over);
+  if (!over.empty()) revert_action(world, index, over);
 }
 
-void note_undone(World& world, const std::vector<HostIndex>& hosts, Verb by) {
+void note_undone(World& world, const std::vector<HostIndex>& hosts, Recovery recovery) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
-    const Verb verb = world.scenario().timeline[i].verb;
-    const bool undone = by == Verb::thaw ? verb == Verb::freeze
-                                         : verb == Verb::crash || verb == Verb::power_loss || verb == Verb::shutdown;
+    const Verb& verb = world.scenario().timeline[i].verb();
+    const bool undone = recovery == Recovery::thawed ? verb.is<verbs::Freeze>() : verb.stops_process;
     EntryState& state = world.timeline.entries[i];
     if (!undone || !state.active) continue;
     const auto freed = std::erase_if(state.in_force, [&](const FaultOn& one) { return contains(hosts, one.host); });
@@ -158,7 +151,7 @@ void note_undone(World& world, const std::vector<HostIndex>& hosts, Verb by) {
 
 void put_right(World& world) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
-    if (row_of(world.scenario().timeline[i].verb).part != Part::none) undo(world, i);
+    if (world.scenario().timeline[i].verb().affects != Affects::other) undo(world, i);
   Hosts thawed, started;
   for (Host& host : world.hosts) {
     if (host.frozen) {
@@ -170,8 +163,8 @@ void put_right(World& world) {
       started.push_back(host.index);
     }
   }
-  note_undone(world, thawed, Verb::thaw);
-  note_undone(world, started, Verb::start);
+  note_undone(world, thawed, Recovery::thawed);
+  note_undone(world, started, Recovery::started);
 }
 
 }  // namespace kafkasim::sim

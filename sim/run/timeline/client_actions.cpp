@@ -1,20 +1,22 @@
-// What the timeline makes applications do.
+// Applies the verbs that change the behaviour of an application or make it call its client.
 #include <algorithm>
 #include <utility>
 
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// New members take the next free numbers: their hosts were built at time 0 and have waited for this.
-// New members of one group. Several groups take each its own settings: none differ then.
+// Starts the new members of one group. Their hosts were built at the start of the run, with the next free numbers.
+// If the entry names several groups, it has no overrides, and each member gets the settings of its group.
 void join_group(World& world, const Entry& entry, const Target& target, EntryState& state) {
-  int left = entry.members;
+  const auto& join = entry.get<verbs::Join>();
+  int left = join.members;
   for (ConsumerDriver& driver : world.consumers) {
     if (left == 0) break;
     Host& host = world.hosts[driver.host];
@@ -22,7 +24,7 @@ void join_group(World& world, const Entry& entry, const Target& target, EntrySta
     if (!driver.joins_later || group.name != target.name) continue;
     driver.joins_later = false;
     const int number = driver.member.number;
-    driver.member = entry.targets.size() == 1 ? entry.member : group.prototype;
+    driver.member = entry.targets.size() == 1 ? join.member : group.prototype;
     driver.member.number = number;
     driver.process = distribution_of(driver.member.process);
     driver.process_poll = distribution_of(driver.member.process_poll);
@@ -33,144 +35,153 @@ void join_group(World& world, const Entry& entry, const Target& target, EntrySta
   INVARIANT(left == 0, "a host was built for every member that joins");
 }
 
-template <class Action>
-void each_member(World& world, std::size_t entry, Action&& action) {
-  each_struck(world, entry, [&](Host& host) {
-    if (ConsumerDriver* driver = consumer_driver(world, host.index)) action(*driver);
+template <class Visitor>
+void for_each_member(World& world, std::size_t index, Visitor&& visit) {
+  for_each_target(world, index, [&](Host& host) {
+    if (ConsumerDriver* driver = consumer_driver(world, host.index)) visit(*driver);
   });
 }
 
-// What was due before comes before.
-template <class Action>
-void each_producer(World& world, std::size_t entry, Action&& action) {
-  each_struck(world, entry, [&](Host& host) {
+// Each producer first sends the records that are already due.
+template <class Visitor>
+void for_each_producer(World& world, std::size_t index, Visitor&& visit) {
+  for_each_target(world, index, [&](Host& host) {
     ProducerDriver* const driver = producer_driver(world, host.index);
     if (driver == nullptr) return;
     settle_sends(world, *driver);
-    action(*driver);
+    visit(*driver);
   });
 }
 
-// The last of several rates counts, and of several processing times. What was the last one is over: calls
-// uncover(machine, the entry that counts now; null: what the scenario says).
-template <class Uncover>
-void each_uncovered(const World& world, std::size_t entry, const std::vector<FaultOn>& over, Uncover&& uncover) {
+// If several entries of the verb `Type` are in force on a host, the latest one determines its rate or processing time.
+// For each host where that latest fault has ended, this calls `restore(host, action)` with the action that is the
+// latest now. The action is null if the value from the client's definition applies again.
+template <class Type, class Restore>
+void restore_previous(const World& world, std::size_t index, const std::vector<FaultOn>& ended, Restore&& restore) {
   const auto& entries = world.scenario().timeline;
-  for (const FaultOn& gone : over) {
-    std::pair<Instant, std::size_t> last{kStart, 0};
-    const Entry* below = nullptr;
+  for (const FaultOn& ended_fault : ended) {
+    std::pair<Instant, std::size_t> latest{kStart, 0};
+    const Type* previous = nullptr;
     for (std::size_t i = 0; i < entries.size(); ++i)
-      for (const FaultOn& one : world.timeline.entries[i].in_force)
-        if (entries[i].verb == entries[entry].verb && one.host == gone.host && std::pair{one.since, i} >= last) {
-          last = {one.since, i};
-          below = &entries[i];
+      for (const FaultOn& fault : world.timeline.entries[i].in_force)
+        if (entries[i].is<Type>() && fault.host == ended_fault.host && std::pair{fault.since, i} >= latest) {
+          latest = {fault.since, i};
+          previous = &entries[i].get<Type>();
         }
-    if (below == nullptr || last < std::pair{gone.since, entry}) uncover(gone.host, below);
+    if (previous == nullptr || latest < std::pair{ended_fault.since, index}) restore(ended_fault.host, previous);
   }
+}
+
+// Returns false if a call has not returned yet.
+bool call_producers(World& world, std::size_t index, ProducerMethod method) {
+  EntryState& state = world.timeline.entries[index];
+  for_each_producer(world, index, [&](const ProducerDriver&) { ++state.unanswered; });
+  for_each_producer(world, index, [&](ProducerDriver& driver) { ask_producer(world, driver, method, index); });
+  return state.unanswered == 0;
 }
 
 }  // namespace
 
-namespace strikes {
-
-bool slow(World& world, std::size_t entry) {
-  const Distribution process = distribution_of(world.scenario().timeline[entry].process);
-  each_member(world, entry, [&](ConsumerDriver& driver) { set_process(driver, process); });
-  each_struck(world, entry, [&](const Host& host) { queues::set_process(world, host.index, &process); });
+bool verbs::Slow::apply(World& world, std::size_t index) const {
+  const Distribution time = distribution_of(process);
+  for_each_member(world, index, [&](ConsumerDriver& driver) { set_process(driver, time); });
+  for_each_target(world, index, [&](const Host& host) { queues::set_process(world, host.index, &time); });
   return true;
 }
 
-bool sleep(World& world, std::size_t entry) {
-  const Duration span = draw_instant(world, entry, *world.scenario().timeline[entry].lasts);
-  each_member(world, entry, [&](ConsumerDriver& driver) { sleep_between_polls(world, driver, span); });
+bool verbs::Sleep::apply(World& world, std::size_t index) {
+  const Duration span = draw_instant(world, index, *world.scenario().timeline[index].lasts);
+  for_each_member(world, index, [&](ConsumerDriver& driver) { sleep_between_polls(world, driver, span); });
   return true;
 }
 
-bool rate(World& world, std::size_t entry) {
-  each_producer(world, entry,
-                [&](ProducerDriver& driver) { set_rate(world, driver, world.scenario().timeline[entry].rate); });
+bool verbs::Rate::apply(World& world, std::size_t index) const {
+  for_each_producer(world, index, [&](ProducerDriver& driver) { set_rate(world, driver, to); });
   return true;
 }
 
-bool join(World& world, std::size_t index) {
+bool verbs::Join::apply(World& world, std::size_t index) const {
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
-  state.hosts.clear();  // it strikes those who join, not those who are there
+  state.hosts.clear();  // the entry applies to the new members, not to the existing ones
   for (const Target& target : entry.targets) join_group(world, entry, target, state);
   return true;
 }
 
-bool leave(World& world, std::size_t entry) {
-  bool anybody = false;
-  each_member(world, entry,
-              [&](const ConsumerDriver& driver) { anybody |= leave_group(world, world.hosts[driver.host]); });
-  if (!anybody) world.timeline.entries[entry].got = "not running";
+bool verbs::Leave::apply(World& world, std::size_t index) {
+  bool any_left = false;
+  for_each_member(world, index,
+                  [&](const ConsumerDriver& driver) { any_left |= leave_group(world, world.hosts[driver.host]); });
+  if (!any_left) world.timeline.entries[index].got = "not running";
   return true;
 }
 
-bool send(World& world, std::size_t index) {
-  const SendSpec& what = world.scenario().timeline[index].send;
+bool verbs::SendRecords::apply(World& world, std::size_t index) const {
   std::int64_t senders = 0;
   bool known = true;
-  each_producer(world, index, [&](const ProducerDriver& driver) {
+  for_each_producer(world, index, [&](const ProducerDriver& driver) {
     ++senders;
-    known = known && has_sent(driver, what);
+    known = known && has_sent(driver, *this);
   });
   if (!known) {
     fail_entry(world, index, "the producer has not sent this record yet");
     return false;
   }
   EntryState& state = world.timeline.entries[index];
-  const std::int64_t around = what.commits ? 2 : 0;  // calls that begin and end their transaction
-  state.unanswered += (records_of(what) + around) * senders;
-  each_producer(world, index, [&](ProducerDriver& driver) { send_records(world, driver, what, index); });
-  return !what.wait || state.unanswered == 0;
+  const std::int64_t transaction_calls = commits ? 2 : 0;  // the calls that begin and end the transaction
+  state.unanswered += (record_count() + transaction_calls) * senders;
+  for_each_producer(world, index, [&](ProducerDriver& driver) { send_records(world, driver, *this, index); });
+  return !wait || state.unanswered == 0;
 }
 
-bool call_producers(World& world, std::size_t index) {
+bool verbs::ConsumerCall::apply(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
-  const Verb call = world.scenario().timeline[index].verb;
-  each_producer(world, index, [&](const ProducerDriver&) { ++state.unanswered; });
-  each_producer(world, index, [&](ProducerDriver& driver) { ask_producer(world, driver, call, index); });
-  return state.unanswered == 0;
-}
-
-bool commit(World& world, std::size_t index) {
-  call(world, index);
-  return call_producers(world, index);
-}
-
-bool call(World& world, std::size_t index) {
-  EntryState& state = world.timeline.entries[index];
-  const bool async = world.scenario().timeline[index].call.async;
-  each_member(world, index, [&](const ConsumerDriver&) {
+  const auto* commit = world.scenario().timeline[index].get_if<Commit>();
+  const bool async = commit != nullptr && commit->async;
+  for_each_member(world, index, [&](const ConsumerDriver&) {
     ++state.unanswered;
     state.unmade += async ? 1 : 0;
   });
-  each_member(world, index, [&](ConsumerDriver& driver) { call_member(world, driver, index); });
+  for_each_member(world, index, [&](ConsumerDriver& driver) { call_member(world, driver, index); });
   return state.unanswered == 0;
 }
 
-}  // namespace strikes
+// The targets of a commit are consumers or transactional producers.
+bool verbs::Commit::apply(World& world, std::size_t index) {
+  ConsumerCall::apply(world, index);
+  return call_producers(world, index, ProducerMethod::commit_transaction);
+}
 
-namespace undoes {
+bool verbs::Flush::apply(World& world, std::size_t index) {
+  return call_producers(world, index, ProducerMethod::flush);
+}
 
-void slow(World& world, std::size_t entry, const Over& over) {
-  each_uncovered(world, entry, over, [&world](HostIndex host, const Entry* below) {
+bool verbs::Begin::apply(World& world, std::size_t index) {
+  return call_producers(world, index, ProducerMethod::begin_transaction);
+}
+
+bool verbs::Abort::apply(World& world, std::size_t index) {
+  return call_producers(world, index, ProducerMethod::abort_transaction);
+}
+
+bool verbs::SendOffsets::apply(World& world, std::size_t index) {
+  return call_producers(world, index, ProducerMethod::send_offsets);
+}
+
+void verbs::Slow::revert(World& world, std::size_t index, const std::vector<FaultOn>& ended) {
+  restore_previous<Slow>(world, index, ended, [&world](HostIndex host, const Slow* previous) {
     if (ConsumerDriver* driver = consumer_driver(world, host))
-      set_process(*driver, distribution_of(below == nullptr ? driver->member.process : below->process));
-    const Distribution process = below == nullptr ? Distribution{} : distribution_of(below->process);
-    queues::set_process(world, host, below == nullptr ? nullptr : &process);
+      set_process(*driver, distribution_of(previous == nullptr ? driver->member.process : previous->process));
+    const Distribution time = previous == nullptr ? Distribution{} : distribution_of(previous->process);
+    queues::set_process(world, host, previous == nullptr ? nullptr : &time);
   });
 }
 
-void rate(World& world, std::size_t entry, const Over& over) {
-  each_uncovered(world, entry, over, [&world](HostIndex host, const Entry* below) {
+void verbs::Rate::revert(World& world, std::size_t index, const std::vector<FaultOn>& ended) {
+  restore_previous<Rate>(world, index, ended, [&world](HostIndex host, const Rate* previous) {
     if (ProducerDriver* driver = producer_driver(world, host))
-      set_rate(world, *driver, below == nullptr ? world.scenario().producers[driver->spec].rate : below->rate);
+      set_rate(world, *driver, previous == nullptr ? world.scenario().producers[driver->spec].rate : previous->to);
   });
 }
-
-}  // namespace undoes
 
 }  // namespace kafkasim::sim

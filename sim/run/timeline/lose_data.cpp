@@ -1,9 +1,10 @@
 // Data that is gone from the disk of a broker that is down.
 #include <algorithm>
 
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -36,7 +37,7 @@ void wipe(World& world, Host& host) {
   host.log_dir = std::move(fresh);
 }
 
-void lose(World& world, Host& host, const DiskFaultSpec& fault) {
+void lose(World& world, Host& host, const verbs::LoseData& fault) {
   const std::optional<BrokerEpoch> marker = host.log_dir->clean_shutdown;
   if (fault.partitions.empty() && !fault.to) {
     wipe(world, host);
@@ -52,7 +53,7 @@ void lose(World& world, Host& host, const DiskFaultSpec& fault) {
 
 }  // namespace
 
-bool strikes::lose_data(World& world, std::size_t index) {
+bool verbs::LoseData::apply(World& world, std::size_t index) const {
   const EntryState& state = world.timeline.entries[index];
   for (const HostIndex index_of_host : state.hosts) {
     const Host& host = world.hosts[index_of_host];
@@ -65,7 +66,7 @@ bool strikes::lose_data(World& world, std::size_t index) {
       return false;
     }
   }
-  for (const HostIndex host : state.hosts) lose(world, world.hosts[host], world.scenario().timeline[index].disk);
+  for (const HostIndex host : state.hosts) lose(world, world.hosts[host], *this);
   world.touched |= domain::logs;
   return true;
 }

@@ -1,33 +1,33 @@
-// Processes and machines stop, stand still and start.
+// Applies the verbs that stop, pause and start processes. restart.cpp has `restart`.
 #include <algorithm>
 
 #include "sim/run/host/life_cycle.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 
 void start_with(World& world, Host& host, const Entry& entry) {
   if (host.state == ProcessState::down)
-    for (const SettingText& setting : entry.differing) host.differing.emplace_back(setting.name, setting.text);
+    for (const SettingText& setting : entry.action().new_settings())
+      host.differing.emplace_back(setting.name, setting.text);
   start_process(world, host);
 }
 
-namespace strikes {
-
-bool crash(World& world, std::size_t entry) {
-  each_struck(world, entry, [&](Host& host) { sim::crash(world, host); });
+bool verbs::Crash::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { crash(world, host); });
   return true;
 }
 
-bool power_loss(World& world, std::size_t entry) {
-  each_struck(world, entry, [&](Host& host) { lose_power(world, host); });
+bool verbs::PowerLoss::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { lose_power(world, host); });
   return true;
 }
 
-bool shutdown(World& world, std::size_t entry) {
-  EntryState& state = world.timeline.entries[entry];
-  each_struck(world, entry, [&](Host& host) {
+bool verbs::Shutdown::apply(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  for_each_target(world, index, [&](Host& host) {
     if (host.state == ProcessState::down) return;
     state.stopping.emplace_back(host.index, host.generation);
     shut_down(world, host);
@@ -36,60 +36,54 @@ bool shutdown(World& world, std::size_t entry) {
                      [&](const auto& process) { return world.hosts[process.first].generation != process.second; });
 }
 
-bool start(World& world, std::size_t entry) {
-  each_struck(world, entry, [&](Host& host) { start_with(world, host, world.scenario().timeline[entry]); });
-  note_undone(world, world.timeline.entries[entry].hosts, Verb::start);
+bool verbs::Start::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { start_with(world, host, world.scenario().timeline[index]); });
+  note_undone(world, world.timeline.entries[index].hosts, Recovery::started);
   return true;
 }
 
-bool freeze(World& world, std::size_t entry) {
-  each_struck(world, entry, [&](Host& host) { sim::freeze(world, host); });
-  std::erase_if(world.timeline.entries[entry].in_force,
-                [&world](const FaultOn& one) { return !world.hosts[one.host].frozen; });  // nobody was there
+bool verbs::Freeze::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { freeze(world, host); });
+  // A process that is down cannot be frozen.
+  std::erase_if(world.timeline.entries[index].in_force,
+                [&world](const FaultOn& fault) { return !world.hosts[fault.host].frozen; });
   return true;
 }
 
-bool thaw(World& world, std::size_t entry) {
-  each_struck(world, entry, [&](Host& host) { sim::thaw(world, host); });
-  note_undone(world, world.timeline.entries[entry].hosts, Verb::thaw);
+bool verbs::Thaw::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { thaw(world, host); });
+  note_undone(world, world.timeline.entries[index].hosts, Recovery::thawed);
   return true;
 }
-
-}  // namespace strikes
 
 namespace {
 
-// A fault in force on that machine passes the test.
+// Whether a fault that is in force on the host satisfies `test`.
 template <class Test>
-bool held(const World& world, HostIndex host, Test&& test) {
+bool has_fault(const World& world, HostIndex host, Test&& test) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
-    for (const FaultOn& one : world.timeline.entries[i].in_force)
-      if (one.host == host && test(world.scenario().timeline[i], one)) return true;
+    for (const FaultOn& fault : world.timeline.entries[i].in_force)
+      if (fault.host == host && test(world.scenario().timeline[i], fault)) return true;
   return false;
 }
 
 }  // namespace
 
-namespace undoes {
-
-void stop(World& world, std::size_t /*entry*/, const Over& over) {
-  // Another one that struck it while it ran, or while it was down, lasts on.
-  const auto stopped = [&world](const Entry& entry, const FaultOn& one) {
-    const bool stops = entry.verb == Verb::crash || entry.verb == Verb::power_loss || entry.verb == Verb::shutdown;
-    return stops && one.generation + 1 >= world.hosts[one.host].generation;
+void verbs::ProcessStop::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {
+  // A process stays down while another stop is in force that ended it or that was applied while it was down.
+  const auto stopped = [&world](const Entry& entry, const FaultOn& fault) {
+    return entry.verb().stops_process && fault.generation + 1 >= world.hosts[fault.host].generation;
   };
-  for (const FaultOn& one : over)
-    if (!held(world, one.host, stopped)) start_process(world, world.hosts[one.host]);
+  for (const FaultOn& fault : ended)
+    if (!has_fault(world, fault.host, stopped)) start_process(world, world.hosts[fault.host]);
 }
 
-void freeze(World& world, std::size_t /*entry*/, const Over& over) {
-  const auto frozen = [&world](const Entry& entry, const FaultOn& one) {
-    return entry.verb == Verb::freeze && one.generation == world.hosts[one.host].generation;
+void verbs::Freeze::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {
+  const auto frozen = [&world](const Entry& entry, const FaultOn& fault) {
+    return entry.is<verbs::Freeze>() && fault.generation == world.hosts[fault.host].generation;
   };
-  for (const FaultOn& one : over)
-    if (!held(world, one.host, frozen)) thaw(world, world.hosts[one.host]);
+  for (const FaultOn& fault : ended)
+    if (!has_fault(world, fault.host, frozen)) thaw(world, world.hosts[fault.host]);
 }
-
-}  // namespace undoes
 
 }  // namespace kafkasim::sim

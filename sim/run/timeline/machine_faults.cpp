@@ -1,9 +1,10 @@
-// What disks and wall clocks are, as the faults in force add up.
-#include "sim/run/timeline/strikes.hpp"
+// Applies the faults of disks and wall clocks. Each change recomputes their state from all faults that are in force.
+#include "sim/run/timeline/verb_actions.hpp"
 
 #include "sim/run/host/storage.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -15,7 +16,7 @@ void set_broken(Host& host, std::size_t dir, bool broken) {
     host.log_dir->dirs.at(dir).broken = broken;
 }
 
-std::vector<std::size_t> dirs_of(const World& world, const Host& host, const DiskFaultSpec& fault) {
+std::vector<std::size_t> affected_dirs(const World& world, const Host& host, const verbs::DiskFault& fault) {
   std::vector<std::size_t> dirs;
   if (fault.dir > 0) {
     dirs.push_back(static_cast<std::size_t>(fault.dir) - 1);
@@ -29,7 +30,6 @@ std::vector<std::size_t> dirs_of(const World& world, const Host& host, const Dis
   return dirs;
 }
 
-// What directories are now that a fault has struck or ended.
 void apply_disk_faults(World& world) {
   for (Host& host : world.hosts)
     for (std::size_t dir = 0; host.role == Role::broker && dir < host.disks.size(); ++dir) {
@@ -40,55 +40,54 @@ void apply_disk_faults(World& world) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& entry = world.scenario().timeline[i];
     const EntryState& state = world.timeline.entries[i];
-    const bool breaks = entry.verb == Verb::fill_disk || entry.verb == Verb::fail_disk;
-    if (!state.active || (!breaks && entry.verb != Verb::slow_disk)) continue;
-    for (const FaultOn& one : state.in_force) {
-      Host& host = world.hosts[one.host];
+    const auto* fault = entry.get_if<verbs::DiskFault>();
+    if (!state.active || fault == nullptr) continue;
+    for (const FaultOn& target : state.in_force) {
+      Host& host = world.hosts[target.host];
       if (host.role != Role::broker) continue;
-      for (const std::size_t dir : dirs_of(world, host, entry.disk)) {
+      for (const std::size_t dir : affected_dirs(world, host, *fault)) {
         DiskQueue& disk = host.disks[dir];
-        if (breaks) set_broken(host, dir, true);
-        disk.slower *= entry.disk.factor.numerator;
-        disk.than *= entry.disk.factor.denominator;
-        disk.extra_fsync += entry.disk.fsync;
+        if (entry.get_if<verbs::DiskFailure>() != nullptr) set_broken(host, dir, true);
+        const auto* slow = entry.get_if<verbs::SlowDisk>();
+        if (slow == nullptr) continue;
+        disk.slower *= slow->factor.numerator;
+        disk.than *= slow->factor.denominator;
+        disk.extra_fsync += slow->fsync;
       }
     }
   }
 }
 
 void apply_clock_faults(World& world) {
-  for (ProducerDriver& driver : world.producers) settle_sends(world, driver);  // by the clock as it was
+  for (ProducerDriver& driver : world.producers) settle_sends(world, driver);  // records that are due use the old clock
   for (Host& host : world.hosts) host.clock.clear();
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& entry = world.scenario().timeline[i];
     const EntryState& state = world.timeline.entries[i];
-    if (!state.active || entry.verb != Verb::clock) continue;
-    for (const FaultOn& one : state.in_force)
-      world.hosts[one.host].clock.push_back({entry.clock.by, entry.clock.drift_ppb, state.struck});
+    const auto* clock = entry.get_if<verbs::Clock>();
+    if (!state.active || clock == nullptr) continue;
+    for (const FaultOn& target : state.in_force)
+      world.hosts[target.host].clock.push_back({clock->by, clock->drift_ppb, state.applied_at});
   }
 }
 
 }  // namespace
 
-namespace strikes {
-
-bool disk(World& world, std::size_t) {
+bool verbs::DiskFault::apply(World& world, std::size_t /*index*/) {
   apply_disk_faults(world);
   return true;
 }
 
-bool clock(World& world, std::size_t) {
+bool verbs::Clock::apply(World& world, std::size_t /*index*/) {
   apply_clock_faults(world);
   return true;
 }
 
-}  // namespace strikes
-
-namespace undoes {
-
-void disk(World& world, std::size_t, const Over&) { apply_disk_faults(world); }
-void clock(World& world, std::size_t, const Over&) { apply_clock_faults(world); }
-
-}  // namespace undoes
+void verbs::DiskFault::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& /*ended*/) {
+  apply_disk_faults(world);
+}
+void verbs::Clock::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& /*ended*/) {
+  apply_clock_faults(world);
+}
 
 }  // namespace kafkasim::sim

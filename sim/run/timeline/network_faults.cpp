@@ -4,10 +4,11 @@
 #include <set>
 
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -42,9 +43,9 @@ struct Found {
   Machines targets, from, to;
 };
 
-Found resolve_targets(World& world, std::size_t index) {
+Found resolve_targets(World& world, std::size_t index, const std::vector<Target>& from, const std::vector<Target>& to) {
   const Entry& entry = world.scenario().timeline[index];
-  std::vector<Machines> found = resolve_lists(world, index, {&entry.targets, &entry.from, &entry.to});
+  std::vector<Machines> found = resolve_lists(world, index, {&entry.targets, &from, &to});
   world.timeline.entries[index].hosts = found[0];
   world.touched |= domain::hosts;
   return {std::move(found[0]), std::move(found[1]), std::move(found[2])};
@@ -56,41 +57,41 @@ void cut_way(World& world, EntryState& state, HostIndex from, HostIndex to) {
   state.cuts.emplace_back(from, to);
 }
 
-void cut_from_all(World& world, const Entry& entry, EntryState& state) {
+void cut_from_all(World& world, bool except_clients, EntryState& state) {
   for (const HostIndex inside : state.hosts)
     for (const Host& other : world.hosts) {
-      if (among(state.hosts, other.index) || (entry.except_clients && is_application(other))) continue;
+      if (among(state.hosts, other.index) || (except_clients && is_application(other))) continue;
       cut_way(world, state, inside, other.index);
       cut_way(world, state, other.index, inside);
     }
 }
 
-// Every direction between x and y that the entry strikes, each once: `strike(sender, receiver, x is the sender)`.
-template <class Strike>
-void each_way(const Entry& entry, const Machines& machines, const Machines& peers, Strike&& strike) {
+// Every direction between x and y that the entry affects, each once: `visit(sender, receiver, x is the sender)`.
+template <class Visitor>
+void each_way(verbs::Direction direction, const Machines& machines, const Machines& peers, Visitor&& visit) {
   std::vector<std::pair<HostIndex, HostIndex>> done;
   const auto once = [&](HostIndex from, HostIndex to, bool outwards) {
     if (from == to || std::find(done.begin(), done.end(), std::pair{from, to}) != done.end()) return;
     done.emplace_back(from, to);
-    strike(from, to, outwards);
+    visit(from, to, outwards);
   };
   for (const HostIndex x : machines)
     for (const HostIndex y : peers) {
-      if (entry.direction != Direction::in) once(x, y, true);
-      if (entry.direction != Direction::out) once(y, x, false);
+      if (direction != verbs::Direction::in) once(x, y, true);
+      if (direction != verbs::Direction::out) once(y, x, false);
     }
 }
 
-bool wants(const Entry& entry, const EntryState& state, const Envelope& envelope, const Connection& on) {
+bool wants(const verbs::MessageFault& fault, const EntryState& state, const Envelope& envelope, const Connection& on) {
   const bool response = envelope.kind == Envelope::Kind::response;
-  if (!state.catching || response != entry.messages.responses) return false;
+  if (response != fault.responses) return false;
   const std::size_t kind =
       response ? std::get<Response>(envelope.body).index() : std::get<Request>(envelope.body).index();
-  const auto& kinds = entry.messages.kinds;
+  const auto& kinds = fault.kinds;
   if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) return false;
   const HostIndex from = envelope.to_server ? on.client : on.server;
   const HostIndex to = envelope.to_server ? on.server : on.client;
-  return (entry.from.empty() || among(state.senders, from)) && (entry.to.empty() || among(state.receivers, to));
+  return (fault.from.empty() || among(state.senders, from)) && (fault.to.empty() || among(state.receivers, to));
 }
 
 bool has_answer(const Envelope& envelope) {
@@ -127,22 +128,17 @@ void vanish(World& world, std::uint32_t handle) {
 
 }  // namespace
 
-namespace strikes {
-
 // Groups that cannot reach each other; a machine named in two groups reaches both.
-bool partition(World& world, std::size_t index) {
+bool verbs::Partition::apply(World& world, std::size_t index) const {
   world.touched |= domain::hosts;
-  const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
-  std::vector<const std::vector<Target>*> lists;
-  for (const auto& side : entry.sides) lists.push_back(&side);
-  const std::vector<Machines> sides = resolve_lists(world, index, lists);
+  const std::vector<Machines> groups = resolve_lists(world, index, other_targets());
   const auto together = [&](HostIndex a, HostIndex b) {
-    return std::any_of(sides.begin(), sides.end(),
+    return std::any_of(groups.begin(), groups.end(),
                        [&](const Machines& side) { return among(side, a) && among(side, b); });
   };
   Machines all;
-  for (const Machines& side : sides)
+  for (const Machines& side : groups)
     for (const HostIndex host : side)
       if (!among(all, host)) all.push_back(host);
   state.hosts = all;
@@ -152,51 +148,51 @@ bool partition(World& world, std::size_t index) {
   return true;
 }
 
-bool isolate(World& world, std::size_t index) {
-  resolve_targets(world, index);
-  cut_from_all(world, world.scenario().timeline[index], world.timeline.entries[index]);
+bool verbs::Isolate::apply(World& world, std::size_t index) const {
+  resolve_targets(world, index, {}, {});
+  cut_from_all(world, except_clients, world.timeline.entries[index]);
   return true;
 }
 
-bool cut(World& world, std::size_t index) {
-  const Found found = resolve_targets(world, index);
-  each_way(world.scenario().timeline[index], found.targets, found.from,
-           [&](HostIndex from, HostIndex to, bool) { cut_way(world, world.timeline.entries[index], from, to); });
-  return true;
-}
-
-// Without `to` it is the machine's own link: whoever it talks to, the bytes share the bandwidth that is left.
-bool degrade(World& world, std::size_t index) {
-  // What is done again while it lasts takes the place of what was there.
-  if (world.scenario().timeline[index].lasts) world.network.restore(index);
-  const Entry& entry = world.scenario().timeline[index];
-  Machines peers = resolve_targets(world, index).to;
-  const bool own_link = entry.to.empty();
-  const EntryState& state = world.timeline.entries[index];
-  if (own_link)
-    for (const Host& host : world.hosts) peers.push_back(host.index);
-  LinkQuality quality;
-  quality.latency = distribution_of(entry.degrade.latency);
-  if (!entry.degrade.jitter.is_zero()) quality.jitter = jitter_of(entry.degrade.jitter);
-  quality.loss = entry.degrade.loss;
-  quality.bandwidth_bits = entry.degrade.bandwidth_bits;
-  std::map<std::pair<HostIndex, bool>, std::uint32_t> own;
-  each_way(entry, state.hosts, peers, [&](HostIndex from, HostIndex to, bool outwards) {
-    std::uint32_t queue = 0;
-    if (quality.bandwidth_bits > 0 && own_link) {
-      std::uint32_t& shared = own[{outwards ? from : to, outwards}];
-      queue = shared != 0 ? shared : (shared = world.network.add_queue());
-    } else if (quality.bandwidth_bits > 0) {
-      queue = world.network.add_queue();
-    }
-    world.network.degrade(from, to, {.fault = index, .queue = queue, .quality = quality});
+bool verbs::Cut::apply(World& world, std::size_t index) const {
+  const Found found = resolve_targets(world, index, from, {});
+  each_way(direction, found.targets, found.from, [&](HostIndex sender, HostIndex receiver, bool) {
+    cut_way(world, world.timeline.entries[index], sender, receiver);
   });
   return true;
 }
 
-bool catch_messages(World& world, std::size_t index) {
+// Without `to` it is the machine's own link: whoever it talks to, the bytes share the bandwidth that is left.
+bool verbs::Degrade::apply(World& world, std::size_t index) const {
+  // What is done again while it lasts takes the place of what was there.
+  if (world.scenario().timeline[index].lasts) world.network.restore(index);
+  Machines peers = resolve_targets(world, index, {}, to).to;
+  const bool own_link = to.empty();
+  const EntryState& state = world.timeline.entries[index];
+  if (own_link)
+    for (const Host& host : world.hosts) peers.push_back(host.index);
+  LinkQuality quality;
+  quality.latency = distribution_of(latency);
+  if (!jitter.is_zero()) quality.jitter = jitter_of(jitter);
+  quality.loss = loss;
+  quality.bandwidth_bits = bandwidth_bits;
+  std::map<std::pair<HostIndex, bool>, std::uint32_t> own;
+  each_way(direction, state.hosts, peers, [&](HostIndex sender, HostIndex receiver, bool outwards) {
+    std::uint32_t queue = 0;
+    if (quality.bandwidth_bits > 0 && own_link) {
+      std::uint32_t& shared = own[{outwards ? sender : receiver, outwards}];
+      queue = shared != 0 ? shared : (shared = world.network.add_queue());
+    } else if (quality.bandwidth_bits > 0) {
+      queue = world.network.add_queue();
+    }
+    world.network.degrade(sender, receiver, {.fault = index, .queue = queue, .quality = quality});
+  });
+  return true;
+}
+
+bool verbs::MessageFault::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
-  Found found = resolve_targets(world, index);
+  Found found = resolve_targets(world, index, from, to);
   state.senders = std::move(found.from);
   state.receivers = std::move(found.to);
   for (const Machines* machines : {&state.senders, &state.receivers})
@@ -206,8 +202,6 @@ bool catch_messages(World& world, std::size_t index) {
   state.catching = true;
   return true;
 }
-
-}  // namespace strikes
 
 namespace {
 
@@ -226,12 +220,12 @@ void tell_of_cut_off_readers(World& world, const EntryState& state) {
     look(from, to);
     look(to, from);
   }
-  for (const HostIndex reader : readers) world.history.reachable_again(reader, state.struck, world.now());
+  for (const HostIndex reader : readers) world.history.reachable_again(reader, state.applied_at, world.now());
 }
 
 }  // namespace
 
-void undoes::link(World& world, std::size_t index, const Over& /*over*/) {
+void verbs::NetworkFault::revert(World& world, std::size_t index, const std::vector<FaultOn>& /*ended*/) {
   EntryState& state = world.timeline.entries[index];
   tell_of_cut_off_readers(world, state);
   for (const auto& [from, to] : state.cuts) world.network.topology().mend(from, to);
@@ -253,14 +247,16 @@ bool caught(World& world, std::uint32_t handle) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const Entry& entry = world.scenario().timeline[i];
     EntryState& state = world.timeline.entries[i];
-    if ((entry.verb != Verb::hold && entry.verb != Verb::drop) || !wants(entry, state, envelope, on)) continue;
+    if (!state.catching) continue;
+    const auto& fault = entry.get<verbs::MessageFault>();
+    if (!wants(fault, state, envelope, on)) continue;
     ++state.caught;
     world.touched |= domain::timeline;
-    if (entry.verb == Verb::hold)
+    if (entry.is<verbs::Hold>())
       keep_back(world, state, handle);
     else
       vanish(world, handle);
-    if (entry.messages.count && state.caught >= *entry.messages.count) stop_catching(world, state);
+    if (fault.count && state.caught >= *fault.count) stop_catching(world, state);
     return true;
   }
   return false;

@@ -4,9 +4,10 @@
 #include <set>
 
 #include "sim/run/host/runtime.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -35,21 +36,21 @@ Offset within_log(const core::Partition& leader, std::int64_t offset) {
 }
 
 // What the tool would have been told by the leader: it looks offsets up before it commits them.
-Offset looked_up(const World& world, const CallSpec& call, TopicPartition tp) {
+Offset looked_up(const World& world, const SeekTarget& call, TopicPartition tp) {
   const core::Partition* leader = View{world}.leader_replica(tp);
   if (leader == nullptr) return Offset{call.offset};
-  if (call.to == CallSpec::To::offset) return within_log(*leader, call.offset);
-  if (call.to == CallSpec::To::beginning) return leader->log().log_start();
-  if (call.to == CallSpec::To::end) return leader->high_watermark();
+  if (call.to == SeekTarget::To::offset) return within_log(*leader, call.offset);
+  if (call.to == SeekTarget::To::beginning) return leader->log().log_start();
+  if (call.to == SeekTarget::To::end) return leader->high_watermark();
   const Instant time = call.time.from_now ? world.now() + call.time.time : kStart + call.time.time;
   const Offset found = leader->list_offset({tp, LeaderEpoch{}, OffsetSpec::timestamp, time}, false).offset;
   return found.known() ? found : leader->high_watermark();
 }
 
-OffsetCommitRequest reset_request(const World& world, const Entry& entry) {
-  const CallSpec& call = entry.call;
+OffsetCommitRequest reset_request(const World& world, const verbs::ResetOffsets& reset) {
+  const SeekTarget& call = reset.target;
   OffsetCommitRequest request{
-      .group = View{world}.group(call.group), .generation = {}, .member_id = {}, .partitions = {}};
+      .group = View{world}.group(reset.group), .generation = {}, .member_id = {}, .partitions = {}};
   for (const auto& [named, offset] : call.offsets) {
     const TopicPartition tp{View{world}.topic(named.topic), named.partition};
     request.partitions.push_back({tp, Offset{offset}, {}});
@@ -57,7 +58,7 @@ OffsetCommitRequest reset_request(const World& world, const Entry& entry) {
   if (!call.offsets.empty()) return request;
   const auto& groups = world.scenario().consumers;
   const auto group =
-      std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& one) { return one.name == call.group; });
+      std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& one) { return one.name == reset.group; });
   INVARIANT(group != groups.end(), "check knows each group");
   for (const TopicPartition tp : ids_of(world, call.partitions.empty() ? read_by(*group) : call.partitions))
     request.partitions.push_back({tp, looked_up(world, call, tp), {}});
@@ -71,31 +72,6 @@ std::vector<std::vector<BrokerId>> ids_of(const std::vector<std::vector<int>>& a
     for (const int id : replicas) ids.back().push_back(BrokerId{id});
   }
   return ids;
-}
-
-Request request_of(const World& world, const Entry& entry) {
-  if (entry.verb == Verb::elect) return ElectLeadersRequest{entry.unclean, ids_of(world, entry.partitions)};
-  if (entry.verb == Verb::reset_offsets) return reset_request(world, entry);
-  if (entry.verb == Verb::reassign) {
-    std::vector<BrokerId> replicas;
-    for (const int id : entry.replicas) replicas.push_back(BrokerId{id});
-    return AlterPartitionReassignmentsRequest{ids_of(world, entry.partitions), std::move(replicas)};
-  }
-  if (entry.verb == Verb::delete_group) return DeleteGroupsRequest{View{world}.group(entry.call.group)};
-  if (entry.broker)
-    return IncrementalAlterConfigsRequest{.topic = {},
-                                          .set = {},
-                                          .invalid_config = entry.topic.invalid_config,
-                                          .broker = *entry.broker == 0 ? BrokerId{} : BrokerId{*entry.broker},
-                                          .set_on_brokers = entry.set_on_brokers};
-  const TopicId topic = View{world}.topic(entry.topic.name);
-  const TopicSpec& spec = entry.topic;
-  if (entry.verb == Verb::create_topic)
-    return CreateTopicsRequest{
-        topic, spec.config, spec.partitions, spec.replication_factor, ids_of(spec.assignment), spec.invalid_config};
-  if (entry.verb == Verb::add_partitions)
-    return CreatePartitionsRequest{topic, spec.partitions, ids_of(spec.assignment)};
-  return IncrementalAlterConfigsRequest{topic, spec.config, spec.invalid_config};
 }
 
 // For each transactional id, what a new producer of it would begin with.
@@ -113,27 +89,18 @@ std::vector<Request> fences(const World& world, std::size_t index) {
 }
 
 // A marker alone. Whose transaction it ends, and in which epoch, the leader would have told (DescribeProducers).
-std::optional<Request> marker(const World& world, const Entry& entry) {
+std::optional<Request> marker(const World& world, const verbs::AbortTransaction& action) {
   const View view{world};
-  const TopicPartition tp = ids_of(world, entry.partitions).front();
+  const TopicPartition tp = ids_of(world, action.partitions).front();
   const core::Partition* leader = view.leader_replica(tp);
   if (leader == nullptr) return std::nullopt;
   const core::ProducerState& producers = leader->log().producers();
   const auto& open = producers.open();
-  const auto found = entry.call.offset < 0 ? open.begin() : open.find(Offset{entry.call.offset});
+  const auto found = action.offset < 0 ? open.begin() : open.find(Offset{action.offset});
   if (found == open.end()) return std::nullopt;
   const core::ProducerEntry& known = producers.entries().at(found->second);
   const CoordinatorEpoch coordinator{std::max(0, known.coordinator_epoch.value())};
   return WriteTxnMarkersRequest{{{found->second, known.epoch, coordinator, false, 0, {tp}}}};
-}
-
-// One for each partition's leader.
-std::vector<Request> requests_of(const World& world, const Entry& entry) {
-  if (entry.verb != Verb::delete_records) return {request_of(world, entry)};
-  std::vector<Request> requests;
-  for (const TopicPartition tp : ids_of(world, entry.partitions))
-    requests.emplace_back(DeleteRecordsRequest{tp, Offset{entry.call.offset}, ClientConfig{}.request_timeout});
-  return requests;
 }
 
 // False: the answers are still to come.
@@ -152,14 +119,60 @@ bool ask(World& world, std::size_t index, std::vector<Request> requests) {
 
 }  // namespace
 
-bool strikes::ask_controller(World& world, std::size_t index) {
-  return ask(world, index, requests_of(world, world.scenario().timeline[index]));
+bool verbs::Elect::apply(World& world, std::size_t index) const {
+  return ask(world, index, {ElectLeadersRequest{unclean, ids_of(world, partitions)}});
 }
 
-bool strikes::fence(World& world, std::size_t index) { return ask(world, index, fences(world, index)); }
+bool verbs::CreateTopic::apply(World& world, std::size_t index) const {
+  const TopicId id = View{world}.topic(topic.name);
+  return ask(world, index,
+             {CreateTopicsRequest{id, topic.config, topic.partitions, topic.replication_factor,
+                                  ids_of(topic.assignment), topic.invalid_config}});
+}
 
-bool strikes::abort_transaction(World& world, std::size_t index) {
-  std::optional<Request> request = marker(world, world.scenario().timeline[index]);
+bool verbs::AddPartitions::apply(World& world, std::size_t index) const {
+  const TopicId id = View{world}.topic(topic.name);
+  return ask(world, index, {CreatePartitionsRequest{id, topic.partitions, ids_of(topic.assignment)}});
+}
+
+bool verbs::AlterConfig::apply(World& world, std::size_t index) const {
+  if (broker)
+    return ask(world, index,
+               {IncrementalAlterConfigsRequest{.topic = {},
+                                               .set = {},
+                                               .invalid_config = topic.invalid_config,
+                                               .broker = *broker == 0 ? BrokerId{} : BrokerId{*broker},
+                                               .set_on_brokers = set_on_brokers}});
+  const TopicId id = View{world}.topic(topic.name);
+  return ask(world, index, {IncrementalAlterConfigsRequest{id, topic.config, topic.invalid_config}});
+}
+
+bool verbs::Reassign::apply(World& world, std::size_t index) const {
+  std::vector<BrokerId> brokers;
+  for (const int id : replicas) brokers.push_back(BrokerId{id});
+  return ask(world, index, {AlterPartitionReassignmentsRequest{ids_of(world, partitions), std::move(brokers)}});
+}
+
+// Each partition's leader gets its own request.
+bool verbs::DeleteRecords::apply(World& world, std::size_t index) const {
+  std::vector<Request> requests;
+  for (const TopicPartition tp : ids_of(world, partitions))
+    requests.emplace_back(DeleteRecordsRequest{tp, Offset{before}, ClientConfig{}.request_timeout});
+  return ask(world, index, std::move(requests));
+}
+
+bool verbs::ResetOffsets::apply(World& world, std::size_t index) const {
+  return ask(world, index, {reset_request(world, *this)});
+}
+
+bool verbs::DeleteGroup::apply(World& world, std::size_t index) const {
+  return ask(world, index, {DeleteGroupsRequest{View{world}.group(group)}});
+}
+
+bool verbs::Fence::apply(World& world, std::size_t index) { return ask(world, index, fences(world, index)); }
+
+bool verbs::AbortTransaction::apply(World& world, std::size_t index) const {
+  std::optional<Request> request = marker(world, *this);
   if (request) return ask(world, index, {std::move(*request)});
   fail_entry(world, index, "no such open transaction");
   return false;

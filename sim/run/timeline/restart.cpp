@@ -4,9 +4,10 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/timeline/strikes.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -18,7 +19,7 @@ void schedule_restart(World& world, std::size_t entry, Duration after, std::uint
 }
 
 void start_after(World& world, std::size_t entry, HostIndex host) {
-  const DurationRange& down = world.scenario().timeline[entry].down;
+  const DurationRange& down = world.scenario().timeline[entry].get<verbs::Restart>().down;
   schedule_restart(world, entry, draw_instant(world, entry, down),
                    static_cast<std::uint16_t>(entry_step::start + host));
 }
@@ -60,11 +61,11 @@ bool all_started(const World& world, const EntryState& state) {
 
 }  // namespace
 
-bool strikes::restart(World& world, std::size_t index) {
+bool verbs::Restart::apply(World& world, std::size_t index) const {
   EntryState& state = world.timeline.entries[index];
   state.starting = true;
   if (state.hosts.empty()) return true;
-  if (world.scenario().timeline[index].one_by_one) {
+  if (one_by_one) {
     state.restarted = 0;
     stop_next(world, index);
     return false;
@@ -84,28 +85,28 @@ void on_restart_step(World& world, std::size_t index, std::uint16_t step) {
   } else {
     Host& host = world.hosts[step - entry_step::start];
     start_with(world, host, world.scenario().timeline[index]);
-    note_undone(world, {host.index}, Verb::start);
+    note_undone(world, {host.index}, Recovery::started);
   }
 }
 
 // Processes that are gone are started again after `down`; once the last of them runs the next is due.
 void observe_restart(World& world, std::size_t index) {
-  const Entry& entry = world.scenario().timeline[index];
+  const auto& restart = world.scenario().timeline[index].get<verbs::Restart>();
   EntryState& state = world.timeline.entries[index];
   if (!state.starting || state.hosts.empty()) return;
   start_the_stopped(world, index);
   if (!state.stopping.empty()) return;
-  if (!entry.one_by_one) {
+  if (!restart.one_by_one) {
     if (!all_started(world, state)) return;
     state.starting = false;
     end_entry(world, index);
     return;
   }
   if (world.hosts[state.hosts[state.restarted - 1]].state != ProcessState::running) return;
-  if (!entry.condition.empty() && !world.plan->conditions->wait[index].holds(View{world})) return;
+  if (!restart.next_when.text.empty() && !world.plan->conditions->wait[index].holds(View{world})) return;
   state.starting = false;
   if (state.restarted < state.hosts.size()) {
-    schedule_restart(world, index, draw_instant(world, index, entry.between), entry_step::next);
+    schedule_restart(world, index, draw_instant(world, index, restart.between), entry_step::next);
     return;
   }
   end_entry(world, index);
@@ -118,7 +119,7 @@ void complete_restarts(World& world) {
     const bool consumers = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
       return restarts_while_settling(world.hosts[process.first]);
     });
-    if (world.scenario().timeline[index].verb == Verb::restart && consumers) start_the_stopped(world, index);
+    if (world.scenario().timeline[index].is<verbs::Restart>() && consumers) start_the_stopped(world, index);
   }
 }
 

@@ -114,25 +114,13 @@ struct Resolver {
   // of its own only because links are drawn between machines.
   bool meant(const Host& host) const {
     if (host.role == Role::consumer) return true;
-    if (host.role == Role::sender || host.role == Role::worker) return !strikes_links();
+    if (host.role == Role::sender || host.role == Role::worker) return !affects_links();
     if (host.role != Role::producer) return false;
     const ProducerDriver* driver = View{world}.producer_driver(host.index);
-    return driver == nullptr || !driver->member || strikes_links();
+    return driver == nullptr || !driver->member || affects_links();
   }
 
-  bool strikes_links() const {
-    switch (world.scenario().timeline[index].verb) {
-      case Verb::isolate:
-      case Verb::cut:
-      case Verb::partition:
-      case Verb::degrade:
-      case Verb::hold:
-      case Verb::drop:
-        return true;
-      default:
-        return false;
-    }
-  }
+  bool affects_links() const { return world.scenario().timeline[index].verb().affects == Affects::links; }
 
   void client(const std::string& name) {
     const std::string prefix = name + "/";
@@ -159,10 +147,8 @@ struct Resolver {
       named.insert(named.end(), rest.found.begin(), rest.found.end());
     };
     name(entry.targets);
-    name(entry.from);
-    name(entry.to);
-    for (const auto& side : entry.sides) name(side);
-    const bool links = entry.verb == Verb::partition || entry.verb == Verb::cut || entry.verb == Verb::isolate;
+    for (const std::vector<Target>* targets : entry.action().other_targets()) name(*targets);
+    const bool links = entry.verb().blocks_links;
     for (const Host& host : world.hosts) {
       const bool left = std::find(named.begin(), named.end(), host.index) == named.end();
       if (left && !is_beside_kafka(host.role) && (links || host.role != Role::admin)) add(host.index);

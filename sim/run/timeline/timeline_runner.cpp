@@ -7,14 +7,17 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 
 bool draws_instants(const std::vector<Entry>& timeline) {
   const auto drawn = [](const DurationRange& range) { return range.low != range.high; };
   return std::any_of(timeline.begin(), timeline.end(), [&drawn](const Entry& entry) {
-    if (entry.verb == Verb::expect || entry.verb == Verb::note) return false;  // what is asked never changes a run
-    return drawn(entry.when.at) || drawn(entry.wait_draw.value_or(DurationRange{}));
+    if (entry.verb().only_observes) return false;  // what is asked never changes a run
+    return drawn(entry.when.at) || drawn(verbs::wait_duration(entry));
   });
 }
 
@@ -30,7 +33,7 @@ namespace {
 
 // An `expect` or `note` that follows what stands above it. It is no step of the script: what comes below does not wait
 // for it, and the run does not go on for its sake.
-bool in_passing(const Entry& entry) { return only_looks(entry.verb) && entry.when.kind == When::Kind::previous; }
+bool in_passing(const Entry& entry) { return entry.verb().only_observes && entry.when.kind == When::Kind::previous; }
 
 bool repeats(const Entry& entry) { return entry.when.kind == When::Kind::every; }
 
@@ -54,12 +57,15 @@ void look_again(World& world, std::size_t index) {
                                 static_cast<std::uint32_t>(index));
 }
 
+// The time that the entry's call may take by design. Entries other than `poll` get the default of `poll`.
+Duration call_timeout(const Entry& entry) { return entry.is<verbs::Poll>() ? entry.get<verbs::Poll>().timeout : 1s; }
+
 // A call may never return, as that of a process that stands still. A run without a duration does not wait for it
 // forever.
 void lose_patience_later(World& world, std::size_t index) {
   if (world.scenario().duration) return;
   EntryState& state = world.timeline.entries[index];
-  state.deadline = world.now() + 1h + world.scenario().timeline[index].call.timeout;
+  state.deadline = world.now() + 1h + call_timeout(world.scenario().timeline[index]);
   world.scheduler.schedule_look(state.deadline, entry_step::deadline, event_kind::entry,
                                 static_cast<std::uint32_t>(index));
 }
@@ -75,13 +81,13 @@ bool brokers_know(const World& world) {
 }
 
 // Entries that wait for this one: those `after` its id.
-void arm_followers(World& world, std::size_t index, bool first_strike) {
+void arm_followers(World& world, std::size_t index, bool first_time) {
   const auto& entries = world.scenario().timeline;
-  if (!first_strike || entries[index].id.empty()) return;
+  if (!first_time || entries[index].id.empty()) return;
   for (std::size_t i = 0; i < entries.size(); ++i)
     if (entries[i].when.kind == When::Kind::after && entries[i].when.id == entries[index].id)
-      schedule_entry(world, world.timeline.entries[index].struck + draw_instant(world, i, entries[i].when.at), i,
-                     entry_step::strike);
+      schedule_entry(world, world.timeline.entries[index].applied_at + draw_instant(world, i, entries[i].when.at), i,
+                     entry_step::apply);
 }
 
 // The next in line, which waited for the one before it; who looks in passing does so first.
@@ -90,20 +96,20 @@ void arm_next(World& world, std::size_t next) {
   for (; next < entries.size() && entries[next].when.kind == When::Kind::previous; ++next) {
     const bool looks = in_passing(entries[next]);
     if (world.timeline.entries[next].status == EntryStatus::waiting)
-      schedule_entry(world, world.now(), next, entry_step::strike);
+      schedule_entry(world, world.now(), next, entry_step::apply);
     if (!looks) return;
   }
 }
 
-void strike(World& world, std::size_t index) {
+void apply_entry(World& world, std::size_t index) {
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
   if (world.phase != Phase::traffic) return;
-  const bool first = state.struck == kNever;
+  const bool first = state.applied_at == kNever;
   if (repeats(entry)) {
     const Instant next = world.now() + entry.when.period;
     state.again = endless(entry) || next <= kStart + entry.when.until ? next : kNever;
-    if (state.again != kNever) schedule_entry(world, next, index, entry_step::strike);
+    if (state.again != kNever) schedule_entry(world, next, index, entry_step::apply);
   } else if (state.status != EntryStatus::waiting) {
     return;
   }
@@ -111,24 +117,25 @@ void strike(World& world, std::size_t index) {
   world.awaited = domain::all;
   // A wait takes effect when its condition comes true; everything else takes effect now.
   if (first) record_before_entry(world.metric_history, View{world}, index, false);
-  if (entry.verb != Verb::wait && first) state.struck = world.now();
+  if (!entry.is<verbs::Wait>() && first) state.applied_at = world.now();
   world.touched |= domain::timeline;
   const bool done = act(world, index);
-  if (entry.verb != Verb::wait || state.struck != kNever) arm_followers(world, index, first);  // it may hold already
+  if (!entry.is<verbs::Wait>() || state.applied_at != kNever)
+    arm_followers(world, index, first);  // it may hold already
   if (entry.lasts && state.status != EntryStatus::failed) {
     const Instant end = world.now() + draw_instant(world, index, *entry.lasts);
     last_until(world, index, end);
     schedule_entry(world, end, index, entry_step::undo);
   }
-  if (entry.verb == Verb::wait && !done && world.plan->conditions->wait[index].ages()) look_again(world, index);
-  if (entry.verb != Verb::wait && entry.verb != Verb::restart && !done) lose_patience_later(world, index);
+  if (entry.is<verbs::Wait>() && !done && world.plan->conditions->wait[index].ages()) look_again(world, index);
+  if (!entry.is<verbs::Wait, verbs::Restart>() && !done) lose_patience_later(world, index);
   if (done && state.status == EntryStatus::started) finish(world, index);
 }
 
 void came_true(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
   record_before_entry(world.metric_history, View{world}, index, false);
-  state.struck = world.now();
+  state.applied_at = world.now();
   world.awaited = domain::all;
   world.touched |= domain::timeline;
   arm_followers(world, index, true);
@@ -139,12 +146,12 @@ void came_true(World& world, std::size_t index) {
 void give_up(World& world, std::size_t index) {
   const auto& entries = world.scenario().timeline;
   if (!in_passing(entries[index])) release(world, index);
-  const bool struck = world.timeline.entries[index].struck != kNever;
+  const bool applied = world.timeline.entries[index].applied_at != kNever;
   for (std::size_t i = 0; i < entries.size(); ++i) {
     if (world.timeline.entries[i].status != EntryStatus::waiting) continue;
     const bool next = i == index + 1 && entries[i].when.kind == When::Kind::previous;
     const bool after = entries[i].when.kind == When::Kind::after && entries[i].when.id == entries[index].id;
-    if (next || (after && !struck)) give_up(world, i);
+    if (next || (after && !applied)) give_up(world, i);
   }
 }
 
@@ -155,7 +162,7 @@ void fail(World& world, std::size_t index) {
 }
 
 void observe_wait(World& world, std::size_t index) {
-  if (world.timeline.entries[index].struck != kNever) {
+  if (world.timeline.entries[index].applied_at != kNever) {
     if ((world.touched & domain::brokers) != 0 && brokers_know(world)) finish(world, index);
   } else if ((world.touched & world.plan->conditions->wait[index].domains()) != 0 &&
              world.plan->conditions->wait[index].holds(View{world})) {
@@ -172,20 +179,20 @@ void check_when(World& world, std::size_t index) {
   }
   if (state.holding_since != kNever) return;
   state.holding_since = world.now();
-  schedule_entry(world, world.now() + entry.when.lasting, index, entry_step::strike);
+  schedule_entry(world, world.now() + entry.when.lasting, index, entry_step::apply);
 }
 
 // What observe_timeline() asks of an event for that entry, as it stands.
 Domains awaited_by(const World& world, std::size_t index) {
   const Entry& entry = world.scenario().timeline[index];
   const EntryState& state = world.timeline.entries[index];
-  if (entry.verb == Verb::restart) return domain::all;
+  if (entry.is<verbs::Restart>()) return domain::all;
   if (state.status == EntryStatus::waiting)
     return entry.when.kind == When::Kind::condition ? world.plan->conditions->when[index].domains() : 0;
   if (state.status != EntryStatus::started) return 0;
-  if (entry.verb == Verb::shutdown) return domain::hosts;
-  if (entry.verb != Verb::wait || entry.wait_for) return 0;
-  return state.struck == kNever ? world.plan->conditions->wait[index].domains() : domain::brokers;
+  if (entry.is<verbs::Shutdown>()) return domain::hosts;
+  if (!verbs::waits_for_condition(entry)) return 0;
+  return state.applied_at == kNever ? world.plan->conditions->wait[index].domains() : domain::brokers;
 }
 
 void look(World& world, std::size_t index) {
@@ -194,7 +201,7 @@ void look(World& world, std::size_t index) {
   if (world.phase != Phase::traffic) return;
   if (state.status == EntryStatus::waiting && entry.when.kind == When::Kind::condition)
     check_when(world, index);
-  else if (state.status != EntryStatus::started || entry.verb != Verb::wait || state.struck != kNever)
+  else if (state.status != EntryStatus::started || !entry.is<verbs::Wait>() || state.applied_at != kNever)
     return;
   else if (world.plan->conditions->wait[index].holds(View{world}))
     return came_true(world, index);
@@ -206,14 +213,14 @@ void look(World& world, std::size_t index) {
 bool heard_of(World& world, std::size_t index) {
   constexpr Duration kLongest = 200ms;  // far above any publication: a broker that is cut off never hears of it
   const auto& entries = world.scenario().timeline;
-  const bool decided =
-      !entries[index].wait_for && (world.plan->conditions->wait[index].domains() & domain::metadata) != 0;
+  const bool decided = !verbs::waits_for_duration(entries[index]) &&
+                       (world.plan->conditions->wait[index].domains() & domain::metadata) != 0;
   std::size_t next = index + 1;
   while (next < entries.size() && in_passing(entries[next])) ++next;
   const bool acts =
-      next < entries.size() && entries[next].when.kind == When::Kind::previous && entries[next].verb != Verb::wait;
+      next < entries.size() && entries[next].when.kind == When::Kind::previous && !entries[next].is<verbs::Wait>();
   if (!decided || !acts || brokers_know(world)) return true;
-  for (std::size_t i = index + 1; i < next; ++i) schedule_entry(world, world.now(), i, entry_step::strike);
+  for (std::size_t i = index + 1; i < next; ++i) schedule_entry(world, world.now(), i, entry_step::apply);
   EntryState& state = world.timeline.entries[index];
   state.deadline = world.now() + kLongest;
   schedule_entry(world, state.deadline, index, entry_step::deadline);
@@ -221,7 +228,7 @@ bool heard_of(World& world, std::size_t index) {
 }
 
 void schedule_entry(World& world, Instant at, std::size_t entry, std::uint16_t step) {
-  if (only_looks(world.scenario().timeline[entry].verb))
+  if (world.scenario().timeline[entry].verb().only_observes)
     world.scheduler.schedule_look(at, step, event_kind::entry, static_cast<std::uint32_t>(entry));
   else
     world.scheduler.schedule(at, step, event_kind::entry, world.plan->acting_number[entry]);
@@ -238,10 +245,10 @@ void begin_timeline(World& world) {
       entries.size() - static_cast<std::size_t>(std::count_if(entries.begin(), entries.end(), in_passing));
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const When& when = entries[i].when;
-    world.timeline.entries[i].rng_stream = world.rng.stream_id("timeline " + entries[i].luck);
+    world.timeline.entries[i].rng_stream = world.rng.stream_id("timeline " + entries[i].stream_name);
     if (when.kind == When::Kind::at)
-      schedule_entry(world, kStart + draw_instant(world, i, when.at), i, entry_step::strike);
-    if (when.kind == When::Kind::every) schedule_entry(world, kStart + when.from, i, entry_step::strike);
+      schedule_entry(world, kStart + draw_instant(world, i, when.at), i, entry_step::apply);
+    if (when.kind == When::Kind::every) schedule_entry(world, kStart + when.from, i, entry_step::apply);
     if (when.kind == When::Kind::condition && world.plan->conditions->when[i].ages()) look_again(world, i);
   }
   arm_next(world, 0);
@@ -280,15 +287,16 @@ Instant patience_of(const World& world) {
   Instant end = kStart;
   bool conditions = false;
   for (const Entry& entry : world.scenario().timeline) {
-    const bool waits = entry.when.kind == When::Kind::condition || entry.verb == Verb::restart;
+    const bool waits = entry.when.kind == When::Kind::condition || entry.is<verbs::Restart>();
     conditions = conditions || waits;
     for (const Duration span : {entry.when.at.high, entry.when.lasting, entry.when.from, entry.when.until,
-                                entry.lasts.value_or(DurationRange{}).high, entry.call.timeout,
-                                entry.verb == Verb::wait ? entry.within : Duration{},
-                                entry.wait_draw.value_or(DurationRange{}).high, waits ? Duration{1h} : Duration{}})
+                                entry.lasts.value_or(DurationRange{}).high, call_timeout(entry),
+                                entry.is<verbs::Wait>() ? entry.get<verbs::Wait>().within : Duration{},
+                                verbs::wait_duration(entry).high, waits ? Duration{1h} : Duration{}})
       end = later(end, span);
-    for (std::size_t i = 0; entry.verb == Verb::restart && i < world.hosts.size(); ++i)
-      end = later(later(end, entry.down.high), entry.between.high);
+    const auto* restart = entry.get_if<verbs::Restart>();
+    for (std::size_t i = 0; restart != nullptr && i < world.hosts.size(); ++i)
+      end = later(later(end, restart->down.high), restart->between.high);
   }
   return conditions ? end : kNever;
 }
@@ -302,30 +310,25 @@ Instant end_of_traffic(const World& world) {
                : traffic_needs(world, world.now() + kMinute);
   const Entry& latest = entries[timeline.latest];
   // A step of a script is over when its answer is there.
-  const bool answered = on_consumer(latest.verb) || in_transaction(latest.verb) || latest.verb == Verb::wait ||
-                        latest.verb == Verb::send || latest.verb == Verb::resend || latest.verb == Verb::flush ||
-                        latest.verb == Verb::create_topic || latest.verb == Verb::delete_records ||
-                        latest.verb == Verb::reset_offsets || latest.verb == Verb::delete_group ||
-                        latest.verb == Verb::fence || latest.verb == Verb::abort_transaction;
-  if (answered) return world.now();
+  if (latest.verb().no_aftermath) return world.now();
   Instant end = timeline.latest_at;
   for (std::size_t i = 0; i < entries.size(); ++i)
-    if (entries[i].lasts && timeline.entries[i].struck != kNever)
-      end = std::max(end, timeline.entries[i].struck + entries[i].lasts->high);
+    if (entries[i].lasts && timeline.entries[i].applied_at != kNever)
+      end = std::max(end, timeline.entries[i].applied_at + entries[i].lasts->high);
   return traffic_needs(world, std::max(end + kMinute, world.now()));
 }
 
 void on_entry(World& world, std::size_t index, std::uint16_t step) {
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
-  if (step == entry_step::strike) {
+  if (step == entry_step::apply) {
     if (entry.when.kind == When::Kind::condition) {
       // `lasting`: only if it has held since this was armed.
       if (state.status != EntryStatus::waiting || state.holding_since == kNever ||
           world.now() != state.holding_since + entry.when.lasting)
         return;
     }
-    strike(world, index);
+    apply_entry(world, index);
   } else if (step == entry_step::undo) {
     expire(world, index);
   } else if (step == entry_step::look) {
@@ -333,9 +336,9 @@ void on_entry(World& world, std::size_t index, std::uint16_t step) {
   } else if (step == entry_step::next || step >= entry_step::start) {
     on_restart_step(world, index, step);
   } else if (state.status == EntryStatus::started && world.now() == state.deadline) {
-    if (entry.verb == Verb::wait && state.struck != kNever)
+    if (entry.is<verbs::Wait>() && state.applied_at != kNever)
       finish(world, index);
-    else if (entry.wait_for)
+    else if (verbs::waits_for_duration(entry))
       came_true(world, index);
     else
       fail(world, index);
@@ -350,11 +353,11 @@ void fail_entry(World& world, std::size_t index, std::string why) {
 void finish(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
   state.status = EntryStatus::done;
-  const Verb verb = world.scenario().timeline[index].verb;
-  const bool without_call = verb == Verb::shutdown || verb == Verb::start || verb == Verb::join || verb == Verb::leave;
-  if (without_call && state.got.empty() && !world.scenario().timeline[index].gets.empty()) state.got = "ok";
+  if (world.scenario().timeline[index].verb().ok_when_done && state.got.empty() &&
+      !world.scenario().timeline[index].gets.empty())
+    state.got = "ok";
   if (in_passing(world.scenario().timeline[index])) return;
-  if (!only_looks(world.scenario().timeline[index].verb)) {
+  if (!world.scenario().timeline[index].verb().only_observes) {
     world.timeline.latest = index;
     world.timeline.latest_at = world.now();
   }
@@ -362,22 +365,22 @@ void finish(World& world, std::size_t index) {
   arm_next(world, index + 1);
 }
 
-void strike_at_the_end(World& world) {
+void apply_at_the_end(World& world) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
-    if (world.timeline.entries[i].again == world.now()) strike(world, i);
+    if (world.timeline.entries[i].again == world.now()) apply_entry(world, i);
 }
 
 void look_at_the_end(World& world) {
   const auto& entries = world.scenario().timeline;
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const bool due = i == 0 || world.timeline.entries[i - 1].status == EntryStatus::done;
-    if (in_passing(entries[i]) && due) strike(world, i);
+    if (in_passing(entries[i]) && due) apply_entry(world, i);
   }
 }
 
 bool watches(const Entry& entry) {
-  return entry.when.kind == When::Kind::condition || entry.verb == Verb::restart || entry.verb == Verb::shutdown ||
-         (entry.verb == Verb::wait && !entry.wait_for);
+  return entry.when.kind == When::Kind::condition || entry.is<verbs::Restart, verbs::Shutdown>() ||
+         verbs::waits_for_condition(entry);
 }
 
 void observe_timeline(World& world) {
@@ -388,10 +391,10 @@ void observe_timeline(World& world) {
     if (state.status == EntryStatus::waiting && entries[i].when.kind == When::Kind::condition &&
         (world.touched & world.plan->conditions->when[i].domains()) != 0)
       check_when(world, i);
-    if (entries[i].verb == Verb::restart) observe_restart(world, i);
+    if (entries[i].is<verbs::Restart>()) observe_restart(world, i);
     if (state.status != EntryStatus::started) continue;
-    if (entries[i].verb == Verb::wait && !entries[i].wait_for) observe_wait(world, i);
-    if (entries[i].verb == Verb::shutdown && (world.touched & domain::hosts) != 0) {
+    if (verbs::waits_for_condition(entries[i])) observe_wait(world, i);
+    if (entries[i].is<verbs::Shutdown>() && (world.touched & domain::hosts) != 0) {
       const bool gone = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
         return world.hosts[process.first].generation != process.second;
       });

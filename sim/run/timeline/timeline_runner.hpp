@@ -1,4 +1,4 @@
-// Runs the scenario's timeline: when entries strike, what they do, when they are undone.
+// Runs the scenario's timeline: when entries are applied, what they do, when they are undone.
 #pragma once
 
 #include "sim/run/world/world.hpp"
@@ -7,7 +7,7 @@ namespace kafkasim::sim {
 
 /// What an event_kind::entry asks for (its target).
 namespace entry_step {
-inline constexpr std::uint16_t strike = 0;    // its instant has come
+inline constexpr std::uint16_t apply = 0;     // its instant has come
 inline constexpr std::uint16_t undo = 1;      // `for:` is over
 inline constexpr std::uint16_t deadline = 2;  // of a wait
 inline constexpr std::uint16_t next = 3;      // restart one by one: the next one stops
@@ -22,11 +22,11 @@ void on_entry(World& world, std::size_t entry, std::uint16_t step);
 void schedule_entry(World& world, Instant at, std::size_t entry, std::uint16_t step);
 std::size_t entry_of(const World& world, const Event& event);
 /// The traffic ends: what `every` has due at this very instant still happens, as with `at`.
-void strike_at_the_end(World& world);
+void apply_at_the_end(World& world);
 /// The traffic ends with the last step of the script: those who look behind it do so now.
 void look_at_the_end(World& world);
-/// When a run without `duration` ends whose timeline has run: what struck last gets time to show what it does, and so
-/// does traffic without a timeline.
+/// When a run without `duration` ends whose timeline has run: what was applied last gets time to show what it does, and
+/// so does traffic without a timeline.
 Instant end_of_traffic(const World& world);
 /// The entry looks at the world after each event.
 bool watches(const Entry& entry);
@@ -48,16 +48,17 @@ std::vector<HostIndex> resolve(World& world, const std::vector<Target>& targets,
 /// The action itself. False: it is not done yet (a wait, a send, a shutdown).
 bool act(World& world, std::size_t entry);
 void undo(World& world, std::size_t entry);
-/// The strike that is being made lasts until then.
+/// The fault that is being applied lasts until then.
 void last_until(World& world, std::size_t entry, Instant end);
-/// `for:` of one of its strikes is over; what later ones have struck stays so.
+/// `for:` of one of its repetitions is over; the faults of later ones stay.
 void expire(World& world, std::size_t entry);
 /// Nothing of it is in force any more.
 void end_entry(World& world, std::size_t entry);
 /// The entry cannot do what it says: the run fails, and what follows it never happens. `why` in a few words.
 void fail_entry(World& world, std::size_t entry, std::string why);
-/// Hosts were started or thawed: faults that had struck them are over.
-void note_undone(World& world, const std::vector<HostIndex>& hosts, Verb by);
+enum class Recovery : std::uint8_t { started, thawed };
+/// Hosts were started or thawed: the faults that had stopped or frozen them are over.
+void note_undone(World& world, const std::vector<HostIndex>& hosts, Recovery recovery);
 void finish(World& world, std::size_t entry);
 /// Steps of a restart (restart.cpp).
 void on_restart_step(World& world, std::size_t entry, std::uint16_t step);
@@ -67,7 +68,7 @@ void start_with(World& world, Host& host, const Entry& entry);
 /// A wait's condition holds: is it over? Nobody can ask a controller: who waits for what it decides learns of it from
 /// brokers, and acts when they have heard of it. Entries that only look do so at once.
 bool heard_of(World& world, std::size_t entry);
-/// When some entry strikes is left to a draw.
+/// When some entry is applied is left to a draw.
 bool draws_instants(const std::vector<Entry>& timeline);
 /// A draw within the range, once per use.
 Duration draw_instant(World& world, std::size_t entry, const DurationRange& range);

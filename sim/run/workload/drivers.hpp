@@ -5,6 +5,10 @@
 
 namespace kafkasim::sim {
 
+namespace verbs {
+struct SendRecords;
+}  // namespace verbs
+
 /// An event_kind::application of that host.
 void on_application(World& world, Host& host, std::uint32_t payload);
 
@@ -38,13 +42,11 @@ void stop_traffic(World& world);
 void settle_sends(World& world, ProducerDriver& driver);
 void set_rate(World& world, ProducerDriver& driver, const RateSpec& rate);
 /// `send`: new records, answered one by one to `entry`.
-void send_records(World& world, ProducerDriver& driver, const SendSpec& send, std::size_t entry);
-/// How many records that is.
-std::int64_t records_of(const SendSpec& send);
+void send_records(World& world, ProducerDriver& driver, const verbs::SendRecords& send, std::size_t entry);
 /// Every record that is to be sent again was sent before.
-bool has_sent(const ProducerDriver& driver, const SendSpec& send);
+bool has_sent(const ProducerDriver& driver, const verbs::SendRecords& send);
 /// flush, begin, commit, abort, send_offsets: after the records asked for before; answered to `entry`.
-void ask_producer(World& world, ProducerDriver& driver, Verb call, std::size_t entry);
+void ask_producer(World& world, ProducerDriver& driver, ProducerMethod call, std::size_t entry);
 /// poll, commit, seek: when the member's current step is over; answered to `entry`.
 void call_member(World& world, ConsumerDriver& driver, std::size_t entry);
 void set_process(ConsumerDriver& driver, const Distribution& process);

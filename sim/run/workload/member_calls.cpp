@@ -6,6 +6,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -29,7 +30,8 @@ TopicPartition id_of(const World& world, const AssignedPartition& named) {
   return {View{world}.topic(named.topic), named.partition};
 }
 
-std::optional<std::vector<OffsetCommitRequest::Partition>> given_offsets(const World& world, const CallSpec& call) {
+std::optional<std::vector<OffsetCommitRequest::Partition>> given_offsets(const World& world,
+                                                                         const verbs::Commit& call) {
   if (call.offsets.empty()) return std::nullopt;
   std::vector<OffsetCommitRequest::Partition> offsets;
   for (const auto& [named, offset] : call.offsets)
@@ -44,7 +46,7 @@ void goes_on(World& world, ConsumerDriver& driver, std::string_view exception) {
   wake_member(world, driver, world.now());
 }
 
-void commit_call(World& world, ConsumerDriver& driver, std::size_t entry, const CallSpec& call) {
+void commit_call(World& world, ConsumerDriver& driver, std::size_t entry, const verbs::Commit& call) {
   const std::int32_t number = driver.next_call++;
   auto offsets = given_offsets(world, call);
   if (!call.async) {
@@ -62,16 +64,17 @@ void commit_call(World& world, ConsumerDriver& driver, std::size_t entry, const 
   world.hooks().call_made(world, entry);
 }
 
-std::vector<TopicPartition> seeked(World& world, const ConsumerDriver& driver, const CallSpec& call) {
-  if (call.partitions.empty()) return consumer_of(world, driver).assignment();
+std::vector<TopicPartition> seeked(World& world, const ConsumerDriver& driver,
+                                   const std::vector<AssignedPartition>& names) {
+  if (names.empty()) return consumer_of(world, driver).assignment();
   std::vector<TopicPartition> partitions;
-  for (const AssignedPartition& named : call.partitions) partitions.push_back(id_of(world, named));
+  for (const AssignedPartition& named : names) partitions.push_back(id_of(world, named));
   return partitions;
 }
 
-void seek_call(World& world, ConsumerDriver& driver, const CallSpec& call) {
-  const std::vector<TopicPartition> partitions = seeked(world, driver, call);
-  if (call.to == CallSpec::To::time && call.offsets.empty()) {
+void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
+  const std::vector<TopicPartition> partitions = seeked(world, driver, call.partitions);
+  if (call.to == SeekTarget::To::time && call.offsets.empty()) {
     const std::int32_t number = driver.next_call++;
     driver.step = Step::calling;
     driver.awaited_call = number;
@@ -80,28 +83,28 @@ void seek_call(World& world, ConsumerDriver& driver, const CallSpec& call) {
               [&](core::Consumer& consumer, Turn& turn) { consumer.seek_to_time(number, partitions, time, turn); });
     return;
   }
-  bool assigned = !call.offsets.empty() || !partitions.empty() || call.to != CallSpec::To::offset;
+  bool assigned = !call.offsets.empty() || !partitions.empty() || call.to != SeekTarget::To::offset;
   on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) {
     for (const auto& [named, offset] : call.offsets)
       assigned = assigned && consumer.seek(id_of(world, named), Offset{offset}, turn);
     if (!call.offsets.empty()) return;
     for (const TopicPartition tp : partitions) {
-      if (call.to == CallSpec::To::offset) assigned = assigned && consumer.seek(tp, Offset{call.offset}, turn);
-      if (call.to == CallSpec::To::beginning) assigned = assigned && consumer.seek_to(tp, OffsetSpec::earliest);
-      if (call.to == CallSpec::To::end) assigned = assigned && consumer.seek_to(tp, OffsetSpec::latest);
+      if (call.to == SeekTarget::To::offset) assigned = assigned && consumer.seek(tp, Offset{call.offset}, turn);
+      if (call.to == SeekTarget::To::beginning) assigned = assigned && consumer.seek_to(tp, OffsetSpec::earliest);
+      if (call.to == SeekTarget::To::end) assigned = assigned && consumer.seek_to(tp, OffsetSpec::latest);
     }
   });
   goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
 }
 
-void pause_call(World& world, ConsumerDriver& driver, const CallSpec& call, bool paused) {
+void pause_call(World& world, ConsumerDriver& driver, const verbs::FlowControl& call, bool paused) {
   bool assigned = true;
-  for (const TopicPartition tp : seeked(world, driver, call))
+  for (const TopicPartition tp : seeked(world, driver, call.partitions))
     assigned = consumer_of(world, driver).pause(tp, paused) && assigned;
   goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
 }
 
-void subscribe_call(World& world, ConsumerDriver& driver, const CallSpec& call) {
+void subscribe_call(World& world, ConsumerDriver& driver, const verbs::Subscribe& call) {
   const GroupSpec& group = world.scenario().consumers[driver.group];
   std::vector<TopicId> topics;
   for (const std::string& name : call.topics.empty() ? group.topics : call.topics)
@@ -141,7 +144,7 @@ void make_call(World& world, ConsumerDriver& driver) {
   driver.calling = entry;
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const Entry& asked = world.scenario().timeline[entry];
-  if (asked.verb == Verb::poll) {
+  if (asked.is<verbs::Poll>()) {
     // Who polls again has worked through what the last poll returned, and commits that first.
     const bool worked = !driver.to_process.empty();
     count_processed(world, driver);
@@ -151,14 +154,19 @@ void make_call(World& world, ConsumerDriver& driver) {
       return;
     }
     if (!reads_something(consumer_of(world, driver))) return goes_on(world, driver, kIllegalState);
-    poll(world, driver, asked.call.timeout);
+    poll(world, driver, asked.get<verbs::Poll>().timeout);
+  } else if (const auto* commit = asked.get_if<verbs::Commit>()) {
+    commit_call(world, driver, entry, *commit);
+  } else if (const auto* seek = asked.get_if<verbs::Seek>()) {
+    seek_call(world, driver, seek->target);
+  } else if (asked.is<verbs::Pause, verbs::Resume>()) {
+    pause_call(world, driver, asked.get<verbs::FlowControl>(), asked.is<verbs::Pause>());
+  } else if (asked.is<verbs::Unsubscribe>()) {
+    unsubscribe_call(world, driver);
+  } else {
+    INVARIANT(asked.is<verbs::Subscribe>(), "every consumer call has a branch here");
+    subscribe_call(world, driver, asked.get<verbs::Subscribe>());
   }
-  if (asked.verb == Verb::commit) commit_call(world, driver, entry, asked.call);
-  if (asked.verb == Verb::seek) seek_call(world, driver, asked.call);
-  if (asked.verb == Verb::pause || asked.verb == Verb::resume)
-    pause_call(world, driver, asked.call, asked.verb == Verb::pause);
-  if (asked.verb == Verb::unsubscribe) unsubscribe_call(world, driver);
-  if (asked.verb == Verb::subscribe) subscribe_call(world, driver, asked.call);
 }
 
 void call_over(World& world, ConsumerDriver& driver, std::string_view exception) {

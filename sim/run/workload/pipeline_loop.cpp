@@ -88,11 +88,11 @@ void end_transaction(World& world, ConsumerDriver& driver) {
   // The instance must not commit offsets of partitions that it has lost.
   const bool lost = driver.step == Step::listening && driver.listener.event == ListenerCalled::Event::lost;
   work.aborting = work.aborting || lost || has_failed(world, driver);
-  if (work.aborting) return call_producer(world, sender, {Verb::abort, std::nullopt});
-  if (work.in_flight > 0) return call_producer(world, sender, {Verb::flush, std::nullopt});
+  if (work.aborting) return call_producer(world, sender, {ProducerMethod::abort_transaction, std::nullopt});
+  if (work.in_flight > 0) return call_producer(world, sender, {ProducerMethod::flush, std::nullopt});
   const auto offsets = processed_offsets(world, driver);
   if (!work.offsets_sent && !offsets.empty()) return send_offsets_of(world, sender, offsets, world.hosts[driver.host]);
-  call_producer(world, sender, {Verb::commit, std::nullopt});
+  call_producer(world, sender, {ProducerMethod::commit_transaction, std::nullopt});
 }
 
 void reset_transaction(PipelineWork& work) {
@@ -143,7 +143,7 @@ bool flush_outputs(World& world, ConsumerDriver& driver) {
     }
     drive_manual(world, sender);
   }
-  if (can_call(world, driver)) call_producer(world, sender, {Verb::flush, std::nullopt});
+  if (can_call(world, driver)) call_producer(world, sender, {ProducerMethod::flush, std::nullopt});
   return false;
 }
 
@@ -177,7 +177,7 @@ void produce(World& world, ConsumerDriver& driver, const UnprocessedRecord& reco
   PipelineWork& work = driver.work.pipeline;
   ProducerDriver& sender = sender_of(world, driver);
   if (driver.member.pipeline.transactional()) {
-    if (!work.open) call_producer(world, sender, {Verb::begin, std::nullopt});
+    if (!work.open) call_producer(world, sender, {ProducerMethod::begin_transaction, std::nullopt});
     if (!work.open) return;  // beginTransaction() threw
     ++work.records;
   }
@@ -202,24 +202,24 @@ void on_output_result(ConsumerDriver& driver, std::int64_t number, ErrorCode err
     work.to_resend.push_back(number);
 }
 
-void producer_returned(World& world, ProducerDriver& sender, Verb call, ErrorCode error) {
+void producer_returned(World& world, ProducerDriver& sender, ProducerMethod call, ErrorCode error) {
   ConsumerDriver* driver = consumer_driver(world, sender.member.value());
   INVARIANT(driver != nullptr, "the producer of a pipeline lives in a member's process");
   PipelineWork& work = driver->work.pipeline;
   const bool succeeded = error == ErrorCode::NONE;
   const bool timed_out = error == ErrorCode::REQUEST_TIMED_OUT;  // after a TimeoutException, the call is repeated
-  if (call == Verb::begin) {                                     // beginTransaction() does not block
+  if (call == ProducerMethod::begin_transaction) {               // beginTransaction() does not block
     work.open = succeeded;
     work.since = world.now();
     work.fatal = !succeeded && !has_failed(world, *driver);
     return;
   }
-  if (call == Verb::start && timed_out) sender.initialized = false;
-  if (call == Verb::flush) work.in_flight = 0;  // flush() returns when every record has completed
-  if (call == Verb::send_offsets) work.offsets_sent = succeeded;
-  if (call == Verb::commit && succeeded) on_committed(*driver);
-  if (call == Verb::abort && succeeded) on_aborted(world, *driver);
-  if (!succeeded && !timed_out) work.fatal = call == Verb::abort || !has_failed(world, *driver);
+  if (call == ProducerMethod::init_transactions && timed_out) sender.initialized = false;
+  if (call == ProducerMethod::flush) work.in_flight = 0;  // flush() returns when every record has completed
+  if (call == ProducerMethod::send_offsets) work.offsets_sent = succeeded;
+  if (call == ProducerMethod::commit_transaction && succeeded) on_committed(*driver);
+  if (call == ProducerMethod::abort_transaction && succeeded) on_aborted(world, *driver);
+  if (!succeeded && !timed_out) work.fatal = call == ProducerMethod::abort_transaction || !has_failed(world, *driver);
   producer_ready(world, sender);
 }
 

@@ -27,7 +27,7 @@ void continue_pipeline(World& world, ConsumerDriver& driver);
 /// Handles the result of sending an output.
 void on_output_result(ConsumerDriver& driver, std::int64_t number, ErrorCode error);
 /// Handles the result of a call that the loop made on its producer.
-void producer_returned(World& world, ProducerDriver& sender, Verb call, ErrorCode error);
+void producer_returned(World& world, ProducerDriver& sender, ProducerMethod call, ErrorCode error);
 /// Wakes the loop after the producer has started or a blocked call has returned.
 void producer_ready(World& world, const ProducerDriver& sender);
 

@@ -7,11 +7,12 @@
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-TopicId named_topic(const World& world, const SendSpec& send) {
+TopicId named_topic(const World& world, const verbs::SendRecords& send) {
   return send.topic ? View{world}.topic(*send.topic) : TopicId{};
 }
 
@@ -20,7 +21,7 @@ TopicId topic_of(const ProducerDriver& driver, TopicId named, std::int64_t index
   return named.known() ? named : driver.topics[static_cast<std::size_t>(index) % driver.topics.size()];
 }
 
-GivenText spelt_out(const GivenRecord& record, Instant now) {
+GivenText spelt_out(const verbs::GivenRecord& record, Instant now) {
   GivenText given{.says_key = true, .key = record.key, .value = record.value, .created = std::nullopt};
   if (record.time) given.created = record.time->from_now ? now + record.time->time : kStart + record.time->time;
   return given;
@@ -53,7 +54,7 @@ core::GroupMembership membership_of(const View& view, const Host& host) {
 
 // As ConsumerGroupMetadata names them: the group alone, or a member with its generation. Offsets that the scenario does
 // not give are the member's positions.
-SentOffsets offsets_of(const World& world, const CallSpec& call) {
+SentOffsets offsets_of(const World& world, const verbs::SendOffsets& call) {
   const View view{world};
   const Host* host = view.find(call.group);
   const core::Consumer* member = host == nullptr ? nullptr : host->consumer();
@@ -95,21 +96,16 @@ void begin_transaction(World& world, ProducerDriver& driver, std::optional<std::
   if (entry) {
     world.hooks().call_completed(world, *entry,
                                  thrown == ErrorCode::NONE ? std::string_view{} : exception_name(thrown));
-    if (thrown != ErrorCode::NONE && world.scenario().timeline[*entry].send.commits) leave_block(world, driver, *entry);
+    const auto* send = world.scenario().timeline[*entry].get_if<verbs::Send>();
+    if (thrown != ErrorCode::NONE && send != nullptr && send->commits) leave_block(world, driver, *entry);
   } else {
-    loop_call_returned(world, driver, Verb::begin, thrown);
+    loop_call_returned(world, driver, ProducerMethod::begin_transaction, thrown);
   }
 }
 
 }  // namespace
 
-std::int64_t records_of(const SendSpec& send) {
-  std::int64_t count = send.records + static_cast<std::int64_t>(send.values.size() + send.again.size());
-  for (const auto& batch : send.batches) count += static_cast<std::int64_t>(batch.size());
-  return count;
-}
-
-void send_records(World& world, ProducerDriver& driver, const SendSpec& send, std::size_t entry) {
+void send_records(World& world, ProducerDriver& driver, const verbs::SendRecords& send, std::size_t entry) {
   const TopicId named = named_topic(world, send);
   const auto add = [&](std::int64_t index, ManualRecord record) {
     driver.answers_wanted.emplace(index, entry);
@@ -118,7 +114,7 @@ void send_records(World& world, ProducerDriver& driver, const SendSpec& send, st
     record.partition = send.partition;
     driver.manual.push_back(record);
   };
-  if (send.commits) driver.manual.push_back({.entry = entry, .call = Verb::begin});
+  if (send.commits) driver.manual.push_back({.entry = entry, .call = ProducerMethod::begin_transaction});
   for (std::int64_t i = 0; i < send.records; ++i) add(driver.next_index++, {});
   for (const std::string& value : send.values) {
     driver.given[driver.next_index].value = value;
@@ -131,34 +127,37 @@ void send_records(World& world, ProducerDriver& driver, const SendSpec& send, st
       add(driver.next_index++, {.position = static_cast<std::int32_t>(i), .more = !last, .own_batch = last});
     }
   for (const std::int64_t index : send.again) add(index, {.again = true});
-  if (send.commits) driver.manual.push_back({.entry = entry, .call = *send.commits ? Verb::commit : Verb::abort});
+  if (send.commits)
+    driver.manual.push_back(
+        {.entry = entry,
+         .call = *send.commits ? ProducerMethod::commit_transaction : ProducerMethod::abort_transaction});
   drive_manual(world, driver);
 }
 
-bool has_sent(const ProducerDriver& driver, const SendSpec& send) {
+bool has_sent(const ProducerDriver& driver, const verbs::SendRecords& send) {
   return std::all_of(send.again.begin(), send.again.end(),
                      [&](std::int64_t index) { return index < driver.next_index; });
 }
 
-void ask_producer(World& world, ProducerDriver& driver, Verb call, std::size_t entry) {
+void ask_producer(World& world, ProducerDriver& driver, ProducerMethod call, std::size_t entry) {
   driver.manual.push_back({.entry = entry, .call = call});
   drive_manual(world, driver);
 }
 
 void call_producer(World& world, ProducerDriver& driver, const ProducerCall& call) {
-  if (call.call == Verb::begin) return begin_transaction(world, driver, call.entry);
+  if (call.call == ProducerMethod::begin_transaction) return begin_transaction(world, driver, call.entry);
   driver.blocked = true;
   driver.calling = call;
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const std::int32_t number = call.entry ? static_cast<std::int32_t>(*call.entry) : kOwnCall;
   on_producer(world, driver, [&](core::Producer& producer, Turn& turn) {
     using enum core::TransactionManager::Operation;
-    if (call.call == Verb::flush) producer.flush(number, turn);
-    if (call.call == Verb::start) producer.call_transaction(init, number, turn);
-    if (call.call == Verb::commit) producer.call_transaction(commit, number, turn);
-    if (call.call == Verb::abort) producer.call_transaction(abort, number, turn);
-    if (call.call != Verb::send_offsets) return;
-    const SentOffsets sent = offsets_of(world, world.scenario().timeline[call.entry.value()].call);
+    if (call.call == ProducerMethod::flush) producer.flush(number, turn);
+    if (call.call == ProducerMethod::init_transactions) producer.call_transaction(init, number, turn);
+    if (call.call == ProducerMethod::commit_transaction) producer.call_transaction(commit, number, turn);
+    if (call.call == ProducerMethod::abort_transaction) producer.call_transaction(abort, number, turn);
+    if (call.call != ProducerMethod::send_offsets) return;
+    const SentOffsets sent = offsets_of(world, world.scenario().timeline[call.entry.value()].get<verbs::SendOffsets>());
     producer.send_offsets(sent.offsets, sent.group, number, turn);
   });
 }
@@ -166,7 +165,7 @@ void call_producer(World& world, ProducerDriver& driver, const ProducerCall& cal
 void send_offsets_of(World& world, ProducerDriver& driver, const std::vector<OffsetCommitRequest::Partition>& offsets,
                      const Host& member) {
   driver.blocked = true;
-  driver.calling = ProducerCall{Verb::send_offsets, std::nullopt};
+  driver.calling = ProducerCall{ProducerMethod::send_offsets, std::nullopt};
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const core::GroupMembership group = membership_of(View{world}, member);
   on_producer(world, driver,

@@ -10,6 +10,7 @@
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -142,12 +143,13 @@ bool past_stop(const World& world, const ProducerDriver& driver, Instant at) {
 
 // `send ... transaction: abort` waits for its records, as any `send` does: abort() drops whatever has not left.
 bool waits_for_records(const World& world, const ProducerDriver& driver, const ManualRecord& next) {
-  if (!next.entry || next.call != Verb::abort) return false;
-  const SendSpec& send = world.scenario().timeline[*next.entry].send;
+  if (!next.entry || next.call != ProducerMethod::abort_transaction) return false;
+  const auto* send = world.scenario().timeline[*next.entry].get_if<verbs::Send>();
+  if (send == nullptr) return false;
   const core::Producer* producer = world.hosts[driver.host].producer();
   const bool sends =
       producer != nullptr && producer->transactions().state() == core::TransactionManager::State::in_transaction;
-  return sends && send.commits && send.wait &&
+  return sends && send->commits && send->wait &&
          std::any_of(driver.answers_wanted.begin(), driver.answers_wanted.end(),
                      [&](const auto& wanted) { return wanted.second == *next.entry; });
 }

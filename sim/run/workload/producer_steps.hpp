@@ -48,7 +48,7 @@ void end_transaction_if_due(World& world, ProducerDriver& driver);
 /// When it is old enough; kNever: its age does not matter.
 Instant end_of_transaction(const World& world, const ProducerDriver& driver);
 /// What a call of the loop itself came to.
-void loop_call_returned(World& world, ProducerDriver& driver, Verb call, ErrorCode error);
+void loop_call_returned(World& world, ProducerDriver& driver, ProducerMethod call, ErrorCode error);
 
 // --- what its records are like (generated_records.cpp) --------------------------------------------------------------
 

@@ -55,14 +55,14 @@ void abandon_loop(ProducerDriver& driver) {
 
 void initialize(World& world, ProducerDriver& driver) {
   driver.initialized = true;
-  call_producer(world, driver, {Verb::start, std::nullopt});
+  call_producer(world, driver, {ProducerMethod::init_transactions, std::nullopt});
 }
 
 std::int64_t records_left_in_transaction(World& world, ProducerDriver& driver, Instant next) {
   const auto& loop = transaction_spec(world, driver);
   if (!loop) return std::numeric_limits<std::int64_t>::max();
   if (!driver.transaction.open) {
-    call_producer(world, driver, {Verb::begin, std::nullopt});
+    call_producer(world, driver, {ProducerMethod::begin_transaction, std::nullopt});
     return 0;
   }
   if (is_due(world, driver, *loop, next)) {
@@ -79,7 +79,8 @@ void end_transaction_if_due(World& world, ProducerDriver& driver) {
   const bool hung = driver.transaction.hung;
   if (!hung && !failed && !driver.stopped && is_chosen(driver, kHangSalt, loop->hung)) return hang(world, driver);
   const bool abort = failed || hung || is_chosen(driver, kAbortSalt, loop->aborted);
-  call_producer(world, driver, {abort ? Verb::abort : Verb::commit, std::nullopt});
+  call_producer(world, driver,
+                {abort ? ProducerMethod::abort_transaction : ProducerMethod::commit_transaction, std::nullopt});
 }
 
 void resume_after_hang(World& world, ProducerDriver& driver) {
@@ -95,14 +96,14 @@ Instant end_of_transaction(const World& world, const ProducerDriver& driver) {
   return loop && driver.transaction.open && loop->records == 0 ? driver.transaction.since + loop->span : kNever;
 }
 
-void loop_call_returned(World& world, ProducerDriver& driver, Verb call, ErrorCode error) {
+void loop_call_returned(World& world, ProducerDriver& driver, ProducerMethod call, ErrorCode error) {
   if (driver.member) return producer_returned(world, driver, call, error);
   LoopTransaction& current = driver.transaction;
-  if (call == Verb::begin && error == ErrorCode::NONE) {
+  if (call == ProducerMethod::begin_transaction && error == ErrorCode::NONE) {
     current = {.open = true, .number = current.number + 1, .records = 0, .since = world.now()};
     return;
   }
-  if (call == Verb::begin || call == Verb::start) {
+  if (call == ProducerMethod::begin_transaction || call == ProducerMethod::init_transactions) {
     if (error != ErrorCode::NONE) abandon_loop(driver);
     return;
   }
@@ -113,7 +114,7 @@ void loop_call_returned(World& world, ProducerDriver& driver, Verb call, ErrorCo
   if (error == ErrorCode::REQUEST_TIMED_OUT) return;  // the loop repeats the call
   // After a failed commit the loop aborts the transaction, unless the error is fatal.
   const bool abortable = state_of(world, driver).state() == core::TransactionManager::State::abortable_error;
-  if (call == Verb::abort || !abortable) abandon_loop(driver);
+  if (call == ProducerMethod::abort_transaction || !abortable) abandon_loop(driver);
 }
 
 }  // namespace kafkasim::sim

@@ -16,7 +16,7 @@ inline constexpr Domains producers = 1 << 3;  // counters and states of producer
 inline constexpr Domains consumers = 1 << 4;  // counters, positions and states of consumers
 inline constexpr Domains groups = 1 << 5;     // coordinators: generations, committed offsets
 inline constexpr Domains hosts = 1 << 6;      // processes come and go, freeze, are cut off
-inline constexpr Domains timeline = 1 << 7;   // entries struck or ended
+inline constexpr Domains timeline = 1 << 7;   // entries were applied or ended
 inline constexpr Domains all = (1 << 8) - 1;
 }  // namespace domain
 

@@ -18,6 +18,16 @@ namespace kafkasim::sim {
 
 struct Host;
 
+/// The methods of KafkaProducer, other than send(), that an application calls.
+enum class ProducerMethod : std::uint8_t {
+  flush,
+  init_transactions,
+  begin_transaction,
+  commit_transaction,
+  abort_transaction,
+  send_offsets
+};
+
 /// A record of a timeline `send` or `resend`, handed over one after the other; or another call between them.
 struct ManualRecord {
   std::int64_t index = 0;
@@ -28,7 +38,7 @@ struct ManualRecord {
   bool own_batch = false;              // the next one waits until this one's batch has left
   bool again = false;                  // it was handed over before
   std::optional<std::size_t> entry{};  // no record: a call, and whose it is
-  Verb call = Verb::flush;             // flush, begin, commit, abort, send_offsets
+  ProducerMethod call = ProducerMethod::flush;
   friend bool operator==(const ManualRecord&, const ManualRecord&) = default;
   FIELDS(index, topic, partition, position, more, own_batch, again, entry, call)
 };
@@ -56,9 +66,9 @@ struct HandOver {
   FIELDS(first, count, due, spacing, again, manual)
 };
 
-/// The application is inside a call other than send(). Verb::start: initTransactions().
+/// The application is inside a call other than send().
 struct ProducerCall {
-  Verb call = Verb::flush;
+  ProducerMethod call = ProducerMethod::flush;
   std::optional<std::size_t> entry;  // of the timeline; none: its own loop's
   friend bool operator==(const ProducerCall&, const ProducerCall&) = default;
   FIELDS(call, entry)

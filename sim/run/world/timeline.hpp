@@ -1,4 +1,4 @@
-// What has become of the scenario's timeline entries: when each struck, what it struck, when it ended.
+// What has become of the scenario's timeline entries: when each was applied, to which hosts, when it ended.
 #pragma once
 
 #include <cstdint>
@@ -18,10 +18,10 @@ namespace kafkasim::sim {
 /// done: the next entry may start. failed: a wait ran out of time, an expect did not hold; what follows never happens.
 enum class EntryStatus : std::uint8_t { waiting, started, done, failed };
 
-/// A fault that an entry has put on one machine. Its strikes may overlap: each lasts its own time.
+/// A fault that an entry has put on one machine. Its repetitions may overlap: each lasts its own time.
 struct FaultOn {
   HostIndex host = 0;
-  std::uint16_t generation = 0;  // of the process it struck
+  std::uint16_t generation = 0;  // of the process that it was applied to
   Instant since{};
   Instant until = kNever;  // `for:` is over; kNever: somebody undoes it
   friend bool operator==(const FaultOn&, const FaultOn&) = default;
@@ -31,11 +31,11 @@ struct FaultOn {
 struct EntryState {
   StreamId rng_stream = 0;
   EntryStatus status = EntryStatus::waiting;
-  Instant struck = kNever;                            // took effect (under `every`: the first time)
+  Instant applied_at = kNever;                        // took effect (under `every`: the first time)
   Instant ended = kNever;                             // undone
-  std::vector<HostIndex> hosts;                       // what it struck; an id used as a target means these
+  std::vector<HostIndex> hosts;                       // its resolved targets; an id used as a target means these
   std::vector<FaultOn> in_force;                      // on machines; those on links stand below
-  Instant until = kNever;                             // the last `for:` of its strikes is over then
+  Instant until = kNever;                             // the last `for:` of its repetitions is over then
   std::vector<std::pair<HostIndex, HostIndex>> cuts;  // directions it cut and has not mended
   std::vector<std::pair<HostIndex, std::uint16_t>>
       stopping;                    // shutdown, restart: processes it waits for, by generation
@@ -56,7 +56,7 @@ struct EntryState {
   std::string got;                  // answer of a call, exception or error code; "ok"
 
   friend bool operator==(const EntryState&, const EntryState&) = default;
-  FIELDS(rng_stream, status, struck, ended, hosts, in_force, until, cuts, stopping, senders, receivers, catching,
+  FIELDS(rng_stream, status, applied_at, ended, hosts, in_force, until, cuts, stopping, senders, receivers, catching,
          caught, held, restarted, starting, unanswered, unmade, deadline, holding_since, again, awaited, active, got)
 };
 

@@ -5,11 +5,16 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/invariant.hpp"
 #include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/broker_settings.hpp"
@@ -18,6 +23,7 @@
 #include "sim/scenario/model/queue_spec.hpp"
 #include "sim/scenario/model/traffic_spec.hpp"
 #include "sim/scenario/model/values.hpp"
+#include "sim/scenario/model/verb.hpp"
 #include "sim/scenario/model/work_spec.hpp"
 
 namespace kafkasim::sim {
@@ -164,7 +170,7 @@ enum class TargetKind : std::uint8_t {
   others,
   client,  // name: producer "checkout", group "billing" (all members) or member "billing/2"
   clients,
-  entry,  // name: id of an entry: what it struck
+  entry,  // name: id of an entry: the hosts that it was applied to
 };
 
 struct Target {
@@ -174,75 +180,6 @@ struct Target {
   int partition = -1;  // -1: every partition of the topic `name`
   std::string text;    // as written, for the story
 };
-
-enum class Verb : std::uint8_t {
-  crash,
-  power_loss,
-  shutdown,
-  start,
-  freeze,
-  thaw,
-  isolate,
-  cut,
-  partition,
-  degrade,
-  hold,
-  release,
-  drop,
-  heal,
-  undo,
-  slow,
-  sleep,
-  rate,
-  join,
-  leave,
-  send,
-  wait,
-  expect,
-  note,
-  lose_data,
-  slow_disk,
-  fill_disk,
-  fail_disk,
-  clock,
-  restart,
-  elect,
-  create_topic,
-  add_partitions,
-  alter_config,
-  delete_records,
-  reset_offsets,
-  delete_group,
-  reassign,
-  fence,
-  abort_transaction,
-  resend,
-  flush,
-  poll,
-  commit,
-  seek,
-  pause,
-  resume,
-  unsubscribe,
-  subscribe,
-  begin,
-  abort,
-  send_offsets,
-};
-
-/// Asked of the cluster through the operator's tool; the entry is done when the answer is there.
-constexpr bool by_operator(Verb verb) { return verb >= Verb::elect && verb <= Verb::abort_transaction; }
-
-/// A call on a consumer, which waits until the application's current step is done; `commit` is one of producers, too.
-constexpr bool on_consumer(Verb verb) { return verb >= Verb::poll && verb <= Verb::subscribe; }
-
-/// A call on a transactional producer.
-constexpr bool in_transaction(Verb verb) { return verb >= Verb::begin && verb <= Verb::send_offsets; }
-
-/// It does nothing to the run.
-constexpr bool only_looks(Verb verb) { return verb == Verb::expect || verb == Verb::note; }
-
-enum class Direction : std::uint8_t { both, out, in };
 
 struct When {
   enum class Kind : std::uint8_t { previous, at, after, condition, every };
@@ -287,131 +224,95 @@ struct AskSpec {
   bool concerns(const std::string& run) const { return variant.empty() || variant == run; }
 };
 
-/// An instant as an application names it: signed = from now, unsigned = since the start of the run.
-struct TimeSpec {
-  Duration time{};
-  bool from_now = false;
-};
-
-/// A record that a scenario spells out.
-struct GivenRecord {
-  std::optional<std::string> key;    // none: null
-  std::optional<std::string> value;  // none: a tombstone
-  std::optional<TimeSpec> time;      // CreateTime; none: now
-};
-
-struct SendSpec {
-  std::int64_t records = 0;
-  std::vector<std::string> values;                // one batch each
-  std::vector<std::vector<GivenRecord>> batches;  // each exactly one batch
-  std::vector<std::int64_t> again;                // resend: numbers of records
-  std::optional<std::string> topic;
-  std::optional<int> partition;
-  std::optional<bool> commits;  // they are a transaction of their own, which is committed, or aborted
-  bool wait = true;
-};
-
-/// poll, commit, seek, pause, resume, subscribe, send_offsets, reset_offsets, delete_group, delete_records.
-struct CallSpec {
-  enum class To : std::uint8_t { offset, beginning, end, time };
-  Duration timeout = 1s;  // poll
-  bool async = false;     // commit
-  std::string group;      // send_offsets: "billing", or a member "billing/1"; an operator's: the group
-  std::vector<std::pair<AssignedPartition, std::int64_t>>
-      offsets;                                // commit, seek, send_offsets; empty: where it stands
-  std::vector<AssignedPartition> partitions;  // seek, pause, resume; empty: all it is assigned
-  std::vector<std::string> topics;            // subscribe; empty: those of its group
-  To to = To::offset;                         // seek, reset_offsets without offsets
-  std::int64_t offset = 0;
-  TimeSpec time;
-};
-
 /// A Kafka setting by name, as written.
 struct SettingText {
   std::string name;
   std::string text;
 };
 
-/// degrade: what is added to a link.
-struct DegradeSpec {
-  DistributionSpec latency;
-  DistributionSpec jitter;          // uniform 0..jitter when constant
-  Ratio loss{};                     // of segments
-  std::int64_t bandwidth_bits = 0;  // bit/s; 0 = as before
+struct Scenario;
+
+/// A condition in the expression language, as written.
+struct WrittenCondition {
+  std::string text;
+  Place place;
 };
 
-/// hold, drop: which messages.
-struct MessageFilter {
-  std::vector<std::size_t> kinds;  // alternatives of Request and Response
-  bool responses = false;
-  std::optional<std::int64_t> count;  // as many, then no more
+/// The base of the verbs' types, which hold the parameters of an entry (see verb_definition.hpp). A verb overrides
+/// the functions that apply to it.
+struct Action {
+  using TargetLists = std::vector<const std::vector<Target>*>;
+
+  Action() = default;
+  Action(const Action&) = delete;
+  Action& operator=(const Action&) = delete;
+  virtual ~Action();
+
+  /// The reason why the run must keep records that all consumers have passed (see sim/run/simulation/gc_roots.hpp).
+  /// It is empty if the run may discard them.
+  virtual std::string_view needs_history(const Scenario& scenario) const;
+  /// The machines that the parameters name, in addition to Entry::targets.
+  virtual TargetLists other_targets() const;
+  /// The Kafka settings that the targets have from their next start on.
+  virtual std::span<const SettingText> new_settings() const;
+  /// The condition that the action waits for, or null.
+  virtual const WrittenCondition* awaited_condition() const;
 };
 
-/// lose_data, slow_disk, fill_disk, fail_disk.
-struct DiskFaultSpec {
-  std::vector<AssignedPartition> partitions;  // lose_data; empty: all
-  std::optional<std::int64_t> to;             // lose_data: offsets below it stay
-  bool keep_marker = false;                   // lose_data: the clean-shutdown file stays
-  Ratio factor{1, 1};                         // slow_disk: how many times slower
-  Duration fsync{};                           // slow_disk: added to each flush
-  int dir = 0;                                // 1..; 0: all of them
-  std::optional<AssignedPartition> dir_of;    // the directory that holds this partition
-};
-
-struct ClockSpec {
-  Duration by{};
-  std::int64_t drift_ppb = 0;  // parts per thousand million
-};
-
+/// One entry of the timeline. Copies of an entry share its action, which does not change after it has been read.
 struct Entry {
+  /// The action of a new entry is a `note` without text, which has no effect.
   Entry();
   SPECIAL_MEMBERS(Entry);
 
-  std::string id;    // "" = unnamed
-  std::string luck;  // what its draws go by: its id, or its verb and target
+  std::string id;           // "" = unnamed
+  std::string stream_name;  // names its random stream: its id, or its verb and target
   Place place;
   When when;
-  Verb verb = Verb::note;
   std::vector<Target> targets;
-  std::vector<std::vector<Target>> sides;  // partition
-  std::vector<Target> from;                // cut X from Y; senders of hold and drop
-  std::vector<Target> to;                  // degrade X to Y; receivers of hold and drop
-  DegradeSpec degrade;
-  MessageFilter messages;       // hold, drop
-  bool except_clients = false;  // isolate
-  bool heal_all = false;
-  std::string undo_id;  // undo, heal, release ID
-  Direction direction = Direction::both;
   std::optional<DurationRange> lasts;  // for:
-  RateSpec rate;                       // rate: to
-  DistributionSpec process;            // slow: process
-  MemberSpec member;                   // join: members to add
-  int members = 0;
-  SendSpec send;                       // send, resend
-  CallSpec call;                       // poll, commit, seek, send_offsets
-  std::vector<SettingText> differing;  // start, restart: settings of the process from now on
-  std::string condition;               // wait CONDITION
-  Place condition_place;
-  std::optional<Duration> wait_for;        // wait DURATION (the low end of a draw)
-  std::optional<DurationRange> wait_draw;  // wait 8s..13s, and set for a fixed DURATION too
-  Duration within = 2min;
-  std::vector<ExpectLine> lines;  // expect
-  std::string text;               // note; kind of hold and drop as written
-  DiskFaultSpec disk;
-  ClockSpec clock;
-  std::string gets;  // required answer; "" = anything
+  std::string gets;                    // the required result; "" = any
 
-  DurationRange down{};     // restart: from the end of a process to the start command
-  bool one_by_one = false;  // restart: each when the one before has started and `condition` (next.when) holds
-  DurationRange between{};  // ... and this long after that
-  std::vector<AssignedPartition>
-      partitions;             // elect, reassign, delete_records: number -1 = the whole topic; abort_transaction
-  bool unclean = false;       // elect
-  std::vector<int> replicas;  // reassign; empty: what is under way is taken back
-  TopicSpec topic;  // create_topic; add_partitions (name, partitions = how many in all, assignment of the new ones)
-  std::vector<std::string> settings;  // alter_config: names of those that are set, in topic.config or ...
-  std::optional<int> broker;          // ... in set_on_brokers, of that broker; 0: of all
-  DynamicSettings set_on_brokers;
+  const Verb& verb() const { return *verb_; }
+  const Action& action() const { return *action_; }
+
+  /// Whether the entry has one of these verbs.
+  template <class... Verbs>
+  bool is() const {
+    return verb_->is<Verbs...>();
+  }
+
+  /// The action if its type is `Type`, else null. For a verb this compares two pointers. `Type` may also be a base that
+  /// several verbs share, which is slower.
+  template <class Type>
+  const Type* get_if() const {
+    if constexpr (std::is_final_v<Type>)
+      return is<Type>() ? static_cast<const Type*>(action_.get()) : nullptr;
+    else
+      return dynamic_cast<const Type*>(action_.get());
+  }
+
+  template <class Type>
+  const Type& get() const {
+    const Type* found = get_if<Type>();
+    INVARIANT(found != nullptr, "the entry has the verb that the caller expects");
+    return *found;
+  }
+
+  /// Replaces the action with a new one. The caller sets its parameters before it copies the entry.
+  template <class Type>
+  Type& emplace() {
+    auto* created = new Type;  // make_shared would instantiate its templates again for every verb
+    adopt(Type::kVerb, created);
+    return *created;
+  }
+
+ private:
+  /// Takes ownership of `created`.
+  void adopt(const Verb& new_verb, const Action* created);
+
+  const Verb* verb_ = nullptr;
+  std::shared_ptr<const Action> action_;
 };
 
 /// What sets one apart from its like: a variant, or one of several producers or groups.

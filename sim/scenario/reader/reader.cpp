@@ -10,6 +10,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/differences.hpp"
@@ -93,8 +94,8 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_queue_entries(context, scenario.timeline);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)
-      if (entry.verb == Verb::join && entry.targets.size() == 1 && entry.targets.front().name == group.name)
-        add_topics(group, entry.member);
+      if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)
+        add_topics(group, entry.get<verbs::Join>().member);
   if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);

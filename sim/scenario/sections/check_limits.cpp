@@ -12,6 +12,9 @@
 #include <vector>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 
 namespace kafkasim::sim {
@@ -148,8 +151,9 @@ class ScenarioCounter {
   }
 
   void topic_change(const Entry& entry) {
-    if (entry.verb != Verb::create_topic && entry.verb != Verb::add_partitions) return;
-    grow(entry.topic.name, entry.topic.partitions, entry.topic.replication_factor, entry.place);
+    if (!entry.is<verbs::CreateTopic, verbs::AddPartitions>()) return;
+    const TopicSpec& spec = entry.get<verbs::TopicRequest>().topic;
+    grow(spec.name, spec.partitions, spec.replication_factor, entry.place);
   }
 
   std::int64_t partitions_in(const std::vector<std::string>& names) const {
@@ -221,7 +225,7 @@ class ScenarioCounter {
       if (when.kind == When::Kind::after && by_id.contains(when.id)) start = by_id.at(when.id);
       start = capped_sum(start, std::max(when.at.high, when.from).count());
       if (!entry.id.empty()) by_id.try_emplace(entry.id, start);
-      previous = capped_sum(start, entry.wait_draw.value_or(DurationRange{}).high.count());
+      previous = capped_sum(start, verbs::wait_duration(entry).high.count());
       require_days(previous, entry.place);
       const std::int64_t undone = capped_sum(start, entry.lasts.value_or(DurationRange{}).high.count());
       latest = std::max({latest, previous, undone, when.until.count()});
@@ -234,16 +238,14 @@ class ScenarioCounter {
     for (const Entry& entry : scenario_.timeline) {
       usage_.add(InputLimit::description_bytes, kEntrySpecBytes, entry.place);
       const std::int64_t times = repetitions_of(entry.when, end);
-      if (entry.verb == Verb::join) {
+      if (entry.is<verbs::Join>()) {
         join(entry);  // a join has its own, lower limit on repetitions
         continue;
       }
       if (entry.when.kind == When::Kind::every) usage_.add(InputLimit::repetitions, times, entry.place);
-      if (entry.verb == Verb::rate) rate(entry.rate, instances_of(entry), entry.place);
-      const SendSpec& send = entry.send;
-      std::int64_t per_producer = send.records + std::ssize(send.values) + std::ssize(send.again);
-      for (const std::vector<GivenRecord>& batch : send.batches) per_producer += std::ssize(batch);
-      const std::int64_t records = capped_product(per_producer, instances_of(entry));
+      if (entry.is<verbs::Rate>()) rate(entry.get<verbs::Rate>().to, instances_of(entry), entry.place);
+      const auto* send = entry.get_if<verbs::SendRecords>();
+      const std::int64_t records = capped_product(send == nullptr ? 0 : send->record_count(), instances_of(entry));
       usage_.add(InputLimit::send_records, records, entry.place);
       usage_.add(InputLimit::repeated_send_records, capped_product(records, times), entry.place);
     }
@@ -252,8 +254,8 @@ class ScenarioCounter {
   void join(const Entry& entry) {
     for (const Target& target : entry.targets)
       if (const auto found = prototypes_.find(target.name); found != prototypes_.end())
-        members(entry.targets.size() == 1 ? entry.member : *found->second, joining_members(entry, scenario_.duration),
-                entry.place);
+        members(entry.targets.size() == 1 ? entry.get<verbs::Join>().member : *found->second,
+                joining_members(entry, scenario_.duration), entry.place);
   }
 
   const Context& context_;
@@ -318,12 +320,12 @@ void count_joins_and_senders(Context& context, const Scenario& scenario) {
     senders(group.prototype, std::ssize(group.members), group.place);
   }
   for (const Entry& entry : scenario.timeline) {
-    if (entry.verb != Verb::join) continue;
+    if (!entry.is<verbs::Join>()) continue;
     const int copies = joining_members(entry, scenario.duration);
     for (const Target& target : entry.targets) {
       const auto found = groups.find(target.name);
       if (found == groups.end()) continue;
-      const MemberSpec& member = entry.targets.size() == 1 ? entry.member : found->second->prototype;
+      const MemberSpec& member = entry.targets.size() == 1 ? entry.get<verbs::Join>().member : found->second->prototype;
       context.usage.add(InputLimit::members, copies, entry.place);
       count_member_copies(context, member, copies, entry.place);
       senders(member, copies, entry.place);
@@ -346,7 +348,7 @@ std::int64_t repetitions_of(const When& when, const std::optional<Duration>& end
 int joining_members(const Entry& entry, const std::optional<Duration>& duration) {
   // The run builds a member for each repetition up to `until`, even if that is after the end of the traffic.
   const std::optional<Duration> end = entry.when.until == Duration{} ? duration : std::nullopt;
-  const std::int64_t count = capped_product(entry.members, repetitions_of(entry.when, end));
+  const std::int64_t count = capped_product(entry.get<verbs::Join>().members, repetitions_of(entry.when, end));
   return count > limit_of(InputLimit::group_members) ? 0 : static_cast<int>(count);
 }
 

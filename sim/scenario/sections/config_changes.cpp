@@ -35,8 +35,8 @@ class SettingChanges {
   void change(const std::vector<Target>& targets, const UserSettings& user, std::set<std::string>& seen) {
     for (const Target& target : targets) {
       if (target.kind == TargetKind::entry) {
-        const auto struck = context_.struck.find(target.name);
-        if (struck != context_.struck.end() && seen.insert(target.name).second) change(struck->second, user, seen);
+        const auto named = context_.entry_targets.find(target.name);
+        if (named != context_.entry_targets.end() && seen.insert(target.name).second) change(named->second, user, seen);
       } else if (target.kind == TargetKind::client) {
         change_clients(producers_, target.name, user);
         change_clients(members_, target.name, user);

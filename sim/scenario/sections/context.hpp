@@ -39,22 +39,22 @@ struct UserSettings {
 
 struct Context {
   Diagnostics& diagnostics;
-  std::string folder{};                                 // of the scenario file; empty: the current one
-  const std::vector<const Field*>& variants;            // all of them
-  std::string variant{};                                // the one being read
-  bool first = true;                                    // it is the first, or there is none
-  std::map<std::string, Declared> names{};              // every name the user chose
-  std::map<std::string, int> topics{};                  // partitions
-  std::map<std::string, int> producers{};               // instances; 0: no instances
-  std::set<std::string> transactional{};                // producers that are
-  std::set<std::string> pipelines{};                    // of the producers, those that send a pipeline's output
-  std::map<std::string, int> groups{};                  // members at the start
-  std::set<std::string> growing_groups{};               // some `join` adds members
-  std::map<std::string, QueueKind> queues{};            // and services
-  std::map<std::string, int> senders{};                 // producers that use them; 0: no instances
-  std::map<std::string, int> receivers{};               // consumers that do: members
-  std::map<std::string, std::optional<Verb>> ids{};     // timeline entries; no verb: one that is not modelled
-  std::map<std::string, std::vector<Target>> struck{};  // targets of the entries read so far that have an id
+  std::string folder{};                                        // of the scenario file; empty: the current one
+  const std::vector<const Field*>& variants;                   // all of them
+  std::string variant{};                                       // the one being read
+  bool first = true;                                           // it is the first, or there is none
+  std::map<std::string, Declared> names{};                     // every name the user chose
+  std::map<std::string, int> topics{};                         // partitions
+  std::map<std::string, int> producers{};                      // instances; 0: no instances
+  std::set<std::string> transactional{};                       // producers that are
+  std::set<std::string> pipelines{};                           // of the producers, those that send a pipeline's output
+  std::map<std::string, int> groups{};                         // members at the start
+  std::set<std::string> growing_groups{};                      // some `join` adds members
+  std::map<std::string, QueueKind> queues{};                   // and services
+  std::map<std::string, int> senders{};                        // producers that use them; 0: no instances
+  std::map<std::string, int> receivers{};                      // consumers that do: members
+  std::map<std::string, const Verb*> ids{};                    // timeline entries; null if the verb is not modelled
+  std::map<std::string, std::vector<Target>> entry_targets{};  // targets of the entries read so far that have an id
   std::set<std::string> racks{};
   TopicConfig topic_defaults{};  // what the brokers' settings make of a topic without its own
   int partitions = 1;            // of topics that do not say how many (num.partitions)

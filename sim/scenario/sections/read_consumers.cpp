@@ -3,6 +3,8 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/parts.hpp"
@@ -168,10 +170,9 @@ void note_used_groups(Scenario& scenario) {
       if (group.name == name) group.used_by_timeline = true;
   };
   for (const Entry& entry : scenario.timeline) {
-    const bool names_group =
-        entry.verb == Verb::send_offsets || entry.verb == Verb::reset_offsets || entry.verb == Verb::delete_group;
-    if (names_group) used(entry.call.group);
-    if (entry.verb == Verb::commit || entry.verb == Verb::subscribe)
+    if (const auto* call = entry.get_if<verbs::SendOffsets>()) used(call->group);
+    if (const auto* request = entry.get_if<verbs::GroupRequest>()) used(request->group);
+    if (entry.is<verbs::Commit, verbs::Subscribe>())
       for (const Target& target : entry.targets) used(target.name);
   }
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -267,7 +268,7 @@ void add_senders(Scenario& scenario) {
     int members = static_cast<int>(group.members.size());
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)
-        if (entry.verb == Verb::join && target.name == group.name) members += joining_members(entry, scenario.duration);
+        if (entry.is<verbs::Join>() && target.name == group.name) members += joining_members(entry, scenario.duration);
     const FailureSpec& failure = group.prototype.failure;
     ProducerSpec sender;
     sender.manual_start = true;  // it starts with its consumer

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/parts.hpp"
@@ -283,9 +284,10 @@ void add_joining_instances(Scenario& scenario) {
     for (const Entry& entry : scenario.timeline)
       for (const Target& target : entry.targets)
         for (int i = 0;
-             entry.verb == Verb::join && target.name == group.name && i < joining_members(entry, scenario.duration);
+             entry.is<verbs::Join>() && target.name == group.name && i < joining_members(entry, scenario.duration);
              ++i) {
-          const PipelineSpec& pipeline = (entry.targets.size() == 1 ? entry.member : group.prototype).pipeline;
+          const PipelineSpec& pipeline =
+              (entry.targets.size() == 1 ? entry.get<verbs::Join>().member : group.prototype).pipeline;
           ++number;
           if (pipeline.on()) add_instance(scenario.producers, pipeline, group.name + "/" + std::to_string(number));
         }

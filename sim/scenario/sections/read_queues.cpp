@@ -1,12 +1,11 @@
 // Reads the sections `queues` and `direct`, and checks the timeline entries that target them.
 #include <algorithm>
-#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/parts.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -71,26 +70,17 @@ QueueSpec& add_queue(Context& context, const Field& field, const char* noun, std
   return queue;
 }
 
-/// The verbs that apply to the machine of a queue or of a queue's client.
-constexpr std::array<Verb, 5> kMachineVerbs{Verb::crash, Verb::power_loss, Verb::start, Verb::freeze, Verb::thaw};
-
-template <class Verbs>
-bool is_one_of(const Verbs& verbs, Verb verb) {
-  return std::find(verbs.begin(), verbs.end(), verb) != verbs.end();
-}
-
 /// Explains why the entry cannot target `name`. Returns "" if it can.
 std::string queue_problem(const Context& context, const Entry& entry, const std::string& name) {
-  const std::string verb = in_quotes(row_of(entry.verb).name);
+  const std::string verb = in_quotes(entry.verb().name);
   if (const auto queue = context.queues.find(name); queue != context.queues.end()) {
     if (queue->second == QueueKind::service) return in_quotes(name) + " is a service; use its instances as the target";
     if (!has_machine(queue->second))
       return in_quotes(name) + " cannot be a target: it has no machine in the simulation";
-    return is_one_of(kMachineVerbs, entry.verb) ? "" : not_modelled(verb + " on a queue");
+    return entry.verb().allowed_on_queues ? "" : not_modelled(verb + " on a queue");
   }
-  const bool slows_consumer = entry.verb == Verb::slow && context.receivers.contains(name);
-  const bool stops = entry.verb == Verb::shutdown || entry.verb == Verb::restart;
-  if (slows_consumer || stops || is_one_of(kMachineVerbs, entry.verb)) return "";
+  const bool slows_consumer = entry.is<verbs::Slow>() && context.receivers.contains(name);
+  if (slows_consumer || entry.verb().allowed_on_queue_clients) return "";
   return not_modelled(verb + " on a client that uses a queue");
 }
 
@@ -126,9 +116,7 @@ void read_queues(Context& context, const Node* queues, const Node* services, std
 void check_queue_entries(Context& context, const std::vector<Entry>& timeline) {
   for (const Entry& entry : timeline) {
     check_targets(context, entry, entry.targets);
-    check_targets(context, entry, entry.from);
-    check_targets(context, entry, entry.to);
-    for (const std::vector<Target>& side : entry.sides) check_targets(context, entry, side);
+    for (const std::vector<Target>* targets : entry.action().other_targets()) check_targets(context, entry, *targets);
   }
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/parts.hpp"
 
@@ -65,7 +66,7 @@ void check_repeated_join(Context& context, const Entry& entry, const std::option
   const Duration end = when.until == Duration{} ? *duration : when.until;
   if (when.period <= Duration{} || end < when.from) return;  // told elsewhere
   const std::int64_t times = (end - when.from) / when.period + 1;
-  if (times > most / std::max(1, entry.members))
+  if (times > most / std::max(1, entry.get<verbs::Join>().members))
     context.error(entry.place, "this entry would add more than " + std::to_string(most) + " members (it happens " +
                                    std::to_string(times) + " times); choose a longer 'every' or an earlier 'until'");
 }
@@ -86,7 +87,7 @@ void check_timeline(Context& context, const std::vector<Entry>& timeline, const 
                                    ", after the end of the run (duration " + shown(*duration) + ")");
   }
   for (const Entry& entry : timeline)
-    if (entry.verb == Verb::join && entry.when.kind == When::Kind::every) check_repeated_join(context, entry, duration);
+    if (entry.is<verbs::Join>() && entry.when.kind == When::Kind::every) check_repeated_join(context, entry, duration);
   for (std::size_t i = 0; i < timeline.size(); ++i)
     if (!starts[i] && timeline[i].when.kind == When::Kind::after)
       context.error(timeline[i].place,

@@ -3,6 +3,10 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/call_outcomes.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -23,42 +27,43 @@ void read_gets(Context& context, const SectionReader& section, Entry& entry) {
 
 }  // namespace
 
-namespace reads {
+void verbs::Heal::read(ActionReader& in) {
+  all_faults = in.head.value.is_text() && in.head.value.text == "all";
+  if (!all_faults) Reversal::read(in);
+}
 
-/// `heal: all`, `heal: ID`, `release: ID`, `undo: ID`.
-void other_entry(ActionReader& in) {
+/// `heal: ID`, `release: ID`, `undo: ID`.
+void verbs::Reversal::read(ActionReader& in) {
   const Node& node = in.head.value;
   Context& context = in.context;
   if (!node.is_text()) {
     context.error(node.place, "the value must be the id of a timeline entry");
     return;
   }
-  in.entry.heal_all = in.entry.verb == Verb::heal && node.text == "all";
-  if (in.entry.heal_all) return;
-  in.entry.undo_id = node.text;
+  id = node.text;
   const auto found = context.ids.find(node.text);
   if (found == context.ids.end()) {
     context.error(node.place,
                   "no timeline entry has the id " + in_quotes(node.text) + hint(node.text, keys_of(context.ids)));
     return;
   }
-  if (!found->second) return;  // reported there
-  const VerbRow& other = row_of(*found->second);
-  if (in.entry.verb == Verb::release && other.verb != Verb::hold)
+  if (found->second == nullptr) return;  // reported there
+  const Verb& other = *found->second;
+  if (in.entry.is<verbs::Release>() && !other.is<Hold>())
     context.error(node.place, in_quotes(node.text) + " is not a 'hold' entry, so it has no messages to release");
-  else if (in.entry.verb == Verb::heal && other.part != Part::links)
+  else if (in.entry.is<verbs::Heal>() && other.affects != Affects::links)
     context.error(node.place, in_quotes(node.text) + " is not a network fault; use 'undo' instead of 'heal'");
   else if (!other.undoable)
     context.error(node.place, in_quotes(node.text) + " cannot be undone");
 }
 
-void join(ActionReader& in) {
+void verbs::Join::read(ActionReader& in) {
   const SectionReader& section = in.section;
   Entry& entry = in.entry;
   std::vector<const Node*> names;
   section.read("join", names);
-  entry.members = 1;
-  section.read("members", entry.members);
+  members = 1;
+  section.read("members", members);
   for (const Node* name : names) {
     const auto found =
         std::find_if(in.groups.begin(), in.groups.end(), [&](const GroupSpec& g) { return g.name == name->text; });
@@ -70,31 +75,29 @@ void join(ActionReader& in) {
     Target target;
     target.kind = TargetKind::client;
     target.name = target.text = name->text;
-    if (entry.targets.empty()) entry.member = found->prototype;
+    if (entry.targets.empty()) member = found->prototype;
     entry.targets.push_back(std::move(target));
   }
   for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.assigned", "static", "config", "process",
                                      "process.poll", "poll.every", "commit", "rack"})
     if (entry.targets.size() > 1 && section.has(key))
       section.error(key, "'join' allows overrides only with a single group");
-  read_member(in.context, section, entry.member);
-  entry.member.start = DurationRange{};
-  entry.member.manual_start = false;
+  read_member(in.context, section, member);
+  member.start = DurationRange{};
+  member.manual_start = false;
 }
 
-void leave(ActionReader& in) { check_clients(in, false); }
+void verbs::Leave::read(ActionReader& in) { check_clients(in, false); }
 
-void wait(ActionReader& in) {
-  Entry& entry = in.entry;
-  in.section.read("within", entry.within);
+void verbs::Wait::read(ActionReader& in) {
+  in.section.read("within", within);
   const Node* node = in.section.text("wait");
   if (node == nullptr) return;
   const std::string_view text = trimmed(node->text);
-  const bool condition = text.find_first_of("(<>=") != std::string_view::npos;
+  const bool comparison = text.find_first_of("(<>=") != std::string_view::npos;
   const bool number = !text.empty() && text[0] >= '0' && text[0] <= '9';
-  if (!number || condition) {
-    entry.condition = std::string(text);
-    entry.condition_place = node->place;
+  if (!number || comparison) {
+    condition = {std::string(text), node->place};
     if (text.empty()) in.context.error(node->place, "'wait' needs a condition or a duration");
     return;
   }
@@ -103,57 +106,52 @@ void wait(ActionReader& in) {
     in.context.error(node->place, draw.problem);
     return;
   }
-  entry.wait_draw = draw.value;
-  entry.wait_for = draw.value.low;
+  duration = draw.value;
   if (in.section.has("within")) in.section.error("within", "'within' is allowed only when 'wait' has a condition");
 }
 
-void restart(ActionReader& in) {
-  start(in);
+void verbs::Restart::read(ActionReader& in) {
+  ProcessStart::read(in);
   const SectionReader& section = in.section;
-  Entry& entry = in.entry;
-  section.read("down", entry.down);
-  section.read("one_by_one", entry.one_by_one);
-  section.read("between", entry.between);
+  section.read("down", down);
+  section.read("one_by_one", one_by_one);
+  section.read("between", between);
   if (const Node* node = section.text("next.when")) {
-    entry.condition = std::string(trimmed(node->text));
-    entry.condition_place = node->place;
-    if (entry.condition.empty()) in.context.error(node->place, "'next.when' needs a condition");
+    next_when = {std::string(trimmed(node->text)), node->place};
+    if (next_when.text.empty()) in.context.error(node->place, "'next.when' needs a condition");
   }
   for (const std::string_view key : {"between", "next.when"})
-    if (!entry.one_by_one && section.wrote(key)) section.error(key, in_quotes(key) + " needs 'one_by_one: true'");
+    if (!one_by_one && section.wrote(key)) section.error(key, in_quotes(key) + " needs 'one_by_one: true'");
 }
 
-void slow(ActionReader& in) {
+void verbs::Slow::read(ActionReader& in) {
   check_clients(in, false);
-  in.section.read("process", in.entry.process);
+  in.section.read("process", process);
   if (!in.section.wrote("process")) in.section.error("slow", "'slow' needs 'process': the time per record");
 }
 
-void sleep(ActionReader& in) {
+void verbs::Sleep::read(ActionReader& in) {
   check_clients(in, false);
   if (!in.section.wrote("for")) in.section.error("sleep", "'sleep' needs 'for': the time to block the consumer");
 }
 
-void rate(ActionReader& in) {
+void verbs::Rate::read(ActionReader& in) {
   check_clients(in, true);
-  in.section.read("to", in.entry.rate);
+  in.section.read("to", to);
   if (!in.section.wrote("to")) in.section.error("rate", "'rate' needs 'to': the new rate");
 }
 
-void expect(ActionReader& in) { in.entry.lines = read_expect(in.context, in.head.value); }
+void verbs::Expect::read(ActionReader& in) { lines = read_expect(in.context, in.head.value); }
 
-void note(ActionReader& in) { in.section.read("note", in.entry.text); }
+void verbs::Note::read(ActionReader& in) { in.section.read("note", text); }
 
-}  // namespace reads
-
-void read_action(ActionReader& in) {
+void read_action(ActionReader& in, const VerbReader& reader) {
   if (in.section.option(in.head.key)->kind == ValueKind::targets)
     in.entry.targets = read_target_list(in.context, in.head.value);
   if (in.section.option("for") != nullptr) in.section.read("for", in.entry.lasts);
-  if (const VerbRow& row = row_of(in.entry.verb); row.read != nullptr) row.read(in);
+  reader.create(in.entry, &in);
   read_gets(in.context, in.section, in.entry);
-  if (!in.entry.id.empty()) in.context.struck[in.entry.id] = in.entry.targets;
+  if (!in.entry.id.empty()) in.context.entry_targets[in.entry.id] = in.entry.targets;
 }
 
 }  // namespace kafkasim::sim

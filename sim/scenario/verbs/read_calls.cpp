@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -31,13 +33,13 @@ std::optional<std::string> text_or_null(Context& context, const Node& node) {
   return node.text;
 }
 
-void read_record(Context& context, const Node& node, std::vector<GivenRecord>& batch) {
+void read_record(Context& context, const Node& node, std::vector<verbs::GivenRecord>& batch) {
   const std::size_t parts = node.items.size();
   if (!node.is_list() || parts < 2 || parts > 3) {
     context.error(node.place, "a record in a batch must be [key, value] or [key, value, time]");
     return;
   }
-  GivenRecord record;
+  verbs::GivenRecord record;
   record.key = text_or_null(context, node.items[0]);
   record.value = text_or_null(context, node.items[1]);
   if (parts == 3) {
@@ -50,7 +52,7 @@ void read_record(Context& context, const Node& node, std::vector<GivenRecord>& b
   batch.push_back(std::move(record));
 }
 
-void read_batches(Context& context, const SectionReader& section, SendSpec& send) {
+void read_batches(Context& context, const SectionReader& section, verbs::SendRecords& send) {
   const Field* field = section.field("batches");
   if (field == nullptr) return;
   const auto wrong = [&](const Node& node) {
@@ -68,7 +70,7 @@ void read_batches(Context& context, const SectionReader& section, SendSpec& send
   }
 }
 
-void read_destination(Context& context, const SectionReader& section, SendSpec& send) {
+void read_destination(Context& context, const SectionReader& section, verbs::SendRecords& send) {
   if (section.read("topic", send.topic) && !context.topics.contains(*send.topic))
     section.error("topic", "unknown topic " + in_quotes(*send.topic) + hint(*send.topic, keys_of(context.topics)));
   section.read("partition", send.partition);
@@ -87,8 +89,8 @@ std::optional<Section> settings_of(const Context& context, const Target& target,
   }
   if (target.kind == TargetKind::clients || target.kind == TargetKind::others) return std::nullopt;
   if (target.kind != TargetKind::entry) return Section::broker;
-  const auto of = context.struck.find(target.name);
-  if (of == context.struck.end() || of->second.empty() || depth > 10) return std::nullopt;
+  const auto of = context.entry_targets.find(target.name);
+  if (of == context.entry_targets.end() || of->second.empty() || depth > 10) return std::nullopt;
   return settings_of(context, of->second.front(), depth + 1);
 }
 
@@ -133,15 +135,14 @@ void check_transactional(const ActionReader& in) {
 }  // namespace
 
 void check_clients(const ActionReader& in, bool producer) {
-  const Verb verb = in.entry.verb;
-  const bool of_process = verb == Verb::leave || verb == Verb::slow || verb == Verb::sleep;
+  const Verb& verb = in.entry.verb();
   for (const Target& target : in.entry.targets) {
     const std::string name = target.name.substr(0, target.name.find('/'));
     const bool fits = target.kind == TargetKind::entry ||
                       (target.kind == TargetKind::client &&
                        (producer ? in.context.producers.contains(name) : in.context.groups.contains(name))) ||
-                      (verb == Verb::slow && in.context.receivers.contains(name)) ||
-                      (of_process && in.context.pipelines.contains(name));
+                      (verb.is<verbs::Slow>() && in.context.receivers.contains(name)) ||
+                      (verb.allowed_on_pipelines && in.context.pipelines.contains(name));
     if (producer && in.context.pipelines.contains(name))
       in.context.error(
           in.head.value.place,
@@ -153,7 +154,7 @@ void check_clients(const ActionReader& in, bool producer) {
   }
 }
 
-void read_offsets(Context& context, const SectionReader& section, CallSpec& call) {
+void read_offsets(Context& context, const SectionReader& section, PartitionOffsets& offsets) {
   const Node* map = section.map("offsets");
   if (map == nullptr) return;
   for (const Field& field : map->fields) {
@@ -161,25 +162,25 @@ void read_offsets(Context& context, const SectionReader& section, CallSpec& call
     if (!read_partition(context, field.key, field.place, partition.topic, partition.partition, false)) continue;
     const auto offset = read_integer(field.value.is_text() ? field.value.text : "");
     if (offset.ok() && offset.value >= 0)
-      call.offsets.emplace_back(std::move(partition), offset.value);
+      offsets.emplace_back(std::move(partition), offset.value);
     else
       context.error(field.value.place, "an offset must be a whole number, 0 or above");
   }
 }
 
-void read_offset_to(Context& context, const SectionReader& section, CallSpec& call) {
+void read_offset_to(Context& context, const SectionReader& section, SeekTarget& target) {
   const Node* node = section.text("to");
   if (node == nullptr) return;
   constexpr std::string_view kTimestamp = "timestamp ";
   if (node->text == "beginning") {
-    call.to = CallSpec::To::beginning;
+    target.to = SeekTarget::To::beginning;
   } else if (node->text == "end") {
-    call.to = CallSpec::To::end;
+    target.to = SeekTarget::To::end;
   } else if (node->text.starts_with(kTimestamp)) {
-    call.to = CallSpec::To::time;
-    read_time(context, *node, std::string_view{node->text}.substr(kTimestamp.size()), call.time);
+    target.to = SeekTarget::To::time;
+    read_time(context, *node, std::string_view{node->text}.substr(kTimestamp.size()), target.time);
   } else if (const auto offset = read_integer(node->text); offset.ok() && offset.value >= 0) {
-    call.offset = offset.value;
+    target.offset = offset.value;
   } else {
     context.error(node->place, "'to' must be an offset, beginning, end, or a time such as timestamp -1h");
   }
@@ -196,29 +197,26 @@ void read_partitions(Context& context, const SectionReader& section, std::string
   }
 }
 
-namespace reads {
-
-void send(ActionReader& in) {
+void verbs::Send::read(ActionReader& in) {
   check_clients(in, true);
   const SectionReader& section = in.section;
-  SendSpec& send = in.entry.send;
-  std::vector<const Node*> values;
-  section.read("records", send.records);
-  if (section.read("values", values))
-    for (const Node* value : values) send.values.push_back(value->text);
-  read_batches(in.context, section, send);
+  std::vector<const Node*> nodes;
+  section.read("records", records);
+  if (section.read("values", nodes))
+    for (const Node* value : nodes) values.push_back(value->text);
+  read_batches(in.context, section, *this);
   const int said =
       (section.wrote("records") ? 1 : 0) + (section.wrote("values") ? 1 : 0) + (section.wrote("batches") ? 1 : 0);
   if (said != 1) section.error("send", "'send' needs exactly one of 'records', 'values' and 'batches'");
   std::string end;
   if (section.read("transaction", end)) {
-    send.commits = end == "commit";
+    commits = end == "commit";
     check_transactional(in);
   }
-  read_destination(in.context, section, send);
+  read_destination(in.context, section, *this);
 }
 
-void resend(ActionReader& in) {
+void verbs::Resend::read(ActionReader& in) {
   check_clients(in, true);
   const Field* field = in.section.field("records");
   if (!in.section.wrote("records"))
@@ -226,7 +224,7 @@ void resend(ActionReader& in) {
   const auto one = [&](const Node& node) {
     const auto number = read_integer(node.is_text() ? node.text : "");
     if (number.ok() && number.value >= 0)
-      in.entry.send.again.push_back(number.value);
+      again.push_back(number.value);
     else
       in.context.error(node.place, "'records' must list record numbers; the producer's first record has the number 0");
   };
@@ -234,47 +232,48 @@ void resend(ActionReader& in) {
     for (const Node* item : sound_items(in.context, field->value)) one(*item);
   else if (field != nullptr)
     one(field->value);
-  read_destination(in.context, in.section, in.entry.send);
+  read_destination(in.context, in.section, *this);
 }
 
-void flush(ActionReader& in) { check_clients(in, true); }
+void verbs::Flush::read(ActionReader& in) { check_clients(in, true); }
 
-void poll(ActionReader& in) {
+void verbs::Poll::read(ActionReader& in) {
   check_clients(in, false);
-  in.section.read("timeout", in.entry.call.timeout);
+  in.section.read("timeout", timeout);
 }
 
-void commit(ActionReader& in) {
+void verbs::Commit::read(ActionReader& in) {
   if (names_producer(in)) {
-    transaction_call(in);
+    TransactionCall::read(in);
     for (const std::string_view key : {"async", "offsets"})
       if (in.section.wrote(key)) in.section.error(key, in_quotes(key) + " is allowed only when a consumer commits");
     return;
   }
   check_clients(in, false);
-  in.section.read("async", in.entry.call.async);
-  read_offsets(in.context, in.section, in.entry.call);
+  in.section.read("async", async);
+  read_offsets(in.context, in.section, offsets);
 }
 
-void seek(ActionReader& in) {
+void verbs::Seek::read(ActionReader& in) {
   check_clients(in, false);
   const SectionReader& section = in.section;
-  CallSpec& call = in.entry.call;
-  read_offsets(in.context, section, call);
+  read_offsets(in.context, section, target.offsets);
   if (section.wrote("to") == section.wrote("offsets"))
     section.error("seek", "'seek' needs exactly one of 'to' and 'offsets'");
   if (section.wrote("offsets") && section.wrote("partitions"))
     section.error("partitions", "'offsets' already names the partitions; remove 'partitions'");
-  read_offset_to(in.context, section, call);
-  read_partitions(in.context, section, "partitions", false, call.partitions);
+  read_offset_to(in.context, section, target);
+  read_partitions(in.context, section, "partitions", false, target.partitions);
 }
 
-void pause(ActionReader& in) {
+void verbs::FlowControl::read(ActionReader& in) {
   check_clients(in, false);
-  read_partitions(in.context, in.section, "partitions", false, in.entry.call.partitions);
+  read_partitions(in.context, in.section, "partitions", false, partitions);
 }
 
-void subscribe(ActionReader& in) {
+void verbs::Unsubscribe::read(ActionReader& in) { check_clients(in, false); }
+
+void verbs::Subscribe::read(ActionReader& in) {
   check_clients(in, false);
   std::vector<const Node*> names;
   if (!in.section.read("to", names)) return;
@@ -282,41 +281,40 @@ void subscribe(ActionReader& in) {
     if (!in.context.topics.contains(node->text))
       in.context.error(node->place,
                        "unknown topic " + in_quotes(node->text) + hint(node->text, keys_of(in.context.topics)));
-    in.entry.call.topics.push_back(node->text);
+    topics.push_back(node->text);
   }
 }
 
-void transaction_call(ActionReader& in) {
+void verbs::TransactionCall::read(ActionReader& in) {
   check_clients(in, true);
   check_transactional(in);
 }
 
-void send_offsets(ActionReader& in) {
-  transaction_call(in);
+void verbs::SendOffsets::read(ActionReader& in) {
+  TransactionCall::read(in);
   const Context& context = in.context;
-  CallSpec& call = in.entry.call;
-  read_offsets(in.context, in.section, call);
-  if (!in.section.read("group", call.group)) {
+  read_offsets(in.context, in.section, offsets);
+  if (!in.section.read("group", group)) {
     if (!in.section.wrote("group"))
       in.section.error("send_offsets", "'send_offsets' needs 'group': the consumer group that the offsets belong to");
     return;
   }
-  const std::size_t slash = call.group.find('/');
-  const std::string group = call.group.substr(0, slash);
-  const auto number = read_integer(slash == std::string::npos ? "1" : std::string_view{call.group}.substr(slash + 1));
-  const auto known = context.groups.find(group);
+  const std::size_t slash = group.find('/');
+  const std::string group_name = group.substr(0, slash);
+  const auto number = read_integer(slash == std::string::npos ? "1" : std::string_view{group}.substr(slash + 1));
+  const auto known = context.groups.find(group_name);
   if (known == context.groups.end())
-    in.section.error("group", "unknown group " + in_quotes(call.group) + hint(group, keys_of(context.groups)));
+    in.section.error("group", "unknown group " + in_quotes(group) + hint(group_name, keys_of(context.groups)));
   else if (!number.ok() || number.value < 1 ||
-           (number.value > known->second && !context.growing_groups.contains(group)))
-    in.section.error("group", in_quotes(group) + " has no member " + in_quotes(call.group));
-  if (slash == std::string::npos && call.offsets.empty() && !in.section.wrote("offsets"))
-    in.section.error("group", "without 'offsets', 'group' must name a member, such as " + in_quotes(group + "/1") +
+           (number.value > known->second && !context.growing_groups.contains(group_name)))
+    in.section.error("group", in_quotes(group_name) + " has no member " + in_quotes(group));
+  if (slash == std::string::npos && offsets.empty() && !in.section.wrote("offsets"))
+    in.section.error("group", "without 'offsets', 'group' must name a member, such as " + in_quotes(group_name + "/1") +
                                   ", whose positions are then committed");
 }
 
 /// `config`: settings that differ from now on.
-void start(ActionReader& in) {
+void verbs::ProcessStart::read(ActionReader& in) {
   const Context& context = in.context;
   const Node* map = in.section.map("config");
   if (map == nullptr || in.entry.targets.empty()) return;
@@ -337,10 +335,8 @@ void start(ActionReader& in) {
     if (is_unmodelled_key(field.key)) continue;
     std::string text = field.value.text;
     for (const Node& item : field.value.items) text += (text.empty() ? "" : ",") + item.text;
-    in.entry.differing.push_back({field.key, text});
+    config.push_back({field.key, text});
   }
 }
-
-}  // namespace reads
 
 }  // namespace kafkasim::sim

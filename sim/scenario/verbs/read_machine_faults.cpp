@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -25,7 +26,7 @@ std::optional<AssignedPartition> read_one_partition(Context& context, const Node
 }
 
 /// `dir: 2` or `dir: orders-0`.
-void read_dir(Context& context, const SectionReader& section, DiskFaultSpec& disk) {
+void read_dir(Context& context, const SectionReader& section, verbs::DiskFault& disk) {
   const Node* node = section.field("dir") == nullptr ? nullptr : section.text("dir");
   if (node == nullptr || node->text == "all") return;
   const auto number = read_integer(node->text);
@@ -41,7 +42,7 @@ void read_dir(Context& context, const SectionReader& section, DiskFaultSpec& dis
 }
 
 /// `10x`, `1.5x`.
-void read_factor(Context& context, const SectionReader& section, DiskFaultSpec& disk) {
+void read_factor(Context& context, const SectionReader& section, verbs::SlowDisk& disk) {
   constexpr std::int64_t kMost = 10'000;
   const Node* node = section.field("by") == nullptr ? nullptr : section.text("by");
   if (node == nullptr) return;
@@ -58,7 +59,7 @@ void read_factor(Context& context, const SectionReader& section, DiskFaultSpec& 
 }
 
 /// `100ppm`, `-2.5ppm`.
-void read_drift(Context& context, const SectionReader& section, ClockSpec& clock) {
+void read_drift(Context& context, const SectionReader& section, verbs::Clock& clock) {
   constexpr std::int64_t kMostPpb = 1'000'000'000;
   constexpr Unit kUnits[] = {{"ppm", 1'000}};
   const Node* node = section.field("drift") == nullptr ? nullptr : section.text("drift");
@@ -72,47 +73,42 @@ void read_drift(Context& context, const SectionReader& section, ClockSpec& clock
 
 }  // namespace
 
-namespace reads {
-
-void lose_data(ActionReader& in) {
+void verbs::LoseData::read(ActionReader& in) {
   check_brokers(in);
   const SectionReader& section = in.section;
-  DiskFaultSpec& disk = in.entry.disk;
   std::vector<const Node*> names;
   if (section.read("partitions", names))
     for (const Node* name : names)
-      if (const auto one = read_one_partition(in.context, *name)) disk.partitions.push_back(*one);
-  section.read("to", disk.to);
+      if (const auto one = read_one_partition(in.context, *name)) partitions.push_back(*one);
+  section.read("to", to);
   bool all = false;
   section.read("all", all);
   std::string marker;
-  disk.keep_marker = section.read("marker", marker);
+  keep_marker = section.read("marker", marker);
   if (all && (section.wrote("partitions") || section.wrote("to")))
     section.error("all", "'all' deletes all data; remove 'partitions' and 'to'");
   if (!all && !section.wrote("partitions") && !section.wrote("to"))
     section.error("lose_data", "'lose_data' needs 'partitions', 'to' or 'all: true'");
 }
 
-void disk_fault(ActionReader& in) {
+void verbs::DiskFault::read(ActionReader& in) {
   check_brokers(in);
-  read_dir(in.context, in.section, in.entry.disk);
+  read_dir(in.context, in.section, *this);
 }
 
-void slow_disk(ActionReader& in) {
-  disk_fault(in);
-  read_factor(in.context, in.section, in.entry.disk);
-  in.section.read("fsync", in.entry.disk.fsync);
+void verbs::SlowDisk::read(ActionReader& in) {
+  DiskFault::read(in);
+  read_factor(in.context, in.section, *this);
+  in.section.read("fsync", fsync);
   if (!in.section.wrote("by") && !in.section.wrote("fsync"))
     in.section.error("slow_disk", "'slow_disk' needs 'by' (10x) or 'fsync' (+200ms)");
 }
 
-void clock(ActionReader& in) {
-  in.section.read("by", in.entry.clock.by);
-  read_drift(in.context, in.section, in.entry.clock);
+void verbs::Clock::read(ActionReader& in) {
+  in.section.read("by", by);
+  read_drift(in.context, in.section, *this);
   if (!in.section.wrote("by") && !in.section.wrote("drift"))
     in.section.error("clock", "'clock' needs 'by' (an offset, such as -2h) or 'drift' (such as 100ppm)");
 }
-
-}  // namespace reads
 
 }  // namespace kafkasim::sim

@@ -3,6 +3,7 @@
 
 #include "core/protocol/broker_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -18,8 +19,7 @@ bool known_topic(Context& context, const Node& node, std::string& topic) {
   return false;
 }
 
-void read_group_name(ActionReader& in) {
-  std::string& group = in.entry.call.group;
+void read_group_name(ActionReader& in, std::string& group) {
   if (!in.section.read(in.head.key, group)) return;
   const auto known = in.context.groups.find(group);
   if (known == in.context.groups.end())
@@ -34,47 +34,45 @@ bool wants_refusal(const SectionReader& section, std::string_view with = "INVALI
 }
 
 /// `broker 2`, `all brokers`. What a running broker does not take needs a new start (DynamicBrokerConfig).
-void alter_brokers(ActionReader& in, const Node* set) {
-  Entry& entry = in.entry;
+void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change) {
   Target target;
   if (!read_target(in.context, in.head.value, target)) return;
   if (target.kind != TargetKind::broker && target.kind != TargetKind::all_brokers) {
     in.context.error(in.head.value.place, "'alter_config' needs a topic, 'broker N' or 'all brokers'");
     return;
   }
-  entry.broker = target.kind == TargetKind::broker ? target.number : 0;
+  change.broker = target.kind == TargetKind::broker ? target.number : 0;
   const bool refusal = wants_refusal(in.section, "INVALID_REQUEST");
   BrokerConfig values;
   const UserSettings user = read_config(in.context, set, Section::broker, values, refusal);
-  entry.topic.invalid_config = user.refused;
+  change.topic.invalid_config = user.refused;
   for (const auto& [name, place] : user.places) {
-    entry.settings.push_back(name);
-    entry.set_on_brokers.own |= dynamic_bit(name);
+    change.settings.push_back(name);
+    change.set_on_brokers.own |= dynamic_bit(name);
     if (is_dynamic(name)) continue;
-    entry.topic.invalid_config = true;
+    change.topic.invalid_config = true;
     if (!refusal)
       in.context.error(place, in_quotes(name) +
                                   " is not a dynamic setting, so the broker returns INVALID_REQUEST; use 'restart' "
                                   "with 'config' to change it");
   }
-  entry.set_on_brokers.values = SharedValue{values};
-  if (entry.topic.invalid_config) return;
-  SettingTexts all = in.context.broker_settings[std::max(1, *entry.broker)];
+  change.set_on_brokers.values = SharedValue{values};
+  if (change.topic.invalid_config) return;
+  SettingTexts all = in.context.broker_settings[std::max(1, *change.broker)];
   const auto& altered = in.context.altered_broker_settings;
-  for (const int scope : {0, *entry.broker})  // a broker's own dynamic settings override the cluster-wide ones
+  for (const int scope : {0, *change.broker})  // a broker's own dynamic settings override the cluster-wide ones
     if (const auto found = altered.find(scope); found != altered.end())
       for (const auto& [name, text] : found->second) all[name] = text;
   for (const Violation& violation : change_broker(all, user, BrokerCheck::while_running)) {
-    entry.topic.invalid_config = true;
+    change.topic.invalid_config = true;
     if (!refusal) in.context.error(violation.place, violation.text + ": the broker returns INVALID_REQUEST");
   }
-  if (entry.topic.invalid_config) return;
-  for (const auto& [name, text] : user.texts) in.context.altered_broker_settings[*entry.broker][name] = text;
+  if (change.topic.invalid_config) return;
+  for (const auto& [name, text] : user.texts) in.context.altered_broker_settings[*change.broker][name] = text;
 }
 
 /// The settings of a new topic (`complete`) or of a change. Invalid ones are an error unless the entry expects that.
-UserSettings read_topic_settings(ActionReader& in, const Node* map, bool complete) {
-  TopicSpec& topic = in.entry.topic;
+UserSettings read_topic_settings(ActionReader& in, const Node* map, bool complete, TopicSpec& topic) {
   const bool refusal = wants_refusal(in.section);
   topic.config = in.context.topic_defaults;
   UserSettings user = read_config(in.context, map, Section::topic, topic.config, refusal);
@@ -89,7 +87,7 @@ UserSettings read_topic_settings(ActionReader& in, const Node* map, bool complet
 
 }  // namespace
 
-void declare_topics(Context& context, const Node& node, const Field& head, Verb verb) {
+void declare_topics(Context& context, const Node& node, const Field& head, const Verb& verb) {
   if (!head.value.is_text()) return;
   const auto number = [&](std::string_view key, int otherwise) {
     const Node* value = node.find(key);
@@ -97,7 +95,7 @@ void declare_topics(Context& context, const Node& node, const Field& head, Verb 
     const auto read = read_integer(value->text);
     return read.ok() && read.value >= 1 && read.value <= 10000 ? static_cast<int>(read.value) : otherwise;
   };
-  if (verb == Verb::add_partitions) {
+  if (verb.is<verbs::AddPartitions>()) {
     const auto known = context.topics.find(head.value.text);
     if (known != context.topics.end()) known->second = std::max(known->second, number("to", 1));
     return;
@@ -110,17 +108,14 @@ void declare_topics(Context& context, const Node& node, const Field& head, Verb 
       listed ? static_cast<int>(assignment->items.size()) : number("partitions", context.partitions);
 }
 
-namespace reads {
-
-void elect(ActionReader& in) {
-  read_partitions(in.context, in.section, "elect", true, in.entry.partitions);
+void verbs::Elect::read(ActionReader& in) {
+  read_partitions(in.context, in.section, "elect", true, partitions);
   std::string type;
-  in.entry.unclean = in.section.read("type", type) && type == "unclean";
+  unclean = in.section.read("type", type) && type == "unclean";
 }
 
-void create_topic(ActionReader& in) {
+void verbs::CreateTopic::read(ActionReader& in) {
   const SectionReader& section = in.section;
-  TopicSpec& topic = in.entry.topic;
   section.read("create_topic", topic.name);
   topic.partitions = in.context.partitions;
   topic.replication_factor = in.context.replicas > 0 ? in.context.replicas : std::min(3, in.context.brokers);
@@ -130,20 +125,20 @@ void create_topic(ActionReader& in) {
                        "the replication factor is above the number of brokers, " + std::to_string(in.context.brokers) +
                            ": the request fails with INVALID_REPLICATION_FACTOR");
   read_assignment(in.context, section, topic);
-  read_topic_settings(in, section.map("config"), true);
+  read_topic_settings(in, section.map("config"), true, topic);
 }
 
-void abort_transaction(ActionReader& in) {
-  in.entry.call.offset = -1;  // the oldest
-  in.section.read("offset", in.entry.call.offset);
+void verbs::Fence::read(ActionReader& in) { TransactionCall::read(in); }
+
+void verbs::AbortTransaction::read(ActionReader& in) {
+  in.section.read("offset", offset);
   AssignedPartition at;
   if (const Node* name = in.section.text("abort_transaction"))
     if (read_partition(in.context, name->text, name->place, at.topic, at.partition, false))
-      in.entry.partitions.push_back(std::move(at));
+      partitions.push_back(std::move(at));
 }
 
-void add_partitions(ActionReader& in) {
-  TopicSpec& topic = in.entry.topic;
+void verbs::AddPartitions::read(ActionReader& in) {
   if (in.head.value.is_text()) known_topic(in.context, in.head.value, topic.name);
   if (!in.section.wrote("to"))
     in.section.error("add_partitions", "'add_partitions' needs 'to': the new total number of partitions");
@@ -151,52 +146,51 @@ void add_partitions(ActionReader& in) {
   in.section.read("to", topic.partitions);
 }
 
-void alter_config(ActionReader& in) {
-  TopicSpec& topic = in.entry.topic;
+void verbs::AlterConfig::read(ActionReader& in) {
   const Node* set = in.section.map("set");
   if (!in.section.wrote("set")) in.section.error("alter_config", "'alter_config' needs 'set': { SETTING: VALUE }");
   const Node* whose = in.section.text("alter_config");
   if (whose == nullptr) return;
-  if (whose->text.find(' ') != std::string::npos) return alter_brokers(in, set);  // no name of a topic has a blank
+  if (whose->text.find(' ') != std::string::npos)
+    return alter_brokers(in, set, *this);  // no name of a topic has a blank
   known_topic(in.context, *whose, topic.name);
-  const UserSettings user = read_topic_settings(in, set, false);
-  for (const auto& [name, place] : user.places) in.entry.settings.push_back(name);
+  const UserSettings user = read_topic_settings(in, set, false, topic);
+  for (const auto& [name, place] : user.places) settings.push_back(name);
 }
 
 /// `before: -1` is the high watermark, as in Kafka's own tool.
-void delete_records(ActionReader& in) {
-  read_partitions(in.context, in.section, "delete_records", true, in.entry.partitions);
-  const Node* before = in.section.text("before");
-  if (before == nullptr) {
+void verbs::DeleteRecords::read(ActionReader& in) {
+  read_partitions(in.context, in.section, "delete_records", true, partitions);
+  const Node* node = in.section.text("before");
+  if (node == nullptr) {
     if (!in.section.wrote("before"))
       in.section.error("delete_records", "'delete_records' needs 'before': the first offset to keep, or end");
     return;
   }
-  const auto offset = read_integer(before->text);
-  if (before->text == "end")
-    in.entry.call.offset = -1;
+  const auto offset = read_integer(node->text);
+  if (node->text == "end")
+    before = -1;
   else if (offset.ok() && offset.value >= -1)
-    in.entry.call.offset = offset.value;
+    before = offset.value;
   else
-    in.context.error(before->place, "'before' must be the first offset to keep, or end");
+    in.context.error(node->place, "'before' must be the first offset to keep, or end");
 }
 
-void reset_offsets(ActionReader& in) {
-  read_group_name(in);
-  CallSpec& call = in.entry.call;
-  read_offsets(in.context, in.section, call);
+void verbs::ResetOffsets::read(ActionReader& in) {
+  read_group_name(in, group);
+  read_offsets(in.context, in.section, target.offsets);
   if (in.section.wrote("to") == in.section.wrote("offsets"))
     in.section.error("reset_offsets", "'reset_offsets' needs exactly one of 'to' and 'offsets'");
   if (in.section.wrote("offsets") && in.section.wrote("topics"))
     in.section.error("topics", "'offsets' already names the partitions; remove 'topics'");
-  read_offset_to(in.context, in.section, call);
-  read_partitions(in.context, in.section, "topics", true, call.partitions);
+  read_offset_to(in.context, in.section, target);
+  read_partitions(in.context, in.section, "topics", true, target.partitions);
 }
 
-void delete_group(ActionReader& in) { read_group_name(in); }
+void verbs::DeleteGroup::read(ActionReader& in) { read_group_name(in, group); }
 
-void reassign(ActionReader& in) {
-  read_partitions(in.context, in.section, "reassign", true, in.entry.partitions);
+void verbs::Reassign::read(ActionReader& in) {
+  read_partitions(in.context, in.section, "reassign", true, partitions);
   bool cancel = false;
   in.section.read("cancel", cancel);
   if (cancel == in.section.wrote("to"))
@@ -209,10 +203,8 @@ void reassign(ActionReader& in) {
       in.context.error(node->place, in_quotes(node->text) + " is not a broker; the brokers are 1 to " +
                                         std::to_string(in.context.brokers));
     else
-      in.entry.replicas.push_back(static_cast<int>(id.value));
+      replicas.push_back(static_cast<int>(id.value));
   }
 }
-
-}  // namespace reads
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,8 @@
 #include <array>
 #include <utility>
 
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/verbs/verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -9,12 +11,6 @@
 namespace kafkasim::sim {
 
 namespace {
-
-std::optional<Verb> verb_of(std::string_view key) {
-  for (const VerbRow& row : verb_rows())
-    if (row.name == key) return row.verb;
-  return std::nullopt;
-}
 
 const Option* verb_option(std::string_view key) {
   const Option* option = find_option("timeline/*/" + std::string(key));
@@ -27,12 +23,12 @@ bool is_parameter_of(std::string_view verb, std::string_view key) {
 
 /// The verbs of an entry: keys that are verbs and not a parameter of another verb there (`partition` beside `send`).
 std::vector<const Field*> verbs_in(const Node& node) {
-  std::vector<const Field*> verbs;
+  std::vector<const Field*> keys;
   for (const Field& field : node.fields)
-    if (verb_option(field.key) != nullptr) verbs.push_back(&field);
+    if (verb_option(field.key) != nullptr) keys.push_back(&field);
   std::vector<const Field*> heads;
-  for (const Field* field : verbs) {
-    const bool parameter = std::any_of(verbs.begin(), verbs.end(), [&](const Field* other) {
+  for (const Field* field : keys) {
+    const bool parameter = std::any_of(keys.begin(), keys.end(), [&](const Field* other) {
       return other != field && is_parameter_of(other->key, field->key);
     });
     if (!parameter) heads.push_back(field);
@@ -51,7 +47,7 @@ std::vector<const Option*> allowed_keys(std::string_view verb) {
 
 void no_verb(Context& context, const Node& node) {
   std::vector<std::string> names;
-  for (const VerbRow& row : verb_rows()) names.emplace_back(row.name);
+  for (const VerbReader& reader : verb_readers()) names.emplace_back(reader.verb->name);
   static constexpr std::pair<std::string_view, std::string_view> kMeant[] = {
       {"kill", "crash"},     {"stop", "shutdown"}, {"pause", "freeze"},   {"resume", "thaw"}, {"disconnect", "isolate"},
       {"produce", "send"},   {"consume", "poll"},  {"assert", "expect"},  {"await", "wait"},  {"until", "wait"},
@@ -75,20 +71,20 @@ void no_verb(Context& context, const Node& node) {
 
 /// The one verb of an entry; nullptr (and reported) when there is none, several, or one that is not modelled.
 const Field* single_verb(Context& context, const Node& node, bool report) {
-  const auto verbs = verbs_in(node);
-  if (verbs.empty()) {
+  const auto keys = verbs_in(node);
+  if (keys.empty()) {
     if (report) no_verb(context, node);
     return nullptr;
   }
-  if (verbs.size() > 1) {
+  if (keys.size() > 1) {
     if (report)
-      context.error(verbs[1]->place, "an entry must have only one verb; this one has " + in_quotes(verbs[0]->key) +
-                                         " and " + in_quotes(verbs[1]->key));
+      context.error(keys[1]->place, "an entry must have only one verb; this one has " + in_quotes(keys[0]->key) +
+                                        " and " + in_quotes(keys[1]->key));
     return nullptr;
   }
-  const Option* option = verb_option(verbs[0]->key);
-  if (option->modelled) return verbs[0];
-  if (report) context.error(verbs[0]->place, not_modelled("verb " + in_quotes(verbs[0]->key)));
+  const Option* option = verb_option(keys[0]->key);
+  if (option->modelled) return keys[0];
+  if (report) context.error(keys[0]->place, not_modelled("verb " + in_quotes(keys[0]->key)));
   return nullptr;
 }
 
@@ -98,15 +94,17 @@ void declare_entries(Context& context, const Node* node) {
   if (node == nullptr || !node->is_list()) return;
   for (const Node& item : node->items) {
     if (!item.is_map()) continue;
-    const auto verbs = verbs_in(item);
-    const auto verb = verbs.size() == 1 ? verb_of(verbs[0]->key) : std::nullopt;
+    const auto keys = verbs_in(item);
+    const VerbReader* reader = keys.size() == 1 ? find_verb(keys[0]->key) : nullptr;
+    const Verb* verb = reader == nullptr ? nullptr : reader->verb;
     if (const Node* id = item.find("id"); id != nullptr && id->is_text()) {
       declare_name(context, id->text, "timeline entry", id->place);
       context.ids[id->text] = verb;
     }
-    if (verb == Verb::create_topic || verb == Verb::add_partitions) declare_topics(context, item, *verbs[0], *verb);
-    if (verb != Verb::join) continue;
-    const Node& groups = verbs[0]->value;
+    if (verb == nullptr) continue;
+    if (verb->is<verbs::CreateTopic, verbs::AddPartitions>()) declare_topics(context, item, *keys[0], *verb);
+    if (!verb->is<verbs::Join>()) continue;
+    const Node& groups = keys[0]->value;
     if (groups.is_text()) context.growing_groups.insert(groups.text);
     for (const Node& group : groups.items) context.growing_groups.insert(group.text);
   }
@@ -121,12 +119,12 @@ void append_words(const Node& node, std::string& words) {
 
 /// What an entry draws must not depend on the lines around it: it has an id, or goes by its verb and target, and only
 /// entries that read alike are counted.
-std::string luck_of(const Entry& entry, const Field& head, const std::vector<Entry>& above) {
+std::string stream_name_of(const Entry& entry, const Field& head, const std::vector<Entry>& above) {
   if (!entry.id.empty()) return entry.id;
   std::string words = head.key;
   append_words(head.value, words);
   const auto alike = std::count_if(above.begin(), above.end(), [&](const Entry& other) {
-    return other.luck == words || other.luck.starts_with(words + " #");
+    return other.stream_name == words || other.stream_name.starts_with(words + " #");
   });
   return alike == 0 ? words : words + " #" + std::to_string(alike + 1);
 }
@@ -141,14 +139,17 @@ void read_entry(Context& context, const Node& node, const std::vector<GroupSpec>
   if (head == nullptr) return;
   Entry entry;
   entry.place = node.place;
-  entry.verb = verb_of(head->key).value();
+  const VerbReader* reader = find_verb(head->key);
+  INVARIANT(reader != nullptr, "every modelled verb of the option table has a reader");
   const SectionReader section(context, node, allowed_keys(head->key), "'" + head->key + "'");
   section.read("id", entry.id);
-  entry.luck = luck_of(entry, *head, timeline);
+  entry.stream_name = stream_name_of(entry, *head, timeline);
   read_when(context, section, entry.when);
   if (section.has(head->key)) {
     ActionReader in{context, section, *head, groups, entry};
-    read_action(in);
+    read_action(in, *reader);
+  } else {
+    reader->create(entry, nullptr);
   }
   timeline.push_back(std::move(entry));
 }

@@ -1,10 +1,12 @@
-// What can be run and yet says something else than its author means.
+// Warnings about scenarios that are valid but probably do not do what their author intends.
 #include <algorithm>
 #include <map>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/sections/parts.hpp"
-#include "sim/scenario/verbs/verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -13,21 +15,21 @@ namespace {
 
 using Instants = std::vector<std::optional<DurationRange>>;
 
-bool stops_machines(Verb verb) { return verb == Verb::crash || verb == Verb::power_loss || verb == Verb::shutdown; }
-
-/// Both sides of a cut are the same machine.
-bool cut_from_itself(const Entry& entry) {
-  return entry.verb == Verb::cut && entry.targets.size() == 1 && entry.from.size() == 1 &&
-         entry.targets.front().text == entry.from.front().text;
+/// Whether both sides of a `cut` name the same machine.
+bool is_cut_from_itself(const Entry& entry) {
+  const auto* cut = entry.get_if<verbs::Cut>();
+  return cut != nullptr && entry.targets.size() == 1 && cut->from.size() == 1 &&
+         entry.targets.front().text == cut->from.front().text;
 }
 
 /// A partition that names no controller leaves it connected to all sides, so it fences no broker.
 bool leaves_controller_out(const Entry& entry) {
+  if (!entry.is<verbs::Partition>()) return false;
   const auto is_client = [](const Target& target) {
     return target.kind == TargetKind::client || target.kind == TargetKind::clients;
   };
   int sides_with_brokers = 0;
-  for (const std::vector<Target>& side : entry.sides) {
+  for (const std::vector<Target>& side : entry.get<verbs::Partition>().sides) {
     for (const Target& target : side)
       if (target.kind == TargetKind::controller || target.kind == TargetKind::others ||
           target.kind == TargetKind::entry)
@@ -37,8 +39,8 @@ bool leaves_controller_out(const Entry& entry) {
   return sides_with_brokers > 1;
 }
 
-/// Brokers that are stopped a second time before anything could have started them.
-void warn_of_stopped(Context& context, const std::vector<Entry>& timeline, const Instants& instants) {
+/// Warns if an entry stops a broker that an earlier entry has stopped and that cannot have started again.
+void warn_of_repeated_stops(Context& context, const std::vector<Entry>& timeline, const Instants& instants) {
   struct Stop {
     Duration from{};
     Duration until{};
@@ -47,26 +49,26 @@ void warn_of_stopped(Context& context, const std::vector<Entry>& timeline, const
   std::map<std::string, Stop> stopped;
   for (std::size_t i = 0; i < timeline.size(); ++i) {
     const Entry& entry = timeline[i];
-    if (entry.verb == Verb::start || entry.verb == Verb::restart || entry.verb == Verb::undo) stopped.clear();
-    if (!stops_machines(entry.verb) || !instants[i] || entry.when.kind == When::Kind::every) continue;
+    if (entry.is<verbs::Start, verbs::Restart, verbs::Undo>()) stopped.clear();
+    if (!entry.verb().stops_process || !instants[i] || entry.when.kind == When::Kind::every) continue;
     for (const Target& target : entry.targets) {
       if (target.kind != TargetKind::broker) continue;
       const auto before = stopped.find(target.text);
       if (before != stopped.end() && instants[i]->low > before->second.from && instants[i]->high < before->second.until)
         context.warning(entry.place, in_quotes(target.text) + " is already down at that time (see line " +
                                          std::to_string(before->second.line) + ")");
-      if (entry.verb == Verb::shutdown) continue;  // it takes its time: a crash may cut it short
+      if (entry.is<verbs::Shutdown>()) continue;  // a shutdown takes time, so a crash can follow it
       const Duration until = entry.lasts ? instants[i]->low + entry.lasts->low : Duration::max();
       stopped[target.text] = {instants[i]->high, until, entry.place.line};
     }
   }
 }
 
-/// The keys that somebody writes to one of these places.
+/// The record keys that producers write to some topics or to a queue.
 class WrittenKeys {
  public:
   void add(const KeySpec& key) {
-    if (key.kind == KeySpec::Kind::constant) words_.push_back(key.constant);
+    if (key.kind == KeySpec::Kind::constant) constants_.push_back(key.constant);
     if (key.kind != KeySpec::Kind::none && key.kind != KeySpec::Kind::constant)
       numbered_ = std::max(numbered_, key.keys);
   }
@@ -74,23 +76,23 @@ class WrittenKeys {
     const auto number = read_integer(key.starts_with('k') ? std::string_view{key}.substr(1) : "");
     const bool numbered =
         number.ok() && number.value >= 0 && number.value < numbered_ && key == "k" + std::to_string(number.value);
-    return numbered || std::find(words_.begin(), words_.end(), key) != words_.end();
+    return numbered || std::find(constants_.begin(), constants_.end(), key) != constants_.end();
   }
-  /// "; the keys are k0 to k9"
+  /// The end of a warning, such as "; the keys are k0 to k9".
   std::string text() const {
     if (numbered_ > 0) return "; the keys are k0 to k" + std::to_string(numbered_ - 1);
-    return words_.empty() ? "; the records have no keys" : "; the key is '" + words_.front() + "'";
+    return constants_.empty() ? "; the records have no keys" : "; the key is '" + constants_.front() + "'";
   }
 
  private:
-  std::int64_t numbered_ = 0;
-  std::vector<std::string> words_;
+  std::int64_t numbered_ = 0;  // the number of keys of the form k0, k1, ...
+  std::vector<std::string> constants_;
 };
 
 template <class Names>
-bool share_one(const Names& a, const Names& b) {
+bool intersects(const Names& a, const Names& b) {
   return std::any_of(a.begin(), a.end(),
-                     [&b](const auto& one) { return std::find(b.begin(), b.end(), one) != b.end(); });
+                     [&b](const auto& name) { return std::find(b.begin(), b.end(), name) != b.end(); });
 }
 
 void warn_of_unwritten(Context& context, const std::vector<std::string>& failing, const WrittenKeys& written,
@@ -111,26 +113,25 @@ void warn_of_long_transactions(Context& context, const Place& place, Duration sp
 }
 
 void warn_of_failing_keys(Context& context, const Scenario& scenario) {
-  // Who writes records by hand may write any key, and a pipeline those of its input.
-  const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
-                                   [](const Entry& entry) { return !entry.send.batches.empty(); });
+  // A `send` entry with batches can write any key. A pipeline writes the keys of its input.
+  const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
   for (const GroupSpec& group : scenario.consumers) {
     if (group.prototype.failure.keys.empty() || any_key) continue;
     WrittenKeys written;
-    bool piped = false;
+    bool from_pipeline = false;
     for (const ProducerSpec& producer : scenario.producers) {
-      if (!share_one(producer.topics, group.topics)) continue;
-      piped = piped || !producer.pipeline.empty();
+      if (!intersects(producer.topics, group.topics)) continue;
+      from_pipeline = from_pipeline || !producer.pipeline.empty();
       written.add(producer.key);
     }
     for (const TopicSpec& topic : scenario.topics)
-      if (topic.preload && share_one(std::vector{topic.name}, group.topics)) written.add(topic.preload->key);
-    if (!piped) warn_of_unwritten(context, group.prototype.failure.keys, written, group.place);
+      if (topic.preload && intersects(std::vector{topic.name}, group.topics)) written.add(topic.preload->key);
+    if (!from_pipeline) warn_of_unwritten(context, group.prototype.failure.keys, written, group.place);
   }
   for (const QueueGroupSpec& group : scenario.receivers) {
     WrittenKeys written;
     for (const SenderSpec& sender : scenario.senders)
-      if (share_one(sender.queues, std::vector{group.queue})) written.add(sender.key);
+      if (intersects(sender.queues, std::vector{group.queue})) written.add(sender.key);
     warn_of_unwritten(context, group.failing_keys, written, group.place);
   }
 }
@@ -165,7 +166,7 @@ void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const
                      const std::optional<Duration>& duration) {
   for (std::size_t i = 0; i < timeline.size(); ++i) {
     const Entry& entry = timeline[i];
-    if (cut_from_itself(entry))
+    if (is_cut_from_itself(entry))
       context.warning(entry.place,
                       "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
     if (leaves_controller_out(entry))
@@ -173,13 +174,13 @@ void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const
           entry.place,
           "the controller is not on any side of this network partition, so it still reaches every broker and elects no "
           "new leader; add 'controller' to one side, or to all sides if you mean this");
-    if (!row_of(entry.verb).fault) continue;
-    if (i == 0 && stops_machines(entry.verb) && entry.when.kind == When::Kind::previous)
+    if (!entry.verb().fault) continue;
+    if (i == 0 && entry.verb().stops_process && entry.when.kind == When::Kind::previous)
       context.warning(entry.place, "this entry has no time, so it happens at 0s; write at: 10s, or at: 0s");
     if (duration && instants[i] && instants[i]->low == *duration)
       context.warning(entry.place, "this entry happens at the very end of the run, too late to have an effect");
   }
-  warn_of_stopped(context, timeline, instants);
+  warn_of_repeated_stops(context, timeline, instants);
 }
 
 }  // namespace kafkasim::sim

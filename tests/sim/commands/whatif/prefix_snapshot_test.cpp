@@ -44,9 +44,9 @@ TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
     CAPTURE(entry);
     auto quiet = std::make_shared<Scenario>(*scenario());
     disable_entry(quiet->timeline[entry]);
-    const std::optional<Instant> struck = whole.result.timeline.at(entry).at;
-    REQUIRE(struck);
-    CHECK(figures(prefix.without(entry, *struck, symptom)) == figures(run_what_if(std::move(quiet), symptom)));
+    const std::optional<Instant> applied_at = whole.result.timeline.at(entry).at;
+    REQUIRE(applied_at);
+    CHECK(figures(prefix.without(entry, *applied_at, symptom)) == figures(run_what_if(std::move(quiet), symptom)));
   }
 }
 

@@ -1,6 +1,9 @@
 // A file with every key that is there, value by value.
 #include "sim/scenario/reader/reader.hpp"
 
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -210,7 +213,7 @@ TEST_CASE("timeline: when", "[scenario]") {
   CHECK(entry(3).when.condition_place.line == 83);
   CHECK(entry(3).when.condition_place.column == 11);
   CHECK(entry(3).when.lasting == Duration{5s});
-  CHECK(entry(3).text == "it falls behind");
+  CHECK(entry(3).get<verbs::Note>().text == "it falls behind");
   CHECK(entry(4).when.kind == When::Kind::every);
   CHECK(entry(4).when.period == Duration{20s});
   CHECK(entry(4).when.from == Duration{1min});
@@ -231,14 +234,14 @@ TEST_CASE("timeline: targets", "[scenario]") {
   CHECK(target(5, 0).kind == TargetKind::controller);
   CHECK(target(5, 0).number == 0);
   CHECK(target(5, 1).kind == TargetKind::rack);
-  CHECK(entry(5).except_clients);
-  CHECK(entry(6).from.at(0).kind == TargetKind::others);
-  CHECK(entry(6).direction == Direction::out);
-  REQUIRE(entry(7).sides.size() == 2);
-  CHECK(entry(7).sides[0][1].kind == TargetKind::clients);
-  CHECK(entry(8).undo_id == "split");
-  CHECK(entry(9).heal_all);
-  CHECK(entry(10).undo_id == "cable");
+  CHECK(entry(5).get<verbs::Isolate>().except_clients);
+  CHECK(entry(6).get<verbs::Cut>().from.at(0).kind == TargetKind::others);
+  CHECK(entry(6).get<verbs::Cut>().direction == verbs::Direction::out);
+  REQUIRE(entry(7).get<verbs::Partition>().sides.size() == 2);
+  CHECK(entry(7).get<verbs::Partition>().sides[0][1].kind == TargetKind::clients);
+  CHECK(entry(8).get<verbs::Reversal>().id == "split");
+  CHECK(entry(9).get<verbs::Heal>().all_faults);
+  CHECK(entry(10).get<verbs::Reversal>().id == "cable");
   CHECK(target(11, 0).kind == TargetKind::follower_of);
   CHECK(target(11, 0).number == 2);
   CHECK(entry(11).gets == "ok");
@@ -252,26 +255,25 @@ TEST_CASE("timeline: targets", "[scenario]") {
 
 TEST_CASE("timeline: actions", "[scenario]") {
   CHECK(entry(0).lasts == DurationRange{3s, 3s});
-  CHECK(entry(13).process.first == 60'000'000);
+  CHECK(entry(13).get<verbs::Slow>().process.first == 60'000'000);
   CHECK(entry(13).targets[0].name == "billing/2");
   CHECK(entry(14).lasts == DurationRange{2s, 3s});
-  CHECK(entry(15).rate.per_1000s == 5'000'000);
-  CHECK(entry(16).members == 2);
-  CHECK(entry(16).member.rack == "b");
-  CHECK(entry(16).member.config.session_timeout == Duration{10s});
-  CHECK(entry(16).member.config.auto_offset_reset == OffsetReset::earliest);
+  CHECK(entry(15).get<verbs::Rate>().to.per_1000s == 5'000'000);
+  CHECK(entry(16).get<verbs::Join>().members == 2);
+  CHECK(entry(16).get<verbs::Join>().member.rack == "b");
+  CHECK(entry(16).get<verbs::Join>().member.config.session_timeout == Duration{10s});
+  CHECK(entry(16).get<verbs::Join>().member.config.auto_offset_reset == OffsetReset::earliest);
   CHECK(entry(17).targets[0].name == "billing/5");
-  CHECK(entry(18).send.records == 10);
-  CHECK(entry(18).send.partition == 1);
-  CHECK_FALSE(entry(18).send.wait);
-  CHECK(entry(19).send.values == std::vector<std::string>{"x", "y, z"});
-  CHECK(entry(19).send.topic == "fixed");
+  CHECK(entry(18).get<verbs::Send>().records == 10);
+  CHECK(entry(18).get<verbs::Send>().partition == 1);
+  CHECK_FALSE(entry(18).get<verbs::Send>().wait);
+  CHECK(entry(19).get<verbs::Send>().values == std::vector<std::string>{"x", "y, z"});
+  CHECK(entry(19).get<verbs::Send>().topic == "fixed");
   CHECK(entry(19).gets == "TimeoutException");
-  CHECK(entry(20).condition == "isr(orders-0) == [1, 2, 3]");
-  CHECK(entry(20).within == Duration{30s});
-  CHECK(entry(21).wait_for == Duration{1s});
-  CHECK(entry(21).wait_draw == DurationRange{1s, 2s});
-  const auto& lines = entry(22).lines;
+  CHECK(entry(20).get<verbs::Wait>().condition.text == "isr(orders-0) == [1, 2, 3]");
+  CHECK(entry(20).get<verbs::Wait>().within == Duration{30s});
+  CHECK(entry(21).get<verbs::Wait>().duration == DurationRange{1s, 2s});
+  const auto& lines = entry(22).get<verbs::Expect>().lines;
   REQUIRE(lines.size() == 2);
   REQUIRE(lines[1].any.size() == 2);
   CHECK(lines[1].any[1].size() == 2);
@@ -281,20 +283,20 @@ TEST_CASE("timeline: actions", "[scenario]") {
 
 TEST_CASE("timeline: worse links, messages kept back and dropped", "[scenario]") {
   CHECK(entry(23).targets.at(1).kind == TargetKind::clients);
-  CHECK(entry(23).to.at(0).kind == TargetKind::others);
-  CHECK(entry(23).degrade.latency.first == 50'000'000);
-  CHECK(entry(23).degrade.jitter.first == 5'000'000);
-  CHECK(entry(23).degrade.loss == Ratio{1, 20});
-  CHECK(entry(23).degrade.bandwidth_bits == 10'000'000);
-  CHECK(entry(23).direction == Direction::in);
-  CHECK(entry(24).from.at(0).kind == TargetKind::followers_of);
-  CHECK(entry(24).messages.kinds.size() == 2);  // of data and of the metadata log
-  CHECK_FALSE(entry(24).messages.responses);
-  CHECK(entry(24).messages.count == 2);
-  CHECK(entry(25).messages.responses);
-  CHECK(entry(25).messages.kinds.size() == 1);
-  CHECK_FALSE(entry(25).messages.count);
-  CHECK(entry(26).undo_id == "kept");
+  CHECK(entry(23).get<verbs::Degrade>().to.at(0).kind == TargetKind::others);
+  CHECK(entry(23).get<verbs::Degrade>().latency.first == 50'000'000);
+  CHECK(entry(23).get<verbs::Degrade>().jitter.first == 5'000'000);
+  CHECK(entry(23).get<verbs::Degrade>().loss == Ratio{1, 20});
+  CHECK(entry(23).get<verbs::Degrade>().bandwidth_bits == 10'000'000);
+  CHECK(entry(23).get<verbs::Degrade>().direction == verbs::Direction::in);
+  CHECK(entry(24).get<verbs::MessageFault>().from.at(0).kind == TargetKind::followers_of);
+  CHECK(entry(24).get<verbs::MessageFault>().kinds.size() == 2);  // of data and of the metadata log
+  CHECK_FALSE(entry(24).get<verbs::MessageFault>().responses);
+  CHECK(entry(24).get<verbs::MessageFault>().count == 2);
+  CHECK(entry(25).get<verbs::MessageFault>().responses);
+  CHECK(entry(25).get<verbs::MessageFault>().kinds.size() == 1);
+  CHECK_FALSE(entry(25).get<verbs::MessageFault>().count);
+  CHECK(entry(26).get<verbs::Reversal>().id == "kept");
 }
 
 TEST_CASE("expectations know where their text begins", "[scenario]") {
@@ -334,8 +336,8 @@ TEST_CASE("only defaults that clash are put right (P-31)", "[scenario]") {
 TEST_CASE("calls of clients, and settings that differ", "[scenario]") {
   const auto& timeline = everything().timeline;
   const std::size_t from = timeline.size() - 10;
-  REQUIRE(timeline[from].verb == Verb::send);
-  const SendSpec& send = timeline[from].send;
+  REQUIRE(timeline[from].is<verbs::Send>());
+  const auto& send = timeline[from].get<verbs::Send>();
   REQUIRE(send.batches.size() == 2);
   REQUIRE(send.batches[0].size() == 2);
   CHECK(send.batches[0][0].key == "k0");
@@ -346,24 +348,24 @@ TEST_CASE("calls of clients, and settings that differ", "[scenario]") {
   CHECK_FALSE(send.batches[1][0].value.has_value());
   CHECK_FALSE(send.batches[1][0].time->from_now);
   CHECK_FALSE(send.wait);
-  CHECK(timeline[from + 1].send.again == std::vector<std::int64_t>{0, 1});
-  CHECK(timeline[from + 2].verb == Verb::flush);
+  CHECK(timeline[from + 1].get<verbs::Resend>().again == std::vector<std::int64_t>{0, 1});
+  CHECK(timeline[from + 2].is<verbs::Flush>());
   CHECK(timeline[from + 2].targets.size() == 2);
-  CHECK(timeline[from + 3].call.timeout == Duration{5s});
-  const CallSpec& commit = timeline[from + 4].call;
+  CHECK(timeline[from + 3].get<verbs::Poll>().timeout == Duration{5s});
+  const auto& commit = timeline[from + 4].get<verbs::Commit>();
   REQUIRE(commit.offsets.size() == 1);
   CHECK(commit.offsets[0].first.topic == "orders");
   CHECK(commit.offsets[0].second == 20);
-  CHECK(timeline[from + 5].call.async);
+  CHECK(timeline[from + 5].get<verbs::Commit>().async);
   CHECK(timeline[from + 5].gets == "CommitFailedException");
-  const CallSpec& seek = timeline[from + 6].call;
-  CHECK(seek.to == CallSpec::To::time);
+  const SeekTarget& seek = timeline[from + 6].get<verbs::Seek>().target;
+  CHECK(seek.to == SeekTarget::To::time);
   CHECK(seek.time.time == Duration{-1h});
   CHECK(seek.partitions.size() == 1);
-  CHECK(timeline[from + 7].call.offsets[0].second == 7);
-  REQUIRE(timeline[from + 8].differing.size() == 1);
-  CHECK(timeline[from + 8].differing[0].name == "num.io.threads");
-  CHECK(timeline[from + 9].differing[0].text == "all");
+  CHECK(timeline[from + 7].get<verbs::Seek>().target.offsets[0].second == 7);
+  REQUIRE(timeline[from + 8].action().new_settings().size() == 1);
+  CHECK(timeline[from + 8].action().new_settings()[0].name == "num.io.threads");
+  CHECK(timeline[from + 9].action().new_settings()[0].text == "all");
 }
 
 TEST_CASE("what the table shows, with names of its own", "[scenario]") {

@@ -1,0 +1,57 @@
+// Describes one key of a scenario file. sim/scenario/schema/option_table.hpp has the table of all keys.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <string_view>
+
+namespace kafkasim::sim {
+
+/// What stands behind a key.
+enum class ValueKind : std::uint8_t {
+  text,
+  boolean,
+  count,  // a whole number
+  duration,
+  added_duration,  // with a sign, such as +0.5ms
+  draw,            // a duration or LOW..HIGH
+  size,
+  bandwidth,
+  throughput,
+  share,  // 5%, 1/3: an exact ratio from 0 to 1
+  duration_distribution,
+  offset_distribution,  // signed durations
+  size_distribution,
+  rate,
+  key_model,
+  partition_choice,
+  words,    // one of `words`
+  name,     // of a topic, client, id
+  names,    // one name or a list
+  targets,  // one target or a list
+  condition,
+  lines,      // of an expectation: one or a list
+  section,    // a map with the keys below `path`
+  named,      // a map from the user's names (or numbers) to sections
+  entries,    // a list of sections
+  config,     // Kafka's settings of the section in `words`
+  free_form,  // read by its own reader; `words` shows the form
+};
+
+/// One key. Paths are separated by `/` (keys hold dots); `*` stands for a name the user chose; `timeline/*/VERB` is a
+/// verb and `timeline/*/VERB/PARAMETER` what may stand beside it.
+struct Option {
+  std::string_view path;
+  ValueKind kind = ValueKind::text;
+  std::string_view fallback{};  // default, as it would be written
+  std::string_view doc{};
+  std::string_view example{};  // a YAML value; for a verb, a whole timeline entry
+  std::string_view words{};    // values separated by blanks; the section of `config`; the form of `free_form`
+  std::int64_t low = 0;        // of numbers: smallest value (durations in ns, sizes in bytes)
+  std::int64_t high = std::numeric_limits<std::int64_t>::max();
+  bool modelled = true;  // false: known, and an error where it is used
+
+  std::string_view key() const { return path.substr(path.rfind('/') + 1); }
+};
+
+}  // namespace kafkasim::sim
