@@ -116,11 +116,11 @@ class WhyCommand {
   // The index of the most affected variant, or results_.size() if no variant is affected.
   std::size_t choose_variant(const WhySubject& asked) {
     std::size_t chosen = results_.size();
-    std::tuple<bool, int, std::int64_t> best_rank{};
+    std::tuple<bool, bool, int, std::int64_t> best_rank{};
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
-      const std::tuple rank{found->expectation.has_value(), -static_cast<int>(found->kind),
+      const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found), -static_cast<int>(found->kind),
                             amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;

@@ -177,6 +177,11 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
   return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.client);
 }
 
+bool is_routine_delay(const Result& result, const Symptom& symptom) {
+  const Finding* finding = select(result, symptom).finding;
+  return is_time(symptom.kind) && (finding == nullptr || finding->weight == 0);
+}
+
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
   constexpr Duration kBetweenCommits = 8s;  // auto.commit.interval.ms plus a margin for the commit's response
   for (const auto& [name, delivery] : result.delivery)

@@ -55,6 +55,9 @@ std::int64_t amount(const Result& result, const Symptom& symptom);
 /// Whether the longest wait of a group's records is only the time until the group first started.
 bool is_startup_wait(const Result& result, const std::string& group, Duration longest);
 
+/// Whether the symptom is a delay that normal operation causes, such as linger.ms. The story does not show such delays.
+bool is_routine_delay(const Result& result, const Symptom& symptom);
+
 /// Whether a lag is only what the group consumes between two commits.
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 
