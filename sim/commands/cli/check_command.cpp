@@ -2,6 +2,7 @@
 #include <ostream>
 
 #include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/runner/exit_code.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/simulation/gc_roots.hpp"

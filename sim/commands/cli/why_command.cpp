@@ -120,8 +120,8 @@ class WhyCommand {
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
-      const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found), -static_cast<int>(found->kind),
-                            amount(results_[i], *found)};
+      const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found),
+                            -static_cast<int>(found->kind), amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
         best_rank = rank;

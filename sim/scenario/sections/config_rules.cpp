@@ -9,7 +9,9 @@
 
 #include "core/base/invariant.hpp"
 #include "core/protocol/broker_settings.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/sections/parts.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -264,6 +266,13 @@ void check_internal_topics(Context& context, ClusterSpec& cluster) {
                                                   "no consumer group can form or commit offsets");
   cluster.lacks_transactions_topic = cannot_be_created(
       context, "__transaction_state", "transaction.state.log.replication.factor", "initTransactions() times out");
+}
+
+void warn_of_long_transactions(Context& context, const Place& place, Duration span, const ProducerConfig& config) {
+  if (span <= config.transaction_timeout) return;
+  context.warning(place, "this time is longer than transaction.timeout.ms, " +
+                             std::to_string(config.transaction_timeout / 1ms) +
+                             ": the coordinator aborts each of these transactions");
 }
 
 }  // namespace kafkasim::sim

@@ -105,13 +105,6 @@ void warn_of_unwritten(Context& context, const std::vector<std::string>& failing
 
 }  // namespace
 
-void warn_of_long_transactions(Context& context, const Place& place, Duration span, const ProducerConfig& config) {
-  if (span <= config.transaction_timeout) return;
-  context.warning(place, "this time is longer than transaction.timeout.ms, " +
-                             std::to_string(config.transaction_timeout / 1ms) +
-                             ": the coordinator aborts each of these transactions");
-}
-
 void warn_of_failing_keys(Context& context, const Scenario& scenario) {
   // A `send` entry with batches can write any key. A pipeline writes the keys of its input.
   const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
