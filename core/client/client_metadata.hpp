@@ -112,7 +112,6 @@ class ClientMetadata {
   /// bootstrap_node).
   const std::vector<NodeId>& nodes() const { return nodes_; }
   const std::vector<TopicId>& topics() const { return topics_; }
-  bool update_in_flight() const { return in_flight_; }
   /// Counts replies and hints taken: compare to see that something may have changed. Only raise_epoch(), which is a
   /// consumer's, changes a leader besides.
   std::int64_t version() const { return version_; }

@@ -50,7 +50,6 @@ class GroupOffsets {
   bool pending(GroupId group) const;
   /// An open transaction holds an offset of that partition: OffsetFetch has to wait for its end (R5.18).
   bool unstable(GroupId group, TopicPartition partition) const;
-  const std::map<GroupId, CommittedOffsets>& by_group() const { return by_group_; }
 
   friend bool operator==(const GroupOffsets&, const GroupOffsets&) = default;
   FIELDS(by_group_, pending_, transactional_, overtaken_, order_)

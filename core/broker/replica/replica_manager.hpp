@@ -132,7 +132,6 @@ class ReplicaManager {
   void retire_below(TopicPartition tp, Offset offset);
 
   std::size_t parked_produces() const { return produces_.size(); }
-  std::size_t parked_fetches() const { return fetches_.size(); }
   const Purgatory<ParkedFetch>& waiting_fetches() const { return fetches_; }
   const Purgatory<ParkedProduce>& waiting_produces() const { return produces_; }
 

@@ -13,9 +13,9 @@ namespace {
 struct AffectedRanges {
   std::int64_t outputs = 0, records = 0;
   ImpairmentId fault{};
-  std::vector<HarmedInputs> ranges{};
+  std::vector<AffectedInputs> ranges{};
 
-  void add(const HarmedInputs& inputs) {
+  void add(const AffectedInputs& inputs) {
     records += inputs.records;
     if (ranges.empty() || ranges.back().last.partition != inputs.first.partition ||
         ranges.back().last.offset + 1 != inputs.first.offset)
@@ -43,7 +43,7 @@ class EffectAnalysis {
                                                       .reasons = {{"reason.read-uncommitted"}}},
                      .weight = 97});
     std::vector<AffectedRanges> by_fault;
-    for (const HarmedInputs& inputs : verdict.harmed) {
+    for (const AffectedInputs& inputs : verdict.affected) {
       const ImpairmentId fault = fault_during(inputs);
       auto matching = std::find_if(by_fault.begin(), by_fault.end(), [&](const AffectedRanges& known) {
         return known.outputs == inputs.outputs && known.fault == fault;
@@ -58,7 +58,7 @@ class EffectAnalysis {
 
  private:
   // Finds the fault of the instance that had the inputs first, else that of the next instance while it held them.
-  ImpairmentId fault_during(const HarmedInputs& inputs) const {
+  ImpairmentId fault_during(const AffectedInputs& inputs) const {
     if (!inputs.by) return std::nullopt;
     for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
       const Impairment& fault = analyzer_.facts.impairments[id];
@@ -82,7 +82,7 @@ class EffectAnalysis {
         .stamp = {std::min(affected.ranges.front().until, analyzer_.facts.end.at), 0},
         .weight = 97};
     std::vector<Message> places;
-    for (const HarmedInputs& range : affected.ranges) {
+    for (const AffectedInputs& range : affected.ranges) {
       places.push_back({range.records == 1 ? "place.offset" : "place.offsets",
                         {{"first", range.first.offset.value()},
                          {"last", range.last.offset.value()},
@@ -100,7 +100,7 @@ class EffectAnalysis {
   }
 
   // The first finding of the group, or of an instance's producer, that comes after the inputs were first read.
-  const Finding* related(SymptomKind kind, const HarmedInputs& inputs, bool about_group) const {
+  const Finding* related(SymptomKind kind, const AffectedInputs& inputs, bool about_group) const {
     const Finding* first = nullptr;
     for (const Finding& finding : analyzer_.findings) {
       const bool owner = about_group
@@ -133,7 +133,7 @@ class EffectAnalysis {
   }
 
   Explanation explain_missing(const AffectedRanges& affected) const {
-    const HarmedInputs& inputs = affected.ranges.front();
+    const AffectedInputs& inputs = affected.ranges.front();
     if (!inputs.by) {
       for (const SymptomKind kind : {SymptomKind::skipped, SymptomKind::passed})
         if (const Finding* skip = related(kind, inputs, true)) return skip->explanation;

@@ -1,5 +1,11 @@
 #include "sim/common/text/csv.hpp"
 
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <limits>
+#include <utility>
+
 #include "sim/common/text/number_format.hpp"
 
 namespace kafkasim::sim {
@@ -24,6 +30,59 @@ std::string csv_field(std::string_view text) {
 std::string csv_text(std::string field) {
   if (field.starts_with('\'') && looks_like_formula(field)) field.erase(0, 1);
   return field;
+}
+
+std::size_t Csv::column(std::string_view name) const {
+  const auto found = std::find(names.begin(), names.end(), name);
+  return found == names.end() ? std::string::npos : static_cast<std::size_t>(found - names.begin());
+}
+
+const std::string& Csv::text(std::size_t row, std::size_t column) const {
+  static const std::string kNone;
+  return column < rows.at(row).size() ? rows[row][column] : kNone;
+}
+
+double Csv::number(std::size_t row, std::size_t column) const {
+  const std::string& field = text(row, column);
+  // libc++ has no std::from_chars for double. The program never leaves the "C" locale, so strtod is as reliable.
+  char* end = nullptr;
+  const double value = std::strtod(field.c_str(), &end);
+  const bool decimal = !field.empty() && field.find_first_not_of("0123456789.eE+-") == std::string::npos;
+  const bool whole = decimal && end == field.data() + field.size() && std::isfinite(value);
+  return whole ? value : std::numeric_limits<double>::quiet_NaN();
+}
+
+Csv parse_csv(std::string_view text) {
+  Csv csv;
+  std::vector<std::string> row(1);
+  bool quoted = false;
+  const auto end_row = [&] {
+    for (std::string& field : row) field = csv_text(std::move(field));
+    if (row.size() > 1 || !row.front().empty()) (csv.names.empty() ? csv.names : csv.rows.emplace_back()) = row;
+    row.assign(1, "");
+  };
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    if (quoted) {
+      if (c != '"')
+        row.back() += c;
+      else if (i + 1 < text.size() && text[i + 1] == '"')
+        row.back() += text[++i];
+      else
+        quoted = false;
+    } else if (c == '"') {
+      quoted = true;
+    } else if (c == ',') {
+      row.emplace_back();
+    } else if (c == '\n') {
+      end_row();
+    } else if (c == '\r' && i + 1 < text.size() && text[i + 1] == '\n') {  // a Windows line ending
+    } else {
+      row.back() += c;
+    }
+  }
+  end_row();
+  return csv;
 }
 
 }  // namespace kafkasim::sim

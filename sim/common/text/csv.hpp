@@ -1,8 +1,10 @@
-// Escapes user-supplied text for CSV files.
+// Reads CSV files, and escapes user-supplied text for them.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace kafkasim::sim {
 
@@ -12,5 +14,18 @@ std::string csv_field(std::string_view text);
 
 /// Removes the apostrophe that csv_field() added. `field` must already be unquoted.
 std::string csv_text(std::string field);
+
+/// A CSV file (RFC 4180: fields in quotes may hold commas, quotes and line breaks). The first row names the columns.
+struct Csv {
+  std::vector<std::string> names;
+  std::vector<std::vector<std::string>> rows;
+
+  /// Returns the index of a column, or npos if there is no such column.
+  std::size_t column(std::string_view name) const;
+  /// Returns a field as a number, or NaN if it is not a number.
+  double number(std::size_t row, std::size_t column) const;
+  const std::string& text(std::size_t row, std::size_t column) const;
+};
+Csv parse_csv(std::string_view text);
 
 }  // namespace kafkasim::sim

@@ -22,13 +22,6 @@ constexpr std::int64_t kUnknown = -1;
 // A shorter wait is neither a blocked call nor an outage.
 constexpr Duration kMinNotableWait = 100ms;
 
-template <class Figures>
-const Figures* find_figures(const Named<Figures>& entries, const std::string& name) {
-  for (const auto& [key, figures] : entries)
-    if (key == name) return &figures;
-  return nullptr;
-}
-
 // A client of the scenario with all its instances.
 struct Client {
   std::string name;

@@ -85,4 +85,21 @@ Duration mean_time(const DistributionSpec& spec) {
   return Duration{mean};
 }
 
+std::optional<BlockingCall> blocking_call(ProducerMethod method) {
+  switch (method) {
+    case ProducerMethod::flush:
+      return BlockingCall::flush;
+    case ProducerMethod::init_transactions:
+      return BlockingCall::init_transactions;
+    case ProducerMethod::commit_transaction:
+      return BlockingCall::commit_transaction;
+    case ProducerMethod::abort_transaction:
+      return BlockingCall::abort_transaction;
+    case ProducerMethod::send_offsets:
+      return BlockingCall::send_offsets;
+    default:
+      return std::nullopt;
+  }
+}
+
 }  // namespace kafkasim::sim

@@ -1,10 +1,11 @@
-// Determines the activity of a consumer's application outside of poll().
+// Says what an application is doing: the activity of a group member outside of poll(), or the call of a producer.
 #pragma once
 
 #include <optional>
 #include <utility>
 
 #include "sim/record/facts/waits.hpp"
+#include "sim/run/world/producer_driver.hpp"
 
 namespace kafkasim::sim {
 
@@ -22,5 +23,8 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const Co
 
 /// The mean of a distribution of durations. It is an estimate for log-normal and Pareto distributions.
 Duration mean_time(const DistributionSpec& spec);
+
+/// The blocking call that a producer's method is. Returns nothing for a method that does not block.
+std::optional<BlockingCall> blocking_call(ProducerMethod method);
 
 }  // namespace kafkasim::sim

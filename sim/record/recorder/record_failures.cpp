@@ -1,6 +1,7 @@
 // Records lost connections, and the records and calls that failed.
 #include <algorithm>
 
+#include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/recording.hpp"
 
 namespace kafkasim::sim {
@@ -11,18 +12,7 @@ constexpr Duration kSendSeriesGap = 2min;  // send() can block for a minute befo
 
 std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calling) {
   if (!calling) return std::nullopt;
-  switch (calling->call) {
-    case ProducerMethod::init_transactions:
-      return BlockingCall::init_transactions;
-    case ProducerMethod::commit_transaction:
-      return BlockingCall::commit_transaction;
-    case ProducerMethod::abort_transaction:
-      return BlockingCall::abort_transaction;
-    case ProducerMethod::send_offsets:
-      return BlockingCall::send_offsets;
-    default:
-      return BlockingCall::flush;
-  }
+  return blocking_call(calling->call).value_or(BlockingCall::flush);
 }
 
 // The error that put a transactional producer into an error state, unless the producer made that error itself.

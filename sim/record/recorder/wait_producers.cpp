@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/wait_reader.hpp"
 
 namespace kafkasim::sim {
@@ -14,23 +15,6 @@ Instant ready_time(const core::ProducerBatch& batch, Duration linger) {
   const Instant lingered = later(batch.created, linger);
   const RecordRun& last = batch.runs.back();
   return batch.full() ? std::clamp(last.timestamp(last.count - 1), batch.created, lingered) : lingered;
-}
-
-std::optional<BlockingCall> call_for(ProducerMethod method) {
-  switch (method) {
-    case ProducerMethod::flush:
-      return BlockingCall::flush;
-    case ProducerMethod::init_transactions:
-      return BlockingCall::init_transactions;
-    case ProducerMethod::commit_transaction:
-      return BlockingCall::commit_transaction;
-    case ProducerMethod::abort_transaction:
-      return BlockingCall::abort_transaction;
-    case ProducerMethod::send_offsets:
-      return BlockingCall::send_offsets;
-    default:
-      return std::nullopt;
-  }
 }
 
 }  // namespace
@@ -104,7 +88,7 @@ std::optional<Wait> WaitReader::call_of(const ProducerDriver& driver) const {
   std::optional<BlockingCall> call;
   if (driver.transaction.stands_until != kNever) call = BlockingCall::open_transaction;
   if (producer->blocked()) call = BlockingCall::send;
-  if (driver.calling) call = call_for(driver.calling->call);
+  if (driver.calling) call = blocking_call(driver.calling->call);
   if (!call) return std::nullopt;
   return Wait{.kind = WaitKind::call, .host = driver.host, .limit = static_cast<std::int64_t>(*call)};
 }

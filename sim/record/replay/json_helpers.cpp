@@ -7,25 +7,6 @@
 namespace kafkasim::sim::page {
 namespace {
 
-// Removes the next field from `text` and returns it. A quoted field may contain commas, quotes and line breaks.
-std::string take_field(std::string_view& text) {
-  std::string field;
-  if (text.starts_with('"')) {
-    std::size_t i = 1;
-    for (; i < text.size(); ++i) {
-      if (text[i] == '"' && (i + 1 == text.size() || text[i + 1] != '"')) break;
-      if (text[i] == '"') ++i;
-      field += text[i];
-    }
-    text.remove_prefix(std::min(text.size(), i + 1));
-  } else {
-    const std::size_t end = std::min(text.find_first_of(",\n"), text.size());
-    field = text.substr(0, end);
-    text.remove_prefix(end);
-  }
-  return field;
-}
-
 // Keeps three decimals, or one if there are more than two characters before the point. That is enough for a curve.
 std::string short_number(const std::string& field) {
   if (field.empty() || field == "NaN") return "null";
@@ -72,20 +53,11 @@ void write_curve(JsonWriter& json, const Curve& curve, std::int64_t tolerance, I
 
 std::vector<std::pair<std::string, std::vector<std::string>>> columns_of(std::string_view csv) {
   std::vector<std::pair<std::string, std::vector<std::string>>> columns;
-  bool in_header = true;
-  std::size_t column = 0;
-  while (!csv.empty()) {
-    std::string field = take_field(csv);
-    if (in_header)
-      columns.emplace_back(csv_text(std::move(field)), std::vector<std::string>{});
-    else if (column < columns.size())
-      columns[column].second.push_back(short_number(field));
-    ++column;
-    const bool line_ends = !csv.starts_with(',');
-    if (!csv.empty()) csv.remove_prefix(1);
-    if (!line_ends) continue;
-    in_header = false;
-    column = 0;
+  const Csv table = parse_csv(csv);
+  for (std::size_t column = 0; column < table.names.size(); ++column) {
+    auto& fields = columns.emplace_back(table.names[column], std::vector<std::string>{}).second;
+    for (const std::vector<std::string>& row : table.rows)
+      if (column < row.size()) fields.push_back(short_number(row[column]));
   }
   return columns;
 }

@@ -27,13 +27,6 @@ constexpr std::size_t kMaxFindings = 400;
 constexpr std::size_t kMaxActivations = 50;    // for each timeline entry
 constexpr std::size_t kMaxCauseDiagrams = 40;  // diagrams of the messages that led to a key event
 
-template <class Figures>
-const Figures* find(const Named<Figures>& entries, std::string_view name) {
-  for (const auto& [key, figures] : entries)
-    if (key == name) return &figures;
-  return nullptr;
-}
-
 std::string fault_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts) {
   const auto* messages = entry.get_if<verbs::MessageFault>();
   if (hosts.empty()) return messages == nullptr ? verb_name(entry) : verb_name(entry) + ": " + messages->type;
@@ -97,12 +90,12 @@ void write_effects(JsonWriter& json, const Result& result, const Scenario& scena
       json.key("places").begin_array();
       for (const std::string& place : harmed.places) json.string(place);
       json.end_array();
-      write_text(json, "blow", harmed.fault);
+      write_text(json, "blow", affected.fault);
       json.key("t");
-      if (harmed.at == kNever)
+      if (affected.at == kNever)
         json.null();
       else
-        json.raw(seconds(harmed.at - kStart));
+        json.raw(seconds(affected.at - kStart));
       json.end_object();
     }
     json.end_array();
@@ -160,7 +153,7 @@ void write_run(JsonWriter& json, const Result& result, const Scenario& scenario)
     write_count(json, "out_of_order", figures.out_of_order);
     write_count(json, "unread", figures.unread);
     write_count(json, "unprocessed", figures.unworked);
-    const GroupFigures* membership = find(result.groups, group);
+    const GroupFigures* membership = find_figures(result.groups, group);
     json.key("pause").raw(seconds(membership == nullptr ? Duration{} : membership->longest_pause()));
     json.end_object();
   }
@@ -233,7 +226,7 @@ void write_faults(JsonWriter& json, const View& view, const HostTracker& tracker
 
 void write_producer_metrics(JsonWriter& json, const Result& result, std::string_view producer) {
   json.key("counts").begin_object();
-  if (const RecordFigures* counts = find(result.records, producer)) {
+  if (const RecordFigures* counts = find_figures(result.records, producer)) {
     write_count(json, "sent", counts->sent);
     write_count(json, "acked", counts->acked);
     write_count(json, "failed", counts->failed);
@@ -244,12 +237,12 @@ void write_producer_metrics(JsonWriter& json, const Result& result, std::string_
     write_count(json, "split_keys", counts->split_keys);
   }
   json.end_object();
-  const LatencyFigures* latency = find(result.produce_latency, producer);
+  const LatencyFigures* latency = find_figures(result.produce_latency, producer);
   json.key("longest").raw(seconds(latency == nullptr ? Duration{} : latency->max));
   json.key("typical").raw(seconds(latency == nullptr ? Duration{} : latency->p50));
   json.key("mean").raw(seconds(latency == nullptr ? Duration{} : latency->mean));
   json.key("parts").begin_object();
-  if (const SplitFigures* split = find(result.latency_split, producer))
+  if (const SplitFigures* split = find_figures(result.latency_split, producer))
     for (std::size_t i = 0; i < kLatencyParts; ++i)
       json.key(name(static_cast<LatencyPart>(i))).raw(seconds((*split)[i].mean));
   json.end_object();

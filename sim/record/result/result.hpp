@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,14 @@ class Simulation;
 
 template <class Figures>
 using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
+
+/// Returns null if no entry has this name.
+template <class Figures>
+const Figures* find_figures(const Named<Figures>& entries, std::string_view name) {
+  for (const auto& [key, figures] : entries)
+    if (key == name) return &figures;
+  return nullptr;
+}
 
 struct ExpectationResult {
   std::string text;

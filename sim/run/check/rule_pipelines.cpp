@@ -191,7 +191,7 @@ class PipelineChecker {
   // Adjacent inputs are merged into one range if a single fault can explain them all.
   void add_affected(const InputPlace& input, std::int64_t outputs, const Attempt& attempt) {
     if (std::exchange(previous_affected_, true)) {
-      HarmedInputs& before = verdict_.harmed.back();
+      AffectedInputs& before = verdict_.affected.back();
       const Instant from = before.from == kNever ? attempt.from : std::max(before.from, attempt.from);
       const Instant until = std::min(before.until, attempt.until);
       if (before.outputs == outputs && before.by == attempt.by && before.next == attempt.next && from <= until) {
@@ -202,7 +202,7 @@ class PipelineChecker {
         return;
       }
     }
-    verdict_.harmed.push_back({input, input, 1, outputs, attempt.by, attempt.next, attempt.from, attempt.until});
+    verdict_.affected.push_back({input, input, 1, outputs, attempt.by, attempt.next, attempt.from, attempt.until});
   }
 
   Attempt last_attempt(const InputPlace& input) {

@@ -61,7 +61,7 @@ struct InputPlace {
 };
 
 /// Inputs of one partition, one after the other, that have several outputs, or none, and who was at work on them when.
-struct HarmedInputs {
+struct AffectedInputs {
   InputPlace first, last;
   std::int64_t records = 1;
   std::int64_t outputs = 0;       // of each; 2: or more
@@ -74,12 +74,12 @@ struct HarmedInputs {
 /// What readers of committed records find of a pipeline's inputs in its output.
 struct PipelineVerdict {
   DatedCount once;
-  DatedCount twice;                  // or more often
-  DatedCount missing;                // never, and the group has committed an offset behind them
-  std::int64_t waiting = 0;          // not yet: they lie behind the group's commits
-  std::int64_t unfounded = 0;        // records of output that were made from input whose transaction was aborted
-  Instant unfounded_from = kNever;   // ... the first of them
-  std::vector<HarmedInputs> harmed;  // in the order of their places
+  DatedCount twice;                      // or more often
+  DatedCount missing;                    // never, and the group has committed an offset behind them
+  std::int64_t waiting = 0;              // not yet: they lie behind the group's commits
+  std::int64_t unfounded = 0;            // records of output that were made from input whose transaction was aborted
+  Instant unfounded_from = kNever;       // ... the first of them
+  std::vector<AffectedInputs> affected;  // in the order of their places
 };
 
 /// The Jepsen ids that the checker detects, in the order in which results list them.
