@@ -64,7 +64,8 @@ std::string metrics_of(Result result) {
   return sim::result_document({result});
 }
 
-// Adds an item to a top-level section in block style: to the end of the timeline, whose entries depend on their order.
+// Appends an item to a top-level section in block style. The item goes to the end, because the order of timeline
+// entries matters.
 std::string with_item(std::string text, const std::string& section, const std::string& item) {
   const std::size_t head = text.find("\n" + section + ":\n");
   if (head == std::string::npos) return text + section + ":\n  " + item + "\n";
@@ -97,7 +98,7 @@ class Properties {
   }
 
   // `why` finds each problem that the story shows.
-  void why_knows_the_story(const Result& result) {
+  void why_finds_story_problems(const Result& result) {
     for (const sim::StoryLine& line : result.story)
       for (const std::size_t index : line.findings) {
         const Finding& finding = result.findings.at(index);
@@ -109,7 +110,7 @@ class Properties {
   }
 
   // The story shows each problem that `why` explains, with the same cause. It may shorten a reason to its faults.
-  void the_story_knows_why(const Result& result) {
+  void story_shows_why_problems(const Result& result) {
     for (const std::string& client : sim::clients_of(result))
       for (std::size_t kind = 0; kind < sim::kSymptomKinds; ++kind) {
         const auto symptom = sim::named_symptom(result, static_cast<SymptomKind>(kind), 0, client);
@@ -139,7 +140,7 @@ class Properties {
       const std::optional<Result> rerun = analyzed(changed);
       for (const Finding& finding : result.findings)
         if (rerun && finding.entries == entries)
-          require("blame", !has_the_same(*rerun, finding), "it also occurs without its faults: " + described(finding));
+          require("blame", !has_same_finding(*rerun, finding), "it also occurs without its faults: " + described(finding));
     }
   }
 
@@ -172,7 +173,7 @@ class Properties {
                   std::to_string(total));
   }
 
-  static bool has_the_same(const Result& result, const Finding& finding) {
+  static bool has_same_finding(const Result& result, const Finding& finding) {
     return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
       return other.kind == finding.kind && other.client == finding.client && other.amount == finding.amount &&
              other.from == finding.from && other.to == finding.to && other.partitions == finding.partitions;
@@ -209,8 +210,8 @@ ExplanationCheck check_explanations(const std::string& scenario_text) {
     Properties properties{check};
     properties.evidence_is_in_the_trace(*result, trace);
     properties.counts_add_up(*result);
-    properties.why_knows_the_story(*result);
-    properties.the_story_knows_why(*result);
+    properties.why_finds_story_problems(*result);
+    properties.story_shows_why_problems(*result);
     properties.blamed_entries_matter(*scenario, *result);
     properties.harmless_faults_change_nothing(scenario_text);
   } catch (const std::exception& error) {

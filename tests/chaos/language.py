@@ -1,5 +1,7 @@
-"""Random scenarios from the whole language. Keys, verbs, settings and metrics come from the program's own tables, so a
-new one joins without a change here. A drawn scenario may have errors; `repair` removes the lines that `check` rejects.
+"""Random scenarios that use the whole scenario language.
+
+Keys, verbs, settings and metrics come from the program's own tables, so a new one needs no change here. A generated
+scenario may have errors; `repair` removes the lines that `check` rejects.
 """
 
 import random
@@ -19,7 +21,7 @@ BY_TYPE = {
     "rate": ["1/s", "20/s", "80/s", "poisson(20/s)", "on_off(50/s, 1s, 2s)", "await(1)"],
     "key model": ["none", "constant(k3)", "sequence(5)", "uniform(20)", "zipf(10, 1)", "hot(0%, 3)", "hot(60%, 8)"],
 }
-# Values of free-form keys and of settings that are not numbers, beside the example of the table.
+# Values of free-form keys and of settings that are not numbers, in addition to the example in the table.
 BY_KEY = {
     "then": ["retry", "skip", "crash", "close", "dead_letter(orders-dlt)", "retry_topics"],
     "members": ["1", "2", "3"],
@@ -98,14 +100,14 @@ class Generator:
         return re.sub(r"broker \d", f"broker {self.random.randint(1, 3)}", self.pick(self.tables["targets"])["example"])
 
     def settings(self, section):
-        drawn = {}
+        chosen = {}
         modelled = [row for row in self.tables["settings"] if row["modelled"] and row["section"] == section]
         for row in self.random.sample(modelled, self.random.randint(1, 4)):
             default = int(row["default"]) if re.fullmatch(r"\d{1,10}", row["default"]) else 1000
             numbers = [0, 1, 2, 100, 1000, 5000, default // 10, default // 10, default * 2, -1, 2**31 - 1]
             values = BY_TYPE["boolean"] if row["default"] in BY_TYPE["boolean"] else BY_KEY.get(row["name"], numbers)
-            drawn[row["name"]] = str(self.pick(values))
-        return drawn
+            chosen[row["name"]] = str(self.pick(values))
+        return chosen
 
     def value(self, option):
         kind, key = option["type"], option["path"].rsplit("/", 1)[-1]
@@ -128,24 +130,24 @@ class Generator:
         return self.pick(values) if values and self.chance(0.85) else option["example"] or None
 
     def section(self, path, density):
-        drawn = {}
+        chosen = {}
         for option in self.options:
             parent, _, key = option["path"].rpartition("/")
             wanted = density * (4 if option["type"] in ("map", "Kafka settings") else 1)
             if parent == path and key != "*" and self.chance(wanted) and (value := self.value(option)) is not None:
-                drawn[key] = value
-        return drawn
+                chosen[key] = value
+        return chosen
 
     def definition(self, path, base):
-        """The drawn keys, with those of `base` that they do not replace."""
-        drawn = self.section(path, self.density)
-        config = {**base.get("config", {}), **drawn.get("config", {})}
+        """Returns random keys, and the keys of `base` that they do not replace."""
+        chosen = self.section(path, self.density)
+        config = {**base.get("config", {}), **chosen.get("config", {})}
         for alternative in ("topic", "topics", "queue", "assign", "pattern"):
-            if alternative in drawn and not self.chance(0.3):
-                del drawn[alternative]
-        if {"topic", "topics", "assign", "pattern"} & drawn.keys():
+            if alternative in chosen and not self.chance(0.3):
+                del chosen[alternative]
+        if {"topic", "topics", "assign", "pattern"} & chosen.keys():
             base = {key: value for key, value in base.items() if key not in ("topic", "topics")}
-        return {**base, **drawn, **({"config": config} if config else {})}
+        return {**base, **chosen, **({"config": config} if config else {})}
 
     def timeline(self):
         verbs = [option for option in self.options if option["verb"]]
@@ -231,7 +233,7 @@ def text_of(scenario):
 
 
 def repair(scenario, errors_in):
-    """Removes what `errors_in(text)`, a list of line numbers, rejects. Returns whether a valid scenario is left."""
+    """Removes the lines whose numbers `errors_in(text)` returns. Returns whether a valid scenario is left."""
     for _ in range(25):
         numbers = errors_in(text_of(scenario))
         if not numbers:

@@ -1,5 +1,5 @@
-// Closed forms of groups that lose work or do it twice: a crash between commits (Q10), a crash with work in hand (Q11),
-// new partitions that are read from their end (Q14).
+// Closed forms for groups that skip or reprocess records: a crash between commits (Q10), a crash with polled but
+// unprocessed records (Q11), and new partitions that are consumed from the latest offset (Q14).
 #include <cmath>
 
 #include "tests/closed_forms/measured_run.hpp"
@@ -7,12 +7,12 @@
 namespace kafkasim::sim::closed_forms {
 namespace {
 
-// What the line's left side was in the run.
+// The measured value of the left side of an expectation.
 double measured_by(const Run& run, std::size_t line) { return std::stod(run.outcomes().at(line).value); }
 
 }  // namespace
 
-TEST_CASE("Q10: a consumer that dies hands on what it has read since its last commit", "[closed-forms]") {
+TEST_CASE("Q10: after a consumer crash, the records since the last commit are redelivered", "[closed-forms]") {
   // lambda = 100/s, a commit every I = 5 s: uniform between 0 and lambda I.
   const char* const text = R"(
 name: a consumer dies between two commits
@@ -24,21 +24,21 @@ consumers:
 timeline:
   - { id: kill, at: 30s..35s, crash: g/1, for: 1s }
 )";
-  Moments again;
+  Moments redelivered;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     const Run run{text, {"unread(g) == 0", "skipped(g) == 0"}, seed};
     INFO("seed " << seed);
     CHECK(run.holds());
-    again.add(static_cast<double>(run.group("g").redelivered));
-    CHECK(again.values.back() <= 100 * 5 + 20);
+    redelivered.add(static_cast<double>(run.group("g").redelivered));
+    CHECK(redelivered.values.back() <= 100 * 5 + 20);
   }
-  INFO("mean " << again.mean());
-  // The standard deviation of one is 500 / sqrt(12) = 144, of the mean of 40 it is 23.
-  CHECK(std::abs(again.mean() - 250) < 90);
+  INFO("mean " << redelivered.mean());
+  // The standard deviation is 500 / sqrt(12) = 144 for one run, and 23 for the mean of 40 runs.
+  CHECK(std::abs(redelivered.mean() - 250) < 90);
 }
 
-TEST_CASE("Q11: what waits for threads at a crash is lost once it is committed", "[closed-forms]") {
-  // 100/s come in, one thread does 50/s: the queue grows by 50/s until the crash.
+TEST_CASE("Q11: a crash loses the committed records that still wait for a worker thread", "[closed-forms]") {
+  // Records arrive at 100/s and one thread processes 50/s, so the queue grows by 50/s until the crash.
   const char* const text = R"(
 name: a consumer dies with work in hand
 duration: 25s
@@ -61,9 +61,9 @@ timeline:
   }
 }
 
-TEST_CASE("Q14: latest misses what a new partition held until its group had it", "[closed-forms]") {
-  // Consumers look for partitions every M = 30 s, the producer every second; 50/s go to the new one: uniform between 0
-  // and 50 M, less what the producer needs.
+TEST_CASE("Q14: with auto.offset.reset=latest a group skips what a new partition got before its assignment", "[closed-forms]") {
+  // Consumers refresh their metadata every M = 30 s, the producer every second. The new partition gets 50 records/s.
+  // The number of skipped records is uniform between 0 and 50 M, less the producer's delay.
   const char* const text = R"(
 name: a new partition that is read from its end
 duration: 110s
@@ -82,7 +82,7 @@ timeline:
     CHECK(missed.values.back() <= 50 * 31);
   }
   INFO("mean " << missed.mean());
-  // The standard deviation of one is 1500 / sqrt(12) = 433, of the mean of 30 it is 79.
+  // The standard deviation is 1500 / sqrt(12) = 433 for one run, and 79 for the mean of 30 runs.
   CHECK(std::abs(missed.mean() - 725) < 310);
 }
 

@@ -1,5 +1,5 @@
-// Closed forms of order and placement: how many batches can change places (Q16), how evenly keys fall, and what a lost
-// rack takes along (Q18).
+// Closed forms for order and placement: how many batches can be reordered (Q16), how evenly keys spread over
+// partitions, and which replicas the loss of a rack affects (Q18).
 #include <cmath>
 
 #include "core/client/producer/murmur2.hpp"
@@ -8,8 +8,8 @@
 namespace kafkasim::sim::closed_forms {
 namespace {
 
-// Five batches of one record each are refused again and again until the ISR is back.
-const char* const kRefused = R"(
+// The leader rejects five batches of one record each until the ISR has recovered.
+const char* const kRejectedBatches = R"(
 name: refused side by side
 duration: 45s
 topics: { t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
@@ -21,11 +21,11 @@ timeline:
   - { send: p, values: [a, b, c, d, e], wait: false }
 )";
 
-// How many of them were stored behind a later one, at most of some runs.
+// The largest number of reordered records over several seeds.
 double most_reordered(const std::string& in_flight) {
   Moments moved;
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-    const Run run{with(kRefused, "IN_FLIGHT", in_flight),
+    const Run run{with(kRejectedBatches, "IN_FLIGHT", in_flight),
                   {"reordered(p) >= 0", "acked(p) == 5", "errors(p, NOT_ENOUGH_REPLICAS) > 0", "duplicated(p) == 0"},
                   seed};
     INFO("seed " << seed << ", in flight " << in_flight);
@@ -37,15 +37,15 @@ double most_reordered(const std::string& in_flight) {
 
 }  // namespace
 
-TEST_CASE("Q16: only what is under way together changes places", "[closed-forms]") {
+TEST_CASE("Q16: only batches that are in flight together are reordered", "[closed-forms]") {
   CHECK(most_reordered("1") == 0);
   const double five = most_reordered("5");
   CHECK(five > 0);
-  CHECK(five <= 4);  // the last one sent has nothing behind it
+  CHECK(five <= 4);  // no later batch can overtake the last one
 }
 
-TEST_CASE("Q18: keys fall on partitions as if thrown", "[closed-forms]") {
-  // n keys over P partitions: a binomial number each, the most of them about n / P (1 + sqrt(2 P ln P / n)).
+TEST_CASE("Q18: keys spread over partitions like independent random draws", "[closed-forms]") {
+  // With n keys and P partitions each count is binomial. The largest is about n / P (1 + sqrt(2 P ln P / n)).
   constexpr std::int32_t kPartitions = 50;
   for (const int keys : {10'000, 100'000}) {
     std::vector<double> counts(kPartitions);
@@ -61,7 +61,7 @@ TEST_CASE("Q18: keys fall on partitions as if thrown", "[closed-forms]") {
   }
 }
 
-TEST_CASE("Q18: a lost rack takes one replica of each partition, and the leaders of a third", "[closed-forms]") {
+TEST_CASE("Q18: the loss of a rack affects one replica of each partition and a third of the leaders", "[closed-forms]") {
   const char* const text = R"(
 name: a rack is lost
 duration: 40s

@@ -1,5 +1,5 @@
-// How long a group stands still after what usually happens to it, from the defaults: heartbeats every 3 s, a session of
-// 45 s, max.poll.interval.ms of 5 min, group.initial.rebalance.delay.ms of 3 s.
+// How long a group pauses after common events. The bounds follow from the defaults: heartbeats every 3 s, a session
+// timeout of 45 s, max.poll.interval.ms of 5 min and group.initial.rebalance.delay.ms of 3 s.
 #include "tests/closed_forms/measured_run.hpp"
 #include "tests/support/run.hpp"
 
@@ -20,24 +20,24 @@ const Timeline kTimelines[] = {
      "note: nothing",
      "40s",
      {"time(state(g) == Stable) between 2.9s and 9.1s", "rebalances(g) == 0"}},
-    {"eager: after a goodbye all wait for the last heartbeat",
+    {"eager: after a member leaves, all members wait for the last heartbeat",
      "range",
      "leave: g/4",
      "60s",
      {"rebalance_pause(g) < 3.2s", "paused_partition_seconds(g) > 100ms", "pause_part(g, notice) < 3.2s",
       "pause_part(g, join) < 3.2s", "rebalances(g) == 1"}},
-    {"cooperative: after a goodbye only its partitions wait",
+    {"cooperative: after a member leaves, only its partitions pause",
      "cooperative-sticky",
      "leave: g/4",
      "60s",
      {"rebalance_pause(g, t-0) == 0s", "rebalance_pause(g) < 6.5s", "count(assignment(g)) == 3"}},
-    {"eager: a dead member is missed after its session",
+    {"eager: a crashed member is detected after its session timeout",
      "range",
      "crash: g/4",
      "2min",
      {"rebalance_pause(g, t-3) between 41.9s and 48.3s", "rebalance_pause(g, t-0) < 3.2s",
       "pause_part(g, notice) between 41.9s and 48.3s"}},
-    {"cooperative: the others never stop for a dead member",
+    {"cooperative: the other members do not pause for a crashed member",
      "cooperative-sticky",
      "crash: g/4",
      "2min",
@@ -47,19 +47,19 @@ const Timeline kTimelines[] = {
      "sleep: g/4, for: 330s",
      "7min",
      {"elapsed(it, rebalances(g) == 1) between 299s and 301s", "reason(g, 2) == leave"}},
-    {"readers go on while their coordinator is away",
+    {"consumers continue while their coordinator is down",
      "range",
      "crash: broker 3",
      "60s",
      {"gap(g) < 1s after it", "gap(p) < 100ms", "rebalances(g) == 0"}},
-    {"a dead leader stops its partition until the controller misses it",
+    {"a crashed leader stops its partition until the controller fences it",
      "range",
      "crash: broker 1",
      "60s",
      {"gap(p, t-0) between 6.9s and 13s", "gap(p, t-1) < 1s", "rebalances(g) == 0"}},
 };
 
-// Broker 1 leads t-0 alone, broker 2 the others; broker 3 coordinates the group and has nothing of t.
+// Broker 1 leads t-0 and broker 2 leads the other partitions. Broker 3 coordinates the group and has no replica of t.
 const char* const kGroupOfFour = R"(
 name: a group of four
 duration: DURATION
@@ -75,7 +75,7 @@ timeline:
 
 }  // namespace
 
-TEST_CASE("how long a group stands still, by what happened", "[closed-forms][timelines]") {
+TEST_CASE("the pause of a group follows from the event and the default timeouts", "[closed-forms][timelines]") {
   for (const Timeline& row : kTimelines)
     for (std::uint64_t seed = 1; seed <= (testing::long_run() ? 5U : 1U); ++seed) {
       INFO(row.name << ", seed " << seed);
@@ -85,8 +85,8 @@ TEST_CASE("how long a group stands still, by what happened", "[closed-forms][tim
     }
 }
 
-// Seen on a real cluster, too: 8.5 s for shared-0, 6.2 s for beside-0, 0.4 s for alone-0.
-TEST_CASE("a producer that waits for a dead follower stands still in other topics, too", "[closed-forms][timelines]") {
+// A real cluster shows this too: 8.5 s for shared-0, 6.2 s for beside-0, 0.4 s for alone-0.
+TEST_CASE("a producer that waits for a crashed follower also stalls on its other topics", "[closed-forms][timelines]") {
   const char* const text = R"(
 name: one connection to a broker
 duration: 40s

@@ -17,7 +17,7 @@ class ExampleError(Exception):
 
 
 def excerpt(lines, ranges):
-    """The lines that `show:` selects. Each range starts behind the previous one."""
+    """The lines that `show:` selects. Each range starts after the previous one."""
     kept, position = [], 0
     for first, last in RANGE.findall(ranges):
         start = next((i for i in range(position, len(lines)) if re.search(first, lines[i])), None)
@@ -76,7 +76,7 @@ def session(shell, text, directives):
 
 
 def refreshed(page, shell, untested_commands=None):
-    """The page with today's output. If `untested_commands` is a set, any other code that is not run is an error."""
+    """The page with the current output. If `untested_commands` is a set, any other code that is not run is an error."""
 
     def replace(block):
         comments, language, text = block.groups()

@@ -20,10 +20,10 @@ class InputWriter {
   explicit InputWriter(std::uint64_t seed) : stream_{seed} {}
 
   ParserInput input() {
-    ParserInput made;
-    made.pattern = one_in(3);
+    ParserInput result;
+    result.pattern = one_in(3);
     const std::size_t use = below(6);
-    if (made.pattern) {
+    if (result.pattern) {
       alternatives(3);
     } else if (use == 0) {
       side(3);
@@ -32,16 +32,16 @@ class InputWriter {
       if (use > 2 && one_in(2)) scope();
     }
     while (one_in(3)) mutate();
-    made.text = text_;
-    made.scenario = scenario(made.pattern, use);
-    return made;
+    result.text = text_;
+    result.scenario = scenario(result.pattern, use);
+    return result;
   }
 
  private:
   std::size_t below(std::size_t bound) { return static_cast<std::size_t>(stream_.below(bound)); }
   bool one_in(std::size_t count) { return below(count) == 0; }
-  std::string_view pick(std::initializer_list<std::string_view> all) { return all.begin()[below(all.size())]; }
-  void write(std::initializer_list<std::string_view> all) { text_ += pick(all); }
+  std::string_view pick(std::initializer_list<std::string_view> choices) { return choices.begin()[below(choices.size())]; }
+  void write(std::initializer_list<std::string_view> choices) { text_ += pick(choices); }
 
   // --- expressions ---
 
@@ -177,18 +177,18 @@ class InputWriter {
   void mutate() {
     const std::size_t at = below(text_.size() + 1);
     const std::size_t length = 1 + below(6);
-    const std::size_t how = below(20);
-    if (how < 5) {
+    const std::size_t mutation = below(20);
+    if (mutation < 5) {
       text_.erase(at, length);
-    } else if (how < 7) {
+    } else if (mutation < 7) {
       text_.resize(at);
-    } else if (how < 10) {
+    } else if (mutation < 10) {
       text_.insert(at, 1, static_cast<char>(' ' + below(95)));
-    } else if (how < 16) {
+    } else if (mutation < 16) {
       text_.insert(at, pick({"(", ")", "[", "]", "{", "}", ",", "-", "*", "\\", "\"", "|", " ", "9", "\xc3\xa9"}));
     } else {
       std::string piece = text_.substr(at, length);
-      if (how >= 18) piece = pick({"max(", "[", "(", "(?!", "1 - ", " - 1", "2 * ", "lag(", "(a*)*", "a|"});
+      if (mutation >= 18) piece = pick({"max(", "[", "(", "(?!", "1 - ", " - 1", "2 * ", "lag(", "(a*)*", "a|"});
       std::string repeated;
       for (std::size_t left = std::size_t{1} << below(one_in(20) ? 16 : 9); left > 0; --left) repeated += piece;
       text_.insert(at, repeated);
@@ -227,17 +227,17 @@ void compare_with_std_regex([[maybe_unused]] const std::string& pattern) {
   const bool lookahead = has("(?=") || has("(?!");
   if (lookahead && (has("^") || has("\\b") || has("\\B"))) return;
   if (pattern.size() > 60 || has("\\c") || has("[.") || has("[=")) return;
-  const TopicPattern ours{pattern};
-  if (!ours.problem().empty() || ours.size() > 200) return;
-  std::regex theirs;
+  const TopicPattern own_pattern{pattern};
+  if (!own_pattern.problem().empty() || own_pattern.size() > 200) return;
+  std::regex reference;
   try {
-    theirs.assign(pattern, std::regex::ECMAScript | std::regex_constants::__polynomial);
+    reference.assign(pattern, std::regex::ECMAScript | std::regex_constants::__polynomial);
   } catch (const std::regex_error&) {
     return;
   }
   for (const char* name : {"t", "a", "aa", "ab", "aab", "abab", "a.b", "t-1", "ab.1", "A_9"}) {
     std::int64_t budget = 1'000'000;
-    if (ours.matches(name, budget) != std::regex_match(name, theirs))
+    if (own_pattern.matches(name, budget) != std::regex_match(name, reference))
       throw std::logic_error{std::string{"std::regex disagrees on the name "} + name};
   }
 #endif

@@ -1,4 +1,5 @@
-// Result directories and documents of the released version: today's program reads them, and writes what they held.
+// Result directories and documents of released versions: the program still reads them, and still writes all their
+// fields.
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -16,51 +17,52 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Every field as its path and kind, such as "partitions.orders-0.isr[]: integer". What is null may be anything.
-void fields(const nlohmann::json& value, const std::string& path, std::set<std::string>& all) {
+// Adds each field as its path and type, such as "partitions.orders-0.isr[]: integer". Null fields have no type and are
+// left out.
+void fields(const nlohmann::json& value, const std::string& path, std::set<std::string>& paths) {
   // The codes that occur differ from run to run.
   const bool counts_by_code = path.ends_with(".errors") || path.ends_with(".exceptions");
   if (value.is_object()) {
-    all.insert(path + ": object");
+    paths.insert(path + ": object");
     for (const auto& [key, inner] : value.items())
-      fields(inner, path + "." + (counts_by_code ? std::string{"CODE"} : key), all);
+      fields(inner, path + "." + (counts_by_code ? std::string{"CODE"} : key), paths);
   } else if (value.is_array()) {
-    all.insert(path + ": list");
-    for (const auto& inner : value) fields(inner, path + "[]", all);
+    paths.insert(path + ": list");
+    for (const auto& inner : value) fields(inner, path + "[]", paths);
   } else if (!value.is_null()) {
-    all.insert(path + ": " + (value.is_number_integer() ? "integer" : value.type_name()));
+    paths.insert(path + ": " + (value.is_number_integer() ? "integer" : value.type_name()));
   }
 }
 
-std::string missing(const std::set<std::string>& wanted, const std::set<std::string>& there) {
+std::string missing(const std::set<std::string>& wanted, const std::set<std::string>& present) {
   std::string text;
-  for (const std::string& one : wanted)
-    if (there.count(one) == 0) text += one + "\n";
+  for (const std::string& item : wanted)
+    if (present.count(item) == 0) text += item + "\n";
   return text;
 }
 
 std::set<std::string> columns(const fs::path& file) {
   const std::string text = text_of(file);
-  std::set<std::string> all;
+  std::set<std::string> names;
   std::string column;
   for (const char c : text.substr(0, text.find('\n')) + ",") {
     if (c != ',')
       column += c;
     else
-      all.insert(std::exchange(column, ""));
+      names.insert(std::exchange(column, ""));
   }
-  return all;
+  return names;
 }
 
 std::string result() { return (archive() / "result").string(); }
 std::string later_result() { return (archive() / "881f1ef" / "result").string(); }
 const std::string kScenario = KAFKASIM_SOURCE_DIR "/tests/released/result.yaml";
 
-// A directory of today's program, of the same scenario.
+// A result directory that the current program wrote for the same scenario.
 const std::string& fresh() {
   static const std::string kFresh = [] {
     const std::string directory = (archive() / "fresh").string();
-    REQUIRE(testing::type({"run", kScenario, "--quiet", "--out", directory}).code != exit_code::usage);
+    REQUIRE(testing::run_cli({"run", kScenario, "--quiet", "--out", directory}).code != exit_code::usage);
     return directory;
   }();
   return kFresh;
@@ -69,7 +71,7 @@ const std::string& fresh() {
 }  // namespace
 
 TEST_CASE("released: plot draws a result directory", "[released]") {
-  const testing::Typed plotted = testing::type({"plot", result()});
+  const testing::CliResult plotted = testing::run_cli({"plot", result()});
   CHECK(plotted.code == exit_code::holds);
   CHECK(plotted.err == result() + ": written by an earlier version\n");
   for (const char* picture : {"latency", "latency-cdf", "latency-split", "lag", "throughput", "availability"})
@@ -78,33 +80,33 @@ TEST_CASE("released: plot draws a result directory", "[released]") {
 }
 
 TEST_CASE("released: compare reads a result directory", "[released]") {
-  const testing::Typed same = testing::type({"compare", result(), result()});
+  const testing::CliResult same = testing::run_cli({"compare", result(), result()});
   CHECK(same.code == exit_code::holds);
   CHECK_THAT(same.out, Catch::StartsWith("acks-all: ") && Catch::EndsWith(" events are identical\n"));
-  const testing::Typed today = testing::type({"compare", result() + "/acks-all", fresh() + "/acks-all"});
+  const testing::CliResult today = testing::run_cli({"compare", result() + "/acks-all", fresh() + "/acks-all"});
   CHECK((today.code == exit_code::holds || today.code == exit_code::fails));
   CHECK_THAT(today.out, Catch::Contains(" identical"));
   CHECK_THAT(today.out, Catch::Contains("  written by an earlier version | version "));
   CHECK(today.err == "");
 }
 
-TEST_CASE("released: every field of result.json is there, of the same kind", "[released]") {
+TEST_CASE("released: every field of result.json still exists and has the same type", "[released]") {
   const std::string directory = GENERATE(result(), later_result());
   const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
-  std::set<std::string> wanted, there;
+  std::set<std::string> wanted, present;
   fields(released, "", wanted);
   CHECK(wanted.size() > 200);
-  // With other luck a field may have nothing in it: what one seed lacks another has.
-  const testing::Typed today = testing::type({"run", kScenario, "--seeds", "1..10", "--json"});
+  // A field can be empty for one random seed, so the test collects the fields of ten seeds.
+  const testing::CliResult today = testing::run_cli({"run", kScenario, "--seeds", "1..10", "--json"});
   for (const auto& document : nlohmann::json::parse(today.out)) {
     CHECK(document["schema_version"] == 1);
-    fields(document, "", there);
+    fields(document, "", present);
   }
-  CHECK(missing(wanted, there) == "");
+  CHECK(missing(wanted, present) == "");
 }
 
-TEST_CASE("released: every file and column of a result directory is there", "[released]") {
+TEST_CASE("released: every file and column of a result directory still exists", "[released]") {
   const std::string directory = GENERATE(result(), later_result());
   std::size_t tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
@@ -122,14 +124,14 @@ TEST_CASE("released: every file and column of a result directory is there", "[re
 TEST_CASE("released: every command opens a result directory of 881f1ef", "[released]") {
   const std::string copy = (archive() / "opened").string(), again = (archive() / "again").string();
   fs::copy(later_result(), copy, fs::copy_options::recursive);
-  CHECK(testing::type({"plot", copy}).code == exit_code::holds);
+  CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
   CHECK(fs::exists(copy + "/acks-all/lag.svg"));
-  CHECK(testing::type({"report", copy, "--cures"}).code == exit_code::holds);
+  CHECK(testing::run_cli({"report", copy, "--cures"}).code == exit_code::holds);
   CHECK_THAT(text_of(copy + "/report.html"), Catch::Contains("checkout"));
   // One expectation of the scenario fails on purpose.
-  CHECK(testing::type({"run", copy, "--quiet", "--out", again}).code == exit_code::fails);
-  CHECK(testing::type({"compare", copy, again}).code != exit_code::usage);
-  CHECK(testing::type({"run", kScenario, "--quiet", "--out", copy}).code == exit_code::fails);
+  CHECK(testing::run_cli({"run", copy, "--quiet", "--out", again}).code == exit_code::fails);
+  CHECK(testing::run_cli({"compare", copy, again}).code != exit_code::usage);
+  CHECK(testing::run_cli({"run", kScenario, "--quiet", "--out", copy}).code == exit_code::fails);
 }
 
 TEST_CASE("released: commands, flags and exit statuses", "[released]") {
@@ -142,7 +144,7 @@ TEST_CASE("released: commands, flags and exit statuses", "[released]") {
   std::ofstream{folder / "wrong.yaml"} << world << "[acked(q) == 1]\n";
   struct Row {
     int code;
-    const char* typed;  // @ is the folder
+    const char* command;  // @ stands for the folder
   };
   for (const Row& row : {
            Row{0, "--help"},
@@ -172,7 +174,7 @@ TEST_CASE("released: commands, flags and exit statuses", "[released]") {
            Row{0, "names"},
            Row{0, "assign range --topic t:3 --topic u:2 --member a --member b:t+u"},
            Row{0, "assign roundrobin --topic t:3 --member a"},
-           // These came with 881f1ef.
+           // These commands and flags exist since 881f1ef.
            Row{0, "run @holds.yaml --story all --figures all --report @page.html --cures"},
            Row{0, "run @written"},
            Row{0, "report @written"},
@@ -185,12 +187,12 @@ TEST_CASE("released: commands, flags and exit statuses", "[released]") {
            Row{2, "import @nothing.properties"},
            Row{2, "assign nobody --topic t:3 --member a"},
        }) {
-    INFO(row.typed);
+    INFO(row.command);
     std::vector<std::string> arguments;
-    std::istringstream words{row.typed};
+    std::istringstream words{row.command};
     for (std::string word; words >> word;)
       arguments.push_back(word[0] == '@' ? (folder / word.substr(1)).string() : word);
-    CHECK(testing::type(arguments).code == row.code);
+    CHECK(testing::run_cli(arguments).code == row.code);
   }
   CHECK(exit_code::broken == 3);
   CHECK(exit_code::interrupted == 130);

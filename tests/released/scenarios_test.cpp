@@ -1,4 +1,4 @@
-// Scenario files of the released version are read as they were, and what they expect still holds.
+// The scenario files of released versions still load, and their expectations still pass.
 #include <algorithm>
 #include <map>
 #include <string>
@@ -24,47 +24,47 @@ std::vector<std::string> files_in(const std::string& folder) {
   return files;
 }
 
-// tests/released/turned.txt: lines that a corrected result turned, by file, each with the fact behind it.
-struct Turned {
-  std::string file, line, fact;
+// A row of tests/released/corrected.txt: an expectation that fails because a result was corrected, with the reason.
+struct Correction {
+  std::string file, line, reason;
 };
 
-std::vector<Turned> turned_lines() {
+std::vector<Correction> corrections() {
   std::ifstream file{KAFKASIM_SOURCE_DIR "/tests/released/turned.txt"};
-  std::vector<Turned> all;
+  std::vector<Correction> rows;
   for (std::string row; std::getline(file, row);) {
     if (row.empty() || row[0] == '#') continue;
     const std::size_t first = row.find(" | "), second = row.find(" | ", first + 3);
     REQUIRE(second != std::string::npos);
-    all.push_back({row.substr(0, first), row.substr(first + 3, second - first - 3), row.substr(second + 3)});
+    rows.push_back({row.substr(0, first), row.substr(first + 3, second - first - 3), row.substr(second + 3)});
   }
-  return all;
+  return rows;
 }
 
-// Lines that fail though nobody listed them; seed 0: the file's own.
-std::string broken_lines(const std::string& file, std::uint64_t seed) {
-  static const std::vector<Turned> kTurned = turned_lines();
+// The failed expectations that corrected.txt does not list. Seed 0 stands for the seed in the file.
+std::string failed_expectations(const std::string& file, std::uint64_t seed) {
+  static const std::vector<Correction> kCorrections = corrections();
   LoadOptions options;
   if (seed != 0) options.seed = seed;
-  std::string broken;
+  std::string failures;
   for (Scenario& loaded : load_scenario_file((archive() / file).string(), options).scenarios) {
     const auto scenario = std::make_shared<const Scenario>(std::move(loaded));
     Simulation simulation{scenario};
     simulation.run();
     const View view = simulation.view();
     for (const Outcome& outcome : evaluate_expectations(view, judge(view)))
-      if (!outcome.holds && std::none_of(kTurned.begin(), kTurned.end(), [&](const Turned& row) {
+      if (!outcome.holds && std::none_of(kCorrections.begin(), kCorrections.end(), [&](const Correction& row) {
             return row.file == file && row.line == outcome.text;
           }))
-        broken += file + " [" + scenario->variant + "] seed " + std::to_string(scenario->seed) + ": " + outcome.text +
+        failures += file + " [" + scenario->variant + "] seed " + std::to_string(scenario->seed) + ": " + outcome.text +
                   ": " + outcome.value + "\n";
   }
-  return broken;
+  return failures;
 }
 
 }  // namespace
 
-TEST_CASE("released: every scenario file is read without a word", "[released]") {
+TEST_CASE("released: every scenario file loads without a diagnostic", "[released]") {
   std::vector<std::string> arguments{"check"};
   for (const std::string& file : files_in("scenarios")) arguments.push_back((archive() / file).string());
   for (const std::string& file : files_in("881f1ef/scenarios")) arguments.push_back((archive() / file).string());
@@ -72,51 +72,51 @@ TEST_CASE("released: every scenario file is read without a word", "[released]") 
   arguments.emplace_back(KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml");
   // These two have a partition without the controller, which gets a warning.
   for (const std::string file : {"everything.yaml", "verbs.yaml"})
-    CHECK(testing::type({"check", KAFKASIM_SOURCE_DIR "/tests/released/" + file}).code == exit_code::holds);
-  const testing::Typed checked = testing::type(arguments);
+    CHECK(testing::run_cli({"check", KAFKASIM_SOURCE_DIR "/tests/released/" + file}).code == exit_code::holds);
+  const testing::CliResult checked = testing::run_cli(arguments);
   CHECK(checked.code == exit_code::holds);
   CHECK(checked.err == "");
 }
 
-TEST_CASE("released: every measured name answers in each of its forms", "[released]") {
-  const testing::Typed ran = testing::type({"run", KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml", "--quiet"});
+TEST_CASE("released: every metric can be evaluated in each of its forms", "[released]") {
+  const testing::CliResult ran = testing::run_cli({"run", KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml", "--quiet"});
   CHECK(ran.code == exit_code::holds);
   CHECK_THAT(ran.out, Catch::StartsWith("ok"));
 }
 
-// Those that are shipped today as they were have a test of their own; of them a sample is drawn, with drawn seeds.
-TEST_CASE("released: what the scenarios expect holds", "[released]") {
-  std::string broken;
+// Another test runs the files that are still shipped unchanged. This test runs a sample of them with random seeds.
+TEST_CASE("released: the expectations in the scenarios of 0.1.0 hold", "[released]") {
+  std::string failures;
   for (const std::string& file : files_in("scenarios")) {
     if (!testing::in_sample(file, 8)) continue;
-    if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file)) broken += broken_lines(file, 0);
+    if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file)) failures += failed_expectations(file, 0);
     Stream draw = stream(1, "released/" + file);
-    if (draw.below(8) == 0) broken += broken_lines(file, 1 + draw.below(20));
+    if (draw.below(8) == 0) failures += failed_expectations(file, 1 + draw.below(20));
   }
-  CHECK(broken == "");
+  CHECK(failures == "");
 }
 
 // A long run checks all files. Other runs check a sample that changes with the commit.
 TEST_CASE("released: the expectations in the scenarios of 881f1ef hold", "[released]") {
-  std::string broken;
+  std::string failures;
   for (const std::string& file : files_in("881f1ef/scenarios"))
-    if (testing::in_sample(file, 32)) broken += broken_lines(file, 0);
-  CHECK(broken == "");
+    if (testing::in_sample(file, 32)) failures += failed_expectations(file, 0);
+  CHECK(failures == "");
 }
 
-// Takes minutes; by name: kafkasim_tests "released: all of them, many seeds".
-TEST_CASE("released: all of them, many seeds", "[.][released-all]") {
-  std::string broken;
+// This test takes minutes. Run it with: kafkasim_tests "[released-all]".
+TEST_CASE("released: the expectations in all scenarios of 0.1.0 hold for 20 seeds", "[.][released-all]") {
+  std::string failures;
   for (const std::string& file : files_in("scenarios"))
-    for (std::uint64_t seed = 1; seed <= 20; ++seed) broken += broken_lines(file, seed);
-  CHECK(broken == "");
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) failures += failed_expectations(file, seed);
+  CHECK(failures == "");
 }
 
-TEST_CASE("released: a line that was turned is one of the scenarios', and says why", "[released]") {
-  for (const Turned& row : turned_lines()) {
+TEST_CASE("released: each corrected expectation exists in its scenario and has a reason", "[released]") {
+  for (const Correction& row : corrections()) {
     INFO(row.file << ": " << row.line);
     CHECK(text_of(archive() / row.file).find(row.line) != std::string::npos);
-    CHECK(row.fact.size() > 20);
+    CHECK(row.reason.size() > 20);
   }
 }
 

@@ -1,4 +1,4 @@
-// Of the answers that a lesson offers exactly one is right.
+// Each quiz question of a lesson has exactly one right answer.
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 namespace {
 
-struct AskedLesson {
+struct QuizLesson {
   std::string file;
   std::vector<std::shared_ptr<const Scenario>> variants;
   std::string wrong;
@@ -21,11 +21,11 @@ struct AskedLesson {
 
 struct Seeds {
   std::uint64_t first = 1, last = 1;
-  std::uint64_t events = 0;  // a lesson gets no further seed after as many; 0: it gets them all
-  std::uint64_t one_in = 1;  // of the lessons
+  std::uint64_t events = 0;  // a lesson gets no further seed after this many events; 0: no limit
+  std::uint64_t one_in = 1;  // the test samples one in this many lessons
 };
 
-std::vector<Result> answered(const AskedLesson& lesson, std::size_t question, std::uint64_t seed) {
+std::vector<Result> run_for_question(const QuizLesson& lesson, std::size_t question, std::uint64_t seed) {
   std::vector<Result> results;
   for (const auto& variant : lesson.variants) {
     if (!variant->ask[question].concerns(variant->variant)) continue;
@@ -39,11 +39,11 @@ std::vector<Result> answered(const AskedLesson& lesson, std::size_t question, st
   return results;
 }
 
-// How many events that took.
-std::uint64_t check_answers(AskedLesson& lesson, std::uint64_t seed) {
+// Returns the number of events that the runs took.
+std::uint64_t check_answers(QuizLesson& lesson, std::uint64_t seed) {
   std::uint64_t events = 0;
   for (std::size_t i = 0; i < lesson.variants.front()->ask.size(); ++i) {
-    const std::vector<Result> results = answered(lesson, i, seed);
+    const std::vector<Result> results = run_for_question(lesson, i, seed);
     for (const Result& result : results) events += result.events;
     if (right_answers(results, i).size() == 1) continue;
     lesson.wrong += lesson.file + ", seed " + std::to_string(seed) + ": " + results.front().asked[i].question + "\n";
@@ -56,7 +56,7 @@ std::uint64_t check_answers(AskedLesson& lesson, std::uint64_t seed) {
 }
 
 std::string wrong_answers(const Seeds& seeds) {
-  std::vector<AskedLesson> lessons;
+  std::vector<QuizLesson> lessons;
   for (const std::string& file : testing::shipped_scenarios())
     if (const auto variants = testing::load(file);
         !variants.front()->ask.empty() && testing::in_sample(file, seeds.one_in))
@@ -78,7 +78,7 @@ std::string wrong_answers(const Seeds& seeds) {
 
 }  // namespace
 
-TEST_CASE("every lesson asks something, and says what was overlooked", "[scenarios]") {
+TEST_CASE("every lesson has a question, and each question has an explanation and a follow-up", "[scenarios]") {
   for (const std::string& file : testing::shipped_scenarios()) {
     if (file.starts_with("reality/")) continue;
     INFO(file);
@@ -92,7 +92,7 @@ TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") {
   CHECK(wrong_answers({.one_in = 4}) == "");
 }
 
-// Short lessons get all 20 seeds, long ones some: seconds instead of minutes.
+// Short lessons get all 20 seeds and long lessons get fewer, so the test takes seconds instead of minutes.
 TEST_CASE("exactly one answer is right for further seeds, too", "[.][answers-of-further-seeds]") {
   CHECK(wrong_answers({2, 20, 250'000}) == "");
 }

@@ -1,4 +1,4 @@
-// Small experiments that were made on real 4.3.0 clusters, with what came of them there.
+// Small experiments that ran on real Kafka 4.3.0 clusters. The expectations are the results observed there.
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -7,12 +7,12 @@ using namespace kafkasim::sim;
 namespace {
 
 struct Experiment {
-  const char* what;
-  const char* file;
+  const char* description;
+  const char* yaml;
 };
 
 const Experiment kExperiments[] = {
-    {"acks=0 and a leader that falls silent: the socket takes 128 KiB, the rest times out and moves to the new leader",
+    {"acks=0 and an unresponsive leader: the socket takes 128 KiB, the rest times out and goes to the new leader",
      R"(
 duration: 45s
 cluster: { brokers: 2 }
@@ -21,7 +21,7 @@ producers:
   p: { topic: orders, rate: 1000/s, value.size: 1000B, config: { acks: 0, enable.idempotence: false, request.timeout.ms: 12000 } }
 timeline: [{ at: 8s, power_loss: leader of orders-0 }]
 expect: [lost(p) < 1000, gap(p) between 11s and 15s])"},
-    {"acks=0 and a leader that stands still: the sockets of both sides fill, then nothing is sent",
+    {"acks=0 and a frozen leader: the socket buffers of both sides fill, then nothing is sent",
      R"(
 duration: 40s
 topics: { orders: { assignment: [[1, 2, 3]] } }
@@ -29,7 +29,7 @@ producers:
   p: { topic: orders, rate: 2000/s, value.size: 512B, config: { acks: 0, enable.idempotence: false } }
 timeline: [{ at: 10s, freeze: leader of orders-0, for: 6s }]
 expect: ["latency(p, max) between 4s and 6.5s", lost(p) == 0])"},
-    {"a broker that wakes up finds one question on each new connection, and no records",
+    {"a broker that resumes finds one request on each new connection, and no records",
      R"(
 duration: 40s
 cluster: { brokers: 2 }
@@ -51,7 +51,7 @@ producers:
     config: { acks: 1, enable.idempotence: false, batch.size: 1000000, max.request.size: 1048576, linger.ms: 200, buffer.memory: 100000000, request.timeout.ms: 5000 }
 timeline: [{ at: 10s, freeze: leader of orders-0, for: 7s }]
 expect: [duplicated(p) == 0])"},
-    {"whoever waits for a producer id reports nothing, then all that is overdue",
+    {"a producer that waits for a producer id reports no failure, then all overdue records at once",
      R"(
 duration: 90s
 topics: { orders: { assignment: [[1, 2, 3]] } }
@@ -61,7 +61,7 @@ timeline:
   - { at: 2s, restart: all brokers, down: 1s }
   - { id: kill, at: 5s, crash: controller, for: 55s }
 expect: [failed(p) == 0 before kill.end])"},
-    {"a member that did not hear its assignment joins again with an older generation in its subscription",
+    {"a member that missed its assignment rejoins with an older generation in its subscription",
      R"(
 duration: 60s
 topics: { orders: { partitions: 6 } }
@@ -84,7 +84,7 @@ topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { checkout: { topic: orders, rate: 10/s } }
 timeline: [{ at: 5s, clock: checkout, by: +2h }]
 expect: ["errors(checkout, INVALID_TIMESTAMP) > 0", "exceptions(checkout, InvalidTimestampException) > 100"])"},
-    {"a lower min.insync.replicas makes nothing readable while nobody writes",
+    {"a lower min.insync.replicas does not advance the high watermark without a write",
      R"(
 duration: 90s
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
@@ -102,7 +102,7 @@ producers:
   other: { topic: own, rate: 10/s, value.size: 5000B }
 timeline: [{ id: roll, at: 10s, restart: all brokers, config: { message.max.bytes: 1000 } }]
 expect: ["errors(checkout, MESSAGE_TOO_LARGE) > 0", "errors(other, MESSAGE_TOO_LARGE) == 0", failed(checkout) == 0 before roll])"},
-    {"who is the first to ask for a producer id waits for the controller",
+    {"the first request for a producer id waits for the controller",
      R"(
 duration: 90s
 topics: { orders: { assignment: [[1, 2, 3]] } }
@@ -110,7 +110,7 @@ producers:
   p: { topic: orders, rate: 10/s, start: 10s, config: { request.timeout.ms: 10000, delivery.timeout.ms: 15000 } }
 timeline: [{ id: kill, at: 5s, crash: controller, for: 55s }]
 expect: [failed(p) == 0 before kill.end, first(failed(p)) > 59s])"},
-    {"offline directories, brokers that shut down and wrong assignments are refused by name",
+    {"offline directories, stopped brokers and invalid assignments are rejected with Kafka's error codes",
      R"(
 duration: 60s
 cluster: { disk: { dirs: 2 } }
@@ -127,11 +127,11 @@ expect: [leader(orders-1) == none at 40s])"},
 
 }  // namespace
 
-TEST_CASE("what was watched on real clusters happens here", "[scenarios][real]") {
-  for (const Experiment& one : kExperiments)
+TEST_CASE("the simulator reproduces experiments on real clusters", "[scenarios][real]") {
+  for (const Experiment& experiment : kExperiments)
     for (const std::uint64_t seed : {1, 2}) {
-      CAPTURE(one.what, seed);
-      for (const auto& scenario : testing::load_text(std::string{"name: experiment"} + one.file, seed))
+      CAPTURE(experiment.description, seed);
+      for (const auto& scenario : testing::load_text(std::string{"name: experiment"} + experiment.yaml, seed))
         CHECK(testing::run_and_judge(scenario).empty());
     }
 }

@@ -1,4 +1,4 @@
-// Rules of Kafka 4.3 as small scenarios, each beside the place in its source that says so (tests/scenarios/rules).
+// Runs the scenarios in tests/scenarios/rules. Each tests one rule of Kafka 4.3 and cites its place in Kafka's source.
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -19,7 +19,7 @@ TEST_CASE("groups, transactions and logs keep Kafka's rules") {
   REQUIRE(files.size() > 30);
   for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.filename().string()) {
       const Loaded loaded = load_scenario_file(file.string(), {});
-      for (const Diagnostic& one : loaded.diagnostics) CHECK(one.message == "");
+      for (const Diagnostic& diagnostic : loaded.diagnostics) CHECK(diagnostic.message == "");
       REQUIRE_FALSE(loaded.scenarios.empty());
       for (const Scenario& scenario : loaded.scenarios)
         CHECK(testing::run_and_judge(std::make_shared<const Scenario>(scenario)) == "");

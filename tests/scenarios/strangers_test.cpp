@@ -1,4 +1,4 @@
-// Whoever has nothing to do with a client does not move it: each asker has luck of its own.
+// Each client has its own random streams, so an unrelated client does not change its results.
 #include <map>
 #include <string>
 #include <utility>
@@ -19,22 +19,22 @@ namespace {
 constexpr int kOffsetsPartitions = 50;
 
 /// When each batch was acknowledged, by client.
-class Answers final : public EventObserver {
+class AckTimes final : public EventObserver {
  public:
   bool watches_events() const override { return false; }
   void executing(const World&, std::uint64_t, const Event&) override {}
-  void noted(const World& world, HostIndex who, const Note& note) override {
-    if (note.index() == kNoteKind<BatchAcked>) at[world.hosts[who].name].push_back(nanoseconds(world.now()));
+  void noted(const World& world, HostIndex host, const Note& note) override {
+    if (note.index() == kNoteKind<BatchAcked>) at[world.hosts[host].name].push_back(nanoseconds(world.now()));
   }
   std::map<std::string, std::vector<std::int64_t>> at;
 };
 
-std::map<std::string, std::vector<std::int64_t>> answers(const Scenario& scenario) {
+std::map<std::string, std::vector<std::int64_t>> ack_times(const Scenario& scenario) {
   Simulation simulation{std::make_shared<const Scenario>(scenario)};
-  Answers answers;
-  simulation.observe(&answers);
+  AckTimes observer;
+  simulation.observe(&observer);
   simulation.run();
-  return std::move(answers.at);
+  return std::move(observer.at);
 }
 
 std::vector<Scenario> lesson(const std::string& file, std::uint64_t seed, std::vector<std::string> sets) {
@@ -51,20 +51,20 @@ std::vector<std::string> clients_of(const Scenario& scenario) {
   return found;
 }
 
-// A fourth broker leads what the strangers write and keeps their group's offsets: on a broker that both use they would
-// wait for each other, as in Kafka. They come when the others have found their brokers, of which any may have told
-// them.
+// A fourth broker leads the partition of the unrelated clients and stores the offsets of their group. On a shared
+// broker the clients would wait for each other, as in Kafka. The unrelated clients start after the others have fetched
+// their first metadata, because any broker may serve that request.
 std::string offsets_topic() {
-  const int strangers = core::GroupCoordinator::partition_for("strangers", kOffsetsPartitions);
+  const int unrelated_partition = core::GroupCoordinator::partition_for("strangers", kOffsetsPartitions);
   std::string rows;
   for (int i = 0; i < kOffsetsPartitions; ++i)
-    rows += (i == 0 ? "[" : ", [") + std::to_string(i == strangers ? 4 : 1 + i % 3) + "]";
+    rows += (i == 0 ? "[" : ", [") + std::to_string(i == unrelated_partition ? 4 : 1 + i % 3) + "]";
   return "topics.__consumer_offsets={ assignment: [" + rows + "] }";
 }
 
 }  // namespace
 
-TEST_CASE("a producer, a group and a topic that others have nothing to do with leave their answers where they were",
+TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients",
           "[luck]") {
   for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
                                  "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
@@ -81,8 +81,8 @@ TEST_CASE("a producer, a group and a topic that others have nothing to do with l
       REQUIRE(before.size() == after.size());
       for (std::size_t variant = 0; variant < before.size(); ++variant) {
         INFO(file << " " << before[variant].variant << " seed " << seed);
-        const auto alone = answers(before[variant]);
-        auto together = answers(after[variant]);
+        const auto alone = ack_times(before[variant]);
+        auto together = ack_times(after[variant]);
         CHECK(together["stranger"].size() > 1000);
         together.erase("stranger");
         CHECK(alone.size() > 0);
@@ -91,8 +91,8 @@ TEST_CASE("a producer, a group and a topic that others have nothing to do with l
     }
 }
 
-TEST_CASE("one more producer, on another partition and another broker, moves no acknowledgement", "[luck]") {
-  const std::string one = R"(
+TEST_CASE("a second producer on another partition and broker changes no acknowledgement time", "[luck]") {
+  const std::string one_producer = R"(
 name: one producer
 duration: 20s
 cluster: { brokers: 4 }
@@ -102,12 +102,12 @@ topics:
 producers:
   checkout: { topic: orders, rate: 50/s, config: { acks: all, enable.idempotence: false } }
 )";
-  const std::string more =
-      one + "  audit: { topic: other, rate: 50/s, config: { acks: all, enable.idempotence: false } }\n";
+  const std::string two_producers =
+      one_producer + "  audit: { topic: other, rate: 50/s, config: { acks: all, enable.idempotence: false } }\n";
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     INFO("seed " << seed);
-    auto alone = answers(*testing::load_text(one, seed).front());
-    auto together = answers(*testing::load_text(more, seed).front());
+    auto alone = ack_times(*testing::load_text(one_producer, seed).front());
+    auto together = ack_times(*testing::load_text(two_producers, seed).front());
     CHECK(alone["checkout"].size() == 1000);
     CHECK(alone["checkout"] == together["checkout"]);
     CHECK(together["audit"].size() == 1000);

@@ -18,56 +18,56 @@ using Words = std::vector<std::string>;
 
 void add(Words& to, const Words& more) { to.insert(to.end(), more.begin(), more.end()); }
 
-// Arguments by their kind in a signature, as the scenario has them.
+// The arguments that the scenario offers for each kind of parameter in a signature.
 std::map<std::string, Words> arguments_of(const Scenario& scenario) {
-  std::map<std::string, Words> of;
+  std::map<std::string, Words> arguments;
   Words topics, partitions, brokers;
-  const auto topic = [&](const TopicSpec& one, int count) {
-    topics.push_back(one.name);
-    for (int p = 0; p < count; ++p) partitions.push_back(one.name + "-" + std::to_string(p));
+  const auto topic = [&](const TopicSpec& spec, int count) {
+    topics.push_back(spec.name);
+    for (int p = 0; p < count; ++p) partitions.push_back(spec.name + "-" + std::to_string(p));
   };
-  for (const TopicSpec& one : scenario.topics)
-    topic(one, one.assignment.empty() ? one.partitions : static_cast<int>(one.assignment.size()));
+  for (const TopicSpec& spec : scenario.topics)
+    topic(spec, spec.assignment.empty() ? spec.partitions : static_cast<int>(spec.assignment.size()));
   for (const Entry& entry : scenario.timeline)
     if (entry.is<verbs::CreateTopic>()) topic(entry.get<verbs::CreateTopic>().topic, 1);
   for (int i = 1; i <= scenario.cluster.brokers; ++i) brokers.push_back("broker " + std::to_string(i));
-  for (const ProducerSpec& one : scenario.producers) of["P"].push_back(one.name);
+  for (const ProducerSpec& producer : scenario.producers) arguments["P"].push_back(producer.name);
   for (const GroupSpec& group : scenario.consumers) {
-    of["G"].push_back(group.name);
-    for (const MemberSpec& member : group.members) of["M"].push_back(group.name + "/" + std::to_string(member.number));
+    arguments["G"].push_back(group.name);
+    for (const MemberSpec& member : group.members) arguments["M"].push_back(group.name + "/" + std::to_string(member.number));
   }
-  add(of["tp"], topics);
-  add(of["tp"], partitions);
-  add(of["R"], of["P"]);
-  add(of["R"], of["tp"]);
-  for (const std::string& partition : partitions) of["leader"].push_back("leader(" + partition + ")");
+  add(arguments["tp"], topics);
+  add(arguments["tp"], partitions);
+  add(arguments["R"], arguments["P"]);
+  add(arguments["R"], arguments["tp"]);
+  for (const std::string& partition : partitions) arguments["leader"].push_back("leader(" + partition + ")");
   for (std::size_t i = 0; i < std::max(partitions.size(), brokers.size()) && !partitions.empty(); ++i)
-    of["replica"].push_back(partitions[i % partitions.size()] + " on " + brokers[i % brokers.size()]);
-  of["broker"] = brokers;
-  of["X"] = brokers;
-  of["X"].push_back("controller 101");
-  add(of["X"], of["P"]);
-  add(of["X"], of["M"]);
+    arguments["replica"].push_back(partitions[i % partitions.size()] + " on " + brokers[i % brokers.size()]);
+  arguments["broker"] = brokers;
+  arguments["X"] = brokers;
+  arguments["X"].push_back("controller 101");
+  add(arguments["X"], arguments["P"]);
+  add(arguments["X"], arguments["M"]);
   for (const Entry& entry : scenario.timeline)
-    if (entry.is<verbs::Hold>() && !entry.id.empty()) of["hold"].push_back(entry.id);
-  of["statistic"] = {"mean", "mode", "min", "p50", "p90", "p99", "p999", "max"};
-  of["part"] = {"client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory"};
-  of["error"] = {"NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT"};
-  of["key"] = {"key"};
-  of["callback"] = {"assigned", "revoked", "lost"};
-  of["time"] = {"1s", "30s"};
-  of["word"] = {"k1"};
-  of["producer"] = {"producer"};
-  of["exception"] = {"TimeoutException", "CommitFailedException"};
-  of["anomaly"] = {"lost-write"};
-  of["number"] = {"1", "2"};
-  return of;
+    if (entry.is<verbs::Hold>() && !entry.id.empty()) arguments["hold"].push_back(entry.id);
+  arguments["statistic"] = {"mean", "mode", "min", "p50", "p90", "p99", "p999", "max"};
+  arguments["part"] = {"client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory"};
+  arguments["error"] = {"NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT"};
+  arguments["key"] = {"key"};
+  arguments["callback"] = {"assigned", "revoked", "lost"};
+  arguments["time"] = {"1s", "30s"};
+  arguments["word"] = {"k1"};
+  arguments["producer"] = {"producer"};
+  arguments["exception"] = {"TimeoutException", "CommitFailedException"};
+  arguments["anomaly"] = {"lost-write"};
+  arguments["number"] = {"1", "2"};
+  return arguments;
 }
 
-Words split(const std::string& text, char at) {
+Words split(const std::string& text, char separator) {
   Words parts;
   std::istringstream stream{text};
-  for (std::string part; std::getline(stream, part, at);) {
+  for (std::string part; std::getline(stream, part, separator);) {
     part.erase(0, part.find_first_not_of(' '));
     part.erase(part.find_last_not_of(' ') + 1);
     if (!part.empty()) parts.push_back(part);
@@ -75,22 +75,23 @@ Words split(const std::string& text, char at) {
   return parts;
 }
 
-// Each argument of each place once; places with fewer begin again. `optional`: with the arguments that may be left out.
-Words calls(const std::string& name, const std::string& signature, std::map<std::string, Words>& of, bool optional) {
-  std::vector<const Words*> places;
-  std::size_t most = 1;
+// Calls that use each argument of each parameter at least once. Parameters with fewer arguments repeat them. If
+// `optional` is set, the calls include the optional parameters.
+Words calls(const std::string& name, const std::string& signature, std::map<std::string, Words>& arguments, bool optional) {
+  std::vector<const Words*> parameters;
+  std::size_t count = 1;
   for (std::string kind : split(signature, ',')) {
-    const bool may_miss = kind.back() == '?';
-    if (may_miss) kind.pop_back();
-    if (may_miss && !optional) continue;
-    if (of[kind].empty()) return {};
-    places.push_back(&of[kind]);
-    most = std::max(most, of[kind].size());
+    const bool is_optional = kind.back() == '?';
+    if (is_optional) kind.pop_back();
+    if (is_optional && !optional) continue;
+    if (arguments[kind].empty()) return {};
+    parameters.push_back(&arguments[kind]);
+    count = std::max(count, arguments[kind].size());
   }
   Words found;
-  for (std::size_t i = 0; i < most; ++i) {
+  for (std::size_t i = 0; i < count; ++i) {
     std::string call = name + "(";
-    for (std::size_t p = 0; p < places.size(); ++p) call += (p > 0 ? ", " : "") + (*places[p])[i % places[p]->size()];
+    for (std::size_t p = 0; p < parameters.size(); ++p) call += (p > 0 ? ", " : "") + (*parameters[p])[i % parameters[p]->size()];
     found.push_back(call + ") != none");
   }
   return found;
@@ -98,8 +99,8 @@ Words calls(const std::string& name, const std::string& signature, std::map<std:
 
 }  // namespace
 
-std::vector<std::string> every_question(const Scenario& scenario) {
-  std::map<std::string, Words> of = arguments_of(scenario);
+std::vector<std::string> all_metric_calls(const Scenario& scenario) {
+  std::map<std::string, Words> arguments = arguments_of(scenario);
   Words lines;
   for (const auto table :
        {record_names(), client_names(), group_names(), member_names(), cluster_names(), transaction_names()})
@@ -107,7 +108,7 @@ std::vector<std::string> every_question(const Scenario& scenario) {
       Words signatures = split(std::string{row.signature}, '|');
       if (signatures.empty()) signatures.emplace_back();
       for (const std::string& signature : signatures)
-        for (const bool optional : {false, true}) add(lines, calls(std::string{row.name}, signature, of, optional));
+        for (const bool optional : {false, true}) add(lines, calls(std::string{row.name}, signature, arguments, optional));
     }
   std::sort(lines.begin(), lines.end());
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
@@ -115,37 +116,37 @@ std::vector<std::string> every_question(const Scenario& scenario) {
 }
 
 std::shared_ptr<const Scenario> with_expectations(const Scenario& scenario, const std::vector<std::string>& lines) {
-  auto asked = std::make_shared<Scenario>(scenario);
-  std::vector<Diagnostic> mistakes;
+  auto changed = std::make_shared<Scenario>(scenario);
+  std::vector<Diagnostic> errors;
   for (const std::string& line : lines) {
-    compile_condition(line, {}, scenario, mistakes, false);
-    asked->expect.push_back({.text = line, .place = {}, .any = {}});
+    compile_condition(line, {}, scenario, errors, false);
+    changed->expect.push_back({.text = line, .place = {}, .any = {}});
   }
-  if (!mistakes.empty()) FAIL(render(mistakes, false));
-  return asked;
+  if (!errors.empty()) FAIL(render(errors, false));
+  return changed;
 }
 
 std::shared_ptr<const Scenario> with_timeline_expectations(const Scenario& scenario) {
-  auto asked = std::make_shared<Scenario>(scenario);
-  Entry look;
-  look.emplace<verbs::Expect>().lines.push_back({.text = "controller() == 101", .place = {}, .any = {}});
-  asked->timeline.clear();
+  auto changed = std::make_shared<Scenario>(scenario);
+  Entry check;
+  check.emplace<verbs::Expect>().lines.push_back({.text = "controller() == 101", .place = {}, .any = {}});
+  changed->timeline.clear();
   for (const Entry& entry : scenario.timeline) {
-    asked->timeline.push_back(entry);
-    asked->timeline.push_back(look);
+    changed->timeline.push_back(entry);
+    changed->timeline.push_back(check);
   }
   // Without a duration a run lasts until its timeline has run.
   if (scenario.duration) {
-    look.when.kind = When::Kind::at;
-    look.when.at = {Duration{}, *scenario.duration};
-    asked->timeline.push_back(look);
-    look.when = {};
-    look.when.kind = When::Kind::every;
-    look.when.period = *scenario.duration / 5;
-    look.when.until = *scenario.duration;
-    asked->timeline.push_back(look);
+    check.when.kind = When::Kind::at;
+    check.when.at = {Duration{}, *scenario.duration};
+    changed->timeline.push_back(check);
+    check.when = {};
+    check.when.kind = When::Kind::every;
+    check.when.period = *scenario.duration / 5;
+    check.when.until = *scenario.duration;
+    changed->timeline.push_back(check);
   }
-  return asked;
+  return changed;
 }
 
 }  // namespace kafkasim::sim::testing

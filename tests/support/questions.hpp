@@ -1,4 +1,4 @@
-// Every measured name, asked of everything that a scenario offers.
+// Adds expectations to a scenario, such as one for each metric with each possible argument.
 #pragma once
 
 #include <memory>
@@ -9,14 +9,14 @@
 
 namespace kafkasim::sim::testing {
 
-/// One line for each row of the names' table and each of its signatures, at least one for each argument that the
-/// scenario has for it: "leader(orders-0)", "leader(orders-1)", ...
-std::vector<std::string> every_question(const Scenario& scenario);
+/// Expectations that call each metric with each of its signatures, and at least once with each argument that the
+/// scenario offers: "leader(orders-0) != none", "leader(orders-1) != none", and so on.
+std::vector<std::string> all_metric_calls(const Scenario& scenario);
 
-/// The same scenario with more lines under `expect`. Lines that cannot be asked fail the test.
+/// A copy of the scenario with more lines under `expect`. A line that does not compile fails the test.
 std::shared_ptr<const Scenario> with_expectations(const Scenario& scenario, const std::vector<std::string>& lines);
 
-/// The same scenario with an `expect` behind every entry of its timeline, and some at instants of their own.
+/// A copy of the scenario with an `expect` entry after each timeline entry, and several more at their own times.
 std::shared_ptr<const Scenario> with_timeline_expectations(const Scenario& scenario);
 
 }  // namespace kafkasim::sim::testing

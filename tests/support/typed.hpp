@@ -1,4 +1,4 @@
-// The program as typed on a command line, inside the process of the test.
+// Runs the command line of kafkasim inside the test process.
 #pragma once
 
 #include <sstream>
@@ -9,16 +9,17 @@
 
 namespace kafkasim::sim::testing {
 
-struct Typed {
+/// The exit status, standard output and standard error of a command.
+struct CliResult {
   int code = 0;
   std::string out, err;
 };
 
-/// `input`: what he answers when he is asked.
-inline Typed type(std::vector<std::string> arguments, const std::string& input = "") {
+/// `input` is the standard input of the command.
+inline CliResult run_cli(std::vector<std::string> arguments, const std::string& input = "") {
   arguments.insert(arguments.begin(), "kafkasim");
   std::vector<const char*> argv;
-  for (const std::string& one : arguments) argv.push_back(one.c_str());
+  for (const std::string& argument : arguments) argv.push_back(argument.c_str());
   std::ostringstream out, err;
   std::istringstream in{input};
   const int code = run_command_line(static_cast<int>(argv.size()), argv.data(), out, err, &in);

@@ -1,4 +1,4 @@
-// State is whole: each member of a class with FIELDS is named there, or in NOT_STATE.
+// Checks that a class with FIELDS lists each of its members there or in NOT_STATE.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -20,16 +20,16 @@ struct StateClass {
   std::string name;
   Names members;
   Names listed;         // in FIELDS and NOT_STATE
-  std::string by_hand;  // the body of an each_field written out
+  std::string custom_visitor;  // the body of an explicit each_field()
 };
 
-// Without comments, preprocessor lines and what stands in quotation marks.
+// The source without comments, preprocessor lines and literals.
 std::string code_of(const std::string& text) {
   static const std::regex noise{R"(//[^\n]*|"(\\.|[^"\\\n])*"|'(\\.|[^'\\\n])'|(^|\n)\s*#[^\n]*)"};
   return std::regex_replace(text, noise, "$4");
 }
 
-// Where the bracket that opens at `open` closes.
+// The position of the bracket that closes the one at `open`.
 std::size_t closing(const std::string& text, std::size_t open) {
   const char begin = text[open], end = begin == '(' ? ')' : '}';
   int depth = 0;
@@ -49,18 +49,18 @@ Names words_of(const std::string& list) {
   return words;
 }
 
-// The names that a declaration declares, its brackets empty already: `std::map<A, B> by_name_` or `int a = 0, b{}`.
+// The names in a declaration whose brackets are already emptied: `std::map<A, B> by_name_` or `int a = 0, b{}`.
 Names declared(std::string statement) {
-  static const std::regex access{R"(^\s*(public|private|protected)\s*:)"}, pointed{"<[^<>]*>"};
-  static const std::regex nothing{
+  static const std::regex access{R"(^\s*(public|private|protected)\s*:)"}, template_arguments{"<[^<>]*>"};
+  static const std::regex not_a_member{
       R"(^\s*(using|typedef|friend|static|template|explicit|enum\b[^{]*$|struct\b[^{]*$|class\b[^{]*$)\b)"};
   static const std::regex type{R"(^\s*(enum|struct|class)\b[^{]*\{\})"}, name{R"((\w+)\s*(\[[^\]]*\]|:\s*\d+)?\s*$)"};
   while (std::regex_search(statement, access)) statement = std::regex_replace(statement, access, "");
-  if (std::regex_search(statement, nothing) || statement.find(" operator=") != std::string::npos) return {};
+  if (std::regex_search(statement, not_a_member) || statement.find(" operator=") != std::string::npos) return {};
   statement = std::regex_replace(statement, type, "type");
   for (std::string before; before != statement;) {
     before = statement;
-    statement = std::regex_replace(statement, pointed, "");
+    statement = std::regex_replace(statement, template_arguments, "");
   }
   if (statement.substr(0, statement.find_first_of("={")).find("()") != std::string::npos) return {};  // a function
   Names names;
@@ -78,19 +78,19 @@ void read_class(const std::string& code, std::size_t open, const std::string& na
   static const std::regex begins_class{R"((^|[\s>;:])(struct|class)\s+(\w+)[^;()={]*$)"};
   static const std::regex begins_list{R"(^(FIELDS|NOT_STATE)\()"};
   static const std::regex ends_head{R"(\(\)[\s\w&>:-]*$)"};
-  StateClass made;
-  made.name = name;
+  StateClass current;
+  current.name = name;
   std::string statement;
   const std::size_t end = closing(code, open);
   for (std::size_t i = open + 1; i < end; ++i) {
     std::smatch parts;
-    const bool fresh = std::isalnum(static_cast<unsigned char>(code[i - 1])) == 0 && code[i - 1] != '_';
-    if (fresh && (code[i] == 'F' || code[i] == 'N') &&
+    const bool starts_word = std::isalnum(static_cast<unsigned char>(code[i - 1])) == 0 && code[i - 1] != '_';
+    if (starts_word && (code[i] == 'F' || code[i] == 'N') &&
         std::regex_search(code.begin() + static_cast<std::ptrdiff_t>(i),
                           code.begin() + static_cast<std::ptrdiff_t>(end), parts, begins_list)) {
       const std::size_t bracket = code.find('(', i);
       const std::size_t last = closing(code, bracket);
-      for (std::string& word : words_of(code.substr(bracket, last - bracket))) made.listed.push_back(std::move(word));
+      for (std::string& word : words_of(code.substr(bracket, last - bracket))) current.listed.push_back(std::move(word));
       i = last;
       statement.clear();
     } else if (code[i] == '(') {
@@ -99,7 +99,7 @@ void read_class(const std::string& code, std::size_t open, const std::string& na
     } else if (code[i] == '{') {
       const std::size_t last = closing(code, i);
       if (std::regex_search(statement, parts, begins_class)) read_class(code, i, name + "::" + parts[3].str(), found);
-      if (statement.find("each_field") != std::string::npos) made.by_hand = code.substr(i, last - i);
+      if (statement.find("each_field") != std::string::npos) current.custom_visitor = code.substr(i, last - i);
       const bool body = std::regex_search(statement, ends_head) || statement.find("() :") != std::string::npos;
       i = last;
       const std::size_t next = code.find_first_not_of(" \n", i + 1);
@@ -108,13 +108,13 @@ void read_class(const std::string& code, std::size_t open, const std::string& na
       else
         statement += "{}";
     } else if (code[i] == ';') {
-      for (std::string& member : declared(statement)) made.members.push_back(std::move(member));
+      for (std::string& member : declared(statement)) current.members.push_back(std::move(member));
       statement.clear();
     } else {
       statement += code[i];
     }
   }
-  if (!made.listed.empty() || !made.by_hand.empty()) found.push_back(std::move(made));
+  if (!current.listed.empty() || !current.custom_visitor.empty()) found.push_back(std::move(current));
 }
 
 std::vector<StateClass> classes_of(const std::string& text) {
@@ -131,22 +131,22 @@ std::vector<StateClass> classes_of(const std::string& text) {
   return found;
 }
 
-std::string forgotten(const StateClass& of) {
-  std::string all;
+std::string listing_errors(const StateClass& state_class) {
+  std::string errors;
   const auto has = [](const Names& names, const std::string& name) {
     return std::find(names.begin(), names.end(), name) != names.end();
   };
-  for (const std::string& member : of.members)
-    if (!has(of.listed, member) && of.by_hand.find(member) == std::string::npos)
-      all += of.name + "::" + member + " is neither in FIELDS nor in NOT_STATE\n";
-  for (const std::string& name : of.listed)
-    if (!has(of.members, name)) all += of.name + " lists " + name + ", which is no member of it\n";
-  return all;
+  for (const std::string& member : state_class.members)
+    if (!has(state_class.listed, member) && state_class.custom_visitor.find(member) == std::string::npos)
+      errors += state_class.name + "::" + member + " is neither in FIELDS nor in NOT_STATE\n";
+  for (const std::string& name : state_class.listed)
+    if (!has(state_class.members, name)) errors += state_class.name + " lists " + name + ", which is no member of it\n";
+  return errors;
 }
 
 }  // namespace
 
-TEST_CASE("what a class declares is found whatever stands around it", "[tidy][state]") {
+TEST_CASE("the members of a class are found among other declarations", "[tidy][state]") {
   const auto classes = classes_of(R"(
 struct Plain {
   std::map<int, std::pair<int, int>> by_number_;  // int commented_out;
@@ -173,27 +173,27 @@ struct Plain {
   CHECK(classes[0].name == "Plain::Inner");
   CHECK(classes[0].members == Names{"deep"});
   CHECK(classes[1].members == Names{"by_number_", "text", "first", "second", "kind", "inner"});
-  CHECK(forgotten(classes[1]) ==
+  CHECK(listing_errors(classes[1]) ==
         "Plain::second is neither in FIELDS nor in NOT_STATE\n"
         "Plain::inner is neither in FIELDS nor in NOT_STATE\n"
         "Plain lists cache_, which is no member of it\n");
 }
 
-TEST_CASE("each member of a state class is named as state, or as none", "[tidy][state]") {
-  std::string all;
+TEST_CASE("each member of a state class is listed in FIELDS or NOT_STATE", "[tidy][state]") {
+  std::string errors;
   std::size_t classes = 0;
   for (const char* const folder : {"core", "sim"})
     for (const auto& entry : fs::recursive_directory_iterator(fs::path{KAFKASIM_SOURCE_DIR} / folder)) {
       if (entry.path().extension() != ".hpp" || entry.path().filename() == "fields.hpp") continue;
       std::ostringstream text;
       text << std::ifstream{entry.path()}.rdbuf();
-      for (const StateClass& of : classes_of(text.str())) {
+      for (const StateClass& state_class : classes_of(text.str())) {
         ++classes;
-        all += forgotten(of);
+        errors += listing_errors(state_class);
       }
     }
   CHECK(classes > 200);
-  CHECK(all == "");
+  CHECK(errors == "");
 }
 
 }  // namespace kafkasim::state_tidy

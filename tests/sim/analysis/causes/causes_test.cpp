@@ -52,7 +52,7 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
   for (const test::Case& row : rows) check_case(row);
 }
 
-TEST_CASE("an expectation that asks for more harm than occurred is told apart", "[why][analysis]") {
+TEST_CASE("a failed expectation that wants a larger problem than occurred is recognized", "[why][analysis]") {
   struct Row {
     const char* expected;
     bool expects_more;
@@ -76,9 +76,9 @@ TEST_CASE("an expectation that asks for more harm than occurred is told apart", 
     CHECK(symptom.expects_more == rows[i].expects_more);
     CHECK(explain(result, symptom).headline.id() == "why.check-failed");
   }
-  const std::optional<Symptom> gravest = worst_symptom(result, "");
-  REQUIRE(gravest);
-  CHECK_FALSE(gravest->expects_more);
+  const std::optional<Symptom> worst = worst_symptom(result, "");
+  REQUIRE(worst);
+  CHECK_FALSE(worst->expects_more);
 }
 
 }  // namespace kafkasim::sim::causes_test

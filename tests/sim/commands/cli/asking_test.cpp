@@ -1,4 +1,4 @@
-// What is asked, written or logged never changes what happens.
+// Expectations, output files and logging never change the events of a run.
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
@@ -16,7 +16,7 @@
 namespace kafkasim::sim {
 namespace {
 
-using testing::every_question;
+using testing::all_metric_calls;
 using testing::load;
 using testing::load_text;
 using testing::with_expectations;
@@ -36,20 +36,21 @@ std::vector<std::string> some_lessons() {
 
 }  // namespace
 
-TEST_CASE("no measured name changes a lesson, whatever it is asked of, at the end or under way", "[asking]") {
+TEST_CASE("no metric changes a lesson, whatever its arguments are and whenever it is evaluated", "[asking]") {
   for (const std::string& file : some_lessons()) {
     const auto scenario = load(file).front();
     INFO(file);
-    Simulation asked{with_expectations(*with_timeline_expectations(*scenario), every_question(*scenario))};
-    asked.run();
-    CHECK(asked.fingerprint().hex() == fingerprint_of(scenario));
-    // Each can be answered, too.
-    const View view = asked.view();
+    Simulation observed{with_expectations(*with_timeline_expectations(*scenario), all_metric_calls(*scenario))};
+    observed.run();
+    CHECK(observed.fingerprint().hex() == fingerprint_of(scenario));
+    // Each metric can also be evaluated.
+    const View view = observed.view();
     CHECK(evaluate_expectations(view, judge(view)).size() > 100);
   }
 }
 
-// Catch-up reads want the disk while it writes out what is new; old records go as retention and readers allow.
+// Catch-up reads compete for the disk with the writeback of new records. The history drops old records as far as
+// retention and the consumers allow.
 const char* const kLongRun = R"(
 name: backlog and retention
 duration: 6min
@@ -68,20 +69,20 @@ timeline:
   - { at: 150s, cut: broker 2, from: broker 1, for: 40s }
 )";
 
-TEST_CASE("forgetting old records is seen by nobody: disks, retention and results are the same", "[asking]") {
+TEST_CASE("dropping old records from the history changes neither disks, retention nor results", "[asking]") {
   const auto plain = load_text(kLongRun).front();
-  const auto asked = with_expectations(*plain, {"count(batches(t-0)) > 0", "in_log(live) >= 0 ever"});
+  const auto observed = with_expectations(*plain, {"count(batches(t-0)) > 0", "in_log(live) >= 0 ever"});
   REQUIRE(gc_roots(*plain).empty());
-  REQUIRE(gc_roots(*asked).size() == 2);
-  Simulation forgets{plain}, keeps{asked};
-  forgets.run();
-  keeps.run();
-  CHECK(forgets.fingerprint().hex() == keeps.fingerprint().hex());
-  const Verdict a = judge(forgets.view()), b = judge(keeps.view());
+  REQUIRE(gc_roots(*observed).size() == 2);
+  Simulation with_gc{plain}, without_gc{observed};
+  with_gc.run();
+  without_gc.run();
+  CHECK(with_gc.fingerprint().hex() == without_gc.fingerprint().hex());
+  const Verdict a = judge(with_gc.view()), b = judge(without_gc.view());
   for (const auto& [host, producer] : b.producers) {
     const RecordVerdict& seen = a.producers.at(host).all;
-    const RecordCounts& counts = forgets.view().history().producer(host)->counts;
-    CHECK(counts == keeps.view().history().producer(host)->counts);
+    const RecordCounts& counts = with_gc.view().history().producer(host)->counts;
+    CHECK(counts == without_gc.view().history().producer(host)->counts);
     CHECK(counts.removed > 0);
     CHECK(seen.in_log.total() == producer.all.in_log.total());
     CHECK(seen.lost.dates() == producer.all.lost.dates());
@@ -94,7 +95,7 @@ TEST_CASE("forgetting old records is seen by nobody: disks, retention and result
   }
 }
 
-TEST_CASE("records are counted at the instants at which they are sent, though they are handed over together",
+TEST_CASE("each record counts at its own send time, although records are passed to the producer in groups",
           "[asking]") {
   const char* const text = R"(
 name: a producer
@@ -104,13 +105,13 @@ producers: { p: { topic: t, rate: 100/s, stop: 1500ms } }
 timeline: [{ at: 1005ms, expect: sent(p) == 101 }]
 )";
   const auto plain = load_text(text).front();
-  const auto asked = with_expectations(
+  const auto observed = with_expectations(
       *plain, {"sent(p) == 51 at 505ms", "time(sent(p) >= 51) == 500ms", "max(sent(p)) == 150", "sent(p) == 150"});
-  CHECK(testing::run_and_judge(asked).empty());
-  CHECK(fingerprint_of(plain) == fingerprint_of(asked));
+  CHECK(testing::run_and_judge(observed).empty());
+  CHECK(fingerprint_of(plain) == fingerprint_of(observed));
 }
 
-TEST_CASE("neither the log nor files change a run", "[asking]") {
+TEST_CASE("neither logging nor result files change a run", "[asking]") {
   const auto scenario = load("durability/acks-and-a-leader-crash.yaml").front();
   const std::string plain = fingerprint_of(scenario);
   const std::filesystem::path folder = std::filesystem::temp_directory_path() / "kafkasim-asking-test";

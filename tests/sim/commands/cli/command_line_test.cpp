@@ -19,9 +19,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using Ran = testing::Typed;
+using Ran = testing::CliResult;
 
-Ran run(const std::vector<std::string>& arguments) { return testing::type(arguments); }
+Ran run(const std::vector<std::string>& arguments) { return testing::run_cli(arguments); }
 
 // A folder that is gone afterwards, with a scenario in it.
 class Folder {

@@ -14,8 +14,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using testing::type;
-using testing::Typed;
+using testing::run_cli;
+using testing::CliResult;
 
 // A folder that is gone afterwards, with a scenario of two variants in it.
 class Results {
@@ -35,7 +35,7 @@ class Results {
 
   std::string file(const std::string& name) const { return (folder_ / name).string(); }
   void run(const std::string& directory, const std::string& seed) const {
-    REQUIRE(type({"run", file("two.yaml"), "--seed", seed, "--out", file(directory), "--quiet"}).code ==
+    REQUIRE(run_cli({"run", file("two.yaml"), "--seed", seed, "--out", file(directory), "--quiet"}).code ==
             exit_code::holds);
   }
 
@@ -49,7 +49,7 @@ TEST_CASE("compare: the same run is the same, event by event", "[cli][compare]")
   const Results results;
   results.run("a", "1");
   results.run("b", "1");
-  const Typed same = type({"compare", results.file("a"), results.file("b")});
+  const CliResult same = run_cli({"compare", results.file("a"), results.file("b")});
   CHECK(same.code == exit_code::holds);
   CHECK(same.err == "");
   CHECK_THAT(same.out, Catch::StartsWith("short: ") && Catch::Contains(" events are identical\nlong: "));
@@ -58,7 +58,7 @@ TEST_CASE("compare: the same run is the same, event by event", "[cli][compare]")
 TEST_CASE("compare: two variants are the same until the fault makes a difference", "[cli][compare]") {
   const Results results;
   results.run("a", "1");
-  const Typed parted = type({"compare", results.file("a/short"), results.file("a/long")});
+  const CliResult parted = run_cli({"compare", results.file("a/short"), results.file("a/long")});
   CHECK(parted.code == exit_code::fails);
   CHECK(parted.err == "");
   CHECK_THAT(parted.out, Catch::Contains(" events are identical, then the runs diverge\n"));
@@ -73,12 +73,12 @@ TEST_CASE("compare: another seed is another run, also when no event shows it", "
   const Results results;
   results.run("a", "1");
   results.run("b", "2");
-  const Typed parted = type({"compare", results.file("a"), results.file("b")});
+  const CliResult parted = run_cli({"compare", results.file("a"), results.file("b")});
   CHECK(parted.code == exit_code::fails);
   CHECK_THAT(parted.out, Catch::Contains("  seed: 1 | 2\n"));
   fs::copy_file(results.file("a/long/events.ndjson.zst"), results.file("b/long/events.ndjson.zst"),
                 fs::copy_options::overwrite_existing);
-  const Typed hidden = type({"compare", results.file("a/long"), results.file("b/long")});
+  const CliResult hidden = run_cli({"compare", results.file("a/long"), results.file("b/long")});
   CHECK(hidden.code == exit_code::fails);
   CHECK_THAT(hidden.out,
              Catch::Contains(" events are identical, but the runs differ\n") && Catch::Contains("  fingerprint: "));
@@ -93,35 +93,35 @@ TEST_CASE("compare and plot: results of another version are named, and no differ
   const std::string version = "\"version\": \"";
   document.insert(document.find(version) + version.size(), "9");
   write_file(file, document);
-  const Typed compared = type({"compare", results.file("a/long"), results.file("b/long")});
+  const CliResult compared = run_cli({"compare", results.file("a/long"), results.file("b/long")});
   CHECK(compared.code == exit_code::holds);
   const std::string ours{program_version()};
   CHECK_THAT(compared.out, Catch::Contains("  written by version " + ours + " | version 9" + ours + "\n"));
-  const Typed plotted = type({"plot", results.file("b/long")});
+  const CliResult plotted = run_cli({"plot", results.file("b/long")});
   CHECK(plotted.err == file + ": was modified after kafkasim wrote it; the plots show the modified data\n" +
                            results.file("b/long") + ": written by version 9" + ours + "\n");
-  CHECK(type({"plot", results.file("a/long")}).err == "");
+  CHECK(run_cli({"plot", results.file("a/long")}).err == "");
 }
 
 TEST_CASE("compare: what cannot be compared is code 2 and says why", "[cli][compare]") {
   const Results results;
   results.run("a", "1");
   results.run("b", "1");
-  CHECK(type({"compare", results.file("a")}).code == exit_code::usage);
-  const Typed none = type({"compare", results.file("a"), results.file("none")});
+  CHECK(run_cli({"compare", results.file("a")}).code == exit_code::usage);
+  const CliResult none = run_cli({"compare", results.file("a"), results.file("none")});
   CHECK(none.code == exit_code::usage);
   CHECK(none.out == "");
   CHECK_THAT(none.err, Catch::Contains("none: contains no result to compare (write one with kafkasim run FILE --out "));
-  const Typed one = type({"compare", results.file("a"), results.file("b/long")});
+  const CliResult one = run_cli({"compare", results.file("a"), results.file("b/long")});
   CHECK(one.code == exit_code::usage);
   CHECK_THAT(one.err, Catch::Contains("a/short: there is no matching run in "));
 
   fs::resize_file(results.file("b/long/events.ndjson.zst"), 1000);
-  const Typed cut = type({"compare", results.file("a/long"), results.file("b/long")});
+  const CliResult cut = run_cli({"compare", results.file("a/long"), results.file("b/long")});
   CHECK(cut.code == exit_code::usage);
   CHECK_THAT(cut.err, Catch::Contains("events.ndjson.zst: the trace is damaged"));
   std::ofstream{results.file("b/short/result.json")} << "{";
-  const Typed broken = type({"compare", results.file("a/short"), results.file("b/short")});
+  const CliResult broken = run_cli({"compare", results.file("a/short"), results.file("b/short")});
   CHECK(broken.code == exit_code::usage);
   CHECK_THAT(broken.err, Catch::Contains("result.json: not the result of a single run"));
 }

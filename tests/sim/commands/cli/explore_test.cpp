@@ -1,4 +1,4 @@
-// `kafkasim explore` as typed: what it tells, writes and refuses.
+// The command `kafkasim explore`: its output, its files and its errors.
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -14,7 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kTwoPromises = R"(name: orders become bills
+constexpr const char* kTwoDeliveryModes = R"(name: orders become bills
 duration: 20s
 topics: { orders: { preload: { records: 6 } }, bills: {} }
 pipelines:
@@ -24,12 +24,12 @@ variants:
   careful: { pipelines.biller.delivery: transactional }
 )";
 
-// Gone afterwards.
+// A temporary folder that contains the scenario file.
 class Folder {
  public:
   Folder() {
     fs::create_directory(path_);
-    std::ofstream{path_ / "bills.yaml"} << kTwoPromises;
+    std::ofstream{path_ / "bills.yaml"} << kTwoDeliveryModes;
   }
   ~Folder() { fs::remove_all(path_); }
   Folder(const Folder&) = delete;
@@ -41,58 +41,59 @@ class Folder {
       fs::temp_directory_path() / ("kafkasim-explore-" + std::to_string(reinterpret_cast<std::uintptr_t>(this)));
 };
 
-bool says(const std::string& text, const std::string& what) { return text.find(what) != std::string::npos; }
+bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
 }  // namespace
 
-TEST_CASE("explore sets the variants side by side, and each file it writes holds", "[cli][explore]") {
+TEST_CASE("explore compares the variants, and the expectations in each file that it writes pass", "[cli][explore]") {
   const Folder folder;
-  const testing::Typed ran =
-      testing::type({"explore", folder.file("bills.yaml"), "--crash", "biller", "--out", folder.file("found")});
+  const testing::CliResult ran =
+      testing::run_cli({"explore", folder.file("bills.yaml"), "--crash", "biller", "--out", folder.file("found")});
   INFO(ran.out << ran.err);
   CHECK(ran.code == exit_code::fails);
-  CHECK(says(ran.out, "found/careless.01-biller.yaml"));
+  CHECK(contains(ran.out, "found/careless.01-biller.yaml"));
   testing::check_snapshot("explore", ran.out.substr(0, ran.out.find("  next:")));
   std::size_t files = 0;
   for (const auto& entry : fs::directory_iterator{folder.file("found")}) {
     if (entry.path().extension() != ".yaml") continue;
     INFO(entry.path().filename().string());
-    CHECK(says(entry.path().filename().string(), "careless."));
-    if (++files <= 3) CHECK(testing::type({"run", entry.path().string(), "--quiet"}).code == exit_code::holds);
+    CHECK(contains(entry.path().filename().string(), "careless."));
+    if (++files <= 3) CHECK(testing::run_cli({"run", entry.path().string(), "--quiet"}).code == exit_code::holds);
   }
   CHECK(files > 0);
-  CHECK(testing::type({"explore", folder.file("bills.yaml"), "--crash", "biller", "--variant", "careful"}).code ==
+  CHECK(testing::run_cli({"explore", folder.file("bills.yaml"), "--crash", "biller", "--variant", "careful"}).code ==
         exit_code::holds);
 }
 
-TEST_CASE("explore replaces neither what it reads nor the results of a run", "[cli][explore]") {
+TEST_CASE("explore overwrites neither its input nor the results of a run", "[cli][explore]") {
   const Folder folder;
   const auto explore = [&](const std::string& file, const std::string& out) {
-    return testing::type({"explore", file, "--crash", "biller", "--variant", "careless", "--out", out});
+    return testing::run_cli({"explore", file, "--crash", "biller", "--variant", "careless", "--out", out});
   };
   REQUIRE(explore(folder.file("bills.yaml"), folder.file("found")).code == exit_code::fails);
   const std::string found = folder.file("found/careless.01-biller.yaml");
   REQUIRE(fs::exists(found));
-  const testing::Typed again = testing::type({"explore", found, "--crash", "biller", "--out", folder.file("found")});
+  const testing::CliResult again = testing::run_cli({"explore", found, "--crash", "biller", "--out", folder.file("found")});
   CHECK(again.code == exit_code::usage);
-  CHECK(says(again.err, "contains the input scenario"));
+  CHECK(contains(again.err, "contains the input scenario"));
   CHECK(fs::exists(found));
-  REQUIRE(testing::type({"run", folder.file("bills.yaml"), "--quiet", "--out", folder.file("kept")}).code ==
+  REQUIRE(testing::run_cli({"run", folder.file("bills.yaml"), "--quiet", "--out", folder.file("kept")}).code ==
           exit_code::holds);
-  const testing::Typed over = explore(folder.file("kept"), folder.file("kept"));
+  const testing::CliResult over = explore(folder.file("kept"), folder.file("kept"));
   CHECK(over.code == exit_code::usage);
-  CHECK(says(over.err, "contains the results of a run"));
+  CHECK(contains(over.err, "contains the results of a run"));
   CHECK(fs::exists(folder.file("kept/kafkasim.files")));
-  CHECK(explore(folder.file("bills.yaml"), folder.file("found")).code == exit_code::fails);  // its own are
+  // it replaces its own files
+  CHECK(explore(folder.file("bills.yaml"), folder.file("found")).code == exit_code::fails);
 }
 
-TEST_CASE("explore says what is wrong with its words", "[cli][explore]") {
+TEST_CASE("explore reports invalid arguments", "[cli][explore]") {
   const Folder folder;
   const std::string file = folder.file("bills.yaml");
   std::ofstream{folder.file("none.yaml")} << "name: n\nduration: 1s\ntopics: { t: {} }\n";
   struct Case {
     std::vector<std::string> words;
-    const char* says;
+    const char* message;
   };
   const Case cases[] = {
       {{file}, "--crash is required"},
@@ -105,13 +106,13 @@ TEST_CASE("explore says what is wrong with its words", "[cli][explore]") {
       {{file, "--crash", "biller", "--jobs", "0"}, "--jobs"},
       {{file, "--crash", "biller", "--out", ""}, "--out"},
   };
-  for (Case one : cases) {
-    CAPTURE(one.words);
-    one.words.insert(one.words.begin(), "explore");
-    const testing::Typed ran = testing::type(one.words);
+  for (Case row : cases) {
+    CAPTURE(row.words);
+    row.words.insert(row.words.begin(), "explore");
+    const testing::CliResult ran = testing::run_cli(row.words);
     INFO(ran.err);
     CHECK(ran.code == exit_code::usage);
-    CHECK(says(ran.err, one.says));
+    CHECK(contains(ran.err, row.message));
     CHECK(ran.out.empty());
   }
 }

@@ -34,17 +34,17 @@ TEST_CASE("state shows the findings that are in force at that time", "[cli][stat
   for (const Row& row : rows) {
     std::vector<std::string> command{"state", file, "--json"};
     command.insert(command.end(), row.options.begin(), row.options.end());
-    const testing::Typed typed = testing::type(command);
-    CAPTURE(row.options, typed.out, typed.err);
-    CHECK(typed.code == exit_code::holds);
-    CHECK_THAT(typed.out, Catch::Contains(R"("findings": [)"));
-    CHECK((typed.out.find(R"("harm": "outage")") != std::string::npos) == row.outage);
+    const testing::CliResult ran = testing::run_cli(command);
+    CAPTURE(row.options, ran.out, ran.err);
+    CHECK(ran.code == exit_code::holds);
+    CHECK_THAT(ran.out, Catch::Contains(R"("findings": [)"));
+    CHECK((ran.out.find(R"("harm": "outage")") != std::string::npos) == row.outage);
   }
 }
 
 TEST_CASE("the screen of state after a failover", "[cli][state]") {
   const testing::Scratch scratch;
-  testing::check_snapshot("state", testing::type({"state", scratch.write(kLeaderFreezes), "--at", "25s"}).out);
+  testing::check_snapshot("state", testing::run_cli({"state", scratch.write(kLeaderFreezes), "--at", "25s"}).out);
 }
 
 }  // namespace kafkasim::sim::state_command_test

@@ -1,4 +1,4 @@
-// Every command ends: limits of a run, rejected input, and commands that once ran forever or crashed.
+// Every command ends: the limits of a run, rejected input, and scenarios that could make a command hang or crash.
 #include <filesystem>
 #include <sstream>
 #include <string>
@@ -31,25 +31,25 @@ TEST_CASE("--max-events and --timeout stop each command with status 4", "[cli]")
                                                                                   {"state", file, "--at", "99h"},
                                                                                   {"explore", file, "--crash", "g"}}) {
       command.insert(command.end(), limit.begin(), limit.end());
-      const testing::Typed typed = testing::type(command);
-      INFO(command.front() << " " << typed.err);
-      CHECK(typed.code == exit_code::limit);
-      CHECK(typed.err.find(limit.front()) != std::string::npos);
+      const testing::CliResult ran = testing::run_cli(command);
+      INFO(command.front() << " " << ran.err);
+      CHECK(ran.code == exit_code::limit);
+      CHECK(ran.err.find(limit.front()) != std::string::npos);
     }
-  CHECK(testing::type({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
+  CHECK(testing::run_cli({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
 }
 
 TEST_CASE("a stopped command keeps the runs that it has finished", "[cli]") {
   const testing::Scratch scratch;
   const std::string file = scratch.write(kLongRun + "variants: { short: { duration: 1s }, long: {} }\n");
-  CHECK(testing::type({"run", file, "--max-events", "20000", "--out", scratch.path("o")}).code == exit_code::limit);
+  CHECK(testing::run_cli({"run", file, "--max-events", "20000", "--out", scratch.path("o")}).code == exit_code::limit);
   CHECK(std::filesystem::exists(scratch.path("o/short/result.json")));
   CHECK_FALSE(std::filesystem::exists(scratch.path("o/long")));
 }
 
-TEST_CASE("why and explore end where a trial changes the course of a script", "[cli]") {
-  CHECK(testing::type({"why", "idempotent-or-transactional"}).code == exit_code::holds);
-  CHECK(testing::type({"explore", "dead-letters-twice", "--crash", "billing"}).code == exit_code::fails);
+TEST_CASE("why and explore end when a what-if run changes the course of a script", "[cli]") {
+  CHECK(testing::run_cli({"why", "idempotent-or-transactional"}).code == exit_code::holds);
+  CHECK(testing::run_cli({"explore", "dead-letters-twice", "--crash", "billing"}).code == exit_code::fails);
 }
 
 TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
@@ -62,15 +62,15 @@ TEST_CASE("why confirms a fix with fewer seeds if the run is long", "[cli]") {
 }
 
 TEST_CASE("assign rejects a name with a control character", "[cli]") {
-  const testing::Typed typed = testing::type({"assign", "range", "--topic", "t:2", "--member", "a\x1b:t"});
-  CHECK(typed.code == exit_code::usage);
-  CHECK((typed.out + typed.err).find('\x1b') == std::string::npos);
+  const testing::CliResult ran = testing::run_cli({"assign", "range", "--topic", "t:2", "--member", "a\x1b:t"});
+  CHECK(ran.code == exit_code::usage);
+  CHECK((ran.out + ran.err).find('\x1b') == std::string::npos);
 }
 
 TEST_CASE("state shows escape sequences as text", "[cli]") {
   const testing::Scratch scratch;
   const std::string file = scratch.write("name: \"a \\e[31m\\a\"\nduration: 2s\ntopics: { t: {} }\n");
-  CHECK(testing::type({"state", file, "--at", "1s"}).out.find_first_of("\x1b\a") == std::string::npos);
+  CHECK(testing::run_cli({"state", file, "--at", "1s"}).out.find_first_of("\x1b\a") == std::string::npos);
 }
 
 // The first line of each file is "# error in line N: FRAGMENT" or "# warning in line N: FRAGMENT".
@@ -82,12 +82,12 @@ TEST_CASE("check reports each rejected scenario in its line", "[cli]") {
     std::string severity, word, line, fragment;
     head >> word >> severity >> word >> word >> line >> std::ws;
     std::getline(head, fragment);
-    const testing::Typed typed = testing::type({"check", file.path().string()});
-    std::istringstream words{typed.err};
+    const testing::CliResult ran = testing::run_cli({"check", file.path().string()});
+    std::istringstream words{ran.err};
     std::string unwrapped;
     while (words >> word) unwrapped += word + " ";
-    INFO(file.path().filename().string() << "\n" << typed.err);
-    CHECK(typed.code == (severity == "error" ? exit_code::usage : exit_code::holds));
+    INFO(file.path().filename().string() << "\n" << ran.err);
+    CHECK(ran.code == (severity == "error" ? exit_code::usage : exit_code::holds));
     CHECK(unwrapped.find(fragment, unwrapped.find(".yaml:" + line)) != std::string::npos);
     ++files;
   }

@@ -1,4 +1,4 @@
-// What a new user meets first: help, options, hints and warnings.
+// Help texts, option aliases, hints and warnings.
 #include <initializer_list>
 #include <string>
 
@@ -20,50 +20,50 @@ std::size_t occurrences(const std::string& text, const std::string& part) {
   return count;
 }
 
-std::string findings_of(const std::string& yaml) { return testing::type({"check", Scratch{}.write(yaml)}).err; }
+std::string diagnostics_of(const std::string& yaml) { return testing::run_cli({"check", Scratch{}.write(yaml)}).err; }
 
 }  // namespace
 
 TEST_CASE("the help of each command has its examples and options", "[cli]") {
   for (const CommandHelp& help : command_help()) {
-    const testing::Typed typed = testing::type({std::string{help.text->name}, "--help"});
-    CHECK(typed.code == exit_code::holds);
+    const testing::CliResult ran = testing::run_cli({std::string{help.text->name}, "--help"});
+    CHECK(ran.code == exit_code::holds);
     REQUIRE_FALSE(help.text->examples.empty());
-    CHECK(occurrences(typed.out, std::string{help.text->examples.back().command}) > 0);
-    for (const OptionHelp& option : help.options) CHECK(occurrences(typed.out, option.names) > 0);
+    CHECK(occurrences(ran.out, std::string{help.text->examples.back().command}) > 0);
+    for (const OptionHelp& option : help.options) CHECK(occurrences(ran.out, option.names) > 0);
   }
 }
 
 TEST_CASE("old and new spellings give the same output", "[cli]") {
   const Scratch scratch;
   const std::string file = scratch.write(kTraffic);
-  CHECK(testing::type({"names"}).out == testing::type({"metrics"}).out);
-  CHECK(testing::type({"run", file, "--story", "all", "--figures", "all"}).out ==
-        testing::type({"run", file, "--events", "all", "--metrics", "all"}).out);
-  CHECK(testing::type({"run", file, "--seeds", "3"}).out == testing::type({"run", file, "--seeds", "1..3"}).out);
+  CHECK(testing::run_cli({"names"}).out == testing::run_cli({"metrics"}).out);
+  CHECK(testing::run_cli({"run", file, "--story", "all", "--figures", "all"}).out ==
+        testing::run_cli({"run", file, "--events", "all", "--metrics", "all"}).out);
+  CHECK(testing::run_cli({"run", file, "--seeds", "3"}).out == testing::run_cli({"run", file, "--seeds", "1..3"}).out);
   const std::string lossy = scratch.write(
       kTraffic + "timeline: [{ at: 0.5s, freeze: followers of t-0, for: 1s }, { at: 1s, crash: broker 1 }]\n");
-  CHECK(testing::type({"why", lossy, "--set", "producers.p.config.acks=1", "--seeds", "2..3"}).out ==
-        testing::type({"why", lossy, "--set", "producers.p.config.acks=1", "--seeds", "2"}).out);
+  CHECK(testing::run_cli({"why", lossy, "--set", "producers.p.config.acks=1", "--seeds", "2..3"}).out ==
+        testing::run_cli({"why", lossy, "--set", "producers.p.config.acks=1", "--seeds", "2"}).out);
 }
 
 TEST_CASE("run --variant runs the named variants, also from a result directory", "[cli]") {
   const Scratch scratch;
   const std::string file = scratch.write(kTraffic + "variants: { one: {}, two: { seed: 2 }, three: { seed: 3 } }\n");
-  const std::string out = testing::type({"run", file, "--variant", "two", "--json", "--out", scratch.path("o")}).out;
+  const std::string out = testing::run_cli({"run", file, "--variant", "two", "--json", "--out", scratch.path("o")}).out;
   CHECK(occurrences(out, "\"variant\": \"") == 1);
   CHECK(occurrences(out, "\"variant\": \"two\"") == 1);
-  CHECK(testing::type({"run", scratch.path("o"), "--json"}).out == out);
-  CHECK(testing::type({"run", file, "--variant", "four"}).code == exit_code::usage);
+  CHECK(testing::run_cli({"run", scratch.path("o"), "--json"}).out == out);
+  CHECK(testing::run_cli({"run", file, "--variant", "four"}).code == exit_code::usage);
 }
 
 TEST_CASE("shown values have types and units, and replace the rows that they repeat", "[cli]") {
   const Scratch scratch;
   const std::string file = scratch.write(kTraffic + "show: { done: acked(p), speed: throughput(p), wait: gap(p) }\n");
-  const std::string summary = testing::type({"run", file}).out;
+  const std::string summary = testing::run_cli({"run", file}).out;
   CHECK(occurrences(summary, " 200\n") == 1);
   CHECK(occurrences(summary, " records/s\n") == 1);
-  const std::string json = testing::type({"run", file, "--json"}).out;
+  const std::string json = testing::run_cli({"run", file, "--json"}).out;
   CHECK(occurrences(json, "\"done\": {\"value\": 200, \"unit\": null") == 1);
   CHECK(occurrences(json, "\"unit\": \"records/s\"") == 1);
   CHECK(occurrences(json, "\"unit\": \"s\"") == 1);
@@ -82,8 +82,8 @@ TEST_CASE("check reports independent errors together, and no consequences of the
            Row{kTraffic + "consumers: { g: { topics: [u] } }\nshow: [lagg(g)]\nexpect: [lag(g) < 5s]\n", 3},
            Row{"name: x\ntopics: { t: { partitions: many } }\nexpect: [leader(t-5) == 1]\nshow: [lots()]\n", 2},
        }) {
-    INFO(row.yaml << findings_of(row.yaml));
-    CHECK(occurrences(findings_of(row.yaml), ": error: ") == row.errors);
+    INFO(row.yaml << diagnostics_of(row.yaml));
+    CHECK(occurrences(diagnostics_of(row.yaml), ": error: ") == row.errors);
   }
 }
 
@@ -104,14 +104,14 @@ TEST_CASE("check names the fix for common misunderstandings", "[cli]") {
            Row{racks + "consumers: { g: { topics: [t], rack: b } }\n", "client.rack: b"},
            Row{racks + "consumers: { g: { topics: [t], rack: b, config: { client.rack: b } } }\n", ""},
        }) {
-    const std::string findings = findings_of(kTraffic + row.yaml);
-    INFO(row.yaml << findings);
-    CHECK((row.fix.empty() ? findings.empty() : occurrences(findings, row.fix) > 0));
+    const std::string diagnostics = diagnostics_of(kTraffic + row.yaml);
+    INFO(row.yaml << diagnostics);
+    CHECK((row.fix.empty() ? diagnostics.empty() : occurrences(diagnostics, row.fix) > 0));
   }
 }
 
 TEST_CASE("drill shows a default that decides the answer", "[cli]") {
-  CHECK(occurrences(testing::type({"drill", "power-loss-of-one-broker"}).out, "acks=all") > 0);
+  CHECK(occurrences(testing::run_cli({"drill", "power-loss-of-one-broker"}).out, "acks=all") > 0);
 }
 
 }  // namespace kafkasim::sim

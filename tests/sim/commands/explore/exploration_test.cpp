@@ -1,4 +1,4 @@
-// Where a crash makes a pipeline lose or repeat work, and that each finding can be run and shows the same.
+// The crash points at which a pipeline loses or duplicates output. The scenario file of a crash point reproduces it.
 #include "sim/commands/explore/exploration.hpp"
 
 #include <algorithm>
@@ -58,35 +58,35 @@ std::pair<std::int64_t, std::int64_t> effects_of(const std::string& text) {
   simulation.run();
   Verdict verdict;
   judge_effects(simulation.view(), verdict);
-  const PipelineVerdict& of = verdict.pipelines.at("biller");
-  return {of.twice.total(), of.missing.total()};
+  const PipelineVerdict& pipeline = verdict.pipelines.at("biller");
+  return {pipeline.twice.total(), pipeline.missing.total()};
 }
 
 }  // namespace
 
-TEST_CASE("a promise says which way a crash goes wrong, and transactions have no wrong moment", "[explore]") {
-  const Exploration once = explored("at-least-once"), most = explored("at-most-once");
-  const Exploration both = explored("transactional");
-  for (const Exploration* one : {&once, &most, &both}) {
-    CAPTURE(one->variant);
-    CHECK(one->records == 5);
-    CHECK(one->faults_removed);
-    CHECK(one->crashes.size() > 50);
-    CHECK(one->path.participants.size() == 4);
-    CHECK(one->path.participants.front().target == "biller");
+TEST_CASE("the delivery mode decides whether a crash loses or duplicates output, and transactions do neither", "[explore]") {
+  const Exploration at_least_once = explored("at-least-once"), at_most_once = explored("at-most-once");
+  const Exploration transactional = explored("transactional");
+  for (const Exploration* exploration : {&at_least_once, &at_most_once, &transactional}) {
+    CAPTURE(exploration->variant);
+    CHECK(exploration->records == 5);
+    CHECK(exploration->faults_removed);
+    CHECK(exploration->crashes.size() > 50);
+    CHECK(exploration->path.participants.size() == 4);
+    CHECK(exploration->path.participants.front().target == "biller");
   }
   const auto any = [](const Exploration& found, std::int64_t ProcessingOutcome::*count) {
     return std::any_of(found.crashes.begin(), found.crashes.end(),
-                       [&](const auto& one) { return one.outcome.*count > 0; });
+                       [&](const auto& crash) { return crash.outcome.*count > 0; });
   };
-  CHECK(any(once, &ProcessingOutcome::twice));
-  CHECK_FALSE(any(once, &ProcessingOutcome::missing));
-  CHECK(any(most, &ProcessingOutcome::missing));
-  CHECK_FALSE(any(most, &ProcessingOutcome::twice));
-  CHECK(both.harmful() == 0);
-  CHECK(both.examples.empty());
+  CHECK(any(at_least_once, &ProcessingOutcome::twice));
+  CHECK_FALSE(any(at_least_once, &ProcessingOutcome::missing));
+  CHECK(any(at_most_once, &ProcessingOutcome::missing));
+  CHECK_FALSE(any(at_most_once, &ProcessingOutcome::twice));
+  CHECK(transactional.harmful() == 0);
+  CHECK(transactional.examples.empty());
   for (const auto& [found, kind] :
-       {std::pair{&once, SymptomKind::duplicated}, std::pair{&most, SymptomKind::skipped}}) {
+       {std::pair{&at_least_once, SymptomKind::duplicated}, std::pair{&at_most_once, SymptomKind::skipped}}) {
     REQUIRE(found->examples.size() == 1);
     const std::optional<Finding>& finding = found->examples.front().finding;
     REQUIRE(finding);
@@ -96,7 +96,7 @@ TEST_CASE("a promise says which way a crash goes wrong, and transactions have no
   }
 }
 
-TEST_CASE("output that is sent without its offsets is sent again, all of it", "[explore]") {
+TEST_CASE("output that was sent before its offsets were committed is duplicated completely", "[explore]") {
   for (const CrashResult& crash : explored("at-least-once").crashes) {
     if (crash.point.participant != 0) continue;
     CAPTURE(crash.point.event, phase_message(crash.point.phase, true).id());
@@ -106,7 +106,7 @@ TEST_CASE("output that is sent without its offsets is sent again, all of it", "[
   }
 }
 
-TEST_CASE("a scenario file of a crash shows what the fork has shown", "[explore]") {
+TEST_CASE("the scenario file of a crash point gives the same outcome as the forked run", "[explore]") {
   for (const char* variant : {"at-least-once", "at-most-once", "transactional"}) {
     const Exploration found = explored(variant);
     const CrashScenario file{plan_for(variant, 1).file};
@@ -118,7 +118,7 @@ TEST_CASE("a scenario file of a crash shows what the fork has shown", "[explore]
   }
 }
 
-TEST_CASE("a consumer that keeps its offsets beside its work has no wrong moment either", "[explore]") {
+TEST_CASE("a consumer that stores its offsets with its results has no harmful crash point", "[explore]") {
   constexpr const char* kSink = R"(
 name: a sink
 duration: 40s
@@ -160,7 +160,7 @@ variants:
   }
 }
 
-TEST_CASE("any number of threads finds the same", "[explore]") {
+TEST_CASE("an exploration does not depend on the number of threads", "[explore]") {
   const std::vector<std::vector<std::string>> none{std::vector<std::string>(1000)};
   CHECK(exploration_json({explored("at-least-once", 1)}, none) ==
         exploration_json({explored("at-least-once", 3)}, none));

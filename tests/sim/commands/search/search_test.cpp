@@ -46,9 +46,9 @@ TEST_CASE("a right lesson is among the first three for nine of ten queries", "[s
   for (const Lesson& lesson : shipped_lessons()) files.push_back(lesson.file);
   const LessonSearch search{files, read_file(shipped("scenarios") / "synonyms.txt")};
   std::ifstream queries{KAFKASIM_SOURCE_DIR "/tests/sim/commands/search/queries.jsonl"};
-  int asked = 0, found = 0;
+  int total = 0, found = 0;
   std::string missed;
-  for (std::string line; std::getline(queries, line); ++asked) {
+  for (std::string line; std::getline(queries, line); ++total) {
     const JsonValue row = JsonValue::parse(line);
     const std::vector<std::string> right = row["lessons"].strings();
     std::vector<std::size_t> hits = search.find(row["query"].string());
@@ -59,8 +59,8 @@ TEST_CASE("a right lesson is among the first three for nine of ten queries", "[s
       missed += row["query"].string() + "\n";
   }
   INFO(missed);
-  CHECK(asked >= 200);
-  CHECK(found * 10 >= asked * 9);
+  CHECK(total >= 200);
+  CHECK(found * 10 >= total * 9);
 }
 
 }  // namespace kafkasim::sim

@@ -6,7 +6,7 @@
 
 namespace kafkasim::sim::described_group_test {
 
-TEST_CASE("the tool's tables (M-1, M-2)", "[why]") {
+TEST_CASE("a group is printed in the tables of kafka-consumer-groups (M-1, M-2)", "[why]") {
   DescribedGroup group;
   group.name = "billing";
   group.state = "Stable";
@@ -33,7 +33,7 @@ Burrow: ERR (orders-2 STALL)
 )");
 }
 
-TEST_CASE("a group at an instant", "[why]") {
+TEST_CASE("a group is described as it is at a given time", "[why]") {
   const auto scenario = testing::load_text(R"(
 name: members come and go
 duration: 60s

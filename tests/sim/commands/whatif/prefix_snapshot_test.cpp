@@ -1,4 +1,4 @@
-// Runs that share their beginning are those that go the whole way alone.
+// A run that continues from a prefix snapshot has the same results as a run from the start.
 #include "sim/commands/whatif/prefix_snapshot.hpp"
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace kafkasim::sim::prefix_snapshot_test {
 
-// A blow at a fixed instant, one behind another, one that waits for a condition; a run that ends by itself.
+// The faults occur at a fixed time, after another fault, or on a condition. The run has no fixed duration.
 constexpr const char* kYaml = R"(
 name: three blows
 topics: { t: { assignment: [[1, 2, 3], [2, 3, 1]], config: { min.insync.replicas: 2 } } }
@@ -25,8 +25,9 @@ timeline:
   - { when: acked(p) > 1500, isolate: broker 2, for: 5s }
 )";
 
-// What is left out is an event all the same where its instant has come in a run that is under way.
-std::string figures(WhatIfRun run) {
+// The results without the fingerprint and the event count. These differ, because a disabled entry still causes an event
+// if the snapshot has already scheduled it.
+std::string results_of(WhatIfRun run) {
   run.result.fingerprint.clear();
   run.result.events = 0;
   return result_document({run.result}) + " left " + std::to_string(run.remaining);
@@ -34,7 +35,7 @@ std::string figures(WhatIfRun run) {
 
 std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at(0); }
 
-TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
+TEST_CASE("a snapshot gives the same results for a disabled entry", "[why][prefix_snapshot]") {
   Symptom symptom;
   symptom.kind = SymptomKind::outage;
   symptom.client = "p";
@@ -42,15 +43,15 @@ TEST_CASE("an entry that is left out", "[why][prefix_snapshot]") {
   PrefixSnapshot prefix{scenario()};
   for (const std::size_t entry : {4u, 1u, 2u, 0u}) {
     CAPTURE(entry);
-    auto quiet = std::make_shared<Scenario>(*scenario());
-    disable_entry(quiet->timeline[entry]);
+    auto changed = std::make_shared<Scenario>(*scenario());
+    disable_entry(changed->timeline[entry]);
     const std::optional<Instant> applied_at = whole.result.timeline.at(entry).at;
     REQUIRE(applied_at);
-    CHECK(figures(prefix.without(entry, *applied_at, symptom)) == figures(run_what_if(std::move(quiet), symptom)));
+    CHECK(results_of(prefix.without(entry, *applied_at, symptom)) == results_of(run_what_if(std::move(changed), symptom)));
   }
 }
 
-TEST_CASE("an entry that strikes at other instants", "[why][prefix_snapshot]") {
+TEST_CASE("a snapshot gives the same results for an entry at another time", "[why][prefix_snapshot]") {
   Symptom symptom;
   symptom.kind = SymptomKind::lost;
   symptom.client = "p";
@@ -60,8 +61,8 @@ TEST_CASE("an entry that strikes at other instants", "[why][prefix_snapshot]") {
     CAPTURE(at / 1s);
     auto moved = std::make_shared<Scenario>(*scenario());
     moved->timeline[kKill].when.at = {at, at};
-    CHECK(figures(prefix.with_entry_at(kKill, kStart + at, symptom)) ==
-          figures(run_what_if(std::move(moved), symptom)));
+    CHECK(results_of(prefix.with_entry_at(kKill, kStart + at, symptom)) ==
+          results_of(run_what_if(std::move(moved), symptom)));
   }
 }
 

@@ -17,19 +17,20 @@ namespace kafkasim::sim::asked_test {
 
 const char* const kLesson = "scenarios/durability/acks-and-a-leader-crash.yaml";
 
-// The second word of `command` names a file in asked/, a path from the root, or "-" for `scenario`.
-testing::Typed ask(const std::string& command, const std::string& scenario = "") {
+// The second word of `command` names a file in scenarios/ beside this test, a path from the root, or "-" for
+// `scenario`.
+testing::CliResult ask(const std::string& command, const std::string& scenario = "") {
   std::vector<std::string> words;
   std::istringstream text{command};
   for (std::string word; text >> word;) words.push_back(word);
   std::string& file = words.at(1);
   if (file != "-") {
     file = test::source_path(file.ends_with(".yaml") ? file : "tests/sim/commands/why/asked/" + file + ".yaml");
-    return testing::type(words);
+    return testing::run_cli(words);
   }
   file = (std::filesystem::temp_directory_path() / ("kafkasim-why-" + std::to_string(getpid()) + ".yaml")).string();
   std::ofstream{file} << scenario;
-  testing::Typed answer = testing::type(words);
+  testing::CliResult answer = testing::run_cli(words);
   std::filesystem::remove(file);
   return answer;
 }
@@ -38,20 +39,20 @@ TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
   const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/commands/why/questions.txt"));
   REQUIRE(rows.size() > 20);
   for (const test::Case& row : rows) {
-    const testing::Typed answer = ask(row.title + " --json", row.input);
+    const testing::CliResult answer = ask(row.title + " --json", row.input);
     INFO(row.title << "\n" << row.input);
     REQUIRE(answer.err == "");
     CHECK(test::unmet_patterns(answer.out, row.expected) == "");
   }
 }
 
-// KAFKASIM_REWRITE=1 stores the present wording.
-TEST_CASE("the wording of answers", "[why]") {
+// KAFKASIM_REWRITE=1 stores the current wording.
+TEST_CASE("the wording of answers matches the snapshot", "[why]") {
   const std::string path = test::source_path("tests/sim/commands/why/wording.txt");
   std::vector<test::Case> rows = test::read_cases(path);
   REQUIRE_FALSE(rows.empty());
   for (test::Case& row : rows) {
-    const testing::Typed answer = ask(row.title, row.input);
+    const testing::CliResult answer = ask(row.title, row.input);
     if (test::rewrites_cases()) row.expected = answer.err + answer.out;
     INFO(row.title);
     CHECK(answer.err + answer.out == row.expected);
@@ -76,7 +77,7 @@ TEST_CASE("an answer without a problem still names the failed expectations", "[w
 
 TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
   struct Row {
-    std::string command, arguments, says;
+    std::string command, arguments, message;
   };
   const Row rows[] = {
       {"why", "lots", "did you mean 'lost'?"},
@@ -93,11 +94,11 @@ TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
       {"state", "--at 14h", "the run ends before"},
   };
   for (const Row& row : rows) {
-    const testing::Typed answer = ask(row.command + " " + kLesson + " " + row.arguments);
+    const testing::CliResult answer = ask(row.command + " " + kLesson + " " + row.arguments);
     INFO(row.arguments);
     CHECK(answer.code == 2);
     CHECK(answer.out == "");
-    CHECK_THAT(answer.err, Catch::Contains(row.says));
+    CHECK_THAT(answer.err, Catch::Contains(row.message));
   }
 }
 

@@ -10,48 +10,48 @@
 
 namespace kafkasim::sim {
 
-TEST_CASE("outcomes come in order, whoever is first", "[cli]") {
+TEST_CASE("results are reported in order, whichever job ends first", "[cli]") {
   for (const std::size_t jobs : {1U, 2U, 8U}) {
-    std::vector<int> made(20, 0), told;
-    const bool whole = run_ordered(20, jobs,
+    std::vector<int> results(20, 0), reported;
+    const bool completed = run_ordered(20, jobs,
                                    {[&](std::size_t i) {
                                       if (i % 4 == 0) std::this_thread::sleep_for(std::chrono::milliseconds{3});
-                                      made[i] = static_cast<int>(i * i);
+                                      results[i] = static_cast<int>(i * i);
                                     },
                                     [&](std::size_t i) {
-                                      told.push_back(made[i]);
+                                      reported.push_back(results[i]);
                                       return true;
                                     },
                                     {}});
-    CHECK(whole);
-    REQUIRE(told.size() == 20);
-    for (int i = 0; i < 20; ++i) CHECK(told[static_cast<std::size_t>(i)] == i * i);
+    CHECK(completed);
+    REQUIRE(reported.size() == 20);
+    for (int i = 0; i < 20; ++i) CHECK(reported[static_cast<std::size_t>(i)] == i * i);
   }
 }
 
-TEST_CASE("an exception leaves in its turn: what came before it has been told", "[cli]") {
+TEST_CASE("an exception is rethrown after the results before it were reported", "[cli]") {
   for (const std::size_t jobs : {1U, 3U}) {
-    std::size_t told = 0;
-    std::string what;
+    std::size_t reported = 0;
+    std::string message;
     try {
       run_ordered(10, jobs,
                   {[](std::size_t i) {
                      if (i >= 6) throw std::runtime_error{"piece " + std::to_string(i)};
                    },
                    [&](std::size_t) {
-                     ++told;
+                     ++reported;
                      return true;
                    },
                    {}});
     } catch (const std::runtime_error& error) {
-      what = error.what();
+      message = error.what();
     }
-    CHECK(what == "piece 6");
-    CHECK(told == 6);
+    CHECK(message == "piece 6");
+    CHECK(reported == 6);
   }
 }
 
-TEST_CASE("enough is enough: nothing more is begun", "[cli]") {
+TEST_CASE("no further job starts after a callback asks to stop", "[cli]") {
   std::atomic<std::size_t> begun = 0;
   CHECK_FALSE(run_ordered(1000, 2,
                           {[&](std::size_t) {

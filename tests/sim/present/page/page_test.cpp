@@ -1,4 +1,5 @@
-// What a page is drawn from: curves, states, beliefs and fates of small runs; and the file itself.
+// The data of the HTML report for small runs (curves, machine states, client metadata, lost records), and the HTML
+// file.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
@@ -22,8 +23,8 @@ PageJson page_of(const std::string& yaml) {
   return PageJson::parse(data);
 }
 
-// [t, v, t, v, ...] read as the page reads it.
-double read(const std::vector<page::Curve::Point>& points, std::int64_t at) {
+// The value of a curve at a time, interpolated as the report does it.
+double value_at(const std::vector<page::Curve::Point>& points, std::int64_t at) {
   for (std::size_t i = 1; i < points.size(); ++i)
     if (at <= points[i].at) {
       const double share =
@@ -67,12 +68,12 @@ TEST_CASE("a curve stays close to every step with few points", "[page]") {
   CHECK(points.size() < 40);
   double furthest = 0;
   for (const auto& [at, wanted] : steps)
-    furthest = std::max(furthest, std::abs(read(points, nanoseconds(at)) - static_cast<double>(wanted)));
+    furthest = std::max(furthest, std::abs(value_at(points, nanoseconds(at)) - static_cast<double>(wanted)));
   CHECK(furthest < 60);
-  CHECK(read(points, 22'000'000'000) == 40'000);  // at rest: exact
+  CHECK(value_at(points, 22'000'000'000) == 40'000);  // exact while the log does not grow
 }
 
-TEST_CASE("seconds have five digits at most", "[page]") {
+TEST_CASE("seconds have at most five decimal places", "[page]") {
   struct Row {
     std::int64_t nanoseconds;
     const char* text;
@@ -82,7 +83,7 @@ TEST_CASE("seconds have five digits at most", "[page]") {
     CHECK(page::seconds(row.nanoseconds) == row.text);
 }
 
-TEST_CASE("columns of a table, whatever its names are", "[page]") {
+TEST_CASE("CSV columns are read even if their names contain commas and quotes", "[page]") {
   const auto columns = page::columns_of("time_s,\"a,\"\"b\"\" p50\",c\n0.1,12.345678,NaN\n0.2,1234.56,7\n");
   REQUIRE(columns.size() == 3);
   CHECK(columns[1].first == "a,\"b\" p50");
@@ -90,7 +91,7 @@ TEST_CASE("columns of a table, whatever its names are", "[page]") {
   CHECK(columns[2].second == std::vector<std::string>{"null", "7"});
 }
 
-TEST_CASE("a page has what queues hold and their consumers have done, where there are queues", "[page][queue]") {
+TEST_CASE("a report has the queue depths and consumer progress only if the scenario has queues", "[page][queue]") {
   CHECK_FALSE(page_of(kLeaderDies).contains("beside"));
   const PageJson data = page_of(
       "name: a queue\nduration: 20s\nqueues: { jobs: {} }\nconsumers: { work: { queue: jobs, start: 10s } }\n"
@@ -104,7 +105,7 @@ TEST_CASE("a page has what queues hold and their consumers have done, where ther
   CHECK(data["beside"][1]["curve"].back() == 50);
 }
 
-TEST_CASE("the data of a page tell truth, belief and what was lost", "[page]") {
+TEST_CASE("a report has the actual state, the clients' metadata and the lost records", "[page]") {
   const PageJson data = page_of(kLeaderDies);
   CHECK(states(data, "broker 1") == "running, crashed, starting, running");
   CHECK(states(data, "broker 2") == "running, frozen, running");
@@ -122,7 +123,7 @@ TEST_CASE("the data of a page tell truth, belief and what was lost", "[page]") {
   CHECK(lost["since"] > 7.9);
   CHECK(lost["until"] < 10.1);
   const double elected = log["registration"][1][0];
-  CHECK(lost["gone"] > elected);  // as soon as broker 2 had heard that it leads without them
+  CHECK(lost["gone"] > elected);  // as soon as broker 2 learns that it is the leader
   CHECK(lost["gone"] < elected + 0.2);
   REQUIRE(log["cuts"].size() == 1);
   CHECK(log["cuts"][0]["from"] == lost["from"]);
@@ -136,20 +137,20 @@ TEST_CASE("the data of a page tell truth, belief and what was lost", "[page]") {
   CHECK(data["closeups"][0]["messages"].size() > 2);
 }
 
-TEST_CASE("a run of an hour tells exactly where logs stood still while a broker was dead", "[page]") {
+TEST_CASE("the curves of a one-hour run show exactly when the logs stalled during a broker outage", "[page]") {
   page::Curve leader{2s}, follower{2s};
   std::int64_t value = 0;
-  for (int second = 0; second < 3600; ++second) {  // dead from 600 s on for 30 s; another one leads after 9 s
+  for (int second = 0; second < 3600; ++second) {  // the leader is down from 600 s for 30 s; failover takes 9 s
     value += second < 600 || second >= 609 ? 30 + second % 7 : 0;
     follower.add(kStart + 1s * second, value);
     if (second < 600 || second > 630) leader.add(kStart + 1s * second, value);
   }
   const auto of_leader = leader.compressed(60, kStart + 1h), of_follower = follower.compressed(60, kStart + 1h);
   for (const std::int64_t second : {601, 604, 607})
-    CHECK(read(of_leader, second * 1'000'000'000) == read(of_follower, second * 1'000'000'000));
+    CHECK(value_at(of_leader, second * 1'000'000'000) == value_at(of_follower, second * 1'000'000'000));
 }
 
-TEST_CASE("what an open transaction holds back, and whose it is", "[page]") {
+TEST_CASE("a report shows which open transaction holds back the last stable offset", "[page]") {
   const PageJson data = page_of(R"(name: a producer dies in its transaction
 duration: 30s
 topics: { t: { partitions: 1 } }
@@ -163,12 +164,12 @@ timeline: [ { at: 8700ms, crash: dead } ]
   REQUIRE(waits.size() == 1);
   CHECK(waits[0][0] > 7.5);
   CHECK(waits[0][0] < 8.8);
-  CHECK(waits[0][1] > 18);  // the coordinator looks every 10 s
+  CHECK(waits[0][1] > 18);  // the coordinator checks for timeouts every 10 s
   CHECK(waits[0][2] == "dead");
   CHECK(data["partitions"]["t-0"]["visible"].back() > waits[0][3]);
 }
 
-TEST_CASE("a power loss takes what was not on the disk, and the page says when", "[page]") {
+TEST_CASE("a report shows when a power loss destroyed unflushed records", "[page]") {
   const PageJson data = page_of(R"(name: lights out
 duration: 30s
 topics: { t: { assignment: [[1, 2, 3]] } }
@@ -188,7 +189,7 @@ timeline: [ { at: 10s, power_loss: all brokers, for: 2s } ]
   CHECK(states(data, "broker 3").starts_with("running, without power"));
 }
 
-TEST_CASE("who cannot reach whom", "[page]") {
+TEST_CASE("a report shows which machines are partitioned from each other", "[page]") {
   const PageJson data = page_of(R"(name: cut
 duration: 20s
 topics: { t: { partitions: 1 } }
@@ -205,7 +206,7 @@ timeline:
   CHECK(cuts[2][1] == PageJson::parse(R"([["broker 1", "broker 3"], ["broker 3", "broker 1"]])"));
 }
 
-TEST_CASE("what a user wrote is text in his page", "[page]") {
+TEST_CASE("text from the user is escaped in a report", "[page]") {
   const PageContents contents{
       {{"a</script>", "{\"scenario\":\"</script><b>\"}\n"}}, {{"x.yaml", "<!-- {{DATA}}"}}, "run"};
   const std::string html = page_html(contents, "<b>{{PROGRAM}}</b> & more");
@@ -220,7 +221,7 @@ TEST_CASE("what a user wrote is text in his page", "[page]") {
   CHECK(!document.contains("live"));
 }
 
-TEST_CASE("a page with the engine has what its scenarios were run with", "[page]") {
+TEST_CASE("a report with the engine contains the overrides and data files of its runs", "[page]") {
   PageContents contents{{{"", "{}"}}, {{"x.yaml", "name: x"}}, "run", {}};
   contents.engine = PageEngine{R"({"version":"1</script>"})", {"seed=3"}, {{"samples.csv", "1ms"}}};
   const std::string html = page_html(contents, "x");
@@ -230,8 +231,8 @@ TEST_CASE("a page with the engine has what its scenarios were run with", "[page]
         PageJson::parse(R"({"sets": ["seed=3"], "data": [{"file": "samples.csv", "text": "1ms"}]})"));
 }
 
-// PATH = VALUE of VALUES: what a reader may change, as --set takes it.
-TEST_CASE("the settings that can be changed in the page", "[page]") {
+// Each line has the form "PATH = VALUE of VALUES", with a path that --set accepts.
+TEST_CASE("a report lists the settings that the user can change in it", "[page]") {
   const PageJson data = page_of(R"(name: switches
 duration: 5s
 topics: { t: { assignment: [[1, 2]], config: { min.insync.replicas: 2 } } }
@@ -244,11 +245,11 @@ timeline:
   - { id: drawn, at: 2s..3s, note: somewhen }
   - { at: 4s, note: without a name }
 )");
-  std::string told;
-  for (const PageJson& one : data["settings"]["switches"])
-    told += one["path"].get<std::string>() + " = " + one["value"].get<std::string>() + one.value("unit", "") +
-            (one.contains("among") ? " of " + one["among"].dump() : "") + "\n";
-  CHECK(told == R"(producers.p.config.acks = 1 of ["0","1","all"]
+  std::string switches;
+  for (const PageJson& setting : data["settings"]["switches"])
+    switches += setting["path"].get<std::string>() + " = " + setting["value"].get<std::string>() + setting.value("unit", "") +
+            (setting.contains("among") ? " of " + setting["among"].dump() : "") + "\n";
+  CHECK(switches == R"(producers.p.config.acks = 1 of ["0","1","all"]
 topics.t.config.min.insync.replicas = 2 of ["1","2"]
 consumers.g.members = 2
 timeline.kill.at = 1.5s

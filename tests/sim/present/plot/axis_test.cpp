@@ -26,14 +26,14 @@ TEST_CASE("axes have round numbers with units", "[plot]") {
   CHECK(labels(count_axis(0)) == "0 | 1");
 }
 
-TEST_CASE("texts are measured and cut at characters", "[plot]") {
+TEST_CASE("texts are measured and shortened by characters, not bytes", "[plot]") {
   CHECK(text_width("il") < text_width("mw"));
   CHECK(elide_end("short", 10) == "short");
   CHECK(elide_end("a rather long heading", 8) == "a rather long...");
   CHECK(elide_end("漢字漢字漢字", 4) == "漢字漢...");
 }
 
-TEST_CASE("labels of marks stand apart, and five hundred of them are no trouble", "[plot]") {
+TEST_CASE("the labels of 500 marks do not overlap", "[plot]") {
   std::vector<Mark> marks;
   for (int i = 0; i < 500; ++i) marks.push_back({i * 1.0, i + 0.5, i % 2 == 0, "broker 1 crashes"});
   const MarkLabels placed = place_labels(marks, 500, 80, 5);

@@ -25,7 +25,7 @@ TEST_CASE("CSV files are read as they are written", "[plot]") {
   CHECK(windows.text(0, 1) == "a\rb");
 }
 
-TEST_CASE("texts for gnuplot hold nothing that it could take for something else", "[plot]") {
+TEST_CASE("texts for gnuplot have all special characters escaped", "[plot]") {
   struct Row {
     const char* text;
     const char* field;
@@ -44,7 +44,7 @@ TEST_CASE("texts for gnuplot hold nothing that it could take for something else"
   for (const Row& row : rows) CHECK(gnuplot_field(row.text) == row.field);
 }
 
-TEST_CASE("columns are parted by tabs, data sets by empty lines", "[plot]") {
+TEST_CASE("tabs separate columns, and empty lines separate data sets", "[plot]") {
   Columns columns;
   columns.number(0.1).text("a").end_row();
   columns.number(std::numeric_limits<double>::quiet_NaN()).number(1e-7).end_row();
@@ -52,7 +52,7 @@ TEST_CASE("columns are parted by tabs, data sets by empty lines", "[plot]") {
   CHECK(columns.str() == "0.1\t\"a\"\nNaN\t1e-07\n\n\n");
 }
 
-TEST_CASE("a character that no font has is a small box", "[plot]") {
+TEST_CASE("a character that no font has is drawn as a small box", "[plot]") {
   const Glyphs glyphs = Glyphs::listed("20-7e a0-17f\n\n400-45f 2010 4e00-9fff\n1f600 nonsense\n");
   struct Row {
     const char* text;
@@ -62,7 +62,7 @@ TEST_CASE("a character that no font has is a small box", "[plot]") {
       {"retry storm", "retry storm"},
       {"Größe, Привет, 漢字", "Größe, Привет, 漢字"},
       {"retry storm 🚀", "retry storm ▯"},
-      {"✅\xef\xb8\x8f done", "▯ done"},  // with a selector of its form behind it
+      {"✅\xef\xb8\x8f done", "▯ done"},  // followed by a variation selector
       {"हि", "▯▯"},
       {"1\t\"a\"\n", "1\t\"a\"\n"},
       {"", ""},
@@ -70,11 +70,11 @@ TEST_CASE("a character that no font has is a small box", "[plot]") {
   for (const Row& row : rows) CHECK(glyphs.drawable(row.text) == row.drawn);
 }
 
-TEST_CASE("there is always something to draw with", "[plot]") {
+TEST_CASE("the installed glyphs always cover Latin letters", "[plot]") {
   CHECK(Glyphs::installed().drawable("Größe") == "Größe");
 }
 
-TEST_CASE("a partition's strip changes its colour with the row that says so, not before", "[plot]") {
+TEST_CASE("a partition's strip changes its colour at the time of the row with the change", "[plot]") {
   RunData run;
   run.last = 20;
   run.availability = parse_csv(

@@ -6,7 +6,7 @@
 
 namespace kafkasim::sim {
 
-TEST_CASE("how long it will still take, once anybody can tell", "[cli]") {
+TEST_CASE("the remaining time is shown once it can be estimated", "[cli]") {
   CHECK(time_left(1s, 0.001).empty());
   CHECK(time_left(5s, 1).empty());
   CHECK(time_left(10s, 0.5) == ", about 10 s left");
@@ -15,7 +15,7 @@ TEST_CASE("how long it will still take, once anybody can tell", "[cli]") {
   CHECK(time_left(100s, 0.1) == ", about 15 min left");
 }
 
-TEST_CASE("nothing is shown where nobody looks", "[cli]") {
+TEST_CASE("progress is not shown when the output is not a terminal", "[cli]") {
   std::ostringstream out, err;
   const Terminal pipe{out, err};
   Progress progress{pipe};

@@ -1,4 +1,4 @@
-// The lag figures of the result document.
+// Consumer lag and blocked time in the result document.
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
@@ -6,7 +6,7 @@
 
 namespace kafkasim::sim::lag_test {
 
-TEST_CASE("records that lie in the log from the start count, though nothing is ever written", "[report]") {
+TEST_CASE("preloaded records count as consumer lag even if no producer writes", "[report]") {
   const auto scenario = testing::load_text(R"(
 name: a lag that stands still
 duration: 60s
@@ -29,7 +29,7 @@ timeline:
   CHECK(result->lag.front().second.at_end == 2000);
 }
 
-TEST_CASE("the table's lag and the measured one are the same", "[report]") {
+TEST_CASE("the maximum lag in the result equals the metric max(lag())", "[report]") {
   const auto scenario = testing::load_text(R"(
 name: a consumer that falls behind
 duration: 40s
@@ -45,7 +45,7 @@ show: [max(lag(g))]
   CHECK(result->lag.front().second.max == result->shown.front().measured.number);
 }
 
-TEST_CASE("a group that never commits has no lag, which is not 0", "[report]") {
+TEST_CASE("the lag of a group that never commits is null, not 0", "[report]") {
   const auto scenario = testing::load_text(R"(
 name: nobody commits
 duration: 20s
@@ -57,7 +57,7 @@ consumers: { g: { topics: [t], commit: none, config: { auto.offset.reset: earlie
   CHECK(document.find(R"("g": {"max": null, "at_end": null)") != std::string::npos);
 }
 
-TEST_CASE("a call of send() that has not returned counts as far as it has come", "[report]") {
+TEST_CASE("a send() that is still blocked at the end counts as blocked time", "[report]") {
   const auto scenario = testing::load_text(R"(
 name: the application stands in send() to the end
 duration: 40s

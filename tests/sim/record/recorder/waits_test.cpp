@@ -65,9 +65,9 @@ class Sampled : EventObserver {
     tracker.before(world, {event.at, number}, event);
     sampler_.before(world, {event.at, number}, event);
   }
-  void noted(const World& world, HostIndex who, const Note& note) override {
-    if (const auto* failed = std::get_if<LogDirFailed>(&note)) tracker.log_dir_failed(world, who, failed->dir);
-    if (sampler_.watches(note.index())) sampler_.noted(world, who, note);
+  void noted(const World& world, HostIndex host_index, const Note& note) override {
+    if (const auto* failed = std::get_if<LogDirFailed>(&note)) tracker.log_dir_failed(world, host_index, failed->dir);
+    if (sampler_.watches(note.index())) sampler_.noted(world, host_index, note);
   }
   void walk(WaitId id, std::uint32_t sample, std::string chain, double time,
             std::map<std::string, double>& shares) const {
@@ -216,7 +216,7 @@ TEST_CASE("a request waits for a link, a disk or a thread", "[waits]") {
   });
 }
 
-TEST_CASE("a group's records wait for what their owner does", "[waits]") {
+TEST_CASE("a group's records wait for the activity of their partition's owner", "[waits]") {
   check_chains({
     {{.group = "start: 5s, " + kEarliest},
      {{1, 5, "consume not_started"}, {6, 8, "consume rebalance initial_delay"}}},

@@ -1,4 +1,4 @@
-// What becomes of records that compaction takes: they are neither lost nor skipped, and each broker cleans for itself.
+// Records that compaction removes count as neither lost nor skipped. Each broker compacts its own log.
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -6,7 +6,7 @@ namespace kafkasim::sim::compaction_test {
 
 using testing::broken;
 
-TEST_CASE("superseded records are removed, not lost; readers miss nothing that is left", "[check][compaction]") {
+TEST_CASE("superseded records count as removed, not lost, and consumers skip no remaining record", "[check][compaction]") {
   const char* const text = R"(
 name: ten keys in turn
 duration: 30s
@@ -23,7 +23,7 @@ consumers:
                       "first_dirty(t-0 on broker 2) > 2000"}) == "");
 }
 
-TEST_CASE("whoever leads next has compacted by itself: nothing is missing", "[check][compaction]") {
+TEST_CASE("no record is missing after a failover to a replica that compacted its own log", "[check][compaction]") {
   const char* const text = R"(
 name: a leader that compacts dies
 duration: 40s
@@ -38,7 +38,7 @@ timeline:
         "");
 }
 
-TEST_CASE("a coordinator that loads a compacted log knows all that counts", "[check][compaction]") {
+TEST_CASE("a coordinator that loads a compacted offsets log has the latest offsets", "[check][compaction]") {
   const char* const text = R"(
 name: offsets are compacted
 duration: 60s

@@ -1,11 +1,11 @@
-// Who waits for a disk, and how long.
+// The queueing delay of disk accesses.
 #include "sim/run/disk/disk.hpp"
 #include "tests/support/catch.hpp"
 
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
-TEST_CASE("a disk serves one access after another, and a slower one each of them later") {
+TEST_CASE("a disk serves accesses in sequence, and a slow disk multiplies their duration") {
   DiskQueue disk;
   CHECK(disk.serve(kStart, 4ms) == kStart + 4ms);
   CHECK(disk.serve(kStart + 1ms, 4ms) == kStart + 8ms);
@@ -13,7 +13,7 @@ TEST_CASE("a disk serves one access after another, and a slower one each of them
   CHECK(disk.serve(kStart + 20ms, 4ms) == kStart + 60ms);
 }
 
-TEST_CASE("background writes come one after the other, too") {
+TEST_CASE("background writes are served in sequence") {
   DiskQueue disk;
   disk.write_behind(kStart, 100ms);
   disk.write_behind(kStart + 10ms, 30ms);

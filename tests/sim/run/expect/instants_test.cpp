@@ -1,5 +1,5 @@
-// `at ID` is just before that entry acts: after all that happened earlier, also at the same instant. Functions over
-// time keep to the part of the run that stands behind them.
+// The time scopes of expectations. `at ID` is the moment just before that entry acts, after all earlier events,
+// including those at the same time. A function over time covers only the scope that follows it in the expectation.
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -7,7 +7,7 @@ namespace kafkasim::sim::instants_test {
 
 using testing::surprises;
 
-TEST_CASE("entries of one instant act in the file's order", "[measure]") {
+TEST_CASE("entries with the same time act in the order of the file", "[measure]") {
   const char* const text = R"(
 name: entries that meet
 duration: 30s
@@ -41,7 +41,7 @@ timeline:
                          {"acked(p) == 5 from four to five", true}}) == "");
 }
 
-TEST_CASE("an entry finds what it has waited for", "[measure]") {
+TEST_CASE("the condition that an entry waited for holds at that entry", "[measure]") {
   const char* const text = R"(
 name: waits and conditions
 duration: 60s
@@ -59,10 +59,10 @@ timeline:
                          {"leader(t-0) == 1 before w", true},
                          {"leader(t-0) == 1 at n", false},
                          {"lag(g) >= 100 at hundred", true},
-                         {"lag(g) < 100 before hundred", false}}) == "");  // none before the first commit
+                         {"lag(g) < 100 before hundred", false}}) == "");  // the lag is none before the first commit
 }
 
-TEST_CASE("functions over a part of the run", "[measure]") {
+TEST_CASE("a function over time covers only its scope", "[measure]") {
   const char* const text = R"(
 name: the part from a to b is ten quiet seconds long
 duration: 60s
@@ -98,7 +98,7 @@ timeline:
                          {"max(unread(g)) > 50 from a to b", false}}) == "");
 }
 
-TEST_CASE("a time that never came decides nothing", "[measure]") {
+TEST_CASE("an expectation about a time that never came fails and gives the reason", "[measure]") {
   const char* const text = R"(
 name: times that never came
 duration: 25s

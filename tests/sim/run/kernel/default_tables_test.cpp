@@ -16,17 +16,17 @@ namespace {
 
 using Parameters = std::array<std::int64_t, 4>;
 
-// Service times of every broker: see HostCosts.
+// The default service times of a broker (see HostCosts).
 constexpr Parameters kDefaults[] = {{50'000, 99, 100, 300'000}, {20'000, 99, 100, 200'000}};
 
-QuantileTable computed(const Parameters& of) { return QuantileTable::lognormal(of[0], of[1], of[2], of[3]); }
+QuantileTable computed(const Parameters& parameters) { return QuantileTable::lognormal(parameters[0], parameters[1], parameters[2], parameters[3]); }
 
 std::string array(const std::string& name, const std::vector<std::int64_t>& numbers) {
   std::ostringstream text;
   text << "constexpr std::int64_t " << name << "[] = {";
   std::size_t column = 120;
-  for (const std::int64_t one : numbers) {
-    const std::string number = std::to_string(one) + ",";
+  for (const std::int64_t value : numbers) {
+    const std::string number = std::to_string(value) + ",";
     if (column + number.size() > 118) {
       text << "\n";
       column = 0;
@@ -55,27 +55,27 @@ std::string source() {
 
 }  // namespace
 
-TEST_CASE("stored tables are what would be computed", "[kernel][distribution]") {
-  // KAFKASIM_REWRITE_TABLES=sim/run/kernel/default_tables.inc writes them anew; twice, when the normal points have
-  // changed: the tables are computed from those that were compiled in.
+TEST_CASE("the stored quantile tables equal the computed ones", "[kernel][distribution]") {
+  // KAFKASIM_REWRITE_TABLES=sim/run/kernel/default_tables.inc regenerates the tables. If the normal points have
+  // changed, rebuild and regenerate a second time, because the tables are computed from the compiled-in points.
   if (const char* path = std::getenv("KAFKASIM_REWRITE_TABLES")) std::ofstream{path} << source();
   const std::vector<std::int64_t> normal = QuantileTable::normal_points();
   CHECK(std::equal(normal.begin(), normal.end(), stored_normal_points().begin(), stored_normal_points().end()));
   REQUIRE(stored_tables().size() == std::size(kDefaults));
-  for (const Parameters& of : kDefaults) {
-    INFO("lognormal with median " << of[0]);
-    const auto stored = stored_lognormal(of);
+  for (const Parameters& parameters : kDefaults) {
+    INFO("lognormal with median " << parameters[0]);
+    const auto stored = stored_lognormal(parameters);
     REQUIRE(stored.has_value());
-    CHECK(*stored == computed(of));
+    CHECK(*stored == computed(parameters));
   }
   CHECK_FALSE(stored_lognormal({1, 99, 100, 2}).has_value());
 }
 
-TEST_CASE("a run's own service times are stored tables", "[kernel][distribution]") {
+TEST_CASE("the default service times use the stored tables", "[kernel][distribution]") {
   const HostCosts costs;
   const Distribution* const used[] = {&costs.request, &costs.append};
   for (std::size_t i = 0; i < std::size(kDefaults); ++i) {
-    const Parameters& of = kDefaults[i];
-    CHECK(*used[i] == Distribution::lognormal(of[0], HostCosts::Share{of[1], of[2]}, of[3]));
+    const Parameters& parameters = kDefaults[i];
+    CHECK(*used[i] == Distribution::lognormal(parameters[0], HostCosts::Share{parameters[1], parameters[2]}, parameters[3]));
   }
 }

@@ -1,5 +1,5 @@
-// A name followed by `(` is a measure; alone it is what the file calls so, and only then a measure. So a new measure
-// never breaks a file that calls something of its own by that name.
+// A name followed by `(` is a metric. A bare name refers to the topic, client or entry of that name, and to a metric
+// only if the file defines no such name. So a new metric never breaks a file that already uses its name.
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -14,13 +14,13 @@
 namespace kafkasim::sim::own_names_test {
 namespace {
 
-// Measures that are words of the targets as well (`leader of orders-0`): no file could ever call anything so.
+// These metrics are also keywords of targets (`leader of orders-0`), so no file can use them as names.
 const std::vector<std::string> kTargets = {"controller", "leader", "replicas"};
 
-// A file in which every measured name is something of its own; `turn` decides what.
-std::string file_of_names(std::size_t turn) {
+// A scenario that uses each metric name for a topic, producer, group or timeline entry. `rotation` shifts the choice.
+std::string file_of_names(std::size_t rotation) {
   std::string topics, producers, groups, entries, expect;
-  std::size_t i = turn;
+  std::size_t i = rotation;
   for (const std::string& name : all_names()) {
     if (std::find(kTargets.begin(), kTargets.end(), name) != kTargets.end()) continue;
     switch (i++ % 4) {
@@ -48,16 +48,16 @@ std::string file_of_names(std::size_t turn) {
 
 }  // namespace
 
-TEST_CASE("a file may call its own things by the name of any measure", "[measure][released]") {
-  for (std::size_t turn = 0; turn < 4; ++turn) {
-    const auto scenario = testing::load_text(file_of_names(turn)).at(0);  // fails on any diagnostic
+TEST_CASE("a scenario may use the name of any metric for a topic, client or entry", "[measure][released]") {
+  for (std::size_t rotation = 0; rotation < 4; ++rotation) {
+    const auto scenario = testing::load_text(file_of_names(rotation)).at(0);  // fails on any diagnostic
     CHECK(scenario->topics.size() + scenario->producers.size() + scenario->consumers.size() +
               scenario->timeline.size() ==
           all_names().size() - kTargets.size() + 1);
   }
 }
 
-TEST_CASE("own names and measures of the same name do not meet", "[measure][released]") {
+TEST_CASE("user-defined names do not conflict with metrics of the same name", "[measure][released]") {
   const auto scenario = testing::load_text(R"(
 name: names
 duration: 12s
@@ -82,7 +82,7 @@ expect:
   CHECK(testing::run_and_judge(scenario) == "");
 }
 
-TEST_CASE("a measure without arguments needs no parentheses, unless the file calls something so", "[measure]") {
+TEST_CASE("a metric without arguments needs no parentheses unless the scenario defines its name", "[measure]") {
   const auto compiled = [](const std::string& line, const std::string& producer) {
     const auto scenario = testing::load_text("name: x\ntopics: { t: {} }\nproducers: { " + producer +
                                              ": { topic: t } }\nconsumers: { g: { topics: [t] } }\n")
@@ -92,22 +92,22 @@ TEST_CASE("a measure without arguments needs no parentheses, unless the file cal
     std::string keys;
     if (condition.line())
       each_name(condition.line()->test, false, [&keys](const Term& term, bool) { keys += term.key + " "; });
-    for (const Diagnostic& one : found)
-      keys += (one.severity == Diagnostic::Severity::warning ? "warning: " : "error: ") + one.message.substr(0, 30);
+    for (const Diagnostic& diagnostic : found)
+      keys += (diagnostic.severity == Diagnostic::Severity::warning ? "warning: " : "error: ") + diagnostic.message.substr(0, 30);
     return keys;
   };
-  const std::string nothing = "warning: the condition contains no metr";
+  const std::string no_metric = "warning: the condition contains no metr";
   CHECK(compiled("offline == 0", "p") == "offline() ");
   CHECK(compiled("0 == offline", "p") == "offline() ");
   CHECK(compiled("sent - acked <= 5 always", "p") == "sent() acked() ");
   CHECK(compiled("max(under_replicated) == 2", "p") == "under_replicated() ");
   CHECK(compiled("not offline", "p") == "error: offline() is a count: compare ");
-  // What the file calls so stays that.
-  CHECK(compiled("offline == 0", "offline") == nothing);
+  // A name that the scenario defines takes precedence.
+  CHECK(compiled("offline == 0", "offline") == no_metric);
   CHECK(compiled("offline() == 0", "offline") == "offline() ");
   CHECK(compiled("protocol(g) == offline", "p") == "protocol(g) ");
-  // Those that want arguments are words without them.
-  CHECK(compiled("lag == 0", "p") == nothing);
+  // Without parentheses, the name of a metric that needs arguments is an ordinary word.
+  CHECK(compiled("lag == 0", "p") == no_metric);
   CHECK(compiled("lag", "p") == "error: 'lag' alone is not a condition");
 }
 

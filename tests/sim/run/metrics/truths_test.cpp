@@ -1,4 +1,5 @@
-// What figures must say of small runs whose truth was worked out by hand: tests/sim/run/metrics/truths/*.yaml.
+// Runs the small scenarios in known_values/. Their expectations have metric values that were derived without the
+// simulator.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -26,7 +27,7 @@ std::string text_of(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("figures say what happened, whatever the seed", "[measure][truths]") {
+TEST_CASE("metrics have their known values, whatever the seed", "[measure][truths]") {
   REQUIRE(files().size() > 20);
   for (const auto& path : files())
     for (const std::uint64_t seed : {1, 2}) {

@@ -1,4 +1,4 @@
-// Queues and services beside the cluster: what their clients get, and what becomes of it when something dies.
+// Message queues and direct services: delivery to their clients, with and without faults.
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -18,7 +18,7 @@ std::string shop(const std::string& queue, const std::string& worker, const std:
 
 }  // namespace
 
-TEST_CASE("every queue hands each message out once while nothing happens", "[workload][queue]") {
+TEST_CASE("every kind of queue delivers each message once if there is no fault", "[workload][queue]") {
   for (const char* queue : {"", "kind: quorum", "single.active.consumer: true", "kind: sqs", "kind: sqs, fifo: true",
                             "kind: redis", "kind: redis, saves: always"}) {
     INFO(queue);
@@ -29,44 +29,44 @@ TEST_CASE("every queue hands each message out once while nothing happens", "[wor
   }
 }
 
-TEST_CASE("a classic queue is away with its machine, a quorum queue goes on (RQ-15)", "[workload][queue]") {
+TEST_CASE("a classic queue is down with its machine, and a quorum queue stays available (RQ-15)", "[workload][queue]") {
   const std::string crash = "  - { at: 5.05s, crash: jobs, for: 3s }\n";
-  // Those of three seconds are refused; nobody sends them again.
+  // The messages of three seconds are rejected, and the producer does not retry them.
   CHECK(broken(shop("", "process: 1ms", crash),
                {"failed(store) == 30", "acked(store) == 70", "processed(work) == 70", "lost(store) == 0"}) == "");
   CHECK(broken(shop("kind: quorum", "process: 1ms", crash),
                {"failed(store) == 0", "acked(store) == 100", "processed(work) == 100"}) == "");
 }
 
-TEST_CASE("a power loss takes what a classic queue holds (RQ-4)", "[workload][queue]") {
-  const std::string dark = "  - { at: 6.05s, power_loss: jobs, for: 1s }\n";
-  CHECK(broken(shop("", "start: 20s", dark), {"lost(store) == 51", "failed(store) == 10", "processed(work) == 39"}) ==
+TEST_CASE("a power loss destroys the messages of a classic queue (RQ-4)", "[workload][queue]") {
+  const std::string power_loss = "  - { at: 6.05s, power_loss: jobs, for: 1s }\n";
+  CHECK(broken(shop("", "start: 20s", power_loss), {"lost(store) == 51", "failed(store) == 10", "processed(work) == 39"}) ==
         "");
-  CHECK(broken(shop("kind: quorum", "start: 20s", dark), {"lost(store) == 0", "processed(work) == 100"}) == "");
+  CHECK(broken(shop("kind: quorum", "start: 20s", power_loss), {"lost(store) == 0", "processed(work) == 100"}) == "");
 }
 
-TEST_CASE("a dead process is missed at once, a silent machine after a minute (RQ-13)", "[workload][queue]") {
+TEST_CASE("a crashed process is detected at once, and an unresponsive machine after a minute (RQ-13)", "[workload][queue]") {
   struct Case {
-    const char* blow;
+    const char* fault;
     const char* noticed;
   };
   for (const Case& row : {Case{"crash", "elapsed(blow, delivered(work) > 0) between 1s and 1.1s"},
                           Case{"power_loss", "elapsed(blow, delivered(work) > 0) between 60s and 60.1s"},
                           Case{"freeze", "elapsed(blow, delivered(work) > 0) between 60s and 60.1s"}}) {
-    INFO(row.blow);
-    // The slow one has them all when it is struck, and has done one.
+    INFO(row.fault);
+    // At the time of the fault, the slow consumer has received all messages and processed one.
     const std::string yaml =
         std::string{
             "name: two\nduration: 100s\nsettle: 0s\ntopics: { t: {} }\nqueues: { jobs: {} }\n"
             "producers: { store: { queue: jobs, rate: 10/s, count: 100 } }\n"
             "consumers: { slow: { queue: jobs, process: 10s }, work: { queue: jobs, start: 13s } }\n"
             "timeline:\n  - { id: blow, at: 12s, "} +
-        row.blow + ": slow/1 }\n";
+        row.fault + ": slow/1 }\n";
     CHECK(broken(yaml, {row.noticed, "processed(slow) == 1", "processed(work) == 99"}) == "");
   }
 }
 
-TEST_CASE("a caller tries again when an instance dies with his call (DC-2)", "[workload][queue]") {
+TEST_CASE("a caller retries when an instance crashes during the call (DC-2)", "[workload][queue]") {
   const std::string yaml =
       "name: calls\nduration: 30s\ntopics: { t: {} }\ndirect: { pay: {} }\n"
       "producers: { caller: { queue: pay, rate: 10/s, count: 100, start: 1s } }\n"
@@ -76,7 +76,7 @@ TEST_CASE("a caller tries again when an instance dies with his call (DC-2)", "[w
                       "delivered(called) == 101", "redelivered(called) == 1"}) == "");
 }
 
-TEST_CASE("queues and services alone need no topic", "[workload][queue]") {
+TEST_CASE("a scenario with only queues or services needs no topic", "[workload][queue]") {
   CHECK(broken("name: a queue\nqueues: { jobs: {} }\nproducers: { store: { queue: jobs, rate: 10/s, count: 50 } }\n"
                "consumers: { work: { queue: jobs } }\nduration: 10s\n",
                {"processed(work) == 50", "acked(store) == 50", "acked() == 0", "offline() == 0"}) == "");

@@ -1,4 +1,5 @@
-// Each member of a running state shows in its hash, in its print and in every comparison above it.
+// Each member of the simulation state affects the state hash, the printed state and the operator== of each enclosing
+// class.
 #include <boost/core/demangle.hpp>
 #include <set>
 #include <typeinfo>
@@ -33,7 +34,7 @@ class Probe {
  public:
   Probe(Simulation& changed, const Simulation& twin) : changed_{changed}, twin_{twin} {}
 
-  void look() {
+  void check() {
     REQUIRE(state_difference(changed_, twin_) == "");
     hash_ = state_hash(changed_);
     text_ = state_text(twin_);
@@ -91,11 +92,11 @@ class Probe {
     std::size_t next = 0;
     value.each_field([&]<class Part>(std::string_view member, const Part& part) {
       const auto* other = static_cast<const Part*>(others[next++]);
-      // What is only worked out for the visitor cannot be changed.
+      // A value that each_field() computes for the visitor is not a member and cannot be changed.
       const auto at = reinterpret_cast<std::uintptr_t>(&part), begin = reinterpret_cast<std::uintptr_t>(&value);
       if (at >= begin && at < begin + sizeof(T)) walk(part, *other, joined(name, "::", member));
     });
-    above_.pop_back();
+    enclosing_.pop_back();
   }
 
   template <class T>
@@ -115,11 +116,11 @@ class Probe {
   template <class T>
   void change(const T& value, const T& to, const std::string& name) {
     if (!seen_.insert(name).second) return;
-    T& open = const_cast<T&>(value);
+    T& writable = const_cast<T&>(value);
     const T before = value;
-    open = to;
+    writable = to;
     expect_noticed(name);
-    open = before;
+    writable = before;
   }
 
   // The templates above are compiled for hundreds of classes. The rest of the work is in these plain functions.
@@ -132,28 +133,28 @@ class Probe {
     std::string name = boost::core::demangle(type.name());
     if (compared.equal != nullptr && classes_.insert(name).second && !compared.equal(compared.value, compared.twin))
       unnoticed_ += name + ": equal ones compare different\n";
-    above_.push_back(compared);
+    enclosing_.push_back(compared);
     return name;
   }
 
   [[gnu::noinline]] void expect_noticed(const std::string& name) {
     if (state_hash(changed_) == hash_) unnoticed_ += name + ": not in the hash\n";
     if (state_text(changed_) == text_) unnoticed_ += name + ": not in the print\n";
-    for (const Compared& outer : above_)
+    for (const Compared& outer : enclosing_)
       if (outer.equal != nullptr && outer.equal(outer.value, outer.twin)) unnoticed_ += name + ": not compared\n";
   }
 
   Simulation& changed_;
   const Simulation& twin_;
   std::string hash_, text_;
-  std::vector<Compared> above_;  // the states that contain the current member
+  std::vector<Compared> enclosing_;  // the states that contain the current member
   std::set<std::string> classes_, seen_;
   std::string unnoticed_;
 };
 
 }  // namespace
 
-TEST_CASE("each member of a state shows in hash, print and comparison", "[value][state]") {
+TEST_CASE("each state member affects the hash, the printed state and comparisons", "[value][state]") {
   Simulation changed{testing::load_text(kBusy).front()};
   Simulation twin{testing::load_text(kBusy).front()};
   Probe probe{changed, twin};
@@ -162,7 +163,7 @@ TEST_CASE("each member of a state shows in hash, print and comparison", "[value]
       changed.step();
       twin.step();
     }
-    probe.look();
+    probe.check();
   }
   CHECK(probe.members() > 500);
   CHECK(probe.unnoticed() == "");

@@ -1,4 +1,4 @@
-// alter_config on brokers: what they do otherwise from then on, and what they refuse.
+// alter_config on brokers: the effects of dynamic settings, and the changes that are rejected.
 #include "sim/scenario/reader/reader.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "tests/sim/run/expect/ask.hpp"
@@ -12,15 +12,15 @@ const std::string kHead =
     "topics: { t: { assignment: [[1, 2, 3]], config: { segment.bytes: 1048576 } } }\n"
     "producers: { p: { topic: t, rate: 100/s, value.size: 10000B } }\n";
 
-/// `whose` settings change at 15 s.
-std::string altered(const std::string& whose, const std::string& setting, const std::string& gets = "ok") {
-  return kHead + "timeline:\n  - { id: changed, at: 15s, alter_config: " + whose + ", set: { " + setting +
-         " }, gets: " + gets + " }\n";
+/// A scenario that changes a setting of `target` at 15 s.
+std::string altered(const std::string& target, const std::string& setting, const std::string& response = "ok") {
+  return kHead + "timeline:\n  - { id: changed, at: 15s, alter_config: " + target + ", set: { " + setting +
+         " }, gets: " + response + " }\n";
 }
 
 }  // namespace
 
-TEST_CASE("what topics leave to their brokers changes with these, while they run", "[operator][settings]") {
+TEST_CASE("a dynamic broker setting changes the defaults of topics at run time", "[operator][settings]") {
   const std::vector<std::string> gone = {"removed(p) == 0 before changed", "removed(p) > 2000"};
   CHECK(testing::broken(altered("all brokers", "log.retention.ms: 5000"), gone) == "");
   CHECK(testing::broken(altered("all brokers", "log.retention.bytes: 3000000"), gone) == "");
@@ -30,22 +30,22 @@ TEST_CASE("what topics leave to their brokers changes with these, while they run
                         {"errors(p, MESSAGE_TOO_LARGE) > 100", "failed(p) > 2000"}) == "");
 }
 
-TEST_CASE("fewer network threads: connections of those that end are made anew, and nothing is lost",
+TEST_CASE("changing the number of threads reconnects clients and loses no record",
           "[operator][settings]") {
   // A follower whose connection breaks fetches again after replica.fetch.backoff.ms, a second.
-  const std::vector<std::string> sound = {"lost(p) == 0", "reordered(p) == 0", "acked(p) > 3990", "gap(p) < 1.2s"};
-  CHECK(testing::broken(altered("broker 1", "num.network.threads: 1"), sound) == "");
-  CHECK(testing::broken(altered("all brokers", "num.io.threads: 4, num.replica.fetchers: 2"), sound) == "");
+  const std::vector<std::string> healthy = {"lost(p) == 0", "reordered(p) == 0", "acked(p) > 3990", "gap(p) < 1.2s"};
+  CHECK(testing::broken(altered("broker 1", "num.network.threads: 1"), healthy) == "");
+  CHECK(testing::broken(altered("all brokers", "num.io.threads: 4, num.replica.fetchers: 2"), healthy) == "");
 }
 
-TEST_CASE("what brokers refuse, and what the controller does", "[operator][settings]") {
-  const std::vector<std::string> unmoved = {"removed(p) == 0", "failed(p) == 0"};
-  CHECK(testing::broken(altered("broker 2", "num.io.threads: 100", "INVALID_REQUEST"), unmoved) == "");
-  CHECK(testing::broken(altered("broker 2", "replica.lag.time.max.ms: 5000", "INVALID_REQUEST"), unmoved) == "");
-  CHECK(testing::broken(altered("broker 2", "min.insync.replicas: 2", "INVALID_CONFIG"), unmoved) == "");
+TEST_CASE("brokers and the controller reject invalid changes of broker settings", "[operator][settings]") {
+  const std::vector<std::string> unchanged = {"removed(p) == 0", "failed(p) == 0"};
+  CHECK(testing::broken(altered("broker 2", "num.io.threads: 100", "INVALID_REQUEST"), unchanged) == "");
+  CHECK(testing::broken(altered("broker 2", "replica.lag.time.max.ms: 5000", "INVALID_REQUEST"), unchanged) == "");
+  CHECK(testing::broken(altered("broker 2", "min.insync.replicas: 2", "INVALID_CONFIG"), unchanged) == "");
 }
 
-TEST_CASE("with ELR the minimum of the cluster counts, whatever a broker's file says", "[operator][settings]") {
+TEST_CASE("with ELR the cluster's min.insync.replicas overrides that of a broker", "[operator][settings]") {
   const std::string cluster =
       "name: minimum\nduration: 10s\nsettle: 0s\ntopics: { t: { assignment: [[1, 2, 3]] } }\n"
       "producers: { p: { topic: t, rate: 10/s } }\ntimeline: [{ at: 2s, crash: broker 3 }, { at: 2s, crash: broker 2 "
@@ -55,10 +55,10 @@ TEST_CASE("with ELR the minimum of the cluster counts, whatever a broker's file 
   CHECK(testing::broken(cluster + ", features: { eligible.leader.replicas.version: 0 } }\n", {"acked(p) < 30"}) == "");
 }
 
-TEST_CASE("settings that need a new start are a mistake, unless the refusal is wanted", "[scenario][settings]") {
+TEST_CASE("altering a static broker setting is an error unless the entry expects the rejection", "[scenario][settings]") {
   struct Case {
     const char* entry;
-    const char* says;
+    const char* message;
   };
   const Case cases[] = {
       {"alter_config: broker 2, set: { replica.lag.time.max.ms: 5000 }", "is not a dynamic setting"},
@@ -73,7 +73,7 @@ TEST_CASE("settings that need a new start are a mistake, unless the refusal is w
   for (const Case& row : cases) {
     CAPTURE(row.entry);
     const Loaded loaded = load_scenario("x.yaml", kHead + "timeline:\n  - { at: 1s, " + row.entry + " }\n");
-    CHECK(render(loaded.diagnostics, false).find(row.says) != std::string::npos);
+    CHECK(render(loaded.diagnostics, false).find(row.message) != std::string::npos);
     CHECK(render(loaded.diagnostics, false).find("error") != std::string::npos);
   }
 }

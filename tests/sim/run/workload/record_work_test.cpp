@@ -1,4 +1,4 @@
-// Applications that look at their records one by one: what fails, what follows, and in which order work is done.
+// Applications that process records one by one: failed records, retries, worker threads and the order of processing.
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
@@ -8,26 +8,26 @@ namespace {
 using testing::broken;
 using Lines = std::vector<std::string>;
 
-// 100 records of ten keys lie in one partition; one reader does ten of them in a second.
-std::string reader(const std::string& does, const std::string& timeline = "", const std::string& settings = "") {
+// One partition has 100 records with ten keys. One consumer processes ten records per second.
+std::string consumer_scenario(const std::string& keys, const std::string& timeline = "", const std::string& settings = "") {
   return "name: a reader\nduration: 60s\nsettle: 2min\n"
          "topics: { t: { assignment: [[1, 2, 3]], preload: { records: 100, spacing: 100ms, key: sequence(10) } }, "
          "again: { partitions: 1 }, later: { partitions: 1 }, dead: { partitions: 1 } }\n"
          "consumers: { g: { topics: [t], process: 100ms, " +
-         does + ", config: { auto.offset.reset: earliest, " + settings + " } } }\n" +
+         keys + ", config: { auto.offset.reset: earliest, " + settings + " } } }\n" +
          (timeline.empty() ? "" : "timeline:\n" + timeline);
 }
 
 }  // namespace
 
-TEST_CASE("what an application does with records that fail", "[workload]") {
-  const auto fails = [](const std::string& how) { return reader("commit: sync, on.failure: { " + how + " }"); };
-  const Lines whole{"lag(g) == 0", "unread(g) == 0", "processed_again(g) == 0"};
-  const auto with = [&whole](Lines lines) {
-    lines.insert(lines.end(), whole.begin(), whole.end());
+TEST_CASE("an application retries, skips or dead-letters a failed record as configured", "[workload]") {
+  const auto fails = [](const std::string& policy) { return consumer_scenario("commit: sync, on.failure: { " + policy + " }"); };
+  const Lines caught_up{"lag(g) == 0", "unread(g) == 0", "processed_again(g) == 0"};
+  const auto with = [&caught_up](Lines lines) {
+    lines.insert(lines.end(), caught_up.begin(), caught_up.end());
     return lines;
   };
-  // In place: the record behind it waits for it, and order is kept.
+  // A retry in place blocks the next record and keeps the order.
   CHECK(broken(fails("fail.offsets: { t-0: 5 }, fail.times: 3, then: retry, backoff: 2s"),
                with({"failures(g) == 3", "retried(g) == 3", "processed(g) == 100",
                      "processed_out_of_order(g) == 0"})) == "");
@@ -37,7 +37,7 @@ TEST_CASE("what an application does with records that fail", "[workload]") {
                with({"failures(g) == 30", "given_up(g) == 10", "retried(g) == 20"})) == "");
   CHECK(broken(fails("fail.keys: k3, then: dead_letter(dead)"),
                with({"dead_lettered(g) == 10", "log_end(dead-0) == 10", "processed(g) == 90"})) == "");
-  // It fails where it is read first, and in the first retry topic; out of the second it works.
+  // The record fails in the original topic and in the first retry topic. It succeeds in the second retry topic.
   CHECK(broken(fails("fail.offsets: { t-0: 5 }, fail.times: 2, then: retry_topics, "
                      "retry_topics: [{ topic: again, delay: 3s }, { topic: later, delay: 10s }]"),
                with({"sent_on(g) == 2", "retried(g) == 2", "processed(g) == 100", "processed(g, later) == 1",
@@ -47,13 +47,13 @@ TEST_CASE("what an application does with records that fail", "[workload]") {
                with({"sent_on(g) == 1", "dead_lettered(g) == 1", "failures(g) == 2", "log_end(dead-0) == 1"})) == "");
 }
 
-TEST_CASE("who polls on between attempts stays in its group and reads other partitions", "[workload]") {
-  const auto stuck = [](const std::string& how) {
+TEST_CASE("a consumer that polls between retries stays in its group and consumes other partitions", "[workload]") {
+  const auto stuck = [](const std::string& policy) {
     return "name: stuck\nduration: 60s\nsettle: 0s\ntopics: { t: { partitions: 2, preload: { records: 50, spacing: 1s "
            "} } }\n"
            "consumers: { g: { topics: [t], process: 10ms, commit: sync, on.failure: { fail.offsets: { t-0: 5 }, "
            "then: " +
-           how + " }, config: { auto.offset.reset: earliest, max.poll.interval.ms: 20000 } } }\n";
+           policy + " }, config: { auto.offset.reset: earliest, max.poll.interval.ms: 20000 } } }\n";
   };
   CHECK(broken(stuck("retry, keep.polling: true"),
                {"members(g) == 1", "committed(g, t-0) == 5", "committed(g, t-1) == 50", "failures(g) > 40",
@@ -63,21 +63,21 @@ TEST_CASE("who polls on between attempts stays in its group and reads other part
                {"failures(g) == 4", "given_up(g) == 1", "processed(g) == 99"}) == "");
 }
 
-TEST_CASE("a record that ends the process is met again", "[workload]") {
+TEST_CASE("a record that ends the process is redelivered after the restart", "[workload]") {
   const std::string pill = "commit: sync, on.failure: { fail.offsets: { t-0: 5 }, ";
   const std::string polls = "max.poll.records: 5, session.timeout.ms: 6000, heartbeat.interval.ms: 1000";
-  // Nobody starts it again: the group stands where it stood.
-  CHECK(broken(reader(pill + "then: close }", "", polls),
+  // Without a restart, the committed offset does not advance.
+  CHECK(broken(consumer_scenario(pill + "then: close }", "", polls),
                {"committed(g, t-0) == 5", "failures(g) == 1", "members(g) == 0", "not alive(g/1)"}) == "");
-  CHECK(broken(reader(pill + "fail.times: 1, then: close, restart: 1s }", "  - { wait: 20s }\n", polls),
+  CHECK(broken(consumer_scenario(pill + "fail.times: 1, then: close, restart: 1s }", "  - { wait: 20s }\n", polls),
                {"failures(g) >= 2", "committed(g, t-0) == 5"}) == "");
-  CHECK(broken(reader(pill + "then: crash, restart: 1s }", "", polls),
+  CHECK(broken(consumer_scenario(pill + "then: crash, restart: 1s }", "", polls),
                {"failures(g) >= 5", "committed(g, t-0) == 5", "rebalances(g) >= 4"}) == "");
 }
 
-TEST_CASE("threads keep the order that they are told to keep", "[workload]") {
+TEST_CASE("worker threads keep the configured order", "[workload]") {
   const auto threads = [](const std::string& order) {
-    return reader("commit: sync, workers: { threads: 4, order: " + order + " }, process.poll: 1ms");
+    return consumer_scenario("commit: sync, workers: { threads: 4, order: " + order + " }, process.poll: 1ms");
   };
   const Lines done{"processed(g) == 100", "committed(g, t-0) == 100", "processed_again(g) == 0", "in_hand(g) == 0"};
   const auto with = [&done](const std::string& line) {
@@ -90,31 +90,31 @@ TEST_CASE("threads keep the order that they are told to keep", "[workload]") {
   CHECK(broken(threads("none"), with("time(processed(g) == 100) < 8s")) == "");
 }
 
-TEST_CASE("commits run ahead of threads, or wait for them", "[workload]") {
+TEST_CASE("a commit before the worker threads finish loses records in a crash, and a commit after them does not", "[workload]") {
   const std::string crash = "  - { when: processed(g) == 40, crash: g/1, for: 1s }\n";
-  CHECK(broken(reader("commit: before, workers: 2", crash), {"never_processed(g) == 60", "processed(g) == 40"}) == "");
-  CHECK(broken(reader("commit: sync, workers: 2", crash), {"never_processed(g) == 0", "processed_again(g) <= 40"}) ==
+  CHECK(broken(consumer_scenario("commit: before, workers: 2", crash), {"never_processed(g) == 60", "processed(g) == 40"}) == "");
+  CHECK(broken(consumer_scenario("commit: sync, workers: 2", crash), {"never_processed(g) == 0", "processed_again(g) <= 40"}) ==
         "");
 }
 
 TEST_CASE("a consumer with threads pauses above its limit", "[workload]") {
   const std::string polls = "max.poll.records: 10";
-  CHECK(broken(reader("workers: { threads: 1, pause.above: 20 records }", "", polls),
+  CHECK(broken(consumer_scenario("workers: { threads: 1, pause.above: 20 records }", "", polls),
                {"max(in_hand(g)) between 21 and 30", "processed(g) == 100", "rebalances(g) == 0"}) == "");
-  CHECK(broken(reader("workers: 1", "", polls), {"max(in_hand(g)) > 90", "processed(g) == 100"}) == "");
+  CHECK(broken(consumer_scenario("workers: 1", "", polls), {"max(in_hand(g)) > 90", "processed(g) == 100"}) == "");
 }
 
-TEST_CASE("what is written down is not done again", "[workload]") {
+TEST_CASE("deduplication prevents the reprocessing of redelivered records", "[workload]") {
   const std::string crash = "  - { when: processed(g) == 40, crash: g/1, for: 1s }\n";
   for (const char* by : {"id", "offset"})
-    CHECK(broken(reader(std::string{"commit: sync, deduplicate: "} + by, crash),
+    CHECK(broken(consumer_scenario(std::string{"commit: sync, deduplicate: "} + by, crash),
                  {"redelivered(g) == 100", "deduplicated(g) == 40", "processed(g) == 100",
                   "processed_again(g) == 0"}) == "");
 }
 
 TEST_CASE("a crash between the dead letter and the commit sends it twice", "[workload]") {
   const std::string crash = "  - { when: dead_lettered(g) == 1, crash: g/1, for: 1s }\n";
-  CHECK(broken(reader("commit: sync, on.failure: { fail.offsets: { t-0: 5 }, then: dead_letter(dead) }", crash),
+  CHECK(broken(consumer_scenario("commit: sync, on.failure: { fail.offsets: { t-0: 5 }, then: dead_letter(dead) }", crash),
                {"dead_lettered(g) == 2", "dead_lettered_again(g) == 1", "log_end(dead-0) == 2"}) == "");
 }
 

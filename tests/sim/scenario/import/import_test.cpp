@@ -17,12 +17,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// `--- file NAME` begins a file that is imported, `--- beside NAME` one that only lies there.
-struct Given {
+// Writes the input files of a case. `--- file NAME` begins a file that is imported. `--- beside NAME` begins a file
+// that is only stored in the same folder.
+struct InputFiles {
   fs::path folder = fs::temp_directory_path() / ("kafkasim-import-" + std::to_string(getpid()));
   std::vector<std::string> arguments{"import"};
 
-  explicit Given(const std::string& input) {
+  explicit InputFiles(const std::string& input) {
     fs::remove_all(folder);
     fs::create_directories(folder);
     std::ofstream file;
@@ -39,9 +40,9 @@ struct Given {
       if (imported) arguments.push_back(path.string());
     }
   }
-  Given(const Given&) = delete;
-  Given& operator=(const Given&) = delete;
-  ~Given() { fs::remove_all(folder); }
+  InputFiles(const InputFiles&) = delete;
+  InputFiles& operator=(const InputFiles&) = delete;
+  ~InputFiles() { fs::remove_all(folder); }
 
   // The folder's name differs each time.
   std::string without_folder(std::string text) const {
@@ -67,34 +68,34 @@ std::string scenario_in(const std::string& output) {
 
 }  // namespace
 
-TEST_CASE("files of other tools become scenarios that can be run; secrets stay behind", "[import]") {
+TEST_CASE("the files of other tools become valid scenarios without their secrets", "[import]") {
   const std::string path = test::source_path("tests/sim/scenario/import/files.txt");
   auto cases = test::read_cases(path);
   REQUIRE(cases.size() > 20);
   for (auto& [title, input, expected] : cases) {
     INFO(title);
-    const Given given{input};
-    const testing::Typed made = testing::type(given.arguments);
-    const std::string actual = made.out + given.without_folder(made.err);
+    const InputFiles files{input};
+    const testing::CliResult imported_scenario = testing::run_cli(files.arguments);
+    const std::string actual = imported_scenario.out + files.without_folder(imported_scenario.err);
     if (test::rewrites_cases() && scenario_in(actual) == scenario_in(expected)) expected = actual;
     CHECK(actual == expected);
-    CHECK((made.out + made.err).find("hidden") == std::string::npos);
-    CHECK(made.code == (made.out.empty() ? exit_code::usage : exit_code::holds));
-    if (made.out.empty()) continue;
-    const std::string scenario = (given.folder / "made.yaml").string();
-    std::ofstream{scenario} << made.out;
-    const testing::Typed checked = testing::type({"check", scenario});
+    CHECK((imported_scenario.out + imported_scenario.err).find("hidden") == std::string::npos);
+    CHECK(imported_scenario.code == (imported_scenario.out.empty() ? exit_code::usage : exit_code::holds));
+    if (imported_scenario.out.empty()) continue;
+    const std::string scenario = (files.folder / "made.yaml").string();
+    std::ofstream{scenario} << imported_scenario.out;
+    const testing::CliResult checked = testing::run_cli({"check", scenario});
     INFO(checked.err);
     CHECK(checked.code == exit_code::holds);
   }
   if (test::rewrites_cases()) test::write_cases(path, cases);
 }
 
-TEST_CASE("variables of shells and of Spring", "[import]") {
+TEST_CASE("shell variables and Spring placeholders are expanded", "[import]") {
   const Variables known{{"A", "1"}, {"EMPTY", ""}, {"B", "${A}"}, {"LOOP", "${LOOP}"}};
   struct Row {
     const char* text;
-    const char* shell;  // "?" = not known
+    const char* shell;  // "?" if the value is unknown
     const char* spring;
   };
   const Row rows[] = {
@@ -128,7 +129,7 @@ TEST_CASE("env files are read as docker reads them", "[import]") {
                        "nothing\nF=\n") == expected);
 }
 
-TEST_CASE("Spring's names, units and profiles", "[import]") {
+TEST_CASE("Spring's property names, units and profiles are understood", "[import]") {
   struct Path {
     const char* written;
     const char* path;
@@ -144,19 +145,19 @@ TEST_CASE("Spring's names, units and profiles", "[import]") {
   };
   for (const Path& row : paths) CHECK(spring_path(row.written) == row.path);
 
-  struct Said {
+  struct Conversion {
     const char* setting;
     const char* value;
     const char* kafka;
   };
-  const Said values[] = {
+  const Conversion values[] = {
       {"fetch.max.wait.ms", "500", "500"},     {"fetch.max.wait.ms", "2s", "2000"},
       {"max.poll.interval.ms", "1m", "60000"}, {"max.poll.interval.ms", "PT1M30S", "90000"},
       {"max.poll.interval.ms", "1us", "1us"},  {"max.poll.interval.ms", "soon", "soon"},
       {"batch.size", "32KB", "32768"},         {"buffer.memory", "64mb", "67108864"},
       {"fetch.min.bytes", "1B", "1"},          {"acks", "all", "all"},
   };
-  for (const Said& row : values) CHECK(kafka_value(row.setting, row.value) == row.kafka);
+  for (const Conversion& row : values) CHECK(kafka_value(row.setting, row.value) == row.kafka);
 
   struct Profile {
     const char* expression;

@@ -1,10 +1,10 @@
-// Java's texts for durations, as auto.offset.reset takes them.
+// Durations in Java's ISO 8601 format, which auto.offset.reset accepts.
 #include "sim/scenario/literals/iso_duration.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
 
-TEST_CASE("durations as Java writes them are read, and written in its short form", "[scenario]") {
+TEST_CASE("ISO 8601 durations are parsed, and written in Java's short form", "[scenario]") {
   struct Case {
     std::string text;
     std::optional<Duration> span;

@@ -1,4 +1,4 @@
-// Kafka's own files in a scenario.
+// Kafka's .properties files, and their use in a scenario.
 #include "sim/scenario/literals/properties.hpp"
 
 #include <unistd.h>
@@ -33,26 +33,26 @@ TEST_CASE("properties are read as Java reads them", "[scenario]") {
   for (const Row& row : rows) {
     INFO(row.text);
     std::vector<std::pair<std::string, std::string>> found;
-    for (const Property& one : parse_properties(row.text)) found.emplace_back(one.key, one.value);
+    for (const Property& property : parse_properties(row.text)) found.emplace_back(property.key, property.value);
     CHECK(found == row.properties);
   }
 }
 
-TEST_CASE("config: FILE stands for what the file says, and for what it does not", "[scenario]") {
-  const std::filesystem::path home =
+TEST_CASE("config: FILE uses the settings of the file, and Kafka's defaults for the others", "[scenario]") {
+  const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / ("kafkasim-properties-" + std::to_string(getpid()));
-  std::filesystem::create_directories(home);
-  std::ofstream{home / "server.properties"} << "broker.id=1\nmin.insync.replicas=2\nzookeeper.connect=z:2181\n"
+  std::filesystem::create_directories(folder);
+  std::ofstream{folder / "server.properties"} << "broker.id=1\nmin.insync.replicas=2\nzookeeper.connect=z:2181\n"
                                                "ssl.key.password=hidden\nlog.retention.hours=2\nmy.own=1\n";
   const std::string text =
       "name: x\ncluster: { config: server.properties }\ntopics: { orders.v1: {}, t: { partitions: 4, "
       "replication.factor: 3 } }\n"
       "variants:\n  plain: {}\n  more: { cluster.config: [server.properties, { num.partitions: 6 }], "
       "topics.orders.v1.replication.factor: 2 }\n";
-  const Loaded loaded = load_scenario((home / "x.yaml").string(), text);
-  const std::string said = render(loaded.diagnostics, false);
-  std::filesystem::remove_all(home);
-  INFO(said);
+  const Loaded loaded = load_scenario((folder / "x.yaml").string(), text);
+  const std::string diagnostics = render(loaded.diagnostics, false);
+  std::filesystem::remove_all(folder);
+  INFO(diagnostics);
   REQUIRE(loaded.scenarios.size() == 2);
   const Scenario &plain = loaded.scenarios[0], &more = loaded.scenarios[1];
   CHECK(plain.cluster.config.min_insync_replicas == 2);
@@ -62,37 +62,37 @@ TEST_CASE("config: FILE stands for what the file says, and for what it does not"
   CHECK(plain.topics[1].partitions == 4);
   CHECK(more.topics[0].partitions == 6);
   CHECK(more.topics[0].replication_factor == 2);
-  CHECK(said.find("use Kafka's default of 1") != std::string::npos);
-  CHECK(said.find("'zookeeper.connect' was removed in Kafka 4.0") != std::string::npos);
-  CHECK(said.find("settings: 'my.own'") != std::string::npos);
-  CHECK(said.find("2 settings about connections, security, directories or metrics") != std::string::npos);
-  CHECK(said.find("hidden") == std::string::npos);
+  CHECK(diagnostics.find("use Kafka's default of 1") != std::string::npos);
+  CHECK(diagnostics.find("'zookeeper.connect' was removed in Kafka 4.0") != std::string::npos);
+  CHECK(diagnostics.find("settings: 'my.own'") != std::string::npos);
+  CHECK(diagnostics.find("2 settings about connections, security, directories or metrics") != std::string::npos);
+  CHECK(diagnostics.find("hidden") == std::string::npos);
 }
 
-TEST_CASE("a client's own file need not change for a simulation", "[scenario]") {
-  const std::filesystem::path home =
+TEST_CASE("a client's real properties file loads unchanged", "[scenario]") {
+  const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / ("kafkasim-client-file-" + std::to_string(getpid()));
-  std::filesystem::create_directories(home);
-  std::ofstream{home / "consumer.properties"}
+  std::filesystem::create_directories(folder);
+  std::ofstream{folder / "consumer.properties"}
       << "\xef\xbb\xbfmax.poll.records=5\ngroup.id=billing\nsasl.jaas.config=PlainLoginModule required\n  hidden\n"
          "partition.assignment.strategy=com.acme.MyAssignor\n";
   const Loaded loaded =
-      load_scenario((home / "x.yaml").string(),
+      load_scenario((folder / "x.yaml").string(),
                     "name: x\ntopics: { t: {} }\nconsumers: { g: { topics: [t], config: consumer.properties } }\n");
-  const std::string said = render(loaded.diagnostics, false);
-  std::filesystem::remove_all(home);
-  INFO(said);
+  const std::string diagnostics = render(loaded.diagnostics, false);
+  std::filesystem::remove_all(folder);
+  INFO(diagnostics);
   REQUIRE(loaded.scenarios.size() == 1);
   CHECK(loaded.scenarios[0].consumers[0].members[0].config.max_poll_records == 5);
-  CHECK(said.find("byte order mark before 'max.poll.records'") != std::string::npos);
-  CHECK(said.find("'partition.assignment.strategy' is ignored: unknown assignor 'com.acme.MyAssignor'") !=
+  CHECK(diagnostics.find("byte order mark before 'max.poll.records'") != std::string::npos);
+  CHECK(diagnostics.find("'partition.assignment.strategy' is ignored: unknown assignor 'com.acme.MyAssignor'") !=
         std::string::npos);
-  CHECK(said.find("'group.id' has no effect") != std::string::npos);
-  CHECK(said.find("settings: '...'") != std::string::npos);
-  CHECK(said.find("hidden") == std::string::npos);
+  CHECK(diagnostics.find("'group.id' has no effect") != std::string::npos);
+  CHECK(diagnostics.find("settings: '...'") != std::string::npos);
+  CHECK(diagnostics.find("hidden") == std::string::npos);
 }
 
-TEST_CASE("thousands of variants cost no more than each its share", "[scenario]") {
+TEST_CASE("a scenario with thousands of variants loads, and each variant gets its own expectations", "[scenario]") {
   std::string text = "name: x\ntopics: { t: {} }\nproducers: { p: { topic: t } }\nvariants:\n";
   for (int i = 0; i < 2000; ++i)
     text += "  v" + std::to_string(i) + ": { producers.p.rate: " + std::to_string(i + 1) + "/s }\n";

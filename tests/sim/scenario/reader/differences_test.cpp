@@ -1,4 +1,4 @@
-// What sets variants and clients apart, in the words of the file.
+// The settings that distinguish variants and clients, written as in the scenario file.
 #include "sim/scenario/model/scenario.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -15,7 +15,7 @@ std::string traits(const std::string& yaml) {
 
 }  // namespace
 
-TEST_CASE("variants are told apart by the settings they change", "[scenario]") {
+TEST_CASE("variants are distinguished by the settings that they change", "[scenario]") {
   CHECK(traits(R"(topics: { t: {} }
 producers: { p: { topic: t, rate: 1/s, config: { linger.ms: 5 } } }
 variants:
@@ -25,7 +25,7 @@ variants:
 )") == "safe: acks=all, rate=1/s\nfast: acks=1, rate=1/s\nslow: acks=all, rate=2/s\n");
 }
 
-TEST_CASE("settings have their whole names, and the greatest number is none", "[scenario]") {
+TEST_CASE("a distinguishing setting has its full name, and its maximum value reads as never", "[scenario]") {
   CHECK(traits(R"(topics: { t: {} }
 variants:
   remembered: {}
@@ -38,7 +38,7 @@ variants:
 )") == "lazy: flush.messages=never\neager: flush.messages=1\n");
 }
 
-TEST_CASE("a member has what its group says, and classes come without their packages", "[scenario]") {
+TEST_CASE("a member inherits the keys of its group, and class names have no package", "[scenario]") {
   CHECK(traits(R"(topics: { t: {} }
 consumers: { g: { topics: [t], process: 7min, members: { 1: {}, 2: {} } } }
 variants:
@@ -54,7 +54,7 @@ variants:
        "eager: partition.assignment.strategy=range\n");
 }
 
-TEST_CASE("of many settings each variant says what is special about it", "[scenario]") {
+TEST_CASE("if many settings differ, each variant lists only its own differences", "[scenario]") {
   CHECK(traits(R"(topics: { t: {} }
 producers: { p: { topic: t, rate: 1/s } }
 variants:
@@ -65,7 +65,7 @@ variants:
 )") == "usual: acks=all, rate=1/s, partitions=1\nfast: acks=1\nbusy: rate=2/s\nwide: partitions=3\n");
 }
 
-TEST_CASE("so are several clients of one run", "[scenario]") {
+TEST_CASE("the clients of one run are distinguished by their settings", "[scenario]") {
   CHECK(traits(R"(topics: { t: {}, u: {} }
 producers:
   careful: { topic: t, rate: 1/s }

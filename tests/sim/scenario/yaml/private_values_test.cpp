@@ -19,7 +19,7 @@ TEST_CASE("lines are shown without values of settings that are not modelled", "[
       {"  p: { topic: t, config: { ssl.key.password: 'hun, ter', acks: 7 } }", 64,
        "  p: { topic: t, config: { ssl.key.password: ..., acks: 7 } }", 57},
       {"  config: { compression.type: lz4, acks: 1 }", 31, "  config: { compression.type: ..., acks: 1 }", 31},
-      {"  config: { sasl.jass.config: hunter2 }", 13, "  config: { sasl.jass.config: ... }", 13},  // a slip
+      {"  config: { sasl.jass.config: hunter2 }", 13, "  config: { sasl.jass.config: ... }", 13},  // a typo
       {"  a: { producers.p.config: { acks: 2 } }", 6, "  a: { producers.p.config: { acks: 2 } }", 6},
       {"  a: { producers.p.config.acks: 2 }", 8, "  a: { producers.p.config.acks: 2 }", 8},
       {"  a: { cluster.network.latency: 5 }", 8, "  a: { cluster.network.latency: 5 }", 8},
@@ -47,16 +47,16 @@ TEST_CASE("no message shows the value of a setting that is not modelled", "[scen
        }) {
     const Loaded loaded = load_scenario("x.yaml", top + config);
     CHECK_FALSE(loaded.diagnostics.empty());
-    const std::string said = render(loaded.diagnostics, false);
-    INFO(said);
-    CHECK(said.find("hunter2") == std::string::npos);
+    const std::string messages = render(loaded.diagnostics, false);
+    INFO(messages);
+    CHECK(messages.find("hunter2") == std::string::npos);
   }
   const Loaded set =
       load_scenario("x.yaml", top + "      acks: all\n", {{"producers.p.config.ssl.key.password=hunter2"}, {}});
   CHECK(render(set.diagnostics, false).find("--set producers.p.config.ssl.key.password: warning") == 0);
 }
 
-TEST_CASE("a kept scenario is the file, or the same without what is nobody's business", "[scenario]") {
+TEST_CASE("a saved scenario equals the file, except that private values are removed", "[scenario]") {
   std::vector<std::string> sets;
   const std::string plain = "# a comment\nname: x\ntopics: { t: {} }\n";
   CHECK(files_to_save("some/x.yaml", plain, sets).front().text == plain);
@@ -79,7 +79,7 @@ TEST_CASE("a kept scenario is the file, or the same without what is nobody's bus
   CHECK(files[2].copy_of == "some/b/c.csv");
   CHECK(sets == std::vector<std::string>{"producers.p.config={ssl.key.password: ~, acks: 1}", "duration=3s"});
 
-  // It says the same: read back and written again nothing changes, and texts are as they were.
+  // The saved file has the same meaning: its texts are unchanged, and parsing and writing it again changes nothing.
   Diagnostics none;
   const Node before = parse_yaml("", full, none), after = parse_yaml("", files[0].text, none);
   CHECK_FALSE(none.has_errors());
