@@ -10,7 +10,7 @@
 
 #include "tests/released/archive.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::released {
 namespace {

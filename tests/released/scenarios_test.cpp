@@ -9,7 +9,7 @@
 #include "tests/released/archive.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::released {
 namespace {
@@ -30,7 +30,7 @@ struct Correction {
 };
 
 std::vector<Correction> corrections() {
-  std::ifstream file{KAFKASIM_SOURCE_DIR "/tests/released/turned.txt"};
+  std::ifstream file{KAFKASIM_SOURCE_DIR "/tests/released/corrected.txt"};
   std::vector<Correction> rows;
   for (std::string row; std::getline(file, row);) {
     if (row.empty() || row[0] == '#') continue;

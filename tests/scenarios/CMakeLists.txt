@@ -1,2 +1,3 @@
 kafkasim_unit_tests(scenarios
-  SOURCES answers_test.cpp real_clusters_test.cpp reality_test.cpp rules_test.cpp shipped_test.cpp strangers_test.cpp)
+  SOURCES quiz_answers_test.cpp real_clusters_test.cpp reality_test.cpp rules_test.cpp shipped_test.cpp
+    stream_independence_test.cpp)

@@ -12,7 +12,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/common/util/trace_file.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/scenario/import/variables.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -3,7 +3,7 @@
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim::instants_test {
+namespace kafkasim::sim::entry_scopes_test {
 
 using testing::surprises;
 
@@ -128,4 +128,4 @@ timeline:
   }
 }
 
-}  // namespace kafkasim::sim::instants_test
+}  // namespace kafkasim::sim::entry_scopes_test

@@ -3,7 +3,7 @@
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim::growth_test {
+namespace kafkasim::sim::new_partitions_test {
 
 using testing::broken;
 
@@ -42,4 +42,4 @@ TEST_CASE("what never comes to be is a mistake all the same", "[fault]") {
   CHECK(found[0].message.find("'t-3' is not a valid argument here") == 0);
 }
 
-}  // namespace kafkasim::sim::growth_test
+}  // namespace kafkasim::sim::new_partitions_test

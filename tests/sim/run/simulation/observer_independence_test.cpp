@@ -10,7 +10,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/questions.hpp"
+#include "tests/support/added_expectations.hpp"
 #include "tests/support/run.hpp"
 
 namespace kafkasim::sim {

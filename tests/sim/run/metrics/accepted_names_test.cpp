@@ -6,7 +6,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim::contract_test {
+namespace kafkasim::sim::accepted_names_test {
 namespace {
 
 constexpr const char* kWorld = R"(name: contract
@@ -213,4 +213,4 @@ TEST_CASE("every verb of the contract is accepted", "[scenario]") {
   }
 }
 
-}  // namespace kafkasim::sim::contract_test
+}  // namespace kafkasim::sim::accepted_names_test

@@ -1,4 +1,4 @@
-#include "tests/support/questions.hpp"
+#include "tests/support/added_expectations.hpp"
 
 #include <algorithm>
 #include <map>

@@ -11,9 +11,9 @@
 #include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
-namespace kafkasim::sim::asked_test {
+namespace kafkasim::sim::answer_test {
 
 const char* const kLesson = "scenarios/durability/acks-and-a-leader-crash.yaml";
 
@@ -25,7 +25,7 @@ testing::CliResult ask(const std::string& command, const std::string& scenario =
   for (std::string word; text >> word;) words.push_back(word);
   std::string& file = words.at(1);
   if (file != "-") {
-    file = test::source_path(file.ends_with(".yaml") ? file : "tests/sim/commands/why/asked/" + file + ".yaml");
+    file = test::source_path(file.ends_with(".yaml") ? file : "tests/sim/commands/why/scenarios/" + file + ".yaml");
     return testing::run_cli(words);
   }
   file = (std::filesystem::temp_directory_path() / ("kafkasim-why-" + std::to_string(getpid()) + ".yaml")).string();
@@ -102,4 +102,4 @@ TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
   }
 }
 
-}  // namespace kafkasim::sim::asked_test
+}  // namespace kafkasim::sim::answer_test

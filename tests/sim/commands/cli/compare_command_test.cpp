@@ -7,7 +7,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -9,7 +9,7 @@
 #include "tests/support/simulation_state.hpp"
 #include "tests/support/state_kinds.hpp"
 
-namespace kafkasim::sim::state_whole_test {
+namespace kafkasim::sim::state_coverage_test {
 namespace {
 
 constexpr const char* kBusy = R"(
@@ -169,4 +169,4 @@ TEST_CASE("each state member affects the hash, the printed state and comparisons
   CHECK(probe.unnoticed() == "");
 }
 
-}  // namespace kafkasim::sim::state_whole_test
+}  // namespace kafkasim::sim::state_coverage_test

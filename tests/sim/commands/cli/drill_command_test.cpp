@@ -8,7 +8,7 @@
 #include "sim/common/text/message.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {

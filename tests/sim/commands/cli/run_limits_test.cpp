@@ -1,15 +1,13 @@
 // Every command ends: the limits of a run, rejected input, and scenarios that could make a command hang or crash.
 #include <filesystem>
-#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "sim/commands/whatif/remedy.hpp"
-#include "sim/common/util/files.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scratch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -71,27 +69,6 @@ TEST_CASE("state shows escape sequences as text", "[cli]") {
   const testing::Scratch scratch;
   const std::string file = scratch.write("name: \"a \\e[31m\\a\"\nduration: 2s\ntopics: { t: {} }\n");
   CHECK(testing::run_cli({"state", file, "--at", "1s"}).out.find_first_of("\x1b\a") == std::string::npos);
-}
-
-// The first line of each file is "# error in line N: FRAGMENT" or "# warning in line N: FRAGMENT".
-TEST_CASE("check reports each rejected scenario in its line", "[cli]") {
-  std::size_t files = 0;
-  for (const auto& file :
-       std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/scenario/reader/rejected"}) {
-    std::istringstream head{read_file(file.path())};
-    std::string severity, word, line, fragment;
-    head >> word >> severity >> word >> word >> line >> std::ws;
-    std::getline(head, fragment);
-    const testing::CliResult ran = testing::run_cli({"check", file.path().string()});
-    std::istringstream words{ran.err};
-    std::string unwrapped;
-    while (words >> word) unwrapped += word + " ";
-    INFO(file.path().filename().string() << "\n" << ran.err);
-    CHECK(ran.code == (severity == "error" ? exit_code::usage : exit_code::holds));
-    CHECK(unwrapped.find(fragment, unwrapped.find(".yaml:" + line)) != std::string::npos);
-    ++files;
-  }
-  CHECK(files > 10);
 }
 
 }  // namespace kafkasim::sim

@@ -8,12 +8,12 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim::truths_test {
+namespace kafkasim::sim::known_values_test {
 namespace {
 
 std::vector<std::filesystem::path> files() {
   std::vector<std::filesystem::path> found;
-  for (const auto& entry : std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/truths"})
+  for (const auto& entry : std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/known_values"})
     found.push_back(entry.path());
   std::sort(found.begin(), found.end());
   return found;
@@ -37,4 +37,4 @@ TEST_CASE("metrics have their known values, whatever the seed", "[measure][truth
     }
 }
 
-}  // namespace kafkasim::sim::truths_test
+}  // namespace kafkasim::sim::known_values_test

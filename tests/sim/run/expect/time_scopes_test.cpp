@@ -2,7 +2,7 @@
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim::when_test {
+namespace kafkasim::sim::time_scopes_test {
 namespace {
 
 using testing::surprises;
@@ -193,4 +193,4 @@ expect:
   CHECK(outcomes[1].value.find("2") != std::string::npos);
 }
 
-}  // namespace kafkasim::sim::when_test
+}  // namespace kafkasim::sim::time_scopes_test

@@ -5,7 +5,7 @@
 #include "sim/commands/cli/command_help.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scratch.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim {
 namespace {

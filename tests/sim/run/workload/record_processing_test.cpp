@@ -2,7 +2,7 @@
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim::record_work_test {
+namespace kafkasim::sim::record_processing_test {
 namespace {
 
 using testing::broken;
@@ -118,4 +118,4 @@ TEST_CASE("a crash between the dead letter and the commit sends it twice", "[wor
                {"dead_lettered(g) == 2", "dead_lettered_again(g) == 1", "log_end(dead-0) == 2"}) == "");
 }
 
-}  // namespace kafkasim::sim::record_work_test
+}  // namespace kafkasim::sim::record_processing_test

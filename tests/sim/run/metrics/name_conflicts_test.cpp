@@ -11,7 +11,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim::own_names_test {
+namespace kafkasim::sim::name_conflicts_test {
 namespace {
 
 // These metrics are also keywords of targets (`leader of orders-0`), so no file can use them as names.
@@ -111,4 +111,4 @@ TEST_CASE("a metric without arguments needs no parentheses unless the scenario d
   CHECK(compiled("lag", "p") == "error: 'lag' alone is not a condition");
 }
 
-}  // namespace kafkasim::sim::own_names_test
+}  // namespace kafkasim::sim::name_conflicts_test

@@ -7,7 +7,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
-#include "tests/support/typed.hpp"
+#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::explore_command_test {
 namespace {
@@ -83,7 +83,7 @@ TEST_CASE("explore overwrites neither its input nor the results of a run", "[cli
   CHECK(over.code == exit_code::usage);
   CHECK(contains(over.err, "contains the results of a run"));
   CHECK(fs::exists(folder.file("kept/kafkasim.files")));
-  // it replaces its own files
+  // The command replaces the files that it wrote itself.
   CHECK(explore(folder.file("bills.yaml"), folder.file("found")).code == exit_code::fails);
 }
 

@@ -2,7 +2,7 @@
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim::calls_test {
+namespace kafkasim::sim::client_calls_test {
 namespace {
 
 using testing::broken;
@@ -241,4 +241,4 @@ TEST_CASE("a key is as long as its text, unless key.size says otherwise", "[call
                {"size(t-0) == 159"}) == "");
 }
 
-}  // namespace kafkasim::sim::calls_test
+}  // namespace kafkasim::sim::client_calls_test
