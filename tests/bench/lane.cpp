@@ -185,7 +185,8 @@ class Cluster {
   Duration append_time(std::uint32_t handle) {
     const Message& message = messages_[handle];
     std::uint64_t batches = message.kind == Message::Kind::produce ? 1 : 0;
-    for (std::size_t tp = message.partition; message.kind == Message::Kind::replicate && tp < kPartitions; tp += kBrokers)
+    for (std::size_t tp = message.partition; message.kind == Message::Kind::replicate && tp < kPartitions;
+         tp += kBrokers)
       batches += message.upto[tp] - logs_[message.from][tp].size();
     Duration work{};
     for (; batches > 0; --batches) work += draw(append_, Choice::service_time) + Duration{flow_.bytes / 2};
@@ -263,7 +264,7 @@ class Cluster {
     });
   }
 
-// --- followers and consumers --------------------------------------------------------------------------------------
+  // --- followers and consumers --------------------------------------------------------------------------------------
   void fetch(Message::Kind kind, std::size_t from, std::size_t leader, std::size_t partition) {
     const std::uint32_t handle = new_message();
     messages_[handle].kind = kind;

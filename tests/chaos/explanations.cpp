@@ -140,7 +140,8 @@ class Properties {
       const std::optional<Result> rerun = analyzed(changed);
       for (const Finding& finding : result.findings)
         if (rerun && finding.entries == entries)
-          require("blame", !has_same_finding(*rerun, finding), "it also occurs without its faults: " + described(finding));
+          require("blame", !has_same_finding(*rerun, finding),
+                  "it also occurs without its faults: " + described(finding));
     }
   }
 

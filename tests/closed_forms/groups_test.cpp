@@ -61,7 +61,8 @@ timeline:
   }
 }
 
-TEST_CASE("Q14: with auto.offset.reset=latest a group skips what a new partition got before its assignment", "[closed-forms]") {
+TEST_CASE("Q14: with auto.offset.reset=latest a group skips what a new partition got before its assignment",
+          "[closed-forms]") {
   // Consumers refresh their metadata every M = 30 s, the producer every second. The new partition gets 50 records/s.
   // The number of skipped records is uniform between 0 and 50 M, less the producer's delay.
   const char* const text = R"(

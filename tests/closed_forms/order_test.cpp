@@ -61,7 +61,8 @@ TEST_CASE("Q18: keys spread over partitions like independent random draws", "[cl
   }
 }
 
-TEST_CASE("Q18: the loss of a rack affects one replica of each partition and a third of the leaders", "[closed-forms]") {
+TEST_CASE("Q18: the loss of a rack affects one replica of each partition and a third of the leaders",
+          "[closed-forms]") {
   const char* const text = R"(
 name: a rack is lost
 duration: 40s

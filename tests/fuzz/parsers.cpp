@@ -40,7 +40,9 @@ class InputWriter {
  private:
   std::size_t below(std::size_t bound) { return static_cast<std::size_t>(stream_.below(bound)); }
   bool one_in(std::size_t count) { return below(count) == 0; }
-  std::string_view pick(std::initializer_list<std::string_view> choices) { return choices.begin()[below(choices.size())]; }
+  std::string_view pick(std::initializer_list<std::string_view> choices) {
+    return choices.begin()[below(choices.size())];
+  }
   void write(std::initializer_list<std::string_view> choices) { text_ += pick(choices); }
 
   // --- expressions ---

@@ -57,7 +57,7 @@ std::string failed_expectations(const std::string& file, std::uint64_t seed) {
             return row.file == file && row.line == outcome.text;
           }))
         failures += file + " [" + scenario->variant + "] seed " + std::to_string(scenario->seed) + ": " + outcome.text +
-                  ": " + outcome.value + "\n";
+                    ": " + outcome.value + "\n";
   }
   return failures;
 }
@@ -79,7 +79,8 @@ TEST_CASE("released: every scenario file loads without a diagnostic", "[released
 }
 
 TEST_CASE("released: every metric can be evaluated in each of its forms", "[released]") {
-  const testing::CliResult ran = testing::run_cli({"run", KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml", "--quiet"});
+  const testing::CliResult ran =
+      testing::run_cli({"run", KAFKASIM_SOURCE_DIR "/tests/released/measures.yaml", "--quiet"});
   CHECK(ran.code == exit_code::holds);
   CHECK_THAT(ran.out, Catch::StartsWith("ok"));
 }
@@ -89,7 +90,8 @@ TEST_CASE("released: the expectations in the scenarios of 0.1.0 hold", "[release
   std::string failures;
   for (const std::string& file : files_in("scenarios")) {
     if (!testing::in_sample(file, 8)) continue;
-    if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file)) failures += failed_expectations(file, 0);
+    if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file))
+      failures += failed_expectations(file, 0);
     Stream draw = stream(1, "released/" + file);
     if (draw.below(8) == 0) failures += failed_expectations(file, 1 + draw.below(20));
   }

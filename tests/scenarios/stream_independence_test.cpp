@@ -64,8 +64,7 @@ std::string offsets_topic() {
 
 }  // namespace
 
-TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients",
-          "[luck]") {
+TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients", "[luck]") {
   for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
                                  "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
     for (const std::uint64_t seed : {1, 2}) {

@@ -10,10 +10,10 @@ kafkasim_unit_tests(sim
     run/world/invariants_test.cpp run/world/traffic_test.cpp
   SOURCES commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
     commands/cli/explore_command_test.cpp commands/cli/output_errors_test.cpp present/terminal/progress_test.cpp
-    commands/cli/state_command_test.cpp commands/cli/run_limits_test.cpp scenario/reader/rejected_files_test.cpp commands/cli/help_and_hints_test.cpp
-    commands/explore/exploration_test.cpp commands/search/search_test.cpp commands/state/described_group_test.cpp
-    commands/whatif/prefix_snapshot_test.cpp common/util/parallel_test.cpp present/plot/axis_test.cpp
-    present/plot/columns_test.cpp scenario/import/import_test.cpp
+    commands/cli/state_command_test.cpp commands/cli/run_limits_test.cpp scenario/reader/rejected_files_test.cpp
+    commands/cli/help_and_hints_test.cpp commands/explore/exploration_test.cpp commands/search/search_test.cpp
+    commands/state/described_group_test.cpp commands/whatif/prefix_snapshot_test.cpp common/util/parallel_test.cpp
+    present/plot/axis_test.cpp present/plot/columns_test.cpp scenario/import/import_test.cpp
   SOURCES common/util/trace_file_test.cpp run/disk/disk_queue_test.cpp run/kernel/chooser_test.cpp
     run/kernel/default_tables_test.cpp run/kernel/distribution_test.cpp run/kernel/event_queue_test.cpp
     run/kernel/fingerprint_test.cpp run/kernel/luck_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
@@ -22,8 +22,9 @@ kafkasim_unit_tests(sim
     present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/summary_text_test.cpp
     record/recorder/lag_test.cpp record/recorder/series_test.cpp record/result/result_test.cpp
     record/trace/trace_compare_test.cpp run/expect/compile_test.cpp run/expect/entry_scopes_test.cpp
-    run/expect/time_scopes_test.cpp run/metrics/accepted_names_test.cpp run/metrics/name_conflicts_test.cpp run/metrics/known_values_test.cpp
-    run/world/observers_test.cpp scenario/expression/parser_test.cpp scenario/expression/value_test.cpp
+    run/expect/time_scopes_test.cpp run/metrics/accepted_names_test.cpp run/metrics/name_conflicts_test.cpp
+    run/metrics/known_values_test.cpp run/world/observers_test.cpp scenario/expression/parser_test.cpp
+    scenario/expression/value_test.cpp
   SOURCES common/util/json_value_test.cpp scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp
     scenario/literals/values_test.cpp scenario/reader/bad_input_test.cpp scenario/reader/load.cpp
     scenario/reader/damaged_files_test.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp

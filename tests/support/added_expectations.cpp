@@ -34,7 +34,8 @@ std::map<std::string, Words> arguments_of(const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers) arguments["P"].push_back(producer.name);
   for (const GroupSpec& group : scenario.consumers) {
     arguments["G"].push_back(group.name);
-    for (const MemberSpec& member : group.members) arguments["M"].push_back(group.name + "/" + std::to_string(member.number));
+    for (const MemberSpec& member : group.members)
+      arguments["M"].push_back(group.name + "/" + std::to_string(member.number));
   }
   add(arguments["tp"], topics);
   add(arguments["tp"], partitions);
@@ -77,7 +78,8 @@ Words split(const std::string& text, char separator) {
 
 // Calls that use each argument of each parameter at least once. Parameters with fewer arguments repeat them. If
 // `optional` is set, the calls include the optional parameters.
-Words calls(const std::string& name, const std::string& signature, std::map<std::string, Words>& arguments, bool optional) {
+Words calls(const std::string& name, const std::string& signature, std::map<std::string, Words>& arguments,
+            bool optional) {
   std::vector<const Words*> parameters;
   std::size_t count = 1;
   for (std::string kind : split(signature, ',')) {
@@ -91,7 +93,8 @@ Words calls(const std::string& name, const std::string& signature, std::map<std:
   Words found;
   for (std::size_t i = 0; i < count; ++i) {
     std::string call = name + "(";
-    for (std::size_t p = 0; p < parameters.size(); ++p) call += (p > 0 ? ", " : "") + (*parameters[p])[i % parameters[p]->size()];
+    for (std::size_t p = 0; p < parameters.size(); ++p)
+      call += (p > 0 ? ", " : "") + (*parameters[p])[i % parameters[p]->size()];
     found.push_back(call + ") != none");
   }
   return found;
@@ -108,7 +111,8 @@ std::vector<std::string> all_metric_calls(const Scenario& scenario) {
       Words signatures = split(std::string{row.signature}, '|');
       if (signatures.empty()) signatures.emplace_back();
       for (const std::string& signature : signatures)
-        for (const bool optional : {false, true}) add(lines, calls(std::string{row.name}, signature, arguments, optional));
+        for (const bool optional : {false, true})
+          add(lines, calls(std::string{row.name}, signature, arguments, optional));
     }
   std::sort(lines.begin(), lines.end());
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());

@@ -19,7 +19,7 @@ using Names = std::vector<std::string>;
 struct StateClass {
   std::string name;
   Names members;
-  Names listed;         // in FIELDS and NOT_STATE
+  Names listed;                // in FIELDS and NOT_STATE
   std::string custom_visitor;  // the body of an explicit each_field()
 };
 
@@ -90,7 +90,8 @@ void read_class(const std::string& code, std::size_t open, const std::string& na
                           code.begin() + static_cast<std::ptrdiff_t>(end), parts, begins_list)) {
       const std::size_t bracket = code.find('(', i);
       const std::size_t last = closing(code, bracket);
-      for (std::string& word : words_of(code.substr(bracket, last - bracket))) current.listed.push_back(std::move(word));
+      for (std::string& word : words_of(code.substr(bracket, last - bracket)))
+        current.listed.push_back(std::move(word));
       i = last;
       statement.clear();
     } else if (code[i] == '(') {

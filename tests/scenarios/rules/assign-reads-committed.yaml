@@ -1,4 +1,4 @@
-name: a consumer with assign() and a group.id begins at its group's committed offset, whoever commits
+name: a consumer with assign() and a group.id begins at its group's committed offset, also without auto commit
 # ClassicKafkaConsumer.updateFetchPositions: coordinator != null (group.id is set) -> initWithCommittedOffsetsIfNeeded; enable.auto.commit does not matter.
 topics: { t: { partitions: 1 } }
 producers:

@@ -1,4 +1,4 @@
-name: a member that was thrown out commits into a group that is deleted
+name: a member that was removed commits into a group that is deleted
 # OffsetCommit v9+: GROUP_ID_NOT_FOUND; the client knows no such answer: KafkaException, its generation stays.
 topics: { t: { partitions: 1, preload: { records: 100 } } }
 consumers:

@@ -1,6 +1,6 @@
 name: a transactional pipeline commits while a second rebalance has overtaken the first
 # Kafka: sendOffsetsToTransaction() names the generation of the last onJoinComplete, the group is one further: CommitFailedException,
-# the transaction is aborted, its records come again.
+# the transaction is aborted, its records are redelivered.
 topics: { t: { partitions: 6 }, out: { partitions: 1 } }
 producers: { load: { topic: t, rate: 100/s, partition: round_robin } }
 consumers:

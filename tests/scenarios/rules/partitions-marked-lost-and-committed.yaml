@@ -1,4 +1,4 @@
-name: at_most_once and at_least_once instances die with a batch in hand
+name: at_most_once and at_least_once instances crash with polled but unprocessed records
 topics: { t: { partitions: 1, preload: { records: 100 } }, a: { partitions: 1 }, b: { partitions: 1 }, c: { partitions: 1 } }
 pipelines:
   alo: { from: t, to: a, delivery: at_least_once, process: 100ms, start: 0s, consumer.config: { auto.offset.reset: earliest, max.poll.records: 10, session.timeout.ms: 6000 } }

@@ -1,7 +1,7 @@
 name: a dead coordinator stops only who waits for its answer
 about: |
   On a real 4.3.0 cluster, with no partition of the topic on the coordinator's broker, a reader that commits by itself went on (at most 0.24 s
-  between two polls with records). One that calls commitSync stood still for 10.9 s, with the fencing 8.8 s after the kill.
+  between two polls with records). One that calls commitSync stalled for 10.9 s, with the fencing 8.8 s after the kill.
 duration: 45s
 settle: 0s
 cluster: { brokers: 3, config: { offsets.topic.num.partitions: 1, auto.leader.rebalance.enable: false } }

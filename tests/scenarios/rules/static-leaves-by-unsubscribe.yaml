@@ -1,4 +1,4 @@
-name: unsubscribe() of a static member tells nobody; subscribe() again takes its place back without a rebalance
+name: unsubscribe() of a static member sends no LeaveGroup; subscribe() again takes its place back without a rebalance
 # maybeLeaveGroup(DEFAULT): only dynamic members send LeaveGroup. The new JoinGroup has no member id: it replaces the old one.
 topics: { t: { partitions: 2 } }
 consumers: { g: { topics: [t], members: 2, static: true } }

@@ -14,8 +14,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using testing::run_cli;
 using testing::CliResult;
+using testing::run_cli;
 
 // A folder that is gone afterwards, with a scenario of two variants in it.
 class Results {

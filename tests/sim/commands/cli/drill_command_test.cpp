@@ -7,8 +7,8 @@
 
 #include "sim/common/text/message.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/snapshot.hpp"
 #include "tests/support/run_cli.hpp"
+#include "tests/support/snapshot.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -60,7 +60,7 @@ TEST_CASE("a drill shows the setup, takes answers and ends with a review", "[cli
   CHECK_FALSE(contains(ran.out, "this comes later"));
   CHECK_FALSE(contains(ran.out, "nobody is told this"));
   CHECK(contains(ran.out.substr(ran.out.find(say("drill.review", {{"correct", 1}, {"count", 2}}))),
-             "Broker 3 was one of three."));
+                 "Broker 3 was one of three."));
   CHECK(testing::run_cli({"drill", file.path()}, "1\n1\n").out == ran.out);
 }
 
@@ -111,7 +111,8 @@ TEST_CASE("a drill describes only the clients and topics that the question conce
   const QuizFile file{crowded};
   const std::string screen = testing::run_cli({"drill", file.path()}).out;
   INFO(screen);
-  for (const char* shown : {"3 brokers", " a: 1 partition", " p0: ", " p1: ", " g: 1 consumer"}) CHECK(contains(screen, shown));
+  for (const char* shown : {"3 brokers", " a: 1 partition", " p0: ", " p1: ", " g: 1 consumer"})
+    CHECK(contains(screen, shown));
   for (const char* hidden : {" b: ", " p2: ", " p7: "}) CHECK_FALSE(contains(screen, hidden));
 }
 
@@ -127,7 +128,8 @@ TEST_CASE("a drill resumes at the question that --from names", "[cli]") {
 }
 
 TEST_CASE("drill --list filters questions by words and keeps the order of the index", "[cli]") {
-  const testing::CliResult full_list = testing::run_cli({"drill", "--list"}), filtered = testing::run_cli({"drill", "--list", "hot-key"});
+  const testing::CliResult full_list = testing::run_cli({"drill", "--list"}),
+                           filtered = testing::run_cli({"drill", "--list", "hot-key"});
   CHECK(full_list.code == exit_code::holds);
   std::size_t last = 0;
   // Chapters and lessons appear in the order of the index.

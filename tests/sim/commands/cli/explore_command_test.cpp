@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
-#include "tests/support/snapshot.hpp"
 #include "tests/support/run_cli.hpp"
+#include "tests/support/snapshot.hpp"
 
 namespace kafkasim::sim::explore_command_test {
 namespace {
@@ -73,7 +73,8 @@ TEST_CASE("explore overwrites neither its input nor the results of a run", "[cli
   REQUIRE(explore(folder.file("bills.yaml"), folder.file("found")).code == exit_code::fails);
   const std::string found = folder.file("found/careless.01-biller.yaml");
   REQUIRE(fs::exists(found));
-  const testing::CliResult again = testing::run_cli({"explore", found, "--crash", "biller", "--out", folder.file("found")});
+  const testing::CliResult again =
+      testing::run_cli({"explore", found, "--crash", "biller", "--out", folder.file("found")});
   CHECK(again.code == exit_code::usage);
   CHECK(contains(again.err, "contains the input scenario"));
   CHECK(fs::exists(found));

@@ -4,8 +4,8 @@
 
 #include "sim/commands/cli/command_help.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/scratch.hpp"
 #include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::sim {
 namespace {

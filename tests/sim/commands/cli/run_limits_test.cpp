@@ -6,8 +6,8 @@
 
 #include "sim/commands/whatif/remedy.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/scratch.hpp"
 #include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
+#include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
 #include "tests/support/snapshot.hpp"
-#include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::state_command_test {
 namespace {

@@ -64,7 +64,8 @@ std::pair<std::int64_t, std::int64_t> effects_of(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("the delivery mode decides whether a crash loses or duplicates output, and transactions do neither", "[explore]") {
+TEST_CASE("the delivery mode decides whether a crash loses or duplicates output, and transactions do neither",
+          "[explore]") {
   const Exploration at_least_once = explored("at-least-once"), at_most_once = explored("at-most-once");
   const Exploration transactional = explored("transactional");
   for (const Exploration* exploration : {&at_least_once, &at_most_once, &transactional}) {

@@ -47,7 +47,8 @@ TEST_CASE("a snapshot gives the same results for a disabled entry", "[why][prefi
     disable_entry(changed->timeline[entry]);
     const std::optional<Instant> applied_at = whole.result.timeline.at(entry).at;
     REQUIRE(applied_at);
-    CHECK(results_of(prefix.without(entry, *applied_at, symptom)) == results_of(run_what_if(std::move(changed), symptom)));
+    CHECK(results_of(prefix.without(entry, *applied_at, symptom)) ==
+          results_of(run_what_if(std::move(changed), symptom)));
   }
 }
 

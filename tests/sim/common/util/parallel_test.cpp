@@ -14,15 +14,15 @@ TEST_CASE("results are reported in order, whichever job ends first", "[cli]") {
   for (const std::size_t jobs : {1U, 2U, 8U}) {
     std::vector<int> results(20, 0), reported;
     const bool completed = run_ordered(20, jobs,
-                                   {[&](std::size_t i) {
-                                      if (i % 4 == 0) std::this_thread::sleep_for(std::chrono::milliseconds{3});
-                                      results[i] = static_cast<int>(i * i);
-                                    },
-                                    [&](std::size_t i) {
-                                      reported.push_back(results[i]);
-                                      return true;
-                                    },
-                                    {}});
+                                       {[&](std::size_t i) {
+                                          if (i % 4 == 0) std::this_thread::sleep_for(std::chrono::milliseconds{3});
+                                          results[i] = static_cast<int>(i * i);
+                                        },
+                                        [&](std::size_t i) {
+                                          reported.push_back(results[i]);
+                                          return true;
+                                        },
+                                        {}});
     CHECK(completed);
     REQUIRE(reported.size() == 20);
     for (int i = 0; i < 20; ++i) CHECK(reported[static_cast<std::size_t>(i)] == i * i);

@@ -44,7 +44,8 @@ class TestDirectory {
     for (const auto& entry : fs::recursive_directory_iterator{root_}) {
       const std::string path = entry.path().lexically_relative(root_).string();
       if (entry.is_directory() && fs::is_empty(entry)) contents[path + "/"] = "";
-      if (entry.is_regular_file() && entry.path().filename() != FileList::kName) contents[path] = "=" + read_file(entry);
+      if (entry.is_regular_file() && entry.path().filename() != FileList::kName)
+        contents[path] = "=" + read_file(entry);
     }
     std::string text;
     for (const auto& [path, content] : contents) text.append(text.empty() ? "" : " ").append(path).append(content);
@@ -79,9 +80,9 @@ TEST_CASE("a new result replaces the files of the previous result and no others"
   struct Row {
     const char* name;
     const char* existing;  // present before the first run
-    const char* first;   // written by a run
-    const char* change;  // written by the user after the first run
-    const char* second;  // written by the next run
+    const char* first;     // written by a run
+    const char* change;    // written by the user after the first run
+    const char* second;    // written by the next run
     const char* after;
   };
   const Row rows[] = {
@@ -108,7 +109,8 @@ TEST_CASE("a new result replaces the files of the previous result and no others"
   }
 }
 
-TEST_CASE("publishing reports the files that it kept, and whether it replaced the result of another run", "[report][disk]") {
+TEST_CASE("publishing reports the files that it kept, and whether it replaced the result of another run",
+          "[report][disk]") {
   const TestDirectory folder;
   const auto publish = [&](const std::string& files) {
     ResultDirectory directory{folder.root()};
@@ -142,7 +144,7 @@ TEST_CASE("a conflicting file is reported by name before the run", "[report][dis
   const Row rows[] = {
       {"", "a=1", "", "a", ""},        {"", "a=1", "a=mine", "a", "a"},
       {"a=mine", "", "", "a", "a"},    {"a=mine", "", "", "a/b", "a/b"},  // a file where a folder is wanted
-      {"a/b=mine", "", "", "a", "a"},  // a folder where a file is wanted
+      {"a/b=mine", "", "", "a", "a"},                                     // a folder where a file is wanted
       {"a/b=mine", "", "", "a/c", ""},
   };
   for (const Row& row : rows) {
@@ -281,7 +283,7 @@ TEST_CASE("a result of the first release is recognized and moved aside instead o
     directory.publish();
   }
   CHECK(folder.state() == "earlier-1/lag.svg=old earlier-2/latency/produce.p.hgrm=old earlier-2/result.json=" +
-                            kOldResult + " earlier-2/series/lag.csv=old mine=x result.json=new series/mine.csv=x");
+                              kOldResult + " earlier-2/series/lag.csv=old mine=x result.json=new series/mine.csv=x");
 }
 
 TEST_CASE("the file list cannot name files outside the directory", "[report][disk]") {

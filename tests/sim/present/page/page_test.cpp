@@ -247,8 +247,8 @@ timeline:
 )");
   std::string switches;
   for (const PageJson& setting : data["settings"]["switches"])
-    switches += setting["path"].get<std::string>() + " = " + setting["value"].get<std::string>() + setting.value("unit", "") +
-            (setting.contains("among") ? " of " + setting["among"].dump() : "") + "\n";
+    switches += setting["path"].get<std::string>() + " = " + setting["value"].get<std::string>() +
+                setting.value("unit", "") + (setting.contains("among") ? " of " + setting["among"].dump() : "") + "\n";
   CHECK(switches == R"(producers.p.config.acks = 1 of ["0","1","all"]
 topics.t.config.min.insync.replicas = 2 of ["1","2"]
 consumers.g.members = 2

@@ -33,7 +33,11 @@ const StatusCase kStatusCases[] = {
     {"no commit", {}, {100}, 50, "OK"},
     {"no lag now", {{10, 5}, {20, 5}, {100, 0}}, {90, 100}, 500, "OK"},
     {"no commit for longer than the window of commits", {{10, 5}, {20, 5}, {30, 5}}, {40, 50}, 56, "STOP"},
-    {"no commit for long, but the offset was recently at the log end", {{10, 5}, {20, 5}, {30, 5}}, {30, 50}, 56, "WARN"},
+    {"no commit for long, but the offset was recently at the log end",
+     {{10, 5}, {20, 5}, {30, 5}},
+     {30, 50},
+     56,
+     "WARN"},
     {"no commit, but not for long enough", {{10, 5}, {20, 5}, {30, 5}}, {40, 50}, 54, "WARN"},
     {"the offset went back", {{10, 5}, {30, 5}, {20, 15}}, {40, 50}, 46, "REWIND"},
     {"the offset went back and recovered", {{30, 5}, {20, 15}, {30, 10}}, {40, 50}, 46, "OK"},
@@ -67,7 +71,8 @@ TEST_CASE("Burrow keeps ten commits, and ten log end offsets sampled every ten s
   CHECK(ends.ends() == std::vector<std::int64_t>(10, 9));
 }
 
-TEST_CASE("a crashed consumer has status STOP after it has lagged without commits for long enough (M-8)", "[check][burrow]") {
+TEST_CASE("a crashed consumer has status STOP after it has lagged without commits for long enough (M-8)",
+          "[check][burrow]") {
   const auto broken = [](const char* process, const std::string& line) {
     std::string text = R"(
 name: nobody reads any more

@@ -6,7 +6,8 @@ namespace kafkasim::sim::compaction_test {
 
 using testing::broken;
 
-TEST_CASE("superseded records count as removed, not lost, and consumers skip no remaining record", "[check][compaction]") {
+TEST_CASE("superseded records count as removed, not lost, and consumers skip no remaining record",
+          "[check][compaction]") {
   const char* const text = R"(
 name: ten keys in turn
 duration: 30s

@@ -68,10 +68,12 @@ TEST_CASE("the new owner waits for the rebalance listener of the previous owner"
 }
 
 TEST_CASE("an unfinished pause counts up to the current time", "[check][pauses]") {
-  CHECK(parts_text(split_at(assigned_at_20s(), 24)) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 2");
+  CHECK(parts_text(split_at(assigned_at_20s(), 24)) ==
+        "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 2");
   Takeover reads = assigned_at_20s();
   reads.first_poll = at(23);
-  CHECK(parts_text(split_at(reads, 25)) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 2");
+  CHECK(parts_text(split_at(reads, 25)) ==
+        "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 2");
   reads.lost = at(24);  // another member gets the partition
   const PauseSplit lost = split_at(reads, 90);
   CHECK(parts_text(lost) == "notice 2, commit 1, listeners 4, join 4, sync 1, first_fetch 1, catch_up 1");

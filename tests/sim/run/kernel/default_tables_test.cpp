@@ -19,7 +19,9 @@ using Parameters = std::array<std::int64_t, 4>;
 // The default service times of a broker (see HostCosts).
 constexpr Parameters kDefaults[] = {{50'000, 99, 100, 300'000}, {20'000, 99, 100, 200'000}};
 
-QuantileTable computed(const Parameters& parameters) { return QuantileTable::lognormal(parameters[0], parameters[1], parameters[2], parameters[3]); }
+QuantileTable computed(const Parameters& parameters) {
+  return QuantileTable::lognormal(parameters[0], parameters[1], parameters[2], parameters[3]);
+}
 
 std::string array(const std::string& name, const std::vector<std::int64_t>& numbers) {
   std::ostringstream text;
@@ -76,6 +78,7 @@ TEST_CASE("the default service times use the stored tables", "[kernel][distribut
   const Distribution* const used[] = {&costs.request, &costs.append};
   for (std::size_t i = 0; i < std::size(kDefaults); ++i) {
     const Parameters& parameters = kDefaults[i];
-    CHECK(*used[i] == Distribution::lognormal(parameters[0], HostCosts::Share{parameters[1], parameters[2]}, parameters[3]));
+    CHECK(*used[i] ==
+          Distribution::lognormal(parameters[0], HostCosts::Share{parameters[1], parameters[2]}, parameters[3]));
   }
 }

@@ -13,7 +13,8 @@ namespace {
 
 std::vector<std::filesystem::path> files() {
   std::vector<std::filesystem::path> found;
-  for (const auto& entry : std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/known_values"})
+  for (const auto& entry :
+       std::filesystem::directory_iterator{KAFKASIM_SOURCE_DIR "/tests/sim/run/metrics/known_values"})
     found.push_back(entry.path());
   std::sort(found.begin(), found.end());
   return found;

@@ -93,7 +93,8 @@ TEST_CASE("a metric without arguments needs no parentheses unless the scenario d
     if (condition.line())
       each_name(condition.line()->test, false, [&keys](const Term& term, bool) { keys += term.key + " "; });
     for (const Diagnostic& diagnostic : found)
-      keys += (diagnostic.severity == Diagnostic::Severity::warning ? "warning: " : "error: ") + diagnostic.message.substr(0, 30);
+      keys += (diagnostic.severity == Diagnostic::Severity::warning ? "warning: " : "error: ") +
+              diagnostic.message.substr(0, 30);
     return keys;
   };
   const std::string no_metric = "warning: the condition contains no metr";

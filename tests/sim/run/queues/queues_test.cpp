@@ -40,12 +40,13 @@ TEST_CASE("a classic queue is down with its machine, and a quorum queue stays av
 
 TEST_CASE("a power loss destroys the messages of a classic queue (RQ-4)", "[workload][queue]") {
   const std::string power_loss = "  - { at: 6.05s, power_loss: jobs, for: 1s }\n";
-  CHECK(broken(shop("", "start: 20s", power_loss), {"lost(store) == 51", "failed(store) == 10", "processed(work) == 39"}) ==
-        "");
+  CHECK(broken(shop("", "start: 20s", power_loss),
+               {"lost(store) == 51", "failed(store) == 10", "processed(work) == 39"}) == "");
   CHECK(broken(shop("kind: quorum", "start: 20s", power_loss), {"lost(store) == 0", "processed(work) == 100"}) == "");
 }
 
-TEST_CASE("a crashed process is detected at once, and an unresponsive machine after a minute (RQ-13)", "[workload][queue]") {
+TEST_CASE("a crashed process is detected at once, and an unresponsive machine after a minute (RQ-13)",
+          "[workload][queue]") {
   struct Case {
     const char* fault;
     const char* noticed;

@@ -9,8 +9,8 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
-#include "tests/support/catch.hpp"
 #include "tests/support/added_expectations.hpp"
+#include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
 namespace kafkasim::sim {

@@ -30,8 +30,7 @@ TEST_CASE("a dynamic broker setting changes the defaults of topics at run time",
                         {"errors(p, MESSAGE_TOO_LARGE) > 100", "failed(p) > 2000"}) == "");
 }
 
-TEST_CASE("changing the number of threads reconnects clients and loses no record",
-          "[operator][settings]") {
+TEST_CASE("changing the number of threads reconnects clients and loses no record", "[operator][settings]") {
   // A follower whose connection breaks fetches again after replica.fetch.backoff.ms, a second.
   const std::vector<std::string> healthy = {"lost(p) == 0", "reordered(p) == 0", "acked(p) > 3990", "gap(p) < 1.2s"};
   CHECK(testing::broken(altered("broker 1", "num.network.threads: 1"), healthy) == "");
@@ -55,7 +54,8 @@ TEST_CASE("with ELR the cluster's min.insync.replicas overrides that of a broker
   CHECK(testing::broken(cluster + ", features: { eligible.leader.replicas.version: 0 } }\n", {"acked(p) < 30"}) == "");
 }
 
-TEST_CASE("altering a static broker setting is an error unless the entry expects the rejection", "[scenario][settings]") {
+TEST_CASE("altering a static broker setting is an error unless the entry expects the rejection",
+          "[scenario][settings]") {
   struct Case {
     const char* entry;
     const char* message;

@@ -83,7 +83,8 @@ timeline: [{ at: 10s, cut: broker 1, from: broker 2, for: 25s }]
   CHECK(broken(stalled_replication, {"transaction_state(p) != Ongoing at 33s"}) == "");
 }
 
-TEST_CASE("the effect of a crash depends on whether a pipeline writes output or offsets first", "[workload][pipelines]") {
+TEST_CASE("the effect of a crash depends on whether a pipeline writes output or offsets first",
+          "[workload][pipelines]") {
   const std::string during_processing = crash_when("log_end(out-0) >= 26");
   CHECK(broken(pipeline("delivery: at_least_once", during_processing),
                {"effects(w, twice) between 1 and 9", "effects(w, missing) == 0"}) == "");

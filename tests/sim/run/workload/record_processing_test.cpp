@@ -9,7 +9,8 @@ using testing::broken;
 using Lines = std::vector<std::string>;
 
 // One partition has 100 records with ten keys. One consumer processes ten records per second.
-std::string consumer_scenario(const std::string& keys, const std::string& timeline = "", const std::string& settings = "") {
+std::string consumer_scenario(const std::string& keys, const std::string& timeline = "",
+                              const std::string& settings = "") {
   return "name: a reader\nduration: 60s\nsettle: 2min\n"
          "topics: { t: { assignment: [[1, 2, 3]], preload: { records: 100, spacing: 100ms, key: sequence(10) } }, "
          "again: { partitions: 1 }, later: { partitions: 1 }, dead: { partitions: 1 } }\n"
@@ -21,7 +22,9 @@ std::string consumer_scenario(const std::string& keys, const std::string& timeli
 }  // namespace
 
 TEST_CASE("an application retries, skips or dead-letters a failed record as configured", "[workload]") {
-  const auto fails = [](const std::string& policy) { return consumer_scenario("commit: sync, on.failure: { " + policy + " }"); };
+  const auto fails = [](const std::string& policy) {
+    return consumer_scenario("commit: sync, on.failure: { " + policy + " }");
+  };
   const Lines caught_up{"lag(g) == 0", "unread(g) == 0", "processed_again(g) == 0"};
   const auto with = [&caught_up](Lines lines) {
     lines.insert(lines.end(), caught_up.begin(), caught_up.end());
@@ -90,11 +93,13 @@ TEST_CASE("worker threads keep the configured order", "[workload]") {
   CHECK(broken(threads("none"), with("time(processed(g) == 100) < 8s")) == "");
 }
 
-TEST_CASE("a commit before the worker threads finish loses records in a crash, and a commit after them does not", "[workload]") {
+TEST_CASE("a commit before the worker threads finish loses records in a crash, and a commit after them does not",
+          "[workload]") {
   const std::string crash = "  - { when: processed(g) == 40, crash: g/1, for: 1s }\n";
-  CHECK(broken(consumer_scenario("commit: before, workers: 2", crash), {"never_processed(g) == 60", "processed(g) == 40"}) == "");
-  CHECK(broken(consumer_scenario("commit: sync, workers: 2", crash), {"never_processed(g) == 0", "processed_again(g) <= 40"}) ==
-        "");
+  CHECK(broken(consumer_scenario("commit: before, workers: 2", crash),
+               {"never_processed(g) == 60", "processed(g) == 40"}) == "");
+  CHECK(broken(consumer_scenario("commit: sync, workers: 2", crash),
+               {"never_processed(g) == 0", "processed_again(g) <= 40"}) == "");
 }
 
 TEST_CASE("a consumer with threads pauses above its limit", "[workload]") {
@@ -114,8 +119,9 @@ TEST_CASE("deduplication prevents the reprocessing of redelivered records", "[wo
 
 TEST_CASE("a crash between the dead letter and the commit sends it twice", "[workload]") {
   const std::string crash = "  - { when: dead_lettered(g) == 1, crash: g/1, for: 1s }\n";
-  CHECK(broken(consumer_scenario("commit: sync, on.failure: { fail.offsets: { t-0: 5 }, then: dead_letter(dead) }", crash),
-               {"dead_lettered(g) == 2", "dead_lettered_again(g) == 1", "log_end(dead-0) == 2"}) == "");
+  CHECK(broken(
+            consumer_scenario("commit: sync, on.failure: { fail.offsets: { t-0: 5 }, then: dead_letter(dead) }", crash),
+            {"dead_lettered(g) == 2", "dead_lettered_again(g) == 1", "log_end(dead-0) == 2"}) == "");
 }
 
 }  // namespace kafkasim::sim::record_processing_test

@@ -43,7 +43,7 @@ TEST_CASE("config: FILE uses the settings of the file, and Kafka's defaults for 
       std::filesystem::temp_directory_path() / ("kafkasim-properties-" + std::to_string(getpid()));
   std::filesystem::create_directories(folder);
   std::ofstream{folder / "server.properties"} << "broker.id=1\nmin.insync.replicas=2\nzookeeper.connect=z:2181\n"
-                                               "ssl.key.password=hidden\nlog.retention.hours=2\nmy.own=1\n";
+                                                 "ssl.key.password=hidden\nlog.retention.hours=2\nmy.own=1\n";
   const std::string text =
       "name: x\ncluster: { config: server.properties }\ntopics: { orders.v1: {}, t: { partitions: 4, "
       "replication.factor: 3 } }\n"
