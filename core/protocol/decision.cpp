@@ -6,10 +6,13 @@
 namespace kafkasim {
 namespace {
 
+enum class Frequency : bool { rare, frequent };
+
 struct DecisionRow {
   Decision decision;
   std::string_view name;
   std::string_view setting{};
+  Frequency frequency = Frequency::rare;
 };
 
 constexpr DecisionRow kDecisionRows[] = {
@@ -37,31 +40,31 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::offset_out_of_range, "offset_out_of_range"},
     {Decision::truncation_detected, "truncation_detected"},
     {Decision::paused_partition_revoked, "paused_partition_revoked"},
-    {Decision::batch_expired, "batch_expired", "delivery.timeout.ms"},
-    {Decision::retries_exhausted, "retries_exhausted", "retries"},
-    {Decision::batch_split, "batch_split", "batch.size"},
-    {Decision::request_too_large, "request_too_large", "max.request.size"},
-    {Decision::larger_than_buffer, "larger_than_buffer", "buffer.memory"},
-    {Decision::metadata_timed_out, "metadata_timed_out", "max.block.ms"},
-    {Decision::buffer_timed_out, "buffer_timed_out", "max.block.ms"},
-    {Decision::not_enough_replicas, "not_enough_replicas", "min.insync.replicas"},
-    {Decision::batch_too_large, "batch_too_large", "max.message.bytes"},
-    {Decision::larger_than_segment, "larger_than_segment", "segment.bytes"},
-    {Decision::sequence_out_of_order, "sequence_out_of_order"},
-    {Decision::timestamp_too_old, "timestamp_too_old", "message.timestamp.before.max.ms"},
-    {Decision::timestamp_too_new, "timestamp_too_new", "message.timestamp.after.max.ms"},
-    {Decision::key_missing, "key_missing"},
-    {Decision::transaction_not_verified, "transaction_not_verified"},
+    {Decision::batch_expired, "batch_expired", "delivery.timeout.ms", Frequency::frequent},
+    {Decision::retries_exhausted, "retries_exhausted", "retries", Frequency::frequent},
+    {Decision::batch_split, "batch_split", "batch.size", Frequency::frequent},
+    {Decision::request_too_large, "request_too_large", "max.request.size", Frequency::frequent},
+    {Decision::larger_than_buffer, "larger_than_buffer", "buffer.memory", Frequency::frequent},
+    {Decision::metadata_timed_out, "metadata_timed_out", "max.block.ms", Frequency::frequent},
+    {Decision::buffer_timed_out, "buffer_timed_out", "max.block.ms", Frequency::frequent},
+    {Decision::not_enough_replicas, "not_enough_replicas", "min.insync.replicas", Frequency::frequent},
+    {Decision::batch_too_large, "batch_too_large", "max.message.bytes", Frequency::frequent},
+    {Decision::larger_than_segment, "larger_than_segment", "segment.bytes", Frequency::frequent},
+    {Decision::sequence_out_of_order, "sequence_out_of_order", "", Frequency::frequent},
+    {Decision::timestamp_too_old, "timestamp_too_old", "message.timestamp.before.max.ms", Frequency::frequent},
+    {Decision::timestamp_too_new, "timestamp_too_new", "message.timestamp.after.max.ms", Frequency::frequent},
+    {Decision::key_missing, "key_missing", "", Frequency::frequent},
+    {Decision::transaction_not_verified, "transaction_not_verified", "", Frequency::frequent},
     {Decision::follower_lagged, "follower_lagged", "replica.lag.time.max.ms"},
     {Decision::deleted_by_age, "deleted_by_age", "retention.ms"},
     {Decision::deleted_by_size, "deleted_by_size", "retention.bytes"},
     {Decision::deleted_by_request, "deleted_by_request"},
-    {Decision::rolled_by_age, "rolled_by_age", "segment.ms"},
-    {Decision::rolled_by_compaction_lag, "rolled_by_compaction_lag", "max.compaction.lag.ms"},
-    {Decision::compacted_superseded, "compacted_superseded"},
-    {Decision::compacted_aborted, "compacted_aborted"},
-    {Decision::compacted_tombstones, "compacted_tombstones", "delete.retention.ms"},
-    {Decision::compacted_keyless, "compacted_keyless"},
+    {Decision::rolled_by_age, "rolled_by_age", "segment.ms", Frequency::frequent},
+    {Decision::rolled_by_compaction_lag, "rolled_by_compaction_lag", "max.compaction.lag.ms", Frequency::frequent},
+    {Decision::compacted_superseded, "compacted_superseded", "", Frequency::frequent},
+    {Decision::compacted_aborted, "compacted_aborted", "", Frequency::frequent},
+    {Decision::compacted_tombstones, "compacted_tombstones", "delete.retention.ms", Frequency::frequent},
+    {Decision::compacted_keyless, "compacted_keyless", "", Frequency::frequent},
     {Decision::broker_session_expired, "broker_session_expired", "broker.session.timeout.ms"},
     {Decision::broker_shutting_down, "broker_shutting_down"},
     {Decision::broker_restarted, "broker_restarted"},
@@ -86,7 +89,7 @@ constexpr DecisionRow kDecisionRows[] = {
 constexpr bool rows_follow_decisions() {
   for (std::size_t i = 0; i < std::size(kDecisionRows); ++i)
     if (static_cast<std::size_t>(kDecisionRows[i].decision) != i) return false;
-  return std::rbegin(kDecisionRows)->decision == Decision::producer_replaced;
+  return std::size(kDecisionRows) == static_cast<std::size_t>(Decision::count);
 }
 static_assert(rows_follow_decisions(), "each decision has a row, in the order of the enumerators");
 
@@ -97,9 +100,7 @@ std::string_view name(Decision decision) { return kDecisionRows[static_cast<std:
 std::string_view setting_of(Decision decision) { return kDecisionRows[static_cast<std::size_t>(decision)].setting; }
 
 bool is_frequent(Decision decision) {
-  const bool per_batch = decision >= Decision::batch_expired && decision <= Decision::transaction_not_verified;
-  const bool per_segment = decision >= Decision::rolled_by_age && decision <= Decision::compacted_keyless;
-  return per_batch || per_segment;
+  return kDecisionRows[static_cast<std::size_t>(decision)].frequency == Frequency::frequent;
 }
 
 }  // namespace kafkasim

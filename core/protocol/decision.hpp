@@ -96,6 +96,8 @@ enum class Decision : std::uint8_t {
   transaction_timeout_too_large,  // limit, observed
   transactional_id_expired,       // limit
   producer_replaced,              // InitProducerId of another client fences the producer that has the id
+
+  count,  // not a decision: the number of enumerators above
 };
 
 /// The name in traces and JSON, which is the name of the enumerator.

@@ -62,7 +62,7 @@ class EffectAnalysis {
     if (!inputs.by) return std::nullopt;
     for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
       const Impairment& fault = analyzer_.facts.impairments[id];
-      if (fault.kind <= ImpairmentKind::frozen && fault.host == analyzer_.index.node(*inputs.by).process &&
+      if (stops_process(fault.kind) && fault.host == analyzer_.index.node(*inputs.by).process &&
           fault.begin.at >= inputs.from && fault.begin.at <= inputs.until)
         return id;
     }
@@ -123,9 +123,7 @@ class EffectAnalysis {
       const Finding* copy = related(SymptomKind::duplicated, affected.ranges.front(), false);
       return copy != nullptr ? copy->explanation : Explanation{};
     }
-    const Cause cause = redelivery->explanation.cause;
-    const bool moved = cause == Cause::told_to_read_again ||
-                       (cause >= Cause::offset_out_of_range && cause <= Cause::commit_moved_back);
+    const bool moved = has_property(redelivery->explanation.cause, CauseProperty::moves_position);
     if (moved || pipeline_.mode != DeliveryMode::at_least_once) return redelivery->explanation;
     Explanation explanation{.cause = Cause::output_before_offsets, .reasons = {{"reason.output-first"}}};
     explanation.append(redelivery->explanation);

@@ -13,7 +13,7 @@ FactIndex::FactIndex(const View& run_view, const Facts& recorded, const Verdict&
   for (std::size_t i = 0; i < facts.nodes.size(); ++i)
     if (facts.nodes[i].kind == HostFact::Kind::broker) brokers_[facts.nodes[i].broker] = static_cast<HostIndex>(i);
   for (std::size_t i = 0; i < facts.impairments.size(); ++i)
-    if (facts.impairments[i].kind <= ImpairmentKind::partitioned) outages_[facts.impairments[i].host].push_back(i);
+    if (is_host_outage(facts.impairments[i].kind)) outages_[facts.impairments[i].host].push_back(i);
 }
 
 HostIndex FactIndex::host_of(BrokerId broker) const {

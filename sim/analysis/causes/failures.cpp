@@ -174,7 +174,7 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   const HostFact& node = analyzer.index.node(failure.host);
   const bool split = failure.source == FailureSource::retried && failure.broker_error == ErrorCode::MESSAGE_TOO_LARGE;
   Finding finding{
-      .kind = failure.source <= FailureSource::buffer ? SymptomKind::failed : SymptomKind::errors,
+      .kind = failure.drops_records() ? SymptomKind::failed : SymptomKind::errors,
       .client = node.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(node.spec).name : node.name,
       .symptom = {split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)],
                   {{"client", analyzer.index.name(failure.host)},

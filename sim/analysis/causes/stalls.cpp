@@ -23,13 +23,13 @@ Stamp stall_stamp(const Analyzer& analyzer, const Explanation& explanation, Inst
 // The elections, ISR changes, aborts or rebalances of that time show how the stall began and ended.
 void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32_t group, Instant from, Instant to) {
   const auto during = [&](Stamp stamp) { return stamp.at >= from && stamp.at <= later(to, 100ms); };
-  if (explanation.cause >= Cause::only_one_copy && explanation.cause <= Cause::disk_failed)
+  if (has_property(explanation.cause, CauseProperty::cites_partition_changes))
     for (const PartitionFact& change : analyzer.index.partition_facts(explanation.partition).changes)
       if (during(change.stamp)) explanation.evidence.insert(change.stamp.event);
-  if (explanation.host && explanation.cause >= Cause::open_transaction && explanation.cause <= Cause::pending_offsets)
+  if (explanation.host && has_property(explanation.cause, CauseProperty::cites_aborts))
     for (const AbortFact& abort : analyzer.index.producer_facts(*explanation.host).aborts)
       if (during(abort.stamp)) explanation.evidence.insert(abort.stamp.event);
-  if (group < 0 || explanation.cause < Cause::group_is_full) return;
+  if (group < 0 || !has_property(explanation.cause, CauseProperty::cites_rebalances)) return;
   bool triggered = explanation.cause != Cause::busy_member_holds_the_rebalance &&
                    explanation.cause != Cause::heard_with_the_next_heartbeat &&
                    explanation.cause != Cause::listener_takes_long;
@@ -112,8 +112,7 @@ void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
     }
     finding.symptom = {"finding.consumer-stall", {{"group", name}}};
     finding.number = ++number;
-    const bool busy =
-        finding.explanation.cause >= Cause::reader_too_slow && finding.explanation.cause <= Cause::worked_through_first;
+    const bool busy = has_property(finding.explanation.cause, CauseProperty::consumer_busy);
     if (is_routine(finding.explanation.cause) || busy || finding.amount < Duration{3s}.count()) finding.weight = 0;
     analyzer.add(std::move(finding));
   }

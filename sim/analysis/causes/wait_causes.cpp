@@ -317,11 +317,11 @@ class ChainAnalysis {
                       explanation_.cause == Cause::one_round_trip_at_a_time ||
                       explanation_.cause == Cause::small_fetches ||
                       explanation_.cause == Cause::commit_for_each_record || explanation_.cause == Cause::full_links;
-    const bool is_client_fault = analyzer_.index.node(fault_->host).kind > HostFact::Kind::controller;
+    const bool is_client_fault = !analyzer_.index.node(fault_->host).is_server();
     if (kind == disk_full) explanation_.cause = Cause::disk_full;
     if (kind == disk_failed && explanation_.cause != Cause::only_one_copy) explanation_.cause = Cause::disk_failed;
     if (kind == exited) return blame_exit();
-    if (explanation_.cause == Cause::dead_member_until_session_ends && kind >= frozen) return blame_silent_member();
+    if (explanation_.cause == Cause::dead_member_until_session_ends && !ends_process(kind)) return blame_silent_member();
     if (kind == slow_link && find(WaitKind::committing)) explanation_.cause = Cause::commit_for_each_record;
     if (kind == slow_link && explanation_.cause == Cause::commit_for_each_record) return;
     if (!weak || kind == disk_full || kind == disk_failed) return;
@@ -330,7 +330,7 @@ class ChainAnalysis {
     } else if (kind == slow_link || kind == narrow_link) {
       const bool thin = kind == narrow_link && analyzer_.index.node(fault_->host).kind == HostFact::Kind::consumer;
       explanation_.cause = thin ? Cause::thin_link : Cause::slow_on_the_way;
-    } else if (kind <= frozen) {
+    } else if (stops_process(kind)) {
       explanation_.cause = is_client_fault ? Cause::client_not_running : Cause::broker_unavailable;
       if (const Wait* request = find(WaitKind::request);
           request != nullptr && !is_client_fault && explanation_.reasons.size() == 1)
@@ -338,11 +338,11 @@ class ChainAnalysis {
             explanation_.reasons.begin(),
             Message{"reason.request",
                     {{"host", analyzer_.index.name(request->host)}, {"peer", analyzer_.index.name(request->peer)}}});
-    } else if (kind <= messages_dropped) {
+    } else if (blocks_messages(kind)) {
       explanation_.cause =
           is_client_fault && fault_->links.size() > 2 ? Cause::client_cut_off : Cause::leader_out_of_reach;
     }
-    if (find(WaitKind::coordinator) && !is_client_fault && kind <= messages_dropped)
+    if (find(WaitKind::coordinator) && !is_client_fault && blocks_messages(kind))
       explanation_.cause = Cause::coordinator_unavailable;
   }
 

@@ -24,6 +24,9 @@ struct HostFact {
   std::int32_t spec = -1;  // in Scenario::producers, or for a consumer its group in Scenario::consumers
   HostIndex process = 0;   // the host whose process runs it: a consumer for the producer inside it, else itself
   std::optional<HostIndex> instance{};  // of a pipeline's consumer: its producer, which has the instance's name
+
+  /// Whether the host is a Kafka broker or controller.
+  bool is_server() const { return kind == Kind::broker || kind == Kind::controller; }
 };
 
 /// A decision, or a series of equal ones (same host, decision, partition and subject) less than 10 s apart. Only
@@ -239,6 +242,9 @@ struct FailureFact {
   DecisionId rejection{};
   ImpairmentId impairment{};
   bool fatal = false;  // the application stopped because of it
+
+  /// Whether the producer gave up on `count` records.
+  bool drops_records() const { return source == Source::batch || source == Source::send || source == Source::buffer; }
 };
 
 /// A producer lost its epoch.

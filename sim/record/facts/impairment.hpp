@@ -25,7 +25,7 @@ struct Stamp {
   }
 };
 
-/// The order matters: code selects ranges of kinds with comparisons such as `kind <= frozen`.
+/// The functions below define the classes of kinds. A new kind is in none of them until it is added there.
 enum class ImpairmentKind : std::uint8_t {
   // The process does not run. The impairment lasts until the next process of the host runs.
   crashed,
@@ -51,6 +51,20 @@ enum class ImpairmentKind : std::uint8_t {
   sleeping,         // from the end of the work that the member had; `value` is its length
   wrong_clock,      // `value` is the offset
 };
+
+/// Whether the process ends, so that only a new process can follow.
+constexpr bool ends_process(ImpairmentKind kind) {
+  using enum ImpairmentKind;
+  return kind == crashed || kind == power_lost || kind == shut_down || kind == halted || kind == exited;
+}
+/// Whether the process ends or is frozen.
+constexpr bool stops_process(ImpairmentKind kind) { return ends_process(kind) || kind == ImpairmentKind::frozen; }
+/// Whether the process stops or a network partition separates its host from others.
+constexpr bool is_host_outage(ImpairmentKind kind) { return stops_process(kind) || kind == ImpairmentKind::partitioned; }
+/// Whether messages do not get through: the host has an outage, or messages are held or dropped.
+constexpr bool blocks_messages(ImpairmentKind kind) {
+  return is_host_outage(kind) || kind == ImpairmentKind::messages_held || kind == ImpairmentKind::messages_dropped;
+}
 
 /// One fault on one host. A fault that hits several hosts, or repeats, is several impairments. A producer
 /// inside a consumer's process has no impairments of the process: the consumer has them.

@@ -16,8 +16,18 @@ bool forms_series(Decision decision) {
 }
 
 bool has_activity(Decision decision) {
-  return decision == Decision::poll_interval_exceeded ||
-         (decision >= Decision::member_left && decision <= Decision::member_replaced);
+  switch (decision) {
+    case Decision::poll_interval_exceeded:
+    case Decision::member_left:
+    case Decision::member_session_expired:
+    case Decision::member_rejoin_timed_out:
+    case Decision::member_join_timed_out:
+    case Decision::member_sync_timed_out:
+    case Decision::member_replaced:
+      return true;
+    default:
+      return false;
+  }
 }
 
 }  // namespace

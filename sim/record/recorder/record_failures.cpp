@@ -68,7 +68,7 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
       return impairments_.process_outage(broker, kStart);
   }
   const ImpairmentId found = impairments_.between(client, broker, now_.at - 1s);
-  return found && facts_.impairments[*found].kind <= ImpairmentKind::messages_dropped ? found : std::nullopt;
+  return found && blocks_messages(facts_.impairments[*found].kind) ? found : std::nullopt;
 }
 
 ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {

@@ -12,7 +12,18 @@ RebalanceFact* open_rebalance(GroupFacts& group) {
 }
 
 bool removes_member(Decision decision) {
-  return decision >= Decision::member_left && decision <= Decision::member_rejected;
+  switch (decision) {
+    case Decision::member_left:
+    case Decision::member_session_expired:
+    case Decision::member_rejoin_timed_out:
+    case Decision::member_join_timed_out:
+    case Decision::member_sync_timed_out:
+    case Decision::member_replaced:
+    case Decision::member_rejected:
+      return true;
+    default:
+      return false;
+  }
 }
 
 }  // namespace

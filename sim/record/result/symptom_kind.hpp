@@ -13,6 +13,7 @@ namespace kafkasim::sim {
 
 struct Result;
 
+/// `why` tries the kinds in this order, and prefers the earlier of two. symptom_kind.cpp has a row for each kind.
 enum class SymptomKind : std::uint8_t {
   lost,        // acknowledged, and in no log
   failed,      // never stored: rejected, expired, or never passed to send()

@@ -20,7 +20,7 @@ namespace kafkasim::sim::catalogue_test {
 using Ids = std::set<std::string>;
 
 constexpr Cause kCauses[] = {
-#define KAFKASIM_CAUSE(name) Cause::name,
+#define KAFKASIM_CAUSE(name, ...) Cause::name,
 #include "sim/record/result/causes.inc"
 #undef KAFKASIM_CAUSE
 };
@@ -71,7 +71,7 @@ Ids composed_ids() {
   Ids ids;
   for (const Cause cause : kCauses)
     if (cause != Cause::setting_of_its_own) ids.insert("rule." + id_of(cause));
-  for (int i = 1; i <= static_cast<int>(Decision::producer_replaced); ++i)
+  for (int i = 1; i < static_cast<int>(Decision::count); ++i)
     ids.insert("decision." + std::string{kafkasim::name(static_cast<Decision>(i))});
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);

@@ -355,7 +355,7 @@ TEST_CASE("a run records the reasons for what happened", "[record]") {
 }
 
 TEST_CASE("the cases cover each decision and each source of a position", "[record]") {
-  for (int number = 1; number <= static_cast<int>(Decision::producer_replaced); ++number) {
+  for (int number = 1; number < static_cast<int>(Decision::count); ++number) {
     const std::string decision{name(static_cast<Decision>(number))};
     INFO(decision);
     CHECK(some_case_has(decision));
