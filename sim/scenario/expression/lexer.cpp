@@ -1,35 +1,19 @@
 #include "sim/scenario/expression/lexer.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <string_view>
 
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/limits.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 struct UnitSuffix {
-  std::string_view name;
   std::int64_t factor;
   bool duration;
 };
-constexpr std::array<UnitSuffix, 15> kUnits = {{{"us", 1'000, true},
-                                                {"ms", 1'000'000, true},
-                                                {"s", 1'000'000'000, true},
-                                                {"min", 60'000'000'000, true},
-                                                {"h", 3'600'000'000'000, true},
-                                                {"d", 86'400'000'000'000, true},
-                                                {"B", 1, false},
-                                                {"KB", 1'000, false},
-                                                {"MB", 1'000'000, false},
-                                                {"GB", 1'000'000'000, false},
-                                                {"KiB", 1 << 10, false},
-                                                {"MiB", 1 << 20, false},
-                                                {"GiB", 1 << 30, false},
-                                                {"records", 1, false},
-                                                {"record", 1, false}}};
 
 bool is_digit(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; }
 bool starts_word(char c) { return std::isalpha(static_cast<unsigned char>(c)) != 0 || c == '_'; }
@@ -138,7 +122,7 @@ class Lexer {
     }
     if (negative) numerator = -numerator;
     const std::size_t unit_at = at_;
-    while (at_ < text_.size() && (in_word(text_[at_]) || text_[at_] == '%')) ++at_;
+    at_ = end_of_unit(at_);
     std::string unit = text_.substr(unit_at, at_ - unit_at);
     if (unit.empty()) unit = spaced_unit();
     finish_number(from, numerator, denominator, unit);
@@ -148,24 +132,39 @@ class Lexer {
   std::string spaced_unit() {
     std::size_t begin = at_;
     while (begin < text_.size() && text_[begin] == ' ') ++begin;
-    std::size_t end = begin;
-    while (end < text_.size() && (in_word(text_[end]) || text_[end] == '%')) ++end;
+    const std::size_t end = end_of_unit(begin);
     const std::string word = text_.substr(begin, end - begin);
     const bool call = end < text_.size() && text_[end] == '(';
-    if (call || (word != "%" && unit_named(word) == nullptr)) return "";
+    if (call || (word != "%" && !unit_named(word))) return "";
     at_ = end;
     return word;
   }
 
-  static const UnitSuffix* unit_named(std::string_view name) {
-    for (const UnitSuffix& known : kUnits)
-      if (known.name == name) return &known;
-    return nullptr;
+  // A unit consists of word characters, '%' and the two forms of the micro sign, each of which has two bytes.
+  std::size_t end_of_unit(std::size_t end) const {
+    while (end < text_.size()) {
+      if (in_word(text_[end]) || text_[end] == '%')
+        ++end;
+      else if (text_.compare(end, 2, "µ") == 0 || text_.compare(end, 2, "μ") == 0)
+        end += 2;
+      else
+        break;
+    }
+    return end;
+  }
+
+  static std::optional<UnitSuffix> unit_named(std::string_view name) {
+    for (const Unit& known : duration_units())
+      if (known.name == name) return UnitSuffix{known.factor, true};
+    for (const Unit& known : size_units())
+      if (known.name == name) return UnitSuffix{known.factor, false};
+    if (name == "record" || name == "records") return UnitSuffix{1, false};
+    return std::nullopt;
   }
 
   // `1/3` is a share, `2000/s` a rate.
   static Value quotient(std::int64_t numerator, std::int64_t denominator, std::string_view per) {
-    if (const UnitSuffix* unit = unit_named(per); unit != nullptr && unit->duration) {
+    if (const auto unit = unit_named(per); unit && unit->duration) {
       const std::int64_t per_second = 1'000'000'000 / std::min<std::int64_t>(unit->factor, 1'000'000'000);
       const std::int64_t seconds = std::max<std::int64_t>(1, unit->factor / 1'000'000'000);
       const bool overflows = __builtin_mul_overflow(numerator, per_second, &numerator) ||
@@ -200,7 +199,7 @@ class Lexer {
       token.value = quotient(numerator, denominator, std::string_view{unit}.substr(1));
       if (!token.value.is_none()) return;
     }
-    if (const UnitSuffix* known = unit_named(unit); known != nullptr) {
+    if (const auto known = unit_named(unit)) {
       __extension__ using Wide = __int128;
       const Wide scaled = static_cast<Wide>(numerator) * known->factor;
       if (scaled % denominator == 0 && scaled <= (Wide{1} << 62) && scaled >= -(Wide{1} << 62)) {
@@ -210,7 +209,7 @@ class Lexer {
       }
     }
     error_ = {from, "'" + token.text +
-                        "' is not a number with a valid unit (us ms s min h d, B KB MB GB KiB MiB GiB, %, /s)"};
+                        "' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, %, /s)"};
   }
 
   void symbol() {

@@ -215,6 +215,9 @@ Read<std::int64_t> read_with_unit(std::string_view text, std::span<const Unit> u
   return bad(in_quotes(text) + ": unknown unit " + in_quotes(unit) + " for " + wanted + unit_hint(number, unit, units));
 }
 
+std::span<const Unit> duration_units() { return kDurations; }
+std::span<const Unit> size_units() { return kSizes; }
+
 Read<std::int64_t> read_integer(std::string_view text) {
   text = trimmed(text);
   const Read<Decimal> value = read_decimal(text);

@@ -39,6 +39,10 @@ struct Unit {
   std::int64_t factor;
 };
 
+/// The units of durations, in nanoseconds, and of sizes, in bytes. Keys and expressions both use them.
+std::span<const Unit> duration_units();
+std::span<const Unit> size_units();
+
 /// `[+-]digits[.digits]`, no leading zeros, nothing behind it.
 Read<Decimal> read_decimal(std::string_view text);
 
