@@ -1,6 +1,6 @@
 # Turns the recorded facts into findings. Each rule is one file.
 kafkasim_module(causes PCH facts
   DEPENDS result
-  SOURCES analysis.cpp analyzer.cpp cleanup.cpp duplicates.cpp effects.cpp fact_index.cpp fact_messages.cpp failures.cpp
-    lag.cpp latency.cpp loss.cpp outage_windows.cpp positions.cpp processing.cpp queues.cpp stalls.cpp throughput.cpp
-    wait_causes.cpp wait_graph.cpp wait_shares.cpp)
+  SOURCES analysis.cpp analyzer.cpp cleanup.cpp duplicates.cpp fact_index.cpp fact_messages.cpp failures.cpp lag.cpp
+    latency.cpp loss.cpp outage_windows.cpp pipeline_outputs.cpp positions.cpp processing.cpp queues.cpp stalls.cpp
+    throughput.cpp wait_causes.cpp wait_graph.cpp wait_shares.cpp)

@@ -14,8 +14,8 @@ namespace {
 void fill_in_names(const FactIndex& index, Finding& finding) {
   const Explanation& explanation = finding.explanation;
   finding.partition_names = index.names(finding.partitions);
-  if (explanation.host) finding.deciding_host = index.node(*explanation.host).name;
-  if (explanation.host) finding.deciding_broker = index.node(*explanation.host).broker;
+  if (explanation.host) finding.deciding_host = index.host_fact(*explanation.host).name;
+  if (explanation.host) finding.deciding_broker = index.host_fact(*explanation.host).broker;
   const TopicId topic = explanation.partition.topic.known() || finding.partitions.empty()
                             ? explanation.partition.topic
                             : finding.partitions.front().topic;
@@ -50,7 +50,7 @@ void analyze(const FactIndex& index, Result& result) {
   for (const auto rule : {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions,
                           find_processing, find_latency, find_lag, find_queue_problems})
     rule(analyzer);
-  find_effects(analyzer, result);
+  find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);
     fill_in_names(index, finding);

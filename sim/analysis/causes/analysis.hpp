@@ -9,10 +9,12 @@
 
 namespace kafkasim::sim {
 
-/// Fills `result.findings`, in the order of time, and the parts of `result` that need the facts.
+/// Fills `result.findings`, in the order of time. It also sets `affected` in `result.effects` and adds to `compacted`
+/// in `result.delivery`, so call it once. The metrics in `result` must be complete.
 void analyze(const FactIndex& index, Result& result);
 
-/// Returns the story lines of the findings that have a weight. Findings about the same wait share a line.
+/// Returns the story lines of the findings whose Finding::weight (their priority in the story) is above 0, the highest
+/// weight first. Findings about the same wait share a line.
 std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<Finding>& findings);
 
 }  // namespace kafkasim::sim

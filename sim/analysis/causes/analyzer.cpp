@@ -9,7 +9,7 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
       facts{fact_index.facts},
       result{metrics},
       graph{fact_index.facts.waits},
-      decisions_(fact_index.facts.nodes.size()) {
+      decisions_(fact_index.facts.hosts.size()) {
   for (const WaitRoot& root : facts.waits.roots) {
     const Wait& state = wait(root.wait);
     const bool belongs_to_group = state.kind == WaitKind::consume || state.kind == WaitKind::rebalance;
@@ -135,7 +135,7 @@ Cause cause_of(const Facts& facts, DecisionId decision) {
       {Decision::transactional_id_expired, Cause::transactional_id_expired},
   };
   if (decision && facts.decisions[*decision].decided.decision == Decision::producer_replaced)
-    if (const auto other = facts.decisions[*decision].other; other && facts.nodes[*other].kind == HostFact::Kind::admin)
+    if (const auto other = facts.decisions[*decision].other; other && facts.hosts[*other].kind == HostFact::Kind::admin)
       return Cause::fenced_by_an_operator;
   if (decision)
     for (const auto& [decided, cause] : kCauses)

@@ -20,6 +20,7 @@ struct WaitWindow {
 /// Holds the inputs of the rules and collects their findings.
 class Analyzer {
  public:
+  /// Both arguments must outlive the analyzer.
   Analyzer(const FactIndex& fact_index, const Result& metrics);
 
   const FactIndex& index;
@@ -32,19 +33,21 @@ class Analyzer {
   /// same explanation and is at most 5 s away.
   void add(Finding finding);
 
-  /// The cite functions add a clause and its evidence to an explanation.
+  /// The cite functions add a clause and its evidence to an explanation. They ignore an empty id, and add no clause
+  /// twice.
   void cite(Explanation& explanation, ImpairmentId impairment) const;
   void cite_decision(Explanation& explanation, DecisionId decision) const;
   static void cite(Explanation& explanation, Message clause, Stamp stamp = {});
 
-  /// The roots of a kind for one host, or for one group if the kind is `consume` or `rebalance`.
+  /// The roots of a kind. `owner` is a HostIndex, or an index into Scenario::consumers if the kind is `consume` or
+  /// `rebalance`.
   const std::vector<const WaitRoot*>& roots(WaitKind kind, std::int32_t owner) const;
   const Wait& wait(WaitId id) const { return facts.waits.waits[id]; }
   /// The windows of roots(kind, owner) between two times, in the given partitions or, if none is given, in all.
   std::vector<WaitWindow> windows(WaitKind kind, std::int32_t owner, const std::vector<TopicPartition>& partitions,
                                   Instant from, Instant to) const;
 
-  /// The decisions about one member, producer or broker.
+  /// The decisions about one member, producer or broker, as indices into Facts::decisions.
   const std::vector<std::size_t>& decisions_about(HostIndex subject) const { return decisions_[subject]; }
 
   /// Returns the number of the phase at a time. A new phase begins when an impairment starts or ends, a member is
@@ -76,9 +79,11 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
 /// latency.cpp: a finding that spans the windows and has their explanation.
 Finding finding_over_windows(const Analyzer& analyzer, SymptomKind kind, const std::string& client,
                              const std::vector<WaitWindow>& windows, Duration latency = {});
-/// stalls.cpp: when the first member of the group started.
+/// stalls.cpp: the time of the first StartFact of a member of the group, or kStart if there is none.
 Instant group_start(const Analyzer& analyzer, std::int32_t group);
 
+/// Each find_*() function is one rule, and adds to `analyzer.findings`. analyze() calls them in a fixed order, because
+/// a rule may use earlier findings.
 void find_stalls(Analyzer& analyzer);
 void find_latency(Analyzer& analyzer);
 void find_lag(Analyzer& analyzer);
@@ -93,8 +98,9 @@ void find_cleanup(Analyzer& analyzer);
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion);
 void find_positions(Analyzer& analyzer);
 void find_processing(Analyzer& analyzer);
-/// This rule uses the findings of producers and groups, and fills `result.effects[].affected`.
-void find_effects(Analyzer& analyzer, Result& result);
+/// pipeline_outputs.cpp: finds the duplicate and missing outputs of pipelines. This rule uses the findings of producers
+/// and groups, and fills `result.effects[].affected`.
+void find_pipeline_problems(Analyzer& analyzer, Result& result);
 void find_queue_problems(Analyzer& analyzer);
 
 }  // namespace kafkasim::sim

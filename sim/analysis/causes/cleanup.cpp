@@ -18,7 +18,7 @@ void find_deletions(Analyzer& analyzer) {
         Finding& finding = deleted[{producer, tp.topic, explanation.cause, decision}];
         if (deletion.stamp < finding.stamp)
           finding = {.kind = SymptomKind::removed,
-                     .client = analyzer.index.node(producer).name,
+                     .client = analyzer.index.host_fact(producer).name,
                      .symptom = {decision == Decision::deleted_by_request ? "finding.deleted" : "finding.removed",
                                  {{"client", analyzer.index.name(producer)}}},
                      .amount = finding.amount,
@@ -41,7 +41,7 @@ void find_deletions(Analyzer& analyzer) {
 void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact& compaction) {
   for (const auto& [producer, records] : compaction.records) {
     Finding finding{.kind = SymptomKind::removed,
-                    .client = analyzer.index.node(producer).name,
+                    .client = analyzer.index.host_fact(producer).name,
                     .symptom = {"finding.compacted", {{"client", analyzer.index.name(producer)}}},
                     .amount = records,
                     .stamp = compaction.stamp,

@@ -84,7 +84,7 @@ class DuplicateAnalysis {
         if (finding.amount > 0 && date - finding.to > kMergeWindow) analyzer_.add(std::exchange(finding, {}));
         if (finding.amount == 0) {
           finding = {.kind = kind,
-                     .client = analyzer_.index.node(producer_).name,
+                     .client = analyzer_.index.host_fact(producer_).name,
                      .symptom = {id, {{"client", analyzer_.index.name(producer_)}}},
                      .stamp = {date, 0},
                      .from = date,

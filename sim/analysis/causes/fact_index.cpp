@@ -9,9 +9,9 @@
 namespace kafkasim::sim {
 
 FactIndex::FactIndex(const View& run_view, const Facts& recorded, const Verdict& run_verdict)
-    : view{run_view}, facts{recorded}, verdict{run_verdict}, outages_(recorded.nodes.size()) {
-  for (std::size_t i = 0; i < facts.nodes.size(); ++i)
-    if (facts.nodes[i].kind == HostFact::Kind::broker) brokers_[facts.nodes[i].broker] = static_cast<HostIndex>(i);
+    : view{run_view}, facts{recorded}, verdict{run_verdict}, outages_(recorded.hosts.size()) {
+  for (std::size_t i = 0; i < facts.hosts.size(); ++i)
+    if (facts.hosts[i].kind == HostFact::Kind::broker) brokers_[facts.hosts[i].broker] = static_cast<HostIndex>(i);
   for (std::size_t i = 0; i < facts.impairments.size(); ++i)
     if (is_host_outage(facts.impairments[i].kind)) outages_[facts.impairments[i].host].push_back(i);
 }
@@ -23,7 +23,7 @@ HostIndex FactIndex::host_of(BrokerId broker) const {
 }
 
 const ProducerSpec& FactIndex::producer_spec(HostIndex host) const {
-  return view.scenario().producers.at(static_cast<std::size_t>(node(host).spec));
+  return view.scenario().producers.at(static_cast<std::size_t>(host_fact(host).spec));
 }
 
 const GroupSpec& FactIndex::group_spec(std::int32_t group) const {
@@ -52,15 +52,15 @@ const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant 
 }
 
 ImpairmentId FactIndex::outage_of(HostIndex host, Instant from, Instant to) const {
-  const std::vector<std::size_t>& outages = outages_[node(host).process];
+  const std::vector<std::size_t>& outages = outages_[host_fact(host).process];
   for (auto id = outages.rbegin(); id != outages.rend(); ++id)
     if (facts.impairments[*id].begin.at <= to && facts.impairments[*id].end.at > from) return *id;
   return std::nullopt;
 }
 
 std::string FactIndex::name(HostIndex host) const {
-  const HostFact& named = node(host);
-  if (named.instance) return say("name.instance", {{"name", node(*named.instance).name}});
+  const HostFact& named = host_fact(host);
+  if (named.instance) return say("name.instance", {{"name", host_fact(*named.instance).name}});
   switch (named.kind) {
     case HostFact::Kind::producer:
       return say(producer_spec(host).pipeline.empty() ? "name.producer" : "name.instance", {{"name", named.name}});
@@ -96,7 +96,7 @@ std::vector<std::string> FactIndex::names(std::vector<TopicPartition> partitions
   return texts;
 }
 
-std::uint64_t FactIndex::cause_of(DecisionId decision) const {
+std::uint64_t FactIndex::causing_event(DecisionId decision) const {
   if (!decision) return 0;
   const DecisionFact& fact = facts.decisions[*decision];
   return fact.impairment ? facts.impairments[*fact.impairment].begin.event : fact.stamp.event;

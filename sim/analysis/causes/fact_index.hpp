@@ -1,5 +1,5 @@
-// Looks up the facts of a finished run and turns them into messages. The analysis and the story read the run only
-// through this class.
+// Looks up the facts of a finished run and turns them into messages. The analysis and the story get the facts, the
+// verdict and the view of the run from this class. The metrics are in Result.
 #pragma once
 
 #include <string>
@@ -24,21 +24,27 @@ class FactIndex {
   const Facts& facts;
   const Verdict& verdict;
 
-  const HostFact& node(HostIndex host) const { return facts.nodes[host]; }
+  /// The kind, name and process of a host.
+  const HostFact& host_fact(HostIndex host) const { return facts.hosts[host]; }
+  /// The broker must be one of the run.
   HostIndex host_of(BrokerId broker) const;
+  /// `host` must be a Kafka producer.
   const ProducerSpec& producer_spec(HostIndex host) const;
+  /// `group` is an index into Scenario::consumers.
   const GroupSpec& group_spec(std::int32_t group) const;
   /// These two return empty facts if none were recorded.
   const PartitionFacts& partition_facts(TopicPartition tp) const;
   const ProducerFacts& producer_facts(HostIndex producer) const;
   /// The partition as the controller knew it at that time. Null if the partition did not exist.
   const PartitionRegistration* registration(TopicPartition tp, Instant at) const;
-  /// The latest crash, shutdown, freeze or network partition of the host that was in force between two times.
+  /// The latest outage of the host's process that was in force between two times, or empty. An outage is a crash, power
+  /// loss, shutdown, halt, exit, freeze or network partition.
   ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;
 
   /// The host's name with its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue
   /// jobs".
   std::string name(HostIndex host) const;
+  /// "orders-0". For a negative partition number it names the topic, and for an unknown topic it is empty.
   std::string name(TopicPartition tp) const;
   std::vector<std::string> names(const std::vector<HostIndex>& hosts) const;
   /// The names are sorted by partition and have no duplicates.
@@ -51,14 +57,16 @@ class FactIndex {
   Message describe_decision(DecisionId decision) const;
   /// A clause in the past tense. Empty for a state that only leads to others.
   Message describe(const Wait& wait) const;
-  /// The setting min.insync.replicas, which Kafka caps at the number of replicas.
-  Message minimum_isr(TopicPartition tp, std::int64_t effective) const;
-  /// The event of the decision's impairment if it has one, else that of the decision. 0 for no decision.
-  std::uint64_t cause_of(DecisionId decision) const;
+  /// A clause that states min.insync.replicas. `effective` is the value that the broker applied: Kafka caps the setting
+  /// at the number of replicas. If the cap applied, the clause also has the configured value.
+  Message describe_min_isr(TopicPartition tp, std::int64_t effective) const;
+  /// The number of the event that led to a decision: the start of its impairment if it has one, else the decision's own
+  /// event. 0 for no decision.
+  std::uint64_t causing_event(DecisionId decision) const;
 
  private:
   std::map<BrokerId, HostIndex> brokers_;
-  std::vector<std::vector<std::size_t>> outages_;  // by host
+  std::vector<std::vector<std::size_t>> outages_;  // indices into Facts::impairments, by host
 };
 
 }  // namespace kafkasim::sim

@@ -41,7 +41,7 @@ std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts)
 
 }  // namespace
 
-Message FactIndex::minimum_isr(TopicPartition tp, std::int64_t effective) const {
+Message FactIndex::describe_min_isr(TopicPartition tp, std::int64_t effective) const {
   const MetadataImage& metadata = view.metadata();
   const auto topic = metadata.topics.find(tp.topic);
   const PartitionRegistration* partition = metadata.partition(tp);
@@ -59,7 +59,7 @@ Message FactIndex::describe(ImpairmentId impairment) const {
                   {{"host", name(fault.host)},
                    {"at", fault.begin.at},
                    {"until", fault.end.at},
-                   {"peers", names(peers_of(fault, facts.nodes.size()))},
+                   {"peers", names(peers_of(fault, facts.hosts.size()))},
                    {"value", std::chrono::abs(fault.value)},
                    {"cause", describe(fault.cause)}}};
   if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})
@@ -71,7 +71,7 @@ Message FactIndex::describe_decision(DecisionId decision) const {
   if (!decision) return {};
   const DecisionFact& fact = facts.decisions[*decision];
   const Decided& decided = fact.decided;
-  if (fact.other && node(*fact.other).kind == HostFact::Kind::admin)
+  if (fact.other && host_fact(*fact.other).kind == HostFact::Kind::admin)
     return {"reason.fenced-by-admin", {{"at", fact.stamp.at}}};
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
@@ -85,7 +85,7 @@ Message FactIndex::describe_decision(DecisionId decision) const {
                    {"at", fact.stamp.at}}};
   set_values(message, decided.limit, decided.observed);
   if (decided.decision == Decision::not_enough_replicas)
-    message.set({"minimum", minimum_isr(decided.partition, decided.limit)});
+    message.set({"minimum", describe_min_isr(decided.partition, decided.limit)});
   if (fact.impairment) return clauses({message, describe(fact.impairment)});
   if (!fact.activity) return message;
   return clauses(
@@ -107,15 +107,15 @@ Message FactIndex::describe(const Wait& wait) const {
                    {"error", wait.error == ErrorCode::NONE ? "" : kafkasim::name(wait.error)}}};
   set_values(message, wait.limit, wait.observed);
   if (wait.kind == WaitKind::fetch_min_bytes) {
-    const GroupSpec& group = group_spec(node(wait.host).spec);
+    const GroupSpec& group = group_spec(host_fact(wait.host).spec);
     for (const MemberSpec& member : group.members)
-      if (node(wait.host).name == group.name + "/" + std::to_string(member.number))
+      if (host_fact(wait.host).name == group.name + "/" + std::to_string(member.number))
         message.set({"max_wait", member.config.fetch_max_wait});
   }
   if (wait.kind == WaitKind::dead_connection)
-    message.set({"setting",
-                 node(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms" : "request.timeout.ms"});
-  if (wait.kind == WaitKind::min_isr) message.set({"minimum", minimum_isr(wait.partition, wait.limit)});
+    message.set({"setting", host_fact(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms"
+                                                                                : "request.timeout.ms"});
+  if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
   return message;
 }
 

@@ -75,7 +75,7 @@ class FailureAnalysis {
                            cause == Cause::leader_out_of_reach;
     if (!temporary || explanation_.impairments.empty()) return false;
     for (const Finding& outage : analyzer_.findings)
-      if (outage.kind == SymptomKind::outage && outage.client == analyzer_.index.node(failure_.host).name &&
+      if (outage.kind == SymptomKind::outage && outage.client == analyzer_.index.host_fact(failure_.host).name &&
           outage.from <= failure_.stamp.at && failure_.stamp.at <= outage.to &&
           outage.partitions.front() == explanation_.partition)
         return outage.to < analyzer_.facts.end.at && Duration{outage.amount} < ProducerConfig{}.delivery_timeout;
@@ -109,7 +109,7 @@ class FailureAnalysis {
 
   // An asynchronous commit blocks nothing, so no wait explains it. The state of the coordinator's partition does.
   void explain_coordinator() {
-    const HostFact& client = analyzer_.index.node(failure_.host);
+    const HostFact& client = analyzer_.index.host_fact(failure_.host);
     if (client.kind != HostFact::Kind::consumer) return;
     const TopicPartition tp = analyzer_.facts.groups[static_cast<std::size_t>(client.spec)].offsets_partition;
     const Instant at = failure_.stamp.at;
@@ -171,22 +171,22 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   static constexpr std::string_view kSymptoms[] = {"finding.batch-failed", "finding.send-threw",
                                                    "finding.never-sent",   "finding.rejected",
                                                    "finding.call-threw",   "finding.commit-failed"};
-  const HostFact& node = analyzer.index.node(failure.host);
+  const HostFact& host_fact = analyzer.index.host_fact(failure.host);
   const bool split = failure.source == FailureSource::retried && failure.broker_error == ErrorCode::MESSAGE_TOO_LARGE;
-  Finding finding{
-      .kind = failure.drops_records() ? SymptomKind::failed : SymptomKind::errors,
-      .client = node.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(node.spec).name : node.name,
-      .symptom = {split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)],
-                  {{"client", analyzer.index.name(failure.host)},
-                   {"exception", failure.exception},
-                   {"error", name(failure.broker_error)}}},
-      .amount = failure.count,
-      .stamp = failure.stamp,
-      .from = failure.stamp.at,
-      .to = failure.last,
-      .partitions = failure.partitions,
-      .explanation = FailureAnalysis{analyzer, failure}.explain(),
-      .weight = failure.fatal ? 95 : 86};
+  Finding finding{.kind = failure.drops_records() ? SymptomKind::failed : SymptomKind::errors,
+                  .client = host_fact.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(host_fact.spec).name
+                                                                       : host_fact.name,
+                  .symptom = {split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)],
+                              {{"client", analyzer.index.name(failure.host)},
+                               {"exception", failure.exception},
+                               {"error", name(failure.broker_error)}}},
+                  .amount = failure.count,
+                  .stamp = failure.stamp,
+                  .from = failure.stamp.at,
+                  .to = failure.last,
+                  .partitions = failure.partitions,
+                  .explanation = FailureAnalysis{analyzer, failure}.explain(),
+                  .weight = failure.fatal ? 95 : 86};
   if (failure.fatal) finding.symptom.set({"fatal", Message{"finding.fatal"}});
   // Clients retry these errors, and a short series of them has no effect on the application.
   if (failure.source == FailureSource::retried && !failure.rejection) finding.weight = 0;
@@ -196,7 +196,7 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
 
 // Finds the records that the application was due to send and never passed to send().
 void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records) {
-  const std::string& name = analyzer.index.node(producer).name;
+  const std::string& name = analyzer.index.host_fact(producer).name;
   Finding finding = finding_over_windows(analyzer, SymptomKind::failed, name,
                                          analyzer.windows(WaitKind::call, producer, {}, kStart, analyzer.facts.end.at));
   finding.symptom = {"finding.not-sent", {{"client", analyzer.index.name(producer)}}};

@@ -46,7 +46,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
       Cause::isr_waits_for_the_slowest, Cause::unknown};
   if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away) return;
   for (const auto& [client, parts] : analyzer.result.latency_split) {
-    if (client != analyzer.index.node(producer).name) continue;
+    if (client != analyzer.index.host_fact(producer).name) continue;
     // An outage dominates the means, although it does not affect the median.
     const auto size = [&](const LatencyFigures& part) { return std::min(part.mean, median ? part.p50 : part.p99); };
     const auto* const longest =
@@ -112,7 +112,7 @@ Finding finding_over_windows(const Analyzer& analyzer, SymptomKind kind, const s
 void find_latency(Analyzer& analyzer) {
   const History& history = analyzer.index.view.history();
   for (const auto& [host, producer] : history.producers())
-    add_latency(analyzer, analyzer.index.node(host).name, analyzer.index.name(host), producer.latency,
+    add_latency(analyzer, analyzer.index.host_fact(host).name, analyzer.index.name(host), producer.latency,
                 WaitKind::produce, host);
   for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group) {
     const std::string& name = analyzer.index.group_spec(group).name;

@@ -104,7 +104,8 @@ class LossAnalysis {
                                                  : "loss.acks-all";
     Analyzer::cite(
         explanation_,
-        {id, {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.minimum_isr(tp_, ack_.min_isr)}}},
+        {id,
+         {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.describe_min_isr(tp_, ack_.min_isr)}}},
         ack_.first);
   }
 
@@ -212,7 +213,7 @@ class LossAnalysis {
 
 Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload& payload, const LostBatch& batch) {
   Finding finding{.kind = SymptomKind::lost,
-                  .client = analyzer.index.node(producer).name,
+                  .client = analyzer.index.host_fact(producer).name,
                   .symptom = {"finding.lost", {{"client", analyzer.index.name(producer)}}},
                   .stamp = {payload.done, 0},
                   .from = payload.done,

@@ -104,7 +104,7 @@ class PositionAnalysis {
   }
 
   void cite_lost_offsets(Explanation& explanation) const {
-    const auto group = static_cast<std::size_t>(analyzer_.index.node(position_.member).spec);
+    const auto group = static_cast<std::size_t>(analyzer_.index.host_fact(position_.member).spec);
     for (const LogLoss& loss : analyzer_.index.partition_facts(analyzer_.facts.groups[group].offsets_partition).losses)
       if (loss.stamp <= position_.stamp) analyzer_.cite(explanation, loss.impairment);
   }

@@ -32,7 +32,7 @@ class QueueAnalysis {
   Finding sender_finding(const QueueSender& sender, SymptomKind kind, std::string_view id, std::int64_t messages,
                          Stamp stamp) const {
     return {.kind = kind,
-            .client = analyzer_.index.node(sender.host).name,
+            .client = analyzer_.index.host_fact(sender.host).name,
             .symptom = {id, {{"client", analyzer_.index.name(sender.host)}}},
             .amount = messages,
             .stamp = stamp,

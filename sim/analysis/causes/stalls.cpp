@@ -86,7 +86,7 @@ void find_write_outages(Analyzer& analyzer) {
     if (analyzer.index.view.history().group(client) != nullptr) continue;
     std::size_t number = 0;
     for (const OutageWindow& window : outage_windows(analyzer.index.view, client)) {
-      Finding finding = stall_finding(analyzer, SymptomKind::outage, analyzer.index.node(window.producer).name,
+      Finding finding = stall_finding(analyzer, SymptomKind::outage, analyzer.index.host_fact(window.producer).name,
                                       WaitKind::produce, window.producer, window);
       if (finding.explanation.reasons.empty()) cite_failures(analyzer, window, finding.explanation);
       const bool open = window.end >= analyzer.facts.end.at;
@@ -160,9 +160,9 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
                                                 "sendOffsetsToTransaction()",
                                                 ""};
   const Wait& call = analyzer.wait(root.wait);
-  const HostFact& node = analyzer.index.node(call.host);
+  const HostFact& host_fact = analyzer.index.host_fact(call.host);
   const std::string client =
-      node.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(node.spec).name : node.name;
+      host_fact.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(host_fact.spec).name : host_fact.name;
   for (std::size_t i = 0; i < root.backlog.size(); ++i) {
     const Backlog& last = root.backlog[i];
     const Instant end = analyzer.facts.waits.samples[last.sample].at;
@@ -190,8 +190,8 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
 
 Instant group_start(const Analyzer& analyzer, std::int32_t group) {
   for (const StartFact& start : analyzer.facts.starts)
-    if (analyzer.index.node(start.host).kind == HostFact::Kind::consumer &&
-        analyzer.index.node(start.host).spec == group)
+    if (analyzer.index.host_fact(start.host).kind == HostFact::Kind::consumer &&
+        analyzer.index.host_fact(start.host).spec == group)
       return start.stamp.at;
   return kStart;
 }

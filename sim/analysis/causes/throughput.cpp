@@ -109,7 +109,7 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
   constexpr Duration kMinSpan = 5s;
   if (explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll) return;
   const HostIndex member = *explanation.host;
-  const std::int32_t group = analyzer.index.node(member).spec;
+  const std::int32_t group = analyzer.index.host_fact(member).spec;
   const std::int64_t per_poll = analyzer.index.group_spec(group).prototype.config.max_poll_records;
   to = std::min(to, analyzer.facts.traffic_end.at);
   from = steady_since(analyzer.facts.waits, group, member, std::min(from, to - 30s), to);
@@ -134,7 +134,7 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
   if (explanation.cause != Cause::reader_too_slow) return;
   for (const FailureFact& failure : analyzer.facts.failures)
     if (cause_of(analyzer.facts, failure.rejection) == Cause::group_is_full &&
-        analyzer.index.node(failure.host).spec == group) {
+        analyzer.index.host_fact(failure.host).spec == group) {
       explanation.cause = Cause::group_is_full;
       return analyzer.cite_decision(explanation, failure.rejection);
     }

@@ -129,7 +129,7 @@ class ChainAnalysis {
   // A broker also waits for a healthy controller, for example until its previous session has expired.
   bool lacks_controller() const {
     return fault_ != nullptr &&
-           (analyzer_.index.node(fault_->host).kind == HostFact::Kind::controller || !fault_->links.empty());
+           (analyzer_.index.host_fact(fault_->host).kind == HostFact::Kind::controller || !fault_->links.empty());
   }
 
   bool is_worth_citing(const Wait& wait) const {
@@ -292,7 +292,7 @@ class ChainAnalysis {
 
   // The member cannot send the record to a retry or dead letter topic. `peer` is then its producer.
   void cite_failed_send(const Wait& wait) {
-    if (analyzer_.index.node(wait.peer).process != wait.host || wait.peer == wait.host) return;
+    if (analyzer_.index.host_fact(wait.peer).process != wait.host || wait.peer == wait.host) return;
     const FailureFact* latest = nullptr;
     for (const FailureFact& failure : analyzer_.facts.failures)
       if (failure.host == wait.peer && failure.stamp.at <= at_ && !failure.exception.empty()) latest = &failure;
@@ -303,7 +303,7 @@ class ChainAnalysis {
 
   bool has_not_rejoined(HostIndex member, Instant removed) const {
     const GroupHistory* group =
-        analyzer_.index.view.history().group(analyzer_.index.group_spec(analyzer_.index.node(member).spec).name);
+        analyzer_.index.view.history().group(analyzer_.index.group_spec(analyzer_.index.host_fact(member).spec).name);
     const auto history = group->members.find(member);
     if (history == group->members.end()) return true;
     return std::none_of(history->second.joins.begin(), history->second.joins.end(),
@@ -317,20 +317,21 @@ class ChainAnalysis {
                       explanation_.cause == Cause::one_round_trip_at_a_time ||
                       explanation_.cause == Cause::small_fetches ||
                       explanation_.cause == Cause::commit_for_each_record || explanation_.cause == Cause::full_links;
-    const bool is_client_fault = !analyzer_.index.node(fault_->host).is_server();
+    const bool is_client_fault = !analyzer_.index.host_fact(fault_->host).is_server();
     if (kind == disk_full) explanation_.cause = Cause::disk_full;
     if (kind == disk_failed && explanation_.cause != Cause::only_one_copy) explanation_.cause = Cause::disk_failed;
     if (kind == exited) return blame_exit();
-    if (explanation_.cause == Cause::dead_member_until_session_ends && !ends_process(kind)) return blame_silent_member();
+    if (explanation_.cause == Cause::dead_member_until_session_ends && !ends_process(kind))
+      return blame_silent_member();
     if (kind == slow_link && find(WaitKind::committing)) explanation_.cause = Cause::commit_for_each_record;
     if (kind == slow_link && explanation_.cause == Cause::commit_for_each_record) return;
     if (!weak || kind == disk_full || kind == disk_failed) return;
     if (kind == lossy_link) {
       explanation_.cause = Cause::lossy_link;
     } else if (kind == slow_link || kind == narrow_link) {
-      const bool thin = kind == narrow_link && analyzer_.index.node(fault_->host).kind == HostFact::Kind::consumer;
+      const bool thin = kind == narrow_link && analyzer_.index.host_fact(fault_->host).kind == HostFact::Kind::consumer;
       explanation_.cause = thin ? Cause::thin_link : Cause::slow_on_the_way;
-    } else if (stops_process(kind)) {
+    } else if (is_process_outage(kind)) {
       explanation_.cause = is_client_fault ? Cause::client_not_running : Cause::broker_unavailable;
       if (const Wait* request = find(WaitKind::request);
           request != nullptr && !is_client_fault && explanation_.reasons.size() == 1)
@@ -380,11 +381,11 @@ class ChainAnalysis {
 }  // namespace
 
 Message failing_record(const Analyzer& analyzer, HostIndex member) {
-  const HostFact& node = analyzer.index.node(analyzer.index.node(member).process);
-  if (node.kind != HostFact::Kind::consumer) return {};
+  const HostFact& host_fact = analyzer.index.host_fact(analyzer.index.host_fact(member).process);
+  if (host_fact.kind != HostFact::Kind::consumer) return {};
   Message record;
   for (const auto& [key, incident] :
-       analyzer.index.view.history().group(analyzer.index.group_spec(node.spec).name)->work) {
+       analyzer.index.view.history().group(analyzer.index.group_spec(host_fact.spec).name)->work) {
     if (key.first != WorkAct::crashed && key.first != WorkAct::closed) continue;
     if (record || incident.distinct > 1) return {"reason.failing-record"};
     record = {"reason.failing-offset",

@@ -16,7 +16,7 @@ class WaitGraph {
   explicit WaitGraph(const WaitFacts& facts);
   ~WaitGraph();
 
-  /// All chains from `root` at one sample, at most 16.
+  /// The chains from `root` at one sample, at most 16. `sample` is an index into WaitFacts::samples.
   std::vector<WaitChain> chains(WaitId root, std::uint32_t sample) const;
 
  private:

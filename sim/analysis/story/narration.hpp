@@ -18,7 +18,7 @@ struct Narration {
   const FactIndex& index;
   std::vector<StoryLine> lines;
 
-  /// Appends a line. The reference is valid until the next call.
+  /// Appends a line. See StoryLine for `weight`. The reference is valid until the next call.
   StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {});
   /// The event in which the impairment began, or 0.
   std::uint64_t event_of(ImpairmentId impairment) const;
@@ -34,7 +34,8 @@ void narrate_groups(Narration& story);
 void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
 
-/// Describe the action of a timeline entry and its end. end_message() is empty if other lines show the end.
+/// These two describe the action of a timeline entry and its end. `entry` is an index into Scenario::timeline.
+/// end_message() is empty if other lines show the end.
 Message action_message(const FactIndex& index, std::size_t entry);
 Message end_message(const FactIndex& index, std::size_t entry);
 
@@ -74,9 +75,10 @@ struct Candidate {
   std::size_t rows = 1;
   std::vector<std::size_t> causes{};   // candidates that are shown if this one is
   std::vector<std::size_t> similar{};  // also shown with it: its line in other variants, with other numbers
-  bool excluded = false;
+  bool excluded = false;               // never shown
 };
-/// Returns for each candidate whether it is shown.
+/// Returns for each candidate whether it is shown. It takes the highest weights first until `rows` are used. The result
+/// can exceed `rows`, because related candidates and those with kAlwaysShownWeight are shown too.
 std::vector<bool> select_lines(const std::vector<Candidate>& candidates, std::size_t rows);
 /// The rows that the line takes on a terminal of the usual width.
 std::size_t rows_of(const StoryLine& line);

@@ -48,7 +48,7 @@ bool ends_a_restart(const FactIndex& index, const StartFact& start) {
 void narrate_starts(Narration& story) {
   const FactIndex& index = story.index;
   for (const StartFact& start : index.facts.starts) {
-    const HostFact::Kind kind = index.node(start.host).kind;
+    const HostFact::Kind kind = index.host_fact(start.host).kind;
     const Message running{"story.running", {{"host", index.name(start.host)}}};
     if (kind == HostFact::Kind::controller) story.add(start.stamp, StoryKind::good, 75, running);
     if (kind != HostFact::Kind::broker) continue;

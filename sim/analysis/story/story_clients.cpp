@@ -149,8 +149,8 @@ void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& s
 void narrate_clients(Narration& story) {
   const FactIndex& index = story.index;
   narrate_disconnects(story);
-  for (std::size_t host = 0; host < index.facts.nodes.size(); ++host)
-    if (index.facts.nodes[host].kind == HostFact::Kind::producer)
+  for (std::size_t host = 0; host < index.facts.hosts.size(); ++host)
+    if (index.facts.hosts[host].kind == HostFact::Kind::producer)
       narrate_rate_steps(story, static_cast<HostIndex>(host));
   for (const auto& [producer, facts] : index.facts.producers) narrate_producer(story, producer, facts);
   for (const DecisionFact& fact : index.facts.decisions)

@@ -98,8 +98,8 @@ class EntryMessages {
       if (target.kind != TargetKind::client) continue;
       for (const GroupSpec& group : scenario_.consumers)
         if (group.name == target.name) name = say("story.group", {{"group", group.name}});
-      for (std::size_t host = 0; host < index_.facts.nodes.size(); ++host)
-        if (index_.facts.nodes[host].name == target.name) name = index_.name(static_cast<HostIndex>(host));
+      for (std::size_t host = 0; host < index_.facts.hosts.size(); ++host)
+        if (index_.facts.hosts[host].name == target.name) name = index_.name(static_cast<HostIndex>(host));
     }
     return names;
   }

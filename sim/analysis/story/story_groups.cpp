@@ -107,7 +107,7 @@ class GroupNarrator {
       if (kind == Decision::poll_interval_exceeded) late_poller = fact.host;
     }
     line.reason = clauses(merged_clauses(reasons));
-    if (!decisions.empty()) line.cause = index_.cause_of(decisions.front());
+    if (!decisions.empty()) line.cause = index_.causing_event(decisions.front());
   }
 
   std::vector<std::size_t> triggers_of(const RebalanceFact& rebalance) const {

@@ -132,7 +132,7 @@ class ControllerBatch {
     draft.reasons.push_back(kind == Decision::broker_shutting_down ? first_clause(reason) : reason);
     if (kind == Decision::follower_lagged)
       draft.weight = std::max(draft.weight, 82);  // it ends a wait for the follower
-    if (draft.cause == 0) draft.cause = index_.cause_of(decision);
+    if (draft.cause == 0) draft.cause = index_.causing_event(decision);
   }
 
   void add_fencing(const FencingFact& fencing) {

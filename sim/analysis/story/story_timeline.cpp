@@ -62,7 +62,7 @@ Message error_meaning(const Verb& verb, const std::string& result) {
 
 bool is_unassigned(const FactIndex& index, const EntryState& state) {
   return std::all_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex member) {
-    const GroupHistory* group = index.view.history().group(index.group_spec(index.node(member).spec).name);
+    const GroupHistory* group = index.view.history().group(index.group_spec(index.host_fact(member).spec).name);
     return group != nullptr && group->reads_since > state.applied_at && !group->rebalances.empty();
   });
 }

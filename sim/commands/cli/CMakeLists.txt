@@ -3,8 +3,8 @@ kafkasim_module(cli PCH world
   DEPENDS import page plot search why state explore
   USES CLI11::CLI11
   SOURCES assign_command.cpp check_command.cpp command_help.cpp compare_command.cpp cost_meter.cpp drill_command.cpp
-    explore_command.cpp import_command.cpp inspected_runs.cpp interrupt.cpp lessons.cpp list_command.cpp
-    page_output.cpp plot_command.cpp report_command.cpp run_command.cpp run_output.cpp saved_run.cpp shipped.cpp
+    explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp lessons.cpp
+    list_command.cpp page_output.cpp plot_command.cpp report_command.cpp run_command.cpp run_output.cpp saved_run.cpp
     state_command.cpp why_command.cpp
   ALONE command_line.cpp)
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <ostream>
 
-#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/runner/exit_code.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"

@@ -19,7 +19,7 @@ struct CommandText {
   std::string_view summary;
   std::string_view description;  // an empty line separates paragraphs
   std::vector<CommandExample> examples;
-  std::string_view statuses;
+  std::string_view statuses;  // the text after "Exit status: "
 };
 
 struct OptionHelp {
@@ -48,6 +48,7 @@ std::span<const CommandText> command_texts();
 /// The texts together with the options that the parser knows. command_line.cpp defines this function.
 std::vector<CommandHelp> command_help();
 
+/// These two return the output of `--help`, wrapped to `columns`.
 std::string program_help_text(std::size_t columns);
 std::string command_help_text(const CommandHelp& help, std::size_t columns);
 

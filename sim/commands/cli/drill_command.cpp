@@ -15,9 +15,9 @@
 #include "core/base/invariant.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/lessons.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -86,7 +86,7 @@ class Drill {
     }
     terminal_.out << text_.summary(asked_, missed_);
     stop_if_interrupted();
-    if (next > 1 && next <= total) terminal_.out << text_.to_copy(resume_command(next), 0);
+    if (next > 1 && next <= total) terminal_.out << text_.pasteable_command(resume_command(next), 0);
     return missed_.empty() ? exit_code::holds : exit_code::fails;
   }
 

@@ -8,9 +8,9 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/explore/exploration.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -75,7 +75,7 @@ class Explorer {
     }
     print_results();
     const bool harmful = std::any_of(explorations_.begin(), explorations_.end(),
-                                     [](const Exploration& exploration) { return exploration.harmful() > 0; });
+                                     [](const Exploration& exploration) { return exploration.harmful_count() > 0; });
     return harmful ? exit_code::fails : exit_code::holds;
   }
 
@@ -146,7 +146,7 @@ class Explorer {
       if (!crash.harmful) continue;
       texts.push_back(found.scenario_text(file, crash));
       if (!directory_) continue;
-      names.push_back(file_name(found, names.size() + 1, found.harmful(), crash));
+      names.push_back(file_name(found, names.size() + 1, found.harmful_count(), crash));
       std::vector<std::string> no_sets;
       std::vector<SavedFile> files = files_to_save(file_.path, texts.back(), no_sets);
       files.front().name = names.back();

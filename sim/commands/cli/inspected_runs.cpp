@@ -4,8 +4,8 @@
 #include <system_error>
 #include <utility>
 
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/common/util/output_error.hpp"
 
 namespace kafkasim::sim {

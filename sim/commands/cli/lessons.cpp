@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/scenario/reader/reader.hpp"
 

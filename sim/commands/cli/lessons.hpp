@@ -24,6 +24,7 @@ struct Lesson {
 
 /// All lessons in the order of scenarios/chapters.txt. Those that the file does not name come last.
 std::vector<Lesson> shipped_lessons();
+/// The scenarios in the folder kRecordings.
 std::vector<Lesson> shipped_recordings();
 
 /// The lessons that are relevant to the words, the best first. Without words, all of them.

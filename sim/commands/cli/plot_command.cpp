@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"

@@ -9,10 +9,10 @@
 #include "core/base/invariant.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/commands/cli/cost_meter.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/page_output.hpp"
 #include "sim/commands/cli/run_output.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/symptom.hpp"
@@ -71,7 +71,7 @@ class Runner {
     } catch (const RunStopped& stopped) {
       throw RunStopped{stopped.reason(), stopped.what() + what_is_kept(stopped)};
     } catch (const OutputError& error) {
-      throw OutputError{output_ ? output_->in_place(error.what()) : error.what()};
+      throw OutputError{output_ ? output_->with_final_paths(error.what()) : error.what()};
     }
     if (options_.json) terminal_.out << result_document(results_);
     if (output_ && !options_.json && !options_.quiet) terminal_.out << what_next();
@@ -268,7 +268,7 @@ class Runner {
         if (interrupted()) return false;
       }
       results.push_back(std::move(*runs[i].result));
-      if (output_) output_->finished(folder(all[i]));
+      if (output_) output_->mark_finished(folder(all[i]));
       if (results.size() == file->size()) tell_variants(*file++, results);
       return true;
     };
@@ -358,7 +358,7 @@ class Runner {
       runs[i].result.reset();
       runs[i].log.clear();
       told = i + 1;
-      if (output_) output_->finished(folder(scenarios[i / seeds], first + i % seeds));
+      if (output_) output_->mark_finished(folder(scenarios[i / seeds], first + i % seeds));
       if (results.size() == seeds) tell_seeds(*scenarios[i / seeds], results);
       progress_.show_runs(told, runs.size(), failed, under_way());
       return true;

@@ -18,7 +18,9 @@ namespace kafkasim::sim {
 
 class RunOutput {
  public:
-  /// Throws OutputError if the results cannot be written there, so that the command fails before it runs anything.
+  /// `files` has the variants of each of `options.files`, and `texts` has their content. `options` must outlive this
+  /// object. Throws OutputError if the results cannot be written to the directory, so that the command fails before it
+  /// runs anything.
   RunOutput(const RunOptions& options, const std::vector<std::vector<ScenarioPtr>>& files,
             const std::vector<std::string>& texts);
 
@@ -27,7 +29,8 @@ class RunOutput {
   std::string name(const Scenario* scenario, std::optional<std::uint64_t> seed) const;
   /// Creates the folder in a temporary location, and returns its path.
   std::filesystem::path folder(const std::string& name) const { return directory_.folder(name); }
-  void finished(const std::string& name) { finished_.push_back(name); }
+  /// Records that the run in this folder is complete. Call it in the order of the runs.
+  void mark_finished(const std::string& name) { finished_.push_back(name); }
 
   /// Publishes the results of all runs. Returns notices for the user, or "" if there are none.
   std::string publish(const std::vector<Result>& results);
@@ -35,7 +38,7 @@ class RunOutput {
   /// notice that says what happened to them.
   std::string publish_finished(const std::vector<Result>& results);
   /// Replaces the temporary paths in a message with the final ones.
-  std::string in_place(const std::string& message) const { return directory_.with_final_paths(message); }
+  std::string with_final_paths(const std::string& message) const { return directory_.with_final_paths(message); }
 
  private:
   void choose_names(const std::vector<std::vector<ScenarioPtr>>& files);

@@ -52,7 +52,7 @@ struct RoundParticipant {
 struct CrashPoints {
   std::vector<RoundParticipant> participants;  // the application instance comes first
   std::vector<CrashPoint> points;
-  Instant begins{}, ends{};
+  Instant begins{}, ends{};  // of the round
 };
 
 /// A machine's state changes only at its own events, so it gets one crash point after each of them. The instance gets

@@ -114,7 +114,7 @@ void add_example(const CrashScenario& file, SymptomKind kind, std::int64_t Proce
 
 }  // namespace
 
-std::size_t Exploration::harmful() const {
+std::size_t Exploration::harmful_count() const {
   return static_cast<std::size_t>(
       std::count_if(crashes.begin(), crashes.end(), [](const CrashResult& crash) { return crash.harmful; }));
 }

@@ -21,7 +21,7 @@ struct ExplorePlan {
   std::string worker;    // a pipeline, or a consumer group
   Duration downtime{};   // a crashed process restarts after this time
   std::size_t jobs = 1;  // threads; the outcome is the same for any number
-  /// Reports progress in the caller's thread. Returns false to stop.
+  /// Reports progress in the caller's thread. Returns false to stop. It may be empty.
   std::function<bool(std::size_t done, std::size_t total)> go_on;
 };
 
@@ -54,7 +54,7 @@ struct Exploration {
   std::optional<CommitMode> commits{};  // set only if the worker is a consumer group
   Deduplicate deduplicate = Deduplicate::none;
   std::vector<Message> inputs;  // of the round: "offsets 10 to 19 of orders-0"
-  std::int64_t records = 0;
+  std::int64_t records = 0;     // the input records of the round
   Duration downtime{};
   bool faults_removed = false;  // whether faults were removed from the scenario's timeline
   ProcessingOutcome baseline;   // the outcome without a crash
@@ -62,13 +62,15 @@ struct Exploration {
   std::vector<CrashResult> crashes;  // in order of time
   std::vector<ExampleCrash> examples;
 
-  std::size_t harmful() const;
+  /// The number of harmful crashes.
+  std::size_t harmful_count() const;
   Message phase(WorkPhase work_phase) const { return phase_message(work_phase, !commits); }
   /// The text of a scenario file that reproduces this crash and expects its outcome.
   std::string scenario_text(const CrashScenario& file, const CrashResult& crash) const;
 };
 
-/// Returns nothing after an interrupt, or if the worker finished no round of work. In that case, `problem` is set.
+/// Returns nothing after an interrupt, or if the worker finished no round of work. Only the second case sets `problem`,
+/// to a message for the user.
 std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem);
 
 /// Formats a table of the outcomes by phase and machine, and then the harmful crash points. `files` has the name of the

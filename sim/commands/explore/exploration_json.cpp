@@ -88,7 +88,7 @@ void write_exploration(JsonWriter& json, const Exploration& found, const std::ve
   json.key("missing").integer(found.baseline.missing);
   json.end_object();
   json.key("tried").integer(static_cast<std::int64_t>(found.crashes.size()));
-  json.key("harmful").integer(static_cast<std::int64_t>(found.harmful()));
+  json.key("harmful").integer(static_cast<std::int64_t>(found.harmful_count()));
   write_phases(json, found);
   write_examples(json, found);
   json.key("points").begin_array();

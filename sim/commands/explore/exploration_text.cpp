@@ -86,7 +86,7 @@ class Writer {
   std::string text() {
     heading();
     table();
-    if (found_.harmful() > 0) points();
+    if (found_.harmful_count() > 0) points();
     for (const ExampleCrash& example : found_.examples) explain(example);
     return std::move(text_);
   }
@@ -99,7 +99,7 @@ class Writer {
   }
 
   void heading() {
-    const std::size_t harmful = found_.harmful();
+    const std::size_t harmful = found_.harmful_count();
     const std::string& name = found_.variant.empty() ? found_.worker : found_.variant;
     text_ += style_(Colour::bold, say("explore.heading", {{"name", name}, {"mode", mode_of(found_)}})) + "\n";
     const Message verdict{harmful == 0 ? "explore.safe" : "explore.unsafe",

@@ -22,6 +22,7 @@ struct WorkRound {
   std::map<TopicPartition, std::pair<std::int64_t, std::int64_t>> inputs;
   std::uint64_t begins = 0;  // the event at which the instance has the first record to process
   std::uint64_t over = 0;    // the event at which the instance moves on to other records
+  /// The number of offsets in `inputs`.
   std::int64_t records() const;
 };
 

@@ -97,7 +97,9 @@ bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const 
   return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
     const bool counts = severity_of(finding.kind) != SymptomSeverity::delay ||
                         (finding.kind == SymptomKind::lag && finding.scope == Finding::Scope::end_of_run);
-    return counts && (matches_client(finding.client, client) || finding.kind == SymptomKind::lost || finding.kind == SymptomKind::failed) &&
+    return counts &&
+           (matches_client(finding.client, client) || finding.kind == SymptomKind::lost ||
+            finding.kind == SymptomKind::failed) &&
            std::find(kinds.begin(), kinds.end(), finding.kind) != kinds.end();
   });
 }

@@ -23,7 +23,7 @@ namespace kafkasim::sim {
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
 ///   {unused} {calm}             a topic without a producer, and negligible disk stalls
 struct FixRow {
-  std::array<Cause, 10> causes;
+  std::array<Cause, 10> causes;  // the row applies to these; the unused elements are Cause::unknown
   std::string_view set;
   std::string_view tradeoff{};  // the id of the message that names the guarantee that the change weakens
 };

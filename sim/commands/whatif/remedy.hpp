@@ -43,17 +43,17 @@ struct Remedy {
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
   std::size_t seeds_wanted = 0;                       // the number of extra seeds that were searched for
   Duration extended_duration{};                       // the duration of the longer run, if one was needed
-  ProducerCost before, after;                         // with the original seed
+  ProducerCost before, after;                         // without and with the change, with the original seed
 };
 
 /// The scenario that what-if runs start from, and the effort to spend on them.
 struct WhatIfPlan {
-  std::string file;
-  std::vector<std::string> sets;
-  std::string variant;
+  std::string file;               // the path of the scenario
+  std::vector<std::string> sets;  // the --set options, as PATH=VALUE
+  std::string variant;            // empty if the file has no variants
   std::uint64_t seed = 1;
   std::size_t extra_seeds = 4;  // the number of extra seeds, each of which must show the symptom
-  std::size_t jobs = 1;
+  std::size_t jobs = 1;         // threads
   std::function<bool()> go_on;  // called in the caller's thread; returns false to stop
   /// The first and last seed to search. The default is the seeds after `seed`.
   std::optional<std::pair<std::uint64_t, std::uint64_t>> extra_seed_range{};
@@ -72,7 +72,8 @@ bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::
 std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
                                           const Finding& finding);
 
-/// Returns one result for each change, in order. Returns an empty list after an interrupt.
+/// Returns one result for each change, in order. `before` is the result of the run without a change. Returns an empty
+/// list after an interrupt.
 std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
                                 const std::vector<ConfigChange>& changes);
 

@@ -268,7 +268,10 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
   for (const SymptomKind kind : candidates) {
     Symptom symptom{kind, client.empty() ? most_affected_client(result, kind) : client, number};
     const Finding* finding = select(result, symptom).finding;
-    const bool has_metric = kind == SymptomKind::lost || kind == SymptomKind::failed || kind == SymptomKind::removed || kind == SymptomKind::skipped || kind == SymptomKind::uncertain || kind == SymptomKind::outage || kind == SymptomKind::pause || kind == SymptomKind::latency || kind == SymptomKind::aborted;
+    const bool has_metric = kind == SymptomKind::lost || kind == SymptomKind::failed || kind == SymptomKind::removed ||
+                            kind == SymptomKind::skipped || kind == SymptomKind::uncertain ||
+                            kind == SymptomKind::outage || kind == SymptomKind::pause || kind == SymptomKind::latency ||
+                            kind == SymptomKind::aborted;
     if (amount(result, symptom) == 0 && (finding == nullptr || has_metric)) continue;
     if (kind == SymptomKind::outage && number == 0 && finding != nullptr && finding->weight == 0)
       if (const Finding* call = select(result, {SymptomKind::blocked, client}).finding;

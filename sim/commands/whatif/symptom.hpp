@@ -41,8 +41,9 @@ struct Symptom {
 
 /// The finding that explains most of a symptom.
 struct Selection {
-  const Finding* finding = nullptr;            // null if there is none
-  std::int64_t share = 0, total_affected = 0;  // the affected records with the finding's cause, and with any cause
+  const Finding* finding = nullptr;  // points into Result::findings; null if there is none
+  /// numbers of affected records: with the finding's cause, and with any cause
+  std::int64_t share = 0, total_affected = 0;
 };
 Selection select(const Result& result, const Symptom& symptom);
 
@@ -64,7 +65,8 @@ bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 /// The symptom that an expectation measures. expectation_symptom.cpp defines this function.
 Symptom expectation_symptom(const Result& result, std::size_t expectation);
 
-/// The symptom that the user names. Returns nothing if it did not occur. An empty `client` means any client.
+/// The symptom that the user names. Returns nothing if it did not occur. `number` is as in WhySubject. An empty
+/// `client` means any client.
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client);
 

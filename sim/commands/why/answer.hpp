@@ -16,7 +16,7 @@ struct Answer {
   std::string scenario, variant;
   std::uint64_t seed = 1;
   Symptom symptom;
-  std::int64_t amount = 0;
+  std::int64_t amount = 0;  // of the symptom: records, or nanoseconds
   Message headline;
   Finding finding;                             // its `symptom` message is empty if there is no finding
   std::int64_t share = 0, total_affected = 0;  // see Selection

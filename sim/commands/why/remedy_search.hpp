@@ -13,7 +13,8 @@ struct Remedies {
   std::vector<std::string> needed;  // timeline entries without which the symptom does not occur
 };
 
-/// If the finding has no cause, a setting whose default prevents the symptom becomes its cause.
+/// `before` is the result of the run without a change. If `finding` has no cause, a setting whose default prevents the
+/// symptom becomes its cause.
 Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
                        Finding& finding);
 

@@ -22,8 +22,9 @@ struct Csv {
 
   /// Returns the index of a column, or npos if there is no such column.
   std::size_t column(std::string_view name) const;
-  /// Returns a field as a number, or NaN if it is not a number.
+  /// Returns a field as a number, or NaN if it is not a finite decimal number. The row must exist.
   double number(std::size_t row, std::size_t column) const;
+  /// Returns a field, or "" if the row has no such column. The row must exist; row 0 is the first one after the names.
   const std::string& text(std::size_t row, std::size_t column) const;
 };
 Csv parse_csv(std::string_view text);

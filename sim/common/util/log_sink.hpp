@@ -18,7 +18,7 @@ enum class LogLevel : std::uint8_t { trace, debug, info, warn };
 
 class LogSink {
  public:
-  /// `threshold` is the name of a spdlog level, such as "info" or "off".
+  /// `stream` must outlive the sink. `threshold` is the name of a spdlog level, such as "info" or "off".
   LogSink(std::ostream& stream, const std::string& threshold);
 
   bool accepts(LogLevel level) const;

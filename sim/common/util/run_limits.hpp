@@ -10,6 +10,7 @@
 
 namespace kafkasim::sim {
 
+/// `no_progress` means that a very large number of events hardly advanced the simulated time.
 enum class StopReason : std::uint8_t { none, interrupt, timeout, event_limit, no_progress };
 
 struct RunLimits {

@@ -13,6 +13,7 @@ struct Finding;
 /// and rates in records per second.
 void write_message(JsonWriter& json, std::string_view key, const Message& message);
 
+/// Writes a finding as a JSON object.
 void write_finding(JsonWriter& json, const Finding& finding);
 
 }  // namespace kafkasim::sim

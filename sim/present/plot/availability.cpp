@@ -107,7 +107,7 @@ void add_availability(const std::vector<RunData>& runs, std::vector<Plot>& plots
       believed_only = believed_only || !known;
       add_strip(value_spans(series, known ? truth : belief), top + 0.2, top + 1.3, panel.boxes);
       if (known) add_strip(value_spans(series, belief), top + 1.4, top + 1.65, panel.boxes);
-      add_leaders(series, names[i], chart.x.high, top + 0.75, panel.words);
+      add_leaders(series, names[i], chart.x.high, top + 0.75, panel.labels);
       panel.rows.push_back({top + 0.85, names[i]});
       any = true;
     }

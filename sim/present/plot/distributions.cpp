@@ -35,8 +35,8 @@ std::string short_seconds(double seconds) { return short_duration(Duration{std::
 void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart;
   chart.heading = heading_of(runs);
-  chart.horizontal = "percentile";
-  chart.vertical = "latency";
+  chart.x_label = "percentile";
+  chart.y_label = "latency";
   Panel panel;
   double low = std::numeric_limits<double>::infinity(), high = 0, rank = 1;
   std::size_t total = 0;
@@ -79,7 +79,7 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
                                       "append",       "replication",         "purgatory"};
   Chart chart;
   chart.heading = heading_of(runs);
-  chart.horizontal = "mean produce latency";
+  chart.x_label = "mean produce latency";
   Panel panel;
   double longest = 0;
   std::size_t total = 0;
@@ -97,7 +97,7 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
         panel.boxes.push_back({sum, sum + length, top + 1.7, top + 0.3, static_cast<int>(part) + 1});
         sum += length;
       }
-      panel.words.push_back({sum, top + 1, " " + short_seconds(sum)});
+      panel.labels.push_back({sum, top + 1, " " + short_seconds(sum)});
       const bool single_producer = runs.size() > 1 && split.rows.size() == kParts;
       panel.rows.push_back({top + 1, with_run_name(runs, run, single_producer ? "" : split.text(row, producer))});
       longest = std::max(longest, sum);

@@ -110,7 +110,7 @@ DataFiles lay_out(const Chart& chart) {
   for (const Panel& panel : chart.panels)
     for (const Tick& row : panel.rows)
       label_width = std::max(label_width, text_width(elide_middle(row.label, kMaxRowLabelWidth)));
-  const double left = label_width + (chart.vertical.empty() ? 1.5 : 3), right = kWidth - 2.5;
+  const double left = label_width + (chart.y_label.empty() ? 1.5 : 3), right = kWidth - 2.5;
 
   const std::vector<LegendPosition> entries = place_legend(chart, left, right);
   const double legend_height = entries.empty() ? 0 : kLegendRow * (entries.back().row + 1);
@@ -135,7 +135,7 @@ DataFiles lay_out(const Chart& chart) {
               (unlabelled == 1 ? " mark has" : " marks have") + " no room for a label";
   remark = elide_end(remark, (right - left) / kSmall);
   // The remark goes next to the centred axis label if it fits there, and otherwise below it.
-  const bool remark_fits = kSmall * (text_width(remark) + text_width(chart.horizontal) / 2) + 1 <= (right - left) / 2;
+  const bool remark_fits = kSmall * (text_width(remark) + text_width(chart.x_label) / 2) + 1 <= (right - left) / 2;
   if (!remark_fits) fixed += kAxisName;
   const double height =
       flexible == 0 ? fixed : std::max(kHeight, fixed + kMinPanelHeight * static_cast<double>(flexible));
@@ -166,7 +166,7 @@ DataFiles lay_out(const Chart& chart) {
     add_ticks(data_files["rows"], own_axis ? panel.rows : chart.y.ticks, number);
     add_curves(panel, chart, curves, points);
     add_sets(panel, outside(chart), data_files);
-    for (const TextLabel& word : panel.words)
+    for (const TextLabel& word : panel.labels)
       words.number(number).number(word.x).number(word.y).text(word.text).end_row();
     for (const MarkLabel& label : position.labels.labels) {
       const double y = position.top + 0.3 + kLabelRow * (label.row + 0.5);
@@ -181,8 +181,7 @@ DataFiles lay_out(const Chart& chart) {
     legend.number(entry.kind).number(entry.colour).number(entries[i].left / kWidth).number(y / height);
     legend.text(elide_middle(entry.text, kMaxLegendWidth)).end_row();
   }
-  for (const std::string& text :
-       {elide_end(chart.heading, (kWidth - 4) / 1.1), chart.horizontal, chart.vertical, remark})
+  for (const std::string& text : {elide_end(chart.heading, (kWidth - 4) / 1.1), chart.x_label, chart.y_label, remark})
     texts.text(one_line(text)).end_row();
   add_ticks(data_files["ticks"], chart.x.ticks, 0);
   Columns sizes;

@@ -20,7 +20,8 @@ struct Plot {
   DataFiles data_files;
 };
 
-/// The plot's script maps `kind` and `colour` to a line style.
+/// The coordinates of all shapes are in the units of the axes. The plot's script maps `kind` and `colour` (see Palette)
+/// to a line style.
 struct Curve {
   struct Point {
     double x = 0, y = 0;  // a NaN in y makes a gap in the curve
@@ -51,7 +52,7 @@ struct Panel {
   std::vector<Curve> curves;
   std::vector<Bar> bars;
   std::vector<Box> boxes;
-  std::vector<TextLabel> words;
+  std::vector<TextLabel> labels;
   std::vector<Tick> rows;  // labels of the panel's own vertical axis, from 0 at the top to `height`; empty for Chart::y
   double height = 0;       // in lines of text; panels with 0 share the remaining height
 };
@@ -62,12 +63,14 @@ struct LegendEntry {
 };
 
 struct Chart {
-  std::string heading, horizontal, vertical, remark;  // each may be empty
+  std::string heading, x_label, y_label;  // each may be empty
+  std::string remark;                     // a small note, such as "the 10 longest"; may be empty
   std::vector<Panel> panels;
   std::vector<LegendEntry> legend;
   Axis x, y;
 };
 
+/// Returns the data files from which plots/panels.gp draws the chart.
 DataFiles lay_out(const Chart& chart);
 
 }  // namespace kafkasim::sim

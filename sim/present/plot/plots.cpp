@@ -74,7 +74,7 @@ std::string name_of(const std::vector<RunData>& runs, const RunData& run) {
 Chart time_chart(const std::vector<RunData>& runs) {
   Chart chart;
   chart.heading = heading_of(runs);
-  chart.horizontal = "simulated time";
+  chart.x_label = "simulated time";
   double last = 0;
   for (const RunData& run : runs) {
     last = std::max(last, run.last);
@@ -89,7 +89,7 @@ Chart time_chart(const std::vector<RunData>& runs) {
 
 void add_latency(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart = time_chart(runs);
-  chart.vertical = "produce latency";
+  chart.y_label = "produce latency";
   double low = std::numeric_limits<double>::infinity(), high = 0;
   for (std::size_t r = 0; r < runs.size(); ++r) {
     const Csv& series = runs[r].latency;
@@ -129,7 +129,7 @@ void add_latency(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
 
 void add_lag(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart = time_chart(runs);
-  chart.vertical = "consumer lag in records";
+  chart.y_label = "consumer lag in records";
   double high = 0;
   bool any = false;
   for (std::size_t r = 0; r < runs.size(); ++r) {
@@ -161,7 +161,7 @@ void add_lag(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
 
 void add_throughput(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart = time_chart(runs);
-  chart.vertical = "records per second";
+  chart.y_label = "records per second";
   std::vector<double> values;
   for (std::size_t r = 0; r < runs.size(); ++r) {
     const Csv& series = runs[r].throughput;

@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 /// Returns all plots of these runs, in the order in which the command lists them. Several runs share one scale.
 std::vector<Plot> plots_of(const std::vector<RunData>& runs);
 
-// --- used by the individual plots ---
+// --- Helpers of the individual plots ---
 
 /// Colours of plots/style.gp.
 struct Palette {

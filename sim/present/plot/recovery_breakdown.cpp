@@ -38,7 +38,7 @@ double add_recovery_bar(Panel& panel, const Csv& pauses, std::size_t row, double
     panel.boxes.push_back({sum, sum + length, top + 1.7, top + 0.3, static_cast<int>(phase) + 1});
     sum += length;
   }
-  panel.words.push_back({sum, top + 1, " " + short_duration(Duration{std::llround(sum * 1e9)})});
+  panel.labels.push_back({sum, top + 1, " " + short_duration(Duration{std::llround(sum * 1e9)})});
   return sum;
 }
 
@@ -47,7 +47,7 @@ double add_recovery_bar(Panel& panel, const Csv& pauses, std::size_t row, double
 void add_recovery_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart;
   chart.heading = heading_of(runs);
-  chart.horizontal = "time from a partition losing its owner until the new owner has caught up";
+  chart.x_label = "time from a partition losing its owner until the new owner has caught up";
   Panel panel;
   double longest = 0;
   for (const RunData& run : runs) {

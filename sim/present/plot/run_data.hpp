@@ -28,7 +28,9 @@ struct RunData {
   bool has_result = true;         // result.json exists and names a scenario
   double last = 0;                // time of the last sample, in seconds
   std::vector<Mark> marks;
-  Csv lag, throughput, latency, availability, split, pauses;
+  Csv lag, throughput, latency, availability;  // series/NAME.csv; a missing file gives an empty table
+  Csv split;                                   // latency/split.csv: the parts of the produce latency
+  Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::vector<LatencyCurve> distributions;
 };
 

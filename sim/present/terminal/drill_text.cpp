@@ -47,7 +47,7 @@ std::string DrillText::paragraph(const std::string& text, std::size_t indent, Co
   return rows;
 }
 
-std::string DrillText::to_copy(const SuggestedCommand& suggestion, std::size_t indent) const {
+std::string DrillText::pasteable_command(const SuggestedCommand& suggestion, std::size_t indent) const {
   std::string rows;
   for (const std::string& row : command_rows({printable(suggestion.command), suggestion.remark}, columns_ - indent))
     rows += std::string(indent, ' ') + style_(Colour::dim, row) + "\n";
@@ -121,7 +121,7 @@ std::string DrillText::outcome(const DrillQuestion& question, std::optional<std:
   text += figures(question, right.front());
   if (!asked.overlooked.empty()) text += paragraph(asked.overlooked, 2);
   if (!asked.next.empty()) text += paragraph(say("drill.follow-up", {{"question", asked.next}}), 2, Colour::cyan);
-  return text + to_copy(command, 2) + "\n";
+  return text + pasteable_command(command, 2) + "\n";
 }
 
 std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const {
@@ -134,7 +134,7 @@ std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuesti
     if (!missed.given.empty()) text += paragraph(say("drill.review.given", {{"answer", missed.given}}), 4, Colour::red);
     text += paragraph(say("drill.review.correct", {{"answer", missed.right}}), 4, Colour::green);
     if (!missed.overlooked.empty()) text += paragraph(missed.overlooked, 4);
-    text += to_copy(missed.command, 4);
+    text += pasteable_command(missed.command, 4);
   }
   return text;
 }

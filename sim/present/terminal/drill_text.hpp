@@ -21,6 +21,7 @@ struct DrillQuestion {
   std::vector<Result> results;                            // one for each variant
   std::size_t number = 0;                                 // the index among the scenario's questions
   const AskedResult& asked() const { return results.front().asked[number]; }
+  /// The indices of the correct answers.
   std::vector<std::size_t> right() const { return right_answers(results, number); }
 };
 
@@ -39,11 +40,12 @@ class DrillText {
   /// The correct answer, the metrics that decide it and the explanation. `given` is empty for a skipped question.
   std::string outcome(const DrillQuestion& question, std::optional<std::size_t> given,
                       const SuggestedCommand& command) const;
+  /// The score and the review of the missed questions. `asked` is the number of questions; 0 gives an empty text.
   std::string summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const;
   /// Wraps and indents a text, and escapes its control characters.
   std::string paragraph(const std::string& text, std::size_t indent, Colour colour = Colour::plain) const;
   /// Formats a command so that it can be pasted into a shell.
-  std::string to_copy(const SuggestedCommand& suggestion, std::size_t indent) const;
+  std::string pasteable_command(const SuggestedCommand& suggestion, std::size_t indent) const;
   /// A paragraph with a number in front of it.
   std::string item(std::size_t number, const std::string& text) const;
 

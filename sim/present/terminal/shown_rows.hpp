@@ -13,6 +13,7 @@
 
 namespace kafkasim::sim {
 
+/// Returns the rows of `show`, each with one cell for each variant.
 std::vector<MetricRow> shown_rows(const std::vector<Result>& variants);
 
 /// The index of the shown row that a built-in row would repeat. That row asks for one of `metrics`, for `client` or for

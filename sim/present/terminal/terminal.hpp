@@ -11,9 +11,9 @@ struct Terminal {
   bool out_colours = false;
   bool err_colours = false;
   bool err_is_terminal = false;
-  int columns = 100;
-  int err_columns = 160;
-  std::istream* in = nullptr;  // the user's answers in a drill
+  int columns = 100;           // the width of `out`
+  int err_columns = 160;       // the width of `err`
+  std::istream* in = nullptr;  // the user's answers in a drill; only a drill needs it
   bool in_is_terminal = false;
 };
 

@@ -1,5 +1,7 @@
-// The facts of a run: its events, with the reasons that its components reported. The analysis reads nothing else,
-// besides the history and the verdict. Every list is in the order of time. Facts hold no sentences.
+// The facts of a run: its events, with the reasons that its components reported. The analysis reads them together with
+// the history, the verdict and the metrics. Every list is in the order of time. Facts hold no sentences.
+// In all facts, `stamp` is the first occurrence and `last` the time of the latest one. A group is an index into
+// Scenario::consumers, and an entry an index into Scenario::timeline.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +19,8 @@ namespace kafkasim::sim {
 
 /// A host of the run.
 struct HostFact {
+  /// A `sender` and a `worker` are the producer and the consumer of a queue that is not Kafka. The order is that of
+  /// Role.
   enum class Kind : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"
@@ -398,7 +402,7 @@ struct GroupFacts {
 
 /// All facts of one run.
 struct Facts {
-  std::vector<HostFact> nodes;  // by HostIndex
+  std::vector<HostFact> hosts;  // by HostIndex
   std::vector<Impairment> impairments;
   std::vector<DecisionFact> decisions;
   std::vector<ActionFact> actions;

@@ -58,9 +58,11 @@ constexpr bool ends_process(ImpairmentKind kind) {
   return kind == crashed || kind == power_lost || kind == shut_down || kind == halted || kind == exited;
 }
 /// Whether the process ends or is frozen.
-constexpr bool stops_process(ImpairmentKind kind) { return ends_process(kind) || kind == ImpairmentKind::frozen; }
+constexpr bool is_process_outage(ImpairmentKind kind) { return ends_process(kind) || kind == ImpairmentKind::frozen; }
 /// Whether the process stops or a network partition separates its host from others.
-constexpr bool is_host_outage(ImpairmentKind kind) { return stops_process(kind) || kind == ImpairmentKind::partitioned; }
+constexpr bool is_host_outage(ImpairmentKind kind) {
+  return is_process_outage(kind) || kind == ImpairmentKind::partitioned;
+}
 /// Whether messages do not get through: the host has an outage, or messages are held or dropped.
 constexpr bool blocks_messages(ImpairmentKind kind) {
   return is_host_outage(kind) || kind == ImpairmentKind::messages_held || kind == ImpairmentKind::messages_dropped;

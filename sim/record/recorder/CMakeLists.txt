@@ -2,7 +2,7 @@
 kafkasim_module(recorder WARM PCH world
   DEPENDS facts timeline
   SOURCES activity.cpp fact_recorder.cpp impairment_hosts.cpp impairment_links.cpp impairment_tracker.cpp labels.cpp
-    lag_meter.cpp record_cleanup.cpp record_decisions.cpp record_end_state.cpp record_failures.cpp record_groups.cpp
-    record_partitions.cpp record_positions.cpp record_producers.cpp record_timeline.cpp record_transactions.cpp
-    series.cpp serving.cpp wait_cluster.cpp wait_consumers.cpp wait_coordinators.cpp wait_disks.cpp wait_groups.cpp
-    wait_producers.cpp wait_reader.cpp wait_requests.cpp wait_sampler.cpp)
+    lag_meter.cpp partition_availability.cpp record_cleanup.cpp record_decisions.cpp record_end_state.cpp
+    record_failures.cpp record_groups.cpp record_partitions.cpp record_positions.cpp record_producers.cpp
+    record_timeline.cpp record_transactions.cpp series.cpp wait_cluster.cpp wait_consumers.cpp wait_coordinators.cpp
+    wait_disks.cpp wait_groups.cpp wait_producers.cpp wait_reader.cpp wait_requests.cpp wait_sampler.cpp)

@@ -28,7 +28,7 @@ Recording::Recording(const World& world)
   static_assert(std::variant_size_v<Note::variant> <= 64);
   for (std::size_t kind = 0; kind < std::variant_size_v<Note::variant>; ++kind)
     if (waits_.watches(kind)) sampled_notes_ |= std::uint64_t{1} << kind;
-  add_nodes();
+  add_hosts();
   const std::int32_t offsets_partitions = world.scenario().cluster.config.offsets_topic_num_partitions;
   const History::Groups& histories = world.history.groups();
   for (const GroupSpec& spec : world.scenario().consumers) {
@@ -47,22 +47,22 @@ Recording::Recording(const World& world)
   record_processes();
 }
 
-void Recording::add_nodes() {
+void Recording::add_hosts() {
   static_assert(static_cast<int>(HostFact::Kind::worker) == static_cast<int>(Role::worker));
   for (const Host& machine : world().hosts) {
-    HostFact& node = facts_.nodes.emplace_back();
-    node.kind = static_cast<HostFact::Kind>(machine.role);
-    node.name = machine.name;
-    node.process = machine.index;
-    if (machine.role == Role::broker) node.broker = machine.node;
+    HostFact& fact = facts_.hosts.emplace_back();
+    fact.kind = static_cast<HostFact::Kind>(machine.role);
+    fact.name = machine.name;
+    fact.process = machine.index;
+    if (machine.role == Role::broker) fact.broker = machine.node;
     if (machine.role == Role::admin) admin_ = machine.index;
   }
   for (std::size_t i = 0; i < world().producers.size(); ++i) {
     const ProducerDriver& driver = world().producers[i];
     hosts_[driver.host].driver = i;
     hosts_[driver.host].producer = &facts_.producers[driver.host];
-    facts_.nodes[driver.host].spec = static_cast<std::int32_t>(driver.spec);
-    facts_.nodes[driver.host].process = driver.member.value_or(driver.host);
+    facts_.hosts[driver.host].spec = static_cast<std::int32_t>(driver.spec);
+    facts_.hosts[driver.host].process = driver.member.value_or(driver.host);
     if (const std::string& id = world().scenario().producers[driver.spec].transactional_id; !id.empty())
       facts_.transaction_partitions[driver.host] =
           partition_of_key(view(), view().names().transactions_topic, id,
@@ -72,8 +72,8 @@ void Recording::add_nodes() {
     const ConsumerDriver& driver = world().consumers[i];
     hosts_[driver.host].driver = i;
     members_[host(driver.host).name] = driver.host;
-    facts_.nodes[driver.host].spec = static_cast<std::int32_t>(driver.group);
-    if (driver.member.pipeline.on()) facts_.nodes[driver.host].instance = driver.sender;
+    facts_.hosts[driver.host].spec = static_cast<std::int32_t>(driver.group);
+    if (driver.member.pipeline.on()) facts_.hosts[driver.host].instance = driver.sender;
   }
 }
 

@@ -127,7 +127,7 @@ ImpairmentId ImpairmentTracker::on_link(HostIndex from, HostIndex to, Impairment
 }
 
 ImpairmentId ImpairmentTracker::find(HostIndex host, ImpairmentKind kind, Instant since) const {
-  if (stops_process(kind)) host = hosts_[host].process;
+  if (is_process_outage(kind)) host = hosts_[host].process;
   return on_link(host, host, kind, since);
 }
 

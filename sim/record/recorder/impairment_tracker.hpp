@@ -24,6 +24,7 @@ class ImpairmentTracker {
   void before(const World& world, Stamp stamp, const Event& event);
   /// The current event took a log directory offline.
   void log_dir_failed(const World& world, HostIndex broker, std::int32_t dir);
+  /// Records the changes of the last event. Call it once, after that event.
   void finish(const World& world);
 
   /// The latest impairment of this kind on the host that was in force at some time since `since`.
@@ -36,7 +37,8 @@ class ImpairmentTracker {
   ImpairmentId between(HostIndex host, HostIndex peer, Instant since) const;
   /// Like find(), for one direction of a link.
   ImpairmentId on_link(HostIndex from, HostIndex to, ImpairmentKind kind, Instant since) const;
-  /// All impairments of this kind that are in force on a direction of a link, or with `from` == `to` on that host.
+  /// The ids of all impairments of this kind that are in force on a direction of a link, or with `from` == `to` on that
+  /// host.
   std::span<const std::size_t> in_force(HostIndex from, HostIndex to, ImpairmentKind kind) const;
   const Impairment& at(std::size_t id) const { return impairments_->at(id); }
 
@@ -96,7 +98,7 @@ class ImpairmentTracker {
   std::vector<Ids> by_entry_;         // in force, by timeline entry
   std::vector<std::int64_t> caught_;  // messages, by timeline entry
   std::vector<Sleeper> sleepers_;
-  bool traffic_ = true;
+  bool traffic_ = true;  // the run was in Phase::traffic at the last update
 
   // The latest event.
   Stamp stamp_{kStart, 0};

@@ -237,7 +237,7 @@ void Recording::record_failed_call(HostIndex origin, FailureFact failure) {
 DecisionId Recording::rejection_of(const FailureFact& failure) const {
   const ErrorCode error = failure.broker_error == ErrorCode::NONE ? failure.error : failure.broker_error;
   DecisionId decision;
-  if (concerns_membership(error)) decision = hosts_[facts_.nodes[failure.host].process].process.removal;
+  if (concerns_membership(error)) decision = hosts_[facts_.hosts[failure.host].process].process.removal;
   if (concerns_transactional_id(error)) decision = hosts_[failure.host].process.coordinator_decision;
   return decision ? decision : failure.rejection;
 }

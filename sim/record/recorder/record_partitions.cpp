@@ -31,11 +31,13 @@ void Recording::follow_replica_decision(std::size_t id, const Decided& decided) 
     std::vector<std::size_t>& proposal = state.lagged[fact.host];
     if (!proposal.empty() && facts_.decisions[proposal.back()].stamp != now_) proposal.clear();
     proposal.push_back(id);
-  } else if (decided.decision == Decision::deleted_by_age || decided.decision == Decision::deleted_by_size || decided.decision == Decision::deleted_by_request) {
+  } else if (decided.decision == Decision::deleted_by_age || decided.decision == Decision::deleted_by_size ||
+             decided.decision == Decision::deleted_by_request) {
     state.deletions[fact.host] = id;
   } else if (decided.decision == Decision::rolled_by_age || decided.decision == Decision::rolled_by_compaction_lag) {
     state.rolls[{fact.host, Offset{decided.observed}}] = id;
-  } else if (decided.decision == Decision::compacted_superseded || decided.decision == Decision::compacted_aborted || decided.decision == Decision::compacted_tombstones || decided.decision == Decision::compacted_keyless) {
+  } else if (decided.decision == Decision::compacted_superseded || decided.decision == Decision::compacted_aborted ||
+             decided.decision == Decision::compacted_tombstones || decided.decision == Decision::compacted_keyless) {
     compacted_now_[decided.decision] = decided.observed;
   }
 }

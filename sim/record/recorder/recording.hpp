@@ -32,12 +32,17 @@ class Recording {
     world_ = &world;
     return *this;
   }
+  /// Whether noted() needs the notes with this index in Note::variant.
   bool watches(std::size_t note_kind) const;
+  /// Call it before each event. It records the changes of the previous event that no note reported, samples the waits
+  /// if a sample is due, and makes `event` the current event.
   void before(std::uint64_t number, const Event& event);
+  /// Passes a note of the current event to its overload of on(), if there is one, and to the wait sampler.
   void noted(HostIndex origin, const Note& note);
   void call_began(HostIndex origin) { hosts_[origin].process.call_began = world().now(); }
   void call_returned(HostIndex origin, const CallReturned& returned);
   void poll_returned(HostIndex origin, const PollReturned& returned);
+  /// Adds the facts about the end of the run, and returns all facts. Call it once, after the last event.
   Facts finish();
 
  private:
@@ -76,10 +81,10 @@ class Recording {
   };
   struct HostState {
     bool up = false;
-    bool needs_repair = false;
-    std::uint16_t generation = 0;
-    std::optional<std::uint16_t> rejected_generation{};
-    std::size_t driver = 0;  // in World::producers or World::consumers
+    bool needs_repair = false;     // it is frozen, or a server that is down or stopping; see Facts::repaired
+    std::uint16_t generation = 0;  // Host::generation: identifies the host's process
+    std::optional<std::uint16_t> rejected_generation{};  // the last process whose registration was rejected
+    std::size_t driver = 0;                              // in World::producers or World::consumers
     ProducerFacts* producer = nullptr;
     std::int64_t transaction_records = 0;
     DecisionId last_removal{};
@@ -133,8 +138,8 @@ class Recording {
     std::map<std::pair<HostIndex, Offset>, std::size_t> rolls{};  // decisions by broker and new base offset
     std::map<HostIndex, std::size_t> deletions{};                 // each broker's last decision
     std::map<HostIndex, std::vector<std::size_t>> lagged{};       // each leader's last proposal
-    std::map<HostIndex, std::int64_t> removed{};                  // by producer, as far as facts count them
-    std::map<std::int32_t, Offset> unread_end{};                  // by group, as far as facts count them
+    std::map<HostIndex, std::int64_t> removed{};  // by producer: removed records that are in a fact already
+    std::map<std::int32_t, Offset> unread_end{};  // by group: deleted offsets below it are in a fact already
   };
   /// A replica's log before an event that can destroy data.
   struct LogSnapshot {
@@ -187,7 +192,7 @@ class Recording {
   // fact_recorder.cpp
   template <class NoteType>
   static constexpr bool handles();
-  void add_nodes();
+  void add_hosts();
   void after_event();
   std::optional<HostIndex> requester() const;
 

@@ -5,7 +5,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/labels.hpp"
-#include "sim/record/recorder/serving.hpp"
+#include "sim/record/recorder/partition_availability.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -197,7 +197,7 @@ std::string SeriesRecorder::throughput() const {
 }
 
 // state, as the controller believes: 3 every replica in sync, 2 some missing, 1 fewer than min.insync.replicas, 0 no
-// leader. serving: the truth in the same numbers (serving_state).
+// leader. serving: the truth in the same numbers (availability_level).
 void SeriesRecorder::sample_availability(const View& view) {
   for (const TopicPartition tp : partitions_) {
     const PartitionRegistration* of = view.metadata().partition(tp);
@@ -214,7 +214,7 @@ void SeriesRecorder::sample_availability(const View& view) {
     field(availability_, of->leader.known() ? std::to_string(of->leader.value()) : "");
     field(availability_, in_sync);
   }
-  for (const TopicPartition tp : partitions_) field(availability_, serving_state(view, tp));
+  for (const TopicPartition tp : partitions_) field(availability_, availability_level(view, tp));
 }
 
 std::vector<std::pair<std::string, std::string>> SeriesRecorder::files() const {

@@ -45,7 +45,8 @@ class AckTracker {
   void finish(const View& view, const Verdict& verdict, const LogTracker& logs, const std::vector<Finding>& findings);
   /// Writes the curves of one producer as keys of the open JSON object.
   void write(JsonWriter& json, HostIndex host, const Resolution& resolution) const;
-  /// Writes the keys `lost`, `strays` and `places`.
+  /// Writes the keys `lost`, `strays` (duplicated and reordered records) and `places` (the offsets of the records).
+  /// Call it after finish().
   void write_record_outcomes(JsonWriter& json, const World& world) const;
 
  private:

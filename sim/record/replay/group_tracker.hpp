@@ -26,6 +26,7 @@ struct Resolution;
 
 class GroupTracker {
  public:
+  /// See Curve for `min_plateau`.
   GroupTracker(const World& world, Duration min_plateau);
 
   /// Samples the positions of the group of `host`, if it is a consumer. Call it after an event that reached this host.

@@ -59,6 +59,7 @@ class LogTracker {
     std::vector<Replica> replicas{};  // current and former replicas, sorted by broker id
     Curve high_watermark;
     std::vector<Registration> registrations{};
+    /// By broker or client: the leader that it believes in, from each time on.
     std::map<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
     std::vector<Truncation> truncations{};
     std::vector<std::pair<Instant, std::int64_t>> log_starts{};  // the log start offset after each deletion of segments
@@ -71,6 +72,7 @@ class LogTracker {
     void set_replicas(const World& world, const std::vector<BrokerId>& brokers, Duration min_plateau);
   };
 
+  /// See Curve for `min_plateau`.
   LogTracker(const World& world, Duration min_plateau);
 
   /// Detects lost data and offline log directories. Call it after an event that may have changed a host.

@@ -23,6 +23,7 @@ class OpenTransactionTracker {
  public:
   /// Takes a note of the partition's leader. update() examines the partition after the event.
   void on(const HighWatermarkMoved& note) { moved_.push_back(note.partition); }
+  /// Examines the partitions whose high watermark has moved since the last call. `at` is the time of that event.
   void update(const World& world, Instant at);
 
   /// Writes the key `held`: the periods of at least a second, by partition.

@@ -20,6 +20,7 @@ struct Resolution;
 
 class QueueTracker {
  public:
+  /// See Curve for `min_plateau`.
   QueueTracker(const World& world, Duration min_plateau);
 
   /// Samples the counts. Call it after each event that touched a producer or a consumer.

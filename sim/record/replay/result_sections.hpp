@@ -30,6 +30,7 @@ std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story);
 
 /// Returns the indices of the findings that the report has.
 std::vector<std::size_t> shown_findings(const Result& result);
+/// Writes the lines of shown_story_lines(), with their sequence diagrams.
 void write_story(JsonWriter& json, const Result& result, const SequenceDiagrams& diagrams, const World& world);
 /// Writes each injected fault with its hosts, its start and its end.
 void write_faults(JsonWriter& json, const View& view, const HostTracker& tracker);

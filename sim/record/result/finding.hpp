@@ -35,24 +35,24 @@ struct Finding {
   enum class Scope : std::uint8_t { incident, maximum, p99, median, end_of_traffic, end_of_run };
 
   SymptomKind kind = SymptomKind::lost;
-  std::string client;  // a producer, group, pipeline, sender or the consumers of a queue
-  Message symptom;
-  std::int64_t amount = 0;  // records, calls or nanoseconds
-  Stamp stamp{};            // where the story shows it
-  Instant from = kNever, to = kNever;
+  std::string client;                  // a producer, group, pipeline, sender or the consumers of a queue
+  Message symptom;                     // describes the problem, without its cause
+  std::int64_t amount = 0;             // records, calls or nanoseconds
+  Stamp stamp{};                       // where the story shows it
+  Instant from = kNever, to = kNever;  // the period of the problem
   std::vector<TopicPartition> partitions{};
   Explanation explanation{};
   int weight = 0;  // its priority in the story; 0 omits it
   Scope scope = Scope::incident;
   std::size_t number = 0;     // of an outage or a pause, as `why outage:2` counts them
   std::int64_t part = 0;      // a second count that the symptom shows
-  std::int64_t example = -1;  // the index of one lost record
+  std::int64_t example = -1;  // the number of one lost record at its producer; -1 if there is none
 
   // The names behind the indices, for code that has only the result.
   std::vector<std::string> partition_names{};
-  std::string deciding_host{}, deciding_topic{};
-  BrokerId deciding_broker{};
-  std::set<std::size_t> entries{};  // the timeline entries that injected the impairments
+  std::string deciding_host{}, deciding_topic{};  // of Explanation::host and Explanation::partition
+  BrokerId deciding_broker{};                     // known if Explanation::host is a broker
+  std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
 };
 
 }  // namespace kafkasim::sim

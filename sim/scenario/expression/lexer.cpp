@@ -208,8 +208,9 @@ class Lexer {
         return;
       }
     }
-    error_ = {from, "'" + token.text +
-                        "' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, %, /s)"};
+    error_ = {from,
+              "'" + token.text +
+                  "' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, %, /s)"};
   }
 
   void symbol() {

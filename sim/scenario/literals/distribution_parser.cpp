@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/scenario/literals/hints.hpp"
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 
 namespace kafkasim::sim {

@@ -4,7 +4,7 @@
 
 #include "sim/common/util/utf8.hpp"
 #include "sim/scenario/literals/hints.hpp"
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 
 namespace kafkasim::sim {
 

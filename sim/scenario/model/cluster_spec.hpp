@@ -64,9 +64,9 @@ struct ClusterSpec {
 /// The records that each partition of a topic already holds when the run starts.
 struct PreloadSpec {
   std::int64_t records = 0;
-  Duration spacing{};
-  std::int64_t batch = 1;
-  std::int64_t value_size = 100;
+  Duration spacing{};             // between the timestamps of consecutive records
+  std::int64_t batch = 1;         // records per batch
+  std::int64_t value_size = 100;  // bytes
   KeySpec key;
 };
 

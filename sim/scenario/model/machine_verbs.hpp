@@ -56,8 +56,8 @@ struct SlowDisk final : DiskFault {
       {"timeline/*/slow_disk/for", ValueKind::draw, "", "Restores the speed of the disk after this time.", "20s"},
   };
 
-  Ratio factor{1, 1};
-  Duration fsync{};
+  Ratio factor{1, 1};  // multiplies the time of appends, disk reads and flushes
+  Duration fsync{};    // added to each fsync
 
   void read(ActionReader& in);
 };
@@ -128,7 +128,7 @@ struct LoseData final : Action {
   };
 
   std::vector<AssignedPartition> partitions;  // empty: all partitions
-  std::optional<std::int64_t> to;
+  std::optional<std::int64_t> to;             // the offset to truncate to; none: all records are lost
   bool keep_marker = false;
 
   std::string_view needs_history(const Scenario& /*scenario*/) const override { return kReplicaRereadsLog; }
@@ -158,7 +158,7 @@ struct Clock final : Action {
       {"timeline/*/clock/for", ValueKind::draw, "", "Corrects the clock after this time.", "20s"},
   };
 
-  Duration by{};
+  Duration by{};               // the offset of the clock; a positive value sets it ahead
   std::int64_t drift_ppb = 0;  // parts per billion
 
   void read(ActionReader& in);

@@ -33,9 +33,9 @@ struct MessageFault : NetworkFault {
   std::string type;                // as written, such as "Fetch request"
   std::vector<std::size_t> kinds;  // indexes of the alternatives of Request and Response
   bool responses = false;
-  std::vector<Target> from;  // empty: all senders
-  std::vector<Target> to;    // empty: all receivers
-  std::optional<std::int64_t> count;
+  std::vector<Target> from;           // empty: all senders
+  std::vector<Target> to;             // empty: all receivers
+  std::optional<std::int64_t> count;  // the most messages to intercept; none: no limit
 
   TargetLists other_targets() const override { return {&from, &to}; }
   void read(ActionReader& in);
@@ -241,7 +241,7 @@ struct Heal final : Reversal {
        "[{ at: 10s, isolate: broker 1 }, { at: 30s, heal: all }]"},
   };
 
-  bool all_faults = false;
+  bool all_faults = false;  // `heal: all`; `id` is then unused
 
   void read(ActionReader& in);
   bool apply(World& world, std::size_t index) const;

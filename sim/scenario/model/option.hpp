@@ -7,7 +7,7 @@
 
 namespace kafkasim::sim {
 
-/// What stands behind a key.
+/// The type of a key's value.
 enum class ValueKind : std::uint8_t {
   text,
   boolean,
@@ -25,7 +25,7 @@ enum class ValueKind : std::uint8_t {
   rate,
   key_model,
   partition_choice,
-  words,    // one of `words`
+  words,    // one of the values in Option::words
   name,     // of a topic, client, id
   names,    // one name or a list
   targets,  // one target or a list
@@ -34,22 +34,22 @@ enum class ValueKind : std::uint8_t {
   section,    // a map with the keys below `path`
   named,      // a map from the user's names (or numbers) to sections
   entries,    // a list of sections
-  config,     // Kafka's settings of the section in `words`
-  free_form,  // read by its own reader; `words` shows the form
+  config,     // Kafka's settings of the section that Option::words names
+  free_form,  // read by its own reader; Option::words shows the form
 };
 
-/// One key. Paths are separated by `/` (keys hold dots); `*` stands for a name the user chose; `timeline/*/VERB` is a
-/// verb and `timeline/*/VERB/PARAMETER` what may stand beside it.
+/// One key. The parts of a path are separated by `/`, because keys contain dots. `*` stands for a name that the user
+/// chose. `timeline/*/VERB` is a verb, and `timeline/*/VERB/PARAMETER` is another key of an entry with that verb.
 struct Option {
   std::string_view path;
   ValueKind kind = ValueKind::text;
-  std::string_view fallback{};  // default, as it would be written
+  std::string_view fallback{};  // the default, as a scenario would write it
   std::string_view doc{};
   std::string_view example{};  // a YAML value; for a verb, a whole timeline entry
   std::string_view words{};    // values separated by blanks; the section of `config`; the form of `free_form`
-  std::int64_t low = 0;        // of numbers: smallest value (durations in ns, sizes in bytes)
+  std::int64_t low = 0;        // the smallest valid number (durations in ns, sizes in bytes)
   std::int64_t high = std::numeric_limits<std::int64_t>::max();
-  bool modelled = true;  // false: known, and an error where it is used
+  bool modelled = true;  // false: the key is known, and using it is an error
 
   std::string_view key() const { return path.substr(path.rfind('/') + 1); }
 };

@@ -152,10 +152,10 @@ struct Restart final : ProcessStart {
        "under_replicated() == 0"},
   };
 
-  DurationRange down{};
-  bool one_by_one = false;
+  DurationRange down{};        // between the exit of a process and its start
+  bool one_by_one = false;     // a rolling restart
   WrittenCondition next_when;  // its text is empty if the entry has none
-  DurationRange between{};
+  DurationRange between{};     // the wait before the next target stops, after `next_when` is true
 
   const WrittenCondition* awaited_condition() const override { return next_when.text.empty() ? nullptr : &next_when; }
   void read(ActionReader& in);

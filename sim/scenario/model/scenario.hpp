@@ -20,11 +20,11 @@
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/config.hpp"
 #include "sim/scenario/model/cluster_spec.hpp"
+#include "sim/scenario/model/processing_spec.hpp"
 #include "sim/scenario/model/queue_spec.hpp"
 #include "sim/scenario/model/traffic_spec.hpp"
 #include "sim/scenario/model/values.hpp"
 #include "sim/scenario/model/verb.hpp"
-#include "sim/scenario/model/work_spec.hpp"
 
 namespace kafkasim::sim {
 

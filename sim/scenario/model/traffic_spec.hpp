@@ -14,9 +14,9 @@ namespace kafkasim::sim {
 struct KeySpec {
   enum class Kind : std::uint8_t { none, constant, sequence, uniform, zipf, hot };
   Kind kind = Kind::none;
-  std::string constant;
-  std::int64_t keys = 0;
-  Ratio shape{};  // the zipf exponent, or the share of the hot key
+  std::string constant;   // the key of Kind::constant
+  std::int64_t keys = 0;  // the number of distinct keys
+  Ratio shape{};          // the zipf exponent, or the share of the hot key
   friend bool operator==(const KeySpec&, const KeySpec&) = default;
   FIELDS(kind, constant, keys, shape)
 };

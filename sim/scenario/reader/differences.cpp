@@ -6,7 +6,7 @@
 
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {

@@ -17,7 +17,7 @@
 #include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

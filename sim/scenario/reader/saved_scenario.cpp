@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 

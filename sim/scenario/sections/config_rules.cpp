@@ -11,7 +11,7 @@
 #include "core/protocol/broker_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 namespace {

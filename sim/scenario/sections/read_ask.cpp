@@ -1,7 +1,7 @@
 // Reads the section `ask`: the multiple-choice questions that `kafkasim drill` asks before it shows a run.
 #include <algorithm>
 
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

@@ -2,7 +2,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

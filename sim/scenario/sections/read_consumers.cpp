@@ -7,7 +7,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

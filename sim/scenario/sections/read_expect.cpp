@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

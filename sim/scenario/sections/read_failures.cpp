@@ -4,7 +4,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

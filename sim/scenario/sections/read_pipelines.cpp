@@ -11,7 +11,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -3,7 +3,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/scenario/model/client_verbs.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -1,5 +1,5 @@
 // Reads the section `show`: the metrics for the table of the run summary, each with an optional label.
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
 

@@ -1,5 +1,5 @@
 #include "sim/scenario/sections/section.hpp"
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 #include <algorithm>

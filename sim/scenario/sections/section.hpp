@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/sections/context.hpp"

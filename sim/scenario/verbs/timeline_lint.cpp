@@ -6,7 +6,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/scenario/model/verb_definition.hpp"
-#include "sim/scenario/sections/parts.hpp"
+#include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/verbs.hpp"
 
 namespace kafkasim::sim {

@@ -1,6 +1,6 @@
 // The event loop: commits, metadata fetches, producer ids, periodic rounds, controlled shutdown.
 #include "core/controller/controller.hpp"
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 
 #include "tests/core/controller/host.hpp"
 #include "tests/support/catch.hpp"

@@ -84,7 +84,7 @@ TEST_CASE("the delivery mode decides whether a crash loses or duplicates output,
   CHECK_FALSE(any(at_least_once, &ProcessingOutcome::missing));
   CHECK(any(at_most_once, &ProcessingOutcome::missing));
   CHECK_FALSE(any(at_most_once, &ProcessingOutcome::twice));
-  CHECK(transactional.harmful() == 0);
+  CHECK(transactional.harmful_count() == 0);
   CHECK(transactional.examples.empty());
   for (const auto& [found, kind] :
        {std::pair{&at_least_once, SymptomKind::duplicated}, std::pair{&at_most_once, SymptomKind::skipped}}) {

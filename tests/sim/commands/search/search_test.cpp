@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/lessons.hpp"
-#include "sim/commands/cli/shipped.hpp"
 #include "sim/commands/search/lesson_search.hpp"
 #include "sim/commands/search/words.hpp"
 #include "sim/common/util/files.hpp"

@@ -74,7 +74,7 @@ class FactLines {
                                   ":" + host_name(fault.host));
   }
   std::string host_name(HostIndex index) const {
-    std::string text = facts_.nodes.at(index).name;
+    std::string text = facts_.hosts.at(index).name;
     std::erase(text, ' ');
     return text;
   }

@@ -141,7 +141,8 @@ TEST_CASE("what cannot be read: column and message", "[measure][parser]") {
            Case{"leader(t-0) == broker 2", "22: unexpected '2' after the condition; write only the broker's id"},
            Case{"gap(p) < 3 parsecs", "11: unexpected 'parsecs' after the condition"},
            Case{"gap(p) < 3parsecs",
-                "9: '3parsecs' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, %, /s)"},
+                "9: '3parsecs' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, "
+                "%, /s)"},
            Case{"lost(p) == 1234567890123456", "11: the number has too many digits"},
            Case{"2s * lost(p) == 4", "0: a factor must not have a unit"},
            Case{"lost(p) between 1", "17: 'between' needs 'and': between A and B"},
@@ -177,7 +178,8 @@ TEST_CASE("tokens: names with a minus, negative numbers, differences", "[measure
            Case{"5% 5 % 50 ms 2000/s 1/3", "5%|5%|50ms|2000/s|1/3"},
            Case{"3 min(", "3|min|("},
            Case{"0.0000001us",
-                "0: '0.0000001us' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB TiB, %, /s)"},
+                "0: '0.0000001us' is not a number with a valid unit (ns us ms s min h d, B KB MB GB TB KiB MiB GiB "
+                "TiB, %, /s)"},
        })
     CHECK(tokens(c.text) == c.wanted);
 }

@@ -1,6 +1,6 @@
 // Values from text: exact, and exact about what is wrong.
-#include "sim/scenario/literals/model_parser.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {

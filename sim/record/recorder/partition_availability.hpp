@@ -1,4 +1,4 @@
-// Determines whether clients can use a partition, regardless of the controller's metadata.
+// Determines whether clients can actually use a partition. The controller's metadata may not show a fault yet.
 #pragma once
 
 #include "core/base/ids.hpp"
@@ -12,6 +12,6 @@ class View;
 /// 2: at least one replica is unavailable or out of sync.
 /// 1: fewer than min.insync.replicas in-sync replicas are available.
 /// 0: there is no leader, or the leader is down, frozen or isolated from every client.
-int serving_state(const View& view, TopicPartition tp);
+int availability_level(const View& view, TopicPartition tp);
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-#include "sim/scenario/literals/model_parser.hpp"
+#include "sim/scenario/literals/spec_parser.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim/commands/cli/shipped.hpp"
+#include "sim/commands/cli/installed_files.hpp"
 
 #ifdef __APPLE__
 #include <mach-o/dyld.h>

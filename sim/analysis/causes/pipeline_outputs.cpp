@@ -62,7 +62,7 @@ class EffectAnalysis {
     if (!inputs.by) return std::nullopt;
     for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
       const Impairment& fault = analyzer_.facts.impairments[id];
-      if (stops_process(fault.kind) && fault.host == analyzer_.index.node(*inputs.by).process &&
+      if (is_process_outage(fault.kind) && fault.host == analyzer_.index.host_fact(*inputs.by).process &&
           fault.begin.at >= inputs.from && fault.begin.at <= inputs.until)
         return id;
     }
@@ -144,7 +144,7 @@ class EffectAnalysis {
       return {.cause = Cause::dual_write, .reasons = {{"reason.deduplicated"}}};
     if (pipeline_.mode == DeliveryMode::at_most_once && affected.fault)
       return {.cause = Cause::offsets_before_output, .reasons = {{"reason.offsets-first"}}};
-    const HostIndex producer = analyzer_.index.node(*inputs.by).instance.value_or(*inputs.by);
+    const HostIndex producer = analyzer_.index.host_fact(*inputs.by).instance.value_or(*inputs.by);
     const Finding* failure = related(SymptomKind::failed, inputs, false);
     if (pipeline_.transactional() && !pipeline_.seeks_back &&
         (failure != nullptr || !analyzer_.index.producer_facts(producer).aborts.empty())) {
@@ -165,7 +165,7 @@ class EffectAnalysis {
 
 }  // namespace
 
-void find_effects(Analyzer& analyzer, Result& result) {
+void find_pipeline_problems(Analyzer& analyzer, Result& result) {
   for (auto& [pipeline, figures] : result.effects)
     for (const GroupSpec& group : analyzer.index.view.scenario().consumers) {
       const auto member =

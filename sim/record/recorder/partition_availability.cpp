@@ -1,4 +1,4 @@
-#include "sim/record/recorder/serving.hpp"
+#include "sim/record/recorder/partition_availability.hpp"
 
 #include <algorithm>
 
@@ -29,7 +29,7 @@ bool is_available(const View& view, BrokerId id) {
 
 }  // namespace
 
-int serving_state(const View& view, TopicPartition tp) {
+int availability_level(const View& view, TopicPartition tp) {
   const PartitionRegistration* registration = view.metadata().partition(tp);
   const core::Partition* leader = view.leader_replica(tp);
   // A broker that restarts before it was fenced leads nothing until it has registered again.
