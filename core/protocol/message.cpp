@@ -1,5 +1,9 @@
 #include "core/protocol/message.hpp"
 
+#include <string>
+
+#include "core/base/invariant.hpp"
+
 namespace kafkasim {
 namespace {
 
@@ -44,6 +48,10 @@ std::string_view kafka_api_name(std::size_t api) {
   std::size_t first_with_key = 0;
   while (api_key(first_with_key) != api_key(api)) ++first_with_key;
   return api_name(first_with_key);
+}
+
+void fail_unhandled(const Request& request, std::string_view handler) {
+fail_invariant(api_name(request), std::string{handler} + " has a branch for each API that it receives", __FILE__, __LINE__);
 }
 
 std::int64_t wire_size(const Request& request) {

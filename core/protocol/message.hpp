@@ -80,6 +80,9 @@ std::string_view kafka_api_name(std::size_t api);
 
 inline ApiHandler api_handler(const Request& request) { return kApiTable[request.index()].handler; }
 
+/// Fails an invariant that names the API. A handler calls it for a request that it has no branch for.
+[[noreturn]] void fail_unhandled(const Request& request, std::string_view handler);
+
 /// Bytes on the wire, framing included: what links and network threads are charged for.
 std::int64_t wire_size(const Request& request);
 std::int64_t wire_size(const Response& response);
