@@ -8,10 +8,12 @@
 
 namespace kafkasim {
 
-/// Returns the swaps that sort `size` elements stably: swap element i with element result[i], for rising i.
+/// Returns the swaps that sort `size` elements stably: swap element i with element result[i], for rising i. `less`
+/// compares two elements by index, and gets `context` as its first argument.
 std::vector<std::size_t> sorting_swaps(std::size_t size, const void* context,
                                        bool (*less)(const void* context, std::size_t a, std::size_t b));
 
+/// Sorts `elements` in place, with the same result as std::stable_sort.
 template <class Sequence, class Less>
 void stable_order(Sequence& elements, const Less& less) {
   const auto by_index = [&](std::size_t a, std::size_t b) { return less(elements[a], elements[b]); };

@@ -103,11 +103,11 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
     turn.out.reply(from, IncrementalAlterConfigsResponse{ErrorCode::INVALID_REQUEST});
   } else if (api_handler(request) == ApiHandler::forwarded) {
     forwarder_.submit(from, std::move(request), turn);
-} else if (api_handler(request) == ApiHandler::coordinator) {
-ProducerIds ids{*this};
-coordinators_.on_request(from, std::move(request), image(), ids, turn);
-} else {
-fail_unhandled(request, "Broker::on_request");
+  } else if (api_handler(request) == ApiHandler::coordinator) {
+    ProducerIds ids{*this};
+    coordinators_.on_request(from, std::move(request), image(), ids, turn);
+  } else {
+    fail_unhandled(request, "Broker::on_request");
   }
   settle(turn);
 }

@@ -53,10 +53,10 @@ void CoordinatorHost::on_request(RequestToken from, Request&& request, const Met
   } else if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&request)) {
     const TopicPartition of_group = groups_.log.partition(groups.partition_for(offsets->group));
     transactions.on_add_offsets(from, *offsets, of_group, turn);
-} else if (const auto* end_txn = std::get_if<EndTxnRequest>(&request)) {
-transactions.on_end_txn(from, *end_txn, ids, turn);
-} else {
-fail_unhandled(request, "CoordinatorHost::on_request");
+  } else if (const auto* end_txn = std::get_if<EndTxnRequest>(&request)) {
+    transactions.on_end_txn(from, *end_txn, ids, turn);
+  } else {
+    fail_unhandled(request, "CoordinatorHost::on_request");
   }
 }
 

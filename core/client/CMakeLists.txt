@@ -2,9 +2,9 @@
 kafkasim_module(client HOT PCH effects
   DEPENDS network group
   SOURCES admin.cpp client_metadata.cpp consumer.cpp consumer/application.cpp consumer/commits.cpp
-    consumer/coordinator_lookup.cpp consumer/fetcher.cpp consumer/heartbeat_thread.cpp consumer/lookup.cpp
-    consumer/membership.cpp consumer/membership_replies.cpp consumer/outcomes.cpp consumer/poll_loop.cpp
-    consumer/position_updates.cpp consumer/positions.cpp consumer/subscription_state.cpp consumer/transport.cpp
+    consumer/coordinator_lookup.cpp consumer/fetcher.cpp consumer/heartbeat_thread.cpp consumer/membership.cpp
+    consumer/membership_replies.cpp consumer/offsets_for_times.cpp consumer/poll_loop.cpp consumer/position_updates.cpp
+    consumer/positions.cpp consumer/response_dispatch.cpp consumer/subscription_state.cpp consumer/transport.cpp
     consumer/validation.cpp producer.cpp producer/accumulator.cpp producer/accumulator_drain.cpp
     producer/accumulator_load.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp

@@ -107,7 +107,7 @@ void Consumer::poll(Duration timeout, Turn& turn) {
 
 void Consumer::commit_sync(std::int32_t call, std::optional<Offsets> offsets, Turn& turn) {
   enter(ApplicationCall::Kind::commit_sync, Stage::commit, config_.default_api_timeout, turn);
-  call_.number = call;
+  call_.id = call;
   call_.offsets = offsets ? std::move(*offsets) : subscriptions_.all_consumed();
   if (!has_group()) end_commit({ErrorCode::INVALID_REQUEST, "InvalidGroupIdException"}, turn);
   if (commit_fenced_ && in_call()) end_commit(kFenced, turn);
@@ -186,7 +186,8 @@ void Consumer::close(Turn& turn) {
   if (call_.kind == ApplicationCall::Kind::poll) end_poll({}, {}, turn);
   if (call_.kind == ApplicationCall::Kind::commit_sync)
     end_commit({ErrorCode::REQUEST_TIMED_OUT, "WakeupException"}, turn);
-  if (call_.kind == ApplicationCall::Kind::lookup) end_call({ErrorCode::REQUEST_TIMED_OUT, "WakeupException"}, turn);
+  if (call_.kind == ApplicationCall::Kind::offsets_for_times)
+    end_call({ErrorCode::REQUEST_TIMED_OUT, "WakeupException"}, turn);
   const bool commit = config_.enable_auto_commit && has_group();
   enter(ApplicationCall::Kind::close, commit ? Stage::commit : Stage::begin,
         std::min(consumer::kCloseTimeout, config_.client.request_timeout), turn);

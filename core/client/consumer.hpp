@@ -140,7 +140,7 @@ class Consumer {
   bool step_poll(Turn& turn);
   bool step_commit(Turn& turn);
   bool step_close(Turn& turn);
-  bool step_lookup(Turn& turn);
+  bool step_offsets_for_times(Turn& turn);
   void end_call(consumer::Thrown thrown, Turn& turn);
   Stage begin_iteration(Turn& turn);
   Stage group_upkeep(Turn& turn);
@@ -156,7 +156,7 @@ class Consumer {
   bool pump(Turn& turn);
   void finish_close(Turn& turn);
 
-  // Outcomes of requests (consumer/outcomes.cpp).
+  // Outcomes of requests (consumer/response_dispatch.cpp).
   void on_outcome(consumer::Outcome&& outcome, Turn& turn);
   void on_other_outcome(consumer::Outcome&& outcome, Turn& turn);
   void note_errors(const Response& reply, Turn& turn);
@@ -236,7 +236,7 @@ class Consumer {
   consumer::Fetcher fetcher_;
   consumer::ClassicMembership member_;
   consumer::CoordinatorLookup lookup_;
-  std::optional<consumer::CommittedLookup> committed_;
+  std::optional<consumer::PendingOffsetFetch> committed_;
   std::int64_t committed_id_ = 0;
   consumer::ApplicationCall call_;
   std::vector<consumer::WaitingCommit> waiting_commits_;

@@ -94,7 +94,7 @@ void Producer::on_shutdown(Turn& turn) {
 
 bool Producer::quiescent() const {
   if (!requests_.empty() || blocked_) return false;
-  if (!transactions_.on()) return accumulator_.empty();
+  if (!transactions_.enabled()) return accumulator_.empty();
   bool all_refused = true;
   accumulator_.each_batch([&](const ProducerBatch& batch) { all_refused = all_refused && batch.refused; });
   return all_refused;

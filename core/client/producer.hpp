@@ -66,7 +66,7 @@ class Producer {
   /// They may be later still than an answer that brings nothing but success: it makes nothing leave that they belong
   /// to.
   bool only_lingers(TopicId topic, Instant now) const {
-    return !blocked_ && !hurried() && !transactions_.on() && accumulator_.only_lingers(topic, now);
+    return !blocked_ && !hurried() && !transactions_.enabled() && accumulator_.only_lingers(topic, now);
   }
   bool blocked() const { return blocked_.has_value(); }
   /// ... because it does not know the topic's partitions (P-2), not for want of memory.

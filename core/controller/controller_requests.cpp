@@ -34,10 +34,10 @@ void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
     on_reassign(from, *move, turn);
   else if (const auto* grow = std::get_if<CreatePartitionsRequest>(&request))
     on_create_partitions(from, *grow, turn);
-else if (const auto* configs = std::get_if<IncrementalAlterConfigsRequest>(&request))
-on_alter_config(from, *configs, turn);
-else
-fail_unhandled(request, "Controller::on_request");
+  else if (const auto* configs = std::get_if<IncrementalAlterConfigsRequest>(&request))
+    on_alter_config(from, *configs, turn);
+  else
+    fail_unhandled(request, "Controller::on_request");
 }
 
 bool Controller::current_epoch(BrokerId broker, BrokerEpoch epoch) const {

@@ -14,8 +14,8 @@
 
 namespace kafkasim::core {
 
-/// Keeps only times and order. Its owner reads the log, appends to it and calls the coordinator. There is one per
-/// topic.
+/// Keeps only times and order. Its owner reads the log, appends to it and calls the coordinator. There is one for each
+/// internal topic. The parameters `partition` are partition numbers in that topic.
 class CoordinatorLog {
  public:
   CoordinatorLog() = default;
@@ -43,18 +43,19 @@ class CoordinatorLog {
   // --- writes ------------------------------------------------------------------------------------------------------
 
   struct Waiting {
-    Offset required_offset;
-    std::uint64_t token = 0;
+    Offset required_offset;   // the write is committed when the high watermark reaches this offset
+    std::uint64_t token = 0;  // PendingWrite::token
     Instant deadline = kNever;
     friend bool operator==(const Waiting&, const Waiting&) = default;
     FIELDS(required_offset, token, deadline)
   };
-  /// Registers a write that is in the leader's log and ends below `required_offset`.
+  /// Registers a write that is in the leader's log. The writes of a partition must be registered in offset order.
   void wait(std::int32_t partition, const Waiting& write);
   /// Removes and returns the tokens of the committed writes, oldest first.
   std::vector<std::uint64_t> take_committed(std::int32_t partition, Offset high_watermark);
   /// Removes and returns the tokens of the writes that have timed out, by partition and oldest first.
   std::vector<std::uint64_t> take_expired(Instant now);
+  /// The time when the next write times out, or kNever.
   Instant next_deadline() const;
 
   /// Forgets the load and the writes of a partition that the broker no longer leads.

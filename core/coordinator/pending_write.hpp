@@ -12,8 +12,8 @@
 
 namespace kafkasim::core {
 
-/// The partition of the internal topic for a group id or a transactional id: abs(javaHash(name)) mod partitions, where
-/// abs(INT_MIN) = 0 (R5.1, R4.8).
+/// The partition of the internal topic for a group id or a transactional id: abs(java_hash(name)) mod partitions, where
+/// abs(INT_MIN) = 0 (R5.1, R4.8). `partitions` must be positive.
 std::int32_t coordinator_partition(std::string_view name, std::int32_t partitions);
 
 /// A batch for the broker to append to `partition` of the coordinator's topic as the leader, with acks=all.
@@ -21,12 +21,12 @@ struct PendingWrite {
   std::int32_t partition = 0;
   RecordContentsPtr records;
   std::int32_t size_bytes = 0;  // including the batch header
-  std::uint64_t token = 0;
-  Instant deadline = kNever;  // REQUEST_TIMED_OUT if the write is not committed by then
+  std::uint64_t token = 0;      // the coordinator's id for this write; the broker passes it to on_write_done()
+  Instant deadline = kNever;    // REQUEST_TIMED_OUT if the write is not committed by then
   // These are set for a transactional write or a marker.
   ProducerId producer_id{};
   ProducerEpoch producer_epoch{};
-  AppendTerms terms{};
+  AppendTerms terms{};  // the verification guard and the transaction version, which the log checks on append
   friend bool operator==(const PendingWrite&, const PendingWrite&) = default;
   FIELDS(partition, records, size_bytes, token, deadline, producer_id, producer_epoch, terms)
 };

@@ -51,6 +51,8 @@ class Shards {
     Shard* shard = find(partition);
     return shard != nullptr && shard->loading && shard->epoch == epoch ? shard : nullptr;
   }
+  /// Returns null if the coordinator does not lead the partition. The shard may still be loading. Like all pointers to
+  /// shards, the result is valid until the next elect() or resign().
   Shard* find(std::int32_t partition) {
     version_.increment();
     const auto found = shards_.find(partition);

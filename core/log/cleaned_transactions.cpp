@@ -4,7 +4,7 @@
 
 namespace kafkasim::core {
 
-void CleanedTransactions::enter(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to) {
+void CleanedTransactions::begin_range(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to) {
   for (const CompletedTransaction& transaction : aborted)
     if (transaction.marker >= from && transaction.first_offset < to)
       expected_.try_emplace(transaction.first_offset, transaction);
@@ -18,7 +18,7 @@ void CleanedTransactions::begin_up_to(Offset last) {
   }
 }
 
-bool CleanedTransactions::pass(const Batch& data) {
+bool CleanedTransactions::read_data(const Batch& data) {
   begin_up_to(data.last_offset());
   if (!data.transactional) return false;
   if (const auto found = aborted_.find(data.producer_id); found != aborted_.end()) {
@@ -29,7 +29,7 @@ bool CleanedTransactions::pass(const Batch& data) {
   return false;
 }
 
-bool CleanedTransactions::pass_marker(const Batch& marker) {
+bool CleanedTransactions::read_marker(const Batch& marker) {
   begin_up_to(marker.last_offset());
   if (marker.record_count == 0) return true;  // an empty batch, kept for its producer's epoch
   const auto* const contents = marker.contents ? std::get_if<TransactionMarker>(&*marker.contents) : nullptr;

@@ -18,11 +18,11 @@ namespace kafkasim::core {
 class CleanedTransactions {
  public:
   /// Announces that the batches of [from, to) come next. `aborted` is the log's transaction index, ordered by marker.
-  void enter(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to);
+  void begin_range(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to);
   /// Takes the next batch, which holds data. Returns true if its transaction was aborted.
-  bool pass(const Batch& data);
+  bool read_data(const Batch& data);
   /// Takes the next batch, which is a marker. Returns true if no batch of its transaction is left.
-  bool pass_marker(const Batch& marker);
+  bool read_marker(const Batch& marker);
   /// Returns the aborted transactions that still had a batch and whose markers were read since the last call. They must
   /// stay in the transaction index for read_committed consumers.
   std::vector<CompletedTransaction> take_kept() { return std::exchange(kept_, {}); }
@@ -37,9 +37,10 @@ class CleanedTransactions {
     friend bool operator==(const Aborted&, const Aborted&) = default;
     FIELDS(transaction, seen)
   };
+  /// Moves the transactions that begin at or below `last` from `expected_` to `aborted_`.
   void begin_up_to(Offset last);
 
-  std::map<Offset, CompletedTransaction> expected_;  // aborted, by first offset
+  std::map<Offset, CompletedTransaction> expected_;  // aborted transactions that have not begun yet, by first offset
   std::map<ProducerId, Aborted> aborted_;            // aborted transactions whose marker is still ahead
   std::set<ProducerId> committed_;                   // other transactions whose marker is still ahead
   std::vector<CompletedTransaction> kept_;

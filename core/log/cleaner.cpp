@@ -157,16 +157,16 @@ CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Inst
 // Builds the offset map. It ignores records after the cleanable range and records of aborted transactions (R1.26).
 void CompactionPass::build_offset_map(const Log& log, Offset from) {
   CleanedTransactions transactions;
-  transactions.enter(log.aborted_index(), from, end_);
+  transactions.begin_range(log.aborted_index(), from, end_);
   for (const Batch& batch : log.batches()) {
     if (batch.next_offset() <= from) continue;
     if (batch.base_offset >= end_) break;
     offset_map_bytes_ += batch.size_bytes;
     if (batch.kind == Batch::Kind::control) {
-      transactions.pass_marker(batch);
+      transactions.read_marker(batch);
       continue;
     }
-    if (transactions.pass(batch)) continue;
+    if (transactions.read_data(batch)) continue;
     each_record(batch, [&](std::size_t, std::int32_t delta, const RecordKey& key) {
       if (key.key != kNoKey && batch.base_offset + delta >= from) offset_map_[key.key] = batch.base_offset + delta;
     });
@@ -214,7 +214,7 @@ std::int64_t CompactionPass::Written::*CompactionPass::removal(const Batch& batc
 // after the horizon removes it.
 void CompactionPass::clean_batch(const Batch& batch, const Log& log, Batches& output, Written& written) {
   const bool marker = batch.kind == Batch::Kind::control;
-  const bool discardable = marker ? transactions_.pass_marker(batch) : transactions_.pass(batch);
+  const bool discardable = marker ? transactions_.read_marker(batch) : transactions_.read_data(batch);
   const bool dropped = discardable && (!marker || batch.delete_horizon <= wall_);
   RetainedRecords retained;
   OffsetRuns removed;
@@ -254,7 +254,7 @@ CompactionPass::Written CompactionPass::write_next(Log& log) {
   const Group group = groups_[next_++];
   Written written{.upto = group.end, .bytes = std::exchange(offset_map_bytes_, 0), .records = {}};
   Batches output;
-  transactions_.enter(log.aborted_index(), group.base, group.end);
+  transactions_.begin_range(log.aborted_index(), group.base, group.end);
   for (const Batch& batch : log.batches()) {
     if (batch.next_offset() <= group.base) continue;
     if (batch.base_offset >= group.end) break;

@@ -22,7 +22,7 @@ namespace kafkasim::core {
 struct CleanableRange {
   Offset first_dirty;        // everything below was cleaned before
   Offset first_uncleanable;  // the start of an open transaction, the active segment or too recent records
-  Offset end;                // the base offset of its segment, because a pass cleans whole segments
+  Offset end;                // the base offset of the segment with first_uncleanable; a pass cleans whole segments
   std::int64_t clean_bytes = 0;
   std::int64_t cleanable_bytes = 0;
   Duration overdue{};  // how long records have waited for a pass beyond max.compaction.lag.ms
@@ -35,7 +35,7 @@ struct CleanableRange {
   FIELDS(first_dirty, first_uncleanable, end, clean_bytes, cleanable_bytes, overdue)
 };
 
-/// `cleaned` is the end of the last pass, or unknown if there was none.
+/// `cleaned` is the end of the last pass, or unknown if there was none. `wall` is the broker's wall-clock time.
 CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, Instant wall);
 
 /// One compaction pass. It maps each key in the dirty range to its newest offset. Then it rewrites the log from the
@@ -55,11 +55,12 @@ class CompactionPass {
   /// The first dirty offset of the next pass.
   Offset end() const { return end_; }
 
+  /// The result of write_next().
   struct Written {
     Offset upto;                            // the end of the new segment
     std::int64_t bytes = 0;                 // read and written; the first group includes the offset map's reads
     std::vector<CompactedRecords> records;  // the removed records of clients
-    std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;  // `records` by reason
+    std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;  // the removed records of clients, by reason
   };
   /// Writes the segment of the next group. Requires !done().
   Written write_next(Log& log);
@@ -83,10 +84,10 @@ class CompactionPass {
 
   Instant wall_{};
   Offset end_;
-  std::map<KeyHash, Offset> offset_map_;
-  std::int64_t offset_map_bytes_ = 0;  // the bytes read to build the offset map
+  std::map<KeyHash, Offset> offset_map_;  // the newest offset of each key in the dirty range
+  std::int64_t offset_map_bytes_ = 0;     // the bytes read to build the offset map
   std::vector<Group> groups_;
-  std::size_t next_ = 0;
+  std::size_t next_ = 0;  // index in `groups_`
   CleanedTransactions transactions_;
 };
 

@@ -55,11 +55,13 @@ class HeldBatches {
     return search(offset, end);
   }
 
+  /// `position` is the number of bytes in the log before the batch.
   void push_back(SharedBatch batch, std::int64_t position) {
     const Offset next = batch->next_offset();
     entries_.emplace_back(Entry{std::move(batch), next, position});
   }
   void pop_front(std::size_t count) { entries_.pop_front(count); }
+  /// Keeps the first `size` batches.
   void truncate(std::size_t size) { entries_.truncate(size); }
 
   friend bool operator==(const HeldBatches&, const HeldBatches&) = default;

@@ -17,8 +17,8 @@ namespace kafkasim::core {
 /// The producer snapshot files by their end offset. A file holds only the newest batch of each producer.
 using ProducerSnapshots = boost::container::flat_map<Offset, SharedValue<ProducerEntries>>;
 
-/// The log passes it every batch in order, and the offset that it has reached (`end`). After a truncation or a restart,
-/// log_producers.cpp rebuilds the state from a snapshot and the batches after it.
+/// The log passes it every batch in order with update(), and then calls reach() with the offset after them. After a
+/// truncation or a restart, log_producers.cpp rebuilds the state from a snapshot and the batches after it.
 class ProducerStateManager {
  public:
   ProducerStateManager() = default;
@@ -26,9 +26,11 @@ class ProducerStateManager {
   explicit ProducerStateManager(Offset start) : end_{start}, snapshot_end_{start} {}
 
   const ProducerState& state() const { return state_; }
+  /// The offset up to which state() reflects the log (mapEndOffset).
   Offset end() const { return end_; }
   const ProducerSnapshots& snapshots() const { return snapshots_; }
 
+  /// These five forward to ProducerState, which describes them.
   std::optional<CompletedTransaction> update(const Batch& batch) { return state_.update(batch); }
   void on_high_watermark(Offset high_watermark) { state_.on_high_watermark(high_watermark); }
   std::uint64_t begin_verification(const Batch& batch, bool bumps_epoch, Instant wall) {
@@ -43,8 +45,10 @@ class ProducerStateManager {
   void take_snapshot();
   /// Deletes the snapshot of the segment that begins at `base`.
   void delete_snapshot(Offset base);
+  /// Forgets the transactions that ended below the new log start offset, and moves end() up to it.
   void log_start_moved(Offset log_start);
-  /// Reloads the state from the newest snapshot that fits [log_start, log_end). Afterwards end() is its offset.
+  /// Deletes the snapshots outside (log_start, log_end]. Unless end() is `log_end` already, it reloads the state from
+  /// the newest remaining snapshot. Afterwards end() is the offset of that snapshot, or `log_start` if there is none.
   void truncate_and_reload(Offset log_start, Offset log_end);
   /// Clears the state in memory, as a restart of the process does. The snapshots stay.
   void restart();
@@ -59,7 +63,7 @@ class ProducerStateManager {
  private:
   ProducerState state_;
   Offset end_{0};
-  Offset snapshot_end_{0};
+  Offset snapshot_end_{0};  // the offset of the newest snapshot (lastSnapOffset)
   ProducerSnapshots snapshots_;
 };
 

@@ -13,7 +13,7 @@ namespace kafkasim {
 /// The dynamic settings of one broker or of the whole cluster. `own` selects the members of `values` that are set.
 struct DynamicSettings {
   SharedValue<BrokerConfig> values;  // empty if nothing is set
-  std::uint32_t own = 0;             // see dynamic_bit
+  std::uint32_t own = 0;             // one dynamic_bit() for each setting that is set
 
   friend bool operator==(const DynamicSettings&, const DynamicSettings&) = default;
   FIELDS(values, own)
@@ -31,7 +31,7 @@ DynamicSettings merged(const DynamicSettings& older, const DynamicSettings& newe
 /// Applies cluster-wide broker defaults to the settings that the topic does not override.
 TopicConfig with_cluster_defaults(const TopicConfig& topic, const DynamicSettings& cluster_wide);
 
-/// A thread pool can at most double or halve its size in one change (DynamicThreadPool).
+/// Whether the change is allowed. A thread pool can at most double or halve its size at once (DynamicThreadPool).
 bool may_resize(const BrokerConfig& current, const BrokerConfig& next);
 
 }  // namespace kafkasim

@@ -132,6 +132,7 @@ struct Decided {
          observed)
 };
 
+/// The note for a decision about a partition, and about the batch `payload` if it is given.
 inline Decided decided_on(TopicPartition partition, const LocalDecision& ruling, PayloadId payload = {}) {
   return {.decision = ruling.decision,
           .partition = partition,

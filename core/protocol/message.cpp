@@ -51,7 +51,8 @@ std::string_view kafka_api_name(std::size_t api) {
 }
 
 void fail_unhandled(const Request& request, std::string_view handler) {
-fail_invariant(api_name(request), std::string{handler} + " has a branch for each API that it receives", __FILE__, __LINE__);
+  fail_invariant(api_name(request), std::string{handler} + " has a branch for each API that it receives", __FILE__,
+                 __LINE__);
 }
 
 std::int64_t wire_size(const Request& request) {

@@ -24,8 +24,8 @@ constexpr std::int64_t milliseconds(Instant at) {
   return ns >= 0 ? ns / 1'000'000 : -((-ns + 999'999) / 1'000'000);
 }
 
-/// The size of a record with the offset delta `offsets` and the timestamp delta `ms`. `as_first` is its size as the
-/// first record of a batch.
+/// The size in bytes of a record with the offset delta `offsets` and the timestamp delta `ms`, in milliseconds.
+/// `as_first` is its size as the first record of a batch, where both deltas are 0.
 constexpr std::int32_t record_bytes_at(std::int32_t as_first, std::int64_t offsets, std::int64_t ms) {
   if (offsets < 64 && ms >= -64 && ms < 64) return as_first;
   const std::int32_t longer = varint_bytes(offsets) - 1 + varint_bytes(ms) - 1;

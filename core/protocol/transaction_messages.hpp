@@ -67,7 +67,7 @@ struct EndTxnRequest {
   TransactionalId transactional_id;
   ProducerId producer_id;
   ProducerEpoch producer_epoch;
-  bool committed = false;
+  bool committed = false;  // true commits the transaction, false aborts it
   /// EndTxn v5 (transaction.version 2): each transaction has its own epoch, and the response carries the next one.
   bool bumps_epoch = false;
   friend bool operator==(const EndTxnRequest&, const EndTxnRequest&) = default;

@@ -46,8 +46,8 @@ struct TransactionRecord {
   TransactionState state = TransactionState::empty;
   std::vector<TopicPartition> partitions;  // ascending
   Instant started = kNoTransaction;        // by the coordinator's clock
-  Instant updated{};
-  std::int32_t client_version = 0;  // the transaction.version of the client's request
+  Instant updated{};                       // the time of the last transition, by the coordinator's clock
+  std::int32_t client_version = 0;         // the transaction.version of the client's request
   friend bool operator==(const TransactionRecord&, const TransactionRecord&) = default;
   FIELDS(transactional_id, producer_id, previous_producer_id, next_producer_id, producer_epoch, last_producer_epoch,
          timeout, state, partitions, started, updated, client_version)

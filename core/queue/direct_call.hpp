@@ -16,21 +16,23 @@ namespace kafkasim::queue {
 enum class Outcome : std::uint8_t { done, refused, unknown };
 
 struct CallSettings {
-  std::int32_t attempts = 3;
-  Duration timeout = 60s;
-  Duration max_backoff = 20s;
+  std::int32_t attempts = 3;   // the maximum, including the first attempt
+  Duration timeout = 60s;      // for each attempt
+  Duration max_backoff = 20s;  // the backoff starts at 1 s and doubles; a random factor below 1 shortens it
   friend bool operator==(const CallSettings&, const CallSettings&) = default;
   FIELDS(attempts, timeout, max_backoff)
 };
 
 class DirectCall {
  public:
+  /// `failed`: every attempt was refused. `unknown`: no attempt is known to have succeeded, but one may have.
   enum class State : std::uint8_t { open, done, failed, unknown };
 
   DirectCall() = default;
   explicit DirectCall(const Message& message) : message_{message} {}
 
-  /// Ends the current attempt. Returns the backoff before the next attempt, or nothing if the call is finished.
+  /// Ends the current attempt of an open call. Returns the backoff before the next attempt, or nothing if the call is
+  /// finished.
   std::optional<Duration> ended(Outcome outcome, const CallSettings& settings, Choices& choices);
 
   State state() const { return state_; }

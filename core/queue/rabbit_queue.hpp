@@ -27,9 +27,11 @@ class RabbitQueue {
  public:
   explicit RabbitQueue(const RabbitSettings& settings = {}) : settings_{settings} {}
 
+  /// Stores the message. Only deliver() passes messages to consumers, so the caller must call it after each change.
   void publish(const Message& message, Instant now);
 
-  /// basic.consume. `prefetch` limits the unacknowledged messages; 0 means no limit (RQ-6).
+  /// basic.consume, at most once for each worker. `prefetch` limits the unacknowledged messages; 0 means no limit, or
+  /// 2,000 on a quorum queue (RQ-6).
   void consume(WorkerId worker, std::int32_t prefetch);
   /// basic.cancel: the consumer gets no new messages and may acknowledge those it has. As a single active consumer
   /// it is replaced when it has none left.
@@ -42,8 +44,9 @@ class RabbitQueue {
 
   /// basic.ack deletes the message (RQ-7). Returns false if the worker does not hold it, which closes its channel.
   bool ack(WorkerId worker, std::int64_t tag);
-  /// basic.reject and basic.nack with requeue: the message is redelivered next. Only a reject counts against the
-  /// delivery limit (RQ-9, RQ-12).
+  /// basic.reject and basic.nack with requeue. A classic queue puts the message back in its old position, and a quorum
+  /// queue delivers it before all new messages. Only a reject counts against the delivery limit (RQ-9, RQ-12). These
+  /// two functions and discard() return false if the worker does not hold the message.
   bool reject(WorkerId worker, std::int64_t tag);
   bool nack(WorkerId worker, std::int64_t tag);
   /// basic.reject or basic.nack without requeue: the message is dead-lettered (RQ-10).
@@ -59,6 +62,7 @@ class RabbitQueue {
   /// power failed. Pass kNever if only the process crashed (RQ-3, RQ-4).
   std::vector<Message> crash(Instant written_until);
 
+  /// The number of messages that wait for delivery.
   std::int64_t ready() const { return static_cast<std::int64_t>(ready_.size() + returned_.size()); }
   std::int64_t unacknowledged() const;
   const std::vector<Message>& dead_letters() const { return dead_letters_; }
@@ -85,7 +89,7 @@ class RabbitQueue {
   struct Consumer {
     WorkerId worker;
     std::int32_t prefetch = 0;
-    bool cancelled = false;       // it may still acknowledge its deliveries
+    bool cancelled = false;       // a delivery has timed out; it may still acknowledge the others
     bool stopping = false;        // it has sent basic.cancel itself
     std::deque<Unacked> unacked;  // in order of delivery
     bool can_receive() const {

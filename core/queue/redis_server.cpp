@@ -29,7 +29,7 @@ RedisStream& RedisServer::change(Instant now) {
 std::vector<Message> RedisServer::crash(Instant now, bool power_loss) {
   catch_up(now);
   const bool survives =
-      saving_ == RedisPersistence::always || (saving_ == RedisPersistence::every_second && !power_loss);
+      persistence_ == RedisPersistence::always || (persistence_ == RedisPersistence::every_second && !power_loss);
   changes_ = 0;
   if (survives) {
     saved_ = stream_;
@@ -41,7 +41,7 @@ std::vector<Message> RedisServer::crash(Instant now, bool power_loss) {
 }
 
 void RedisServer::catch_up(Instant now) {
-  if (saving_ == RedisPersistence::always || changes_ == 0) return;
+  if (persistence_ == RedisPersistence::always || changes_ == 0) return;
   const Instant due = next_save();
   if (due > now) return;
   saved_ = stream_;
@@ -50,7 +50,7 @@ void RedisServer::catch_up(Instant now) {
 }
 
 Instant RedisServer::next_save() const {
-  if (saving_ == RedisPersistence::every_second) return next_multiple(last_change_, 1s);
+  if (persistence_ == RedisPersistence::every_second) return next_multiple(last_change_, 1s);
   for (const SavePoint& point : kSavePoints)
     if (changes_ >= point.changes)
       return next_multiple(std::max(last_change_, later(last_save_, point.after)), kSaveCheckInterval);

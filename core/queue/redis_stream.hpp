@@ -13,11 +13,12 @@
 
 namespace kafkasim::queue {
 
+/// The id of an entry is its index, and is the `tag` of its deliveries. A group must be created before it is used.
 class RedisStream {
  public:
   /// XADD. Returns the id of the entry; ids increase.
   std::int64_t add(const Message& message);
-  /// XGROUP CREATE at 0 (all entries) or at $ (only new entries).
+  /// XGROUP CREATE at 0 (`from_start`: all entries) or at $ (only new entries). The group must not exist yet.
   void create_group(std::int32_t group, bool from_start);
   bool has_group(std::int32_t group) const { return groups_.contains(group); }
 
@@ -32,6 +33,7 @@ class RedisStream {
 
   /// The entries from `id` to the end.
   std::vector<Message> since(std::int64_t id) const;
+  /// Whether the entry `id` exists and is this message. Ids are used again after a crash has lost entries.
   bool holds(std::int64_t id, const Message& message) const {
     return id < length() && entries_[static_cast<std::size_t>(id)] == message;
   }

@@ -14,6 +14,7 @@ namespace kafkasim::queue {
 
 class Service {
  public:
+  /// The instance gets calls from now on. It must not have joined already, unless it was suspended or has left.
   void join(WorkerId instance) { instances_.push_back(instance); }
   /// The instance gets no new calls until it joins again. It may still answer its open calls.
   void suspend(WorkerId instance) { std::erase(instances_, instance); }
@@ -22,7 +23,8 @@ class Service {
 
   /// Routes the call round-robin. Returns nothing if no instance is available, so the call is refused.
   std::optional<Delivery> call(const Message& message);
-  /// Completes a call and returns its message. Returns nothing if its instance has left meanwhile.
+  /// Completes the call with this Delivery::tag and returns its message. Returns nothing if its instance has left
+  /// meanwhile.
   std::optional<Message> answer(std::int64_t tag);
 
   friend bool operator==(const Service&, const Service&) = default;

@@ -63,10 +63,10 @@ class SqsQueue {
   void count_delete(Instant now) { deletes_.use(now); }
 
   /// DeleteMessage. Returns false and keeps the message if it was received again, or if its visibility timeout on a
-  /// FIFO queue has expired (SQ-4).
+  /// FIFO queue has expired (SQ-4). The caller counts the call with count_delete().
   bool remove(std::int64_t handle, Instant now);
   /// ChangeMessageVisibility. `timeout` counts from now, and 0 makes the message visible at once. The message is hidden
-  /// for at most 12 h after the receive (SQ-3).
+  /// for at most 12 h after the receive (SQ-3). Returns false if the handle is stale or the message is visible again.
   bool change_visibility(std::int64_t handle, Duration timeout, Instant now);
 
   /// The number of visible and hidden messages that are neither deleted nor past the retention period.
@@ -84,11 +84,11 @@ class SqsQueue {
 
  private:
   struct Stored {
-    std::int64_t position = -1;
+    std::int64_t position = -1;  // in the order of sending
     Message message;
     Instant sent{};
-    Instant received{};
-    Instant visible{};
+    Instant received{};  // the latest receive
+    Instant visible{};   // the end of the visibility timeout
     std::int32_t receives = 0;
     std::int64_t handle = -1;  // of the latest receive
     friend bool operator==(const Stored&, const Stored&) = default;
@@ -128,7 +128,7 @@ class SqsQueue {
   std::map<std::int64_t, Group> groups_;                  // FIFO: by Message::group
   std::set<std::int64_t> heads_;                          // FIFO: first position of each group with nothing in flight
   std::map<std::pair<std::int32_t, std::int64_t>, Instant> sent_ids_;  // FIFO: MessageDeduplicationId
-  Instant ids_swept_{};
+  Instant ids_swept_{};  // when the expired entries of `sent_ids_` were last removed
   std::vector<Message> dead_letters_;
   SqsQuota sends_, receives_, deletes_;  // only a FIFO queue enforces them
 };

@@ -11,11 +11,12 @@ namespace kafkasim::core {
 TransactionCoordinator::TransactionCoordinator(CataloguePtr catalogue, const BrokerConfig& config)
     : catalogue_{std::move(catalogue)}, config_{config}, partitions_{config.transaction_state_log_num_partitions} {}
 
-void TransactionCoordinator::start(bool long_ago, Turn& turn) {
+void TransactionCoordinator::start(bool started_before_run, Turn& turn) {
   const auto first = [&](Duration period) {
     const auto span = static_cast<std::uint64_t>(nanoseconds(period));
-    return later(turn.now, long_ago ? Duration{static_cast<std::int64_t>(turn.choices.below(Choice::timer_phase, span))}
-                                    : period);
+    return later(turn.now, started_before_run
+                               ? Duration{static_cast<std::int64_t>(turn.choices.below(Choice::timer_phase, span))}
+                               : period);
   };
   abort_at_ = first(config_.transaction_abort_interval);
   expire_at_ = first(config_.transactional_id_expiry_interval);

@@ -22,6 +22,7 @@ namespace kafkasim::core {
 /// The source of new producer ids (R4.1).
 class ProducerIdSource {
  public:
+  /// Returns an unused producer id, or an error if none is available now.
   virtual InitProducerIdResponse claim(Turn& turn) = 0;
 
  protected:
@@ -30,21 +31,23 @@ class ProducerIdSource {
 
 /// The request to respond to when a write completes.
 struct TransactionReply {
-  enum class Api : std::uint8_t { none, init_producer_id, fenced_init, add_partitions, add_offsets, end_txn };
+  /// `none`: no client waits. `init_after_abort`: an InitProducerId found an open transaction and aborts it. The client
+  /// then gets CONCURRENT_TRANSACTIONS and must retry.
+  enum class Api : std::uint8_t { none, init_producer_id, init_after_abort, add_partitions, add_offsets, end_txn };
   Api api = Api::none;
   RequestToken to;
-  std::uint64_t adding = 0;  // add_partitions: the number of the request, which may have several transactions
-  std::size_t index = 0;     // add_partitions: the index of this transaction in the request
+  std::uint64_t add_number = 0;  // add_partitions: the key of the request in `pending_adds_`
+  std::size_t index = 0;         // add_partitions: the index of this transaction in the request
   friend bool operator==(const TransactionReply&, const TransactionReply&) = default;
-  FIELDS(api, to, adding, index)
+  FIELDS(api, to, add_number, index)
 };
 
 /// A state transition that is being written to the log. It has one record, or several when transactional ids expire.
 struct TransactionWrite {
-  std::uint64_t token = 0;
+  std::uint64_t token = 0;  // PendingWrite::token
   std::vector<TransactionRecord> records;
   TransactionReply reply;
-  bool fences = false;     // the epoch was bumped to fence the producer
+  bool fences = false;     // before transaction.version 2: the epoch was bumped before the write, to fence the producer
   bool timed_out = false;  // transaction.timeout.ms caused it
   friend bool operator==(const TransactionWrite&, const TransactionWrite&) = default;
   FIELDS(token, records, reply, fences, timed_out)
@@ -56,8 +59,8 @@ struct TransactionShard {
   bool loading = true;
   std::map<TransactionalId, TransactionMetadata> transactions;
   std::vector<TransactionWrite> writes;  // oldest first
-  std::map<TransactionalId, TransactionRecord>
-      completions;  // the Complete records, to log after all markers are written
+  /// The CompleteCommit and CompleteAbort records to write after all markers of their transactions are written.
+  std::map<TransactionalId, TransactionRecord> completions;
   friend bool operator==(const TransactionShard&, const TransactionShard&) = default;
   FIELDS(epoch, loading, transactions, writes, completions)
 };
@@ -78,17 +81,22 @@ class TransactionCoordinator {
   std::int32_t partition_for(TransactionalId id) const {
     return coordinator_partition(catalogue_->transactional_id(id), partitions_);
   }
+  /// Sets the number of partitions of `__transaction_state`, which partition_for() depends on.
   void set_partitions(std::int32_t count) { partitions_ = count; }
 
   // --- partitions of __transaction_state: as GroupCoordinator ------------------------------------------------------
 
-  /// Starts the periodic checks. `long_ago`: the process started before the run, so their phases are random.
-  void start(bool long_ago, Turn& turn);
-  /// The broker has become the leader of the partition. If it was the leader already, the log is loaded again.
+  /// Starts the periodic checks. If the process started before the run, their phases are random.
+  void start(bool started_before_run, Turn& turn);
+  /// The broker has become the leader of the partition. Requests get COORDINATOR_LOAD_IN_PROGRESS until load() is
+  /// called with this epoch. If the broker was the leader already, it drops the state and must load the log again.
   void on_elected(std::int32_t partition, LeaderEpoch epoch, Turn& turn);
-  /// Loads the partition's log, and sends the markers of prepared transactions again.
+  /// Loads the partition's log, and sends the markers of prepared transactions again. It does nothing if `epoch` is not
+  /// that of the latest on_elected(). The last parameter is ignored; it exists so that CoordinatorHost can call
+  /// GroupCoordinator::load() and this function in the same way.
   void load(std::int32_t partition, LeaderEpoch epoch, const std::vector<RecordContentsPtr>& log, Turn& turn,
-            bool long_ago = false);
+            bool /*started_before_run*/ = false);
+  /// Drops the partition's state. Requests that wait for a write get NOT_COORDINATOR.
   void on_resigned(std::int32_t partition, Turn& turn);
   bool leads(std::int32_t partition) const;
   bool loading(std::int32_t partition) const;
@@ -139,7 +147,7 @@ class TransactionCoordinator {
   /// An AddPartitionsToTxn request that still waits for the result of some transactions.
   struct PendingAdd {
     RequestToken to;
-    std::size_t open = 0;
+    std::size_t open = 0;  // the number of transactions without a result
     AddPartitionsToTxnResponse response;
     friend bool operator==(const PendingAdd&, const PendingAdd&) = default;
     FIELDS(to, open, response)
@@ -152,7 +160,7 @@ class TransactionCoordinator {
   struct EndTxnCheck {
     bool producer = false;  // the producer id matches
     bool valid_epoch = false;
-    bool repeated = false;
+    bool repeated = false;  // the request is a retry of the EndTxn that bumped the epoch
   };
 
   Route route(TransactionalId id) { return shards_.route(partition_for(id)); }
@@ -163,6 +171,7 @@ class TransactionCoordinator {
                        const TransactionReply& reply, ProducerIdSource& ids, Turn& turn);
   ImmediateResult add(TransactionalId id, Identity producer, std::vector<TopicPartition> partitions,
                       std::int32_t version, const TransactionReply& reply, Turn& turn);
+  /// If the request is a retry that needs the bumped epoch in its response, `repeated` gets the current record.
   ImmediateResult end(const EndTxnRequest& request, TransactionRecord& repeated, const TransactionReply& reply,
                       ProducerIdSource& ids, Turn& turn);
   /// Fences the producer of an open transaction and aborts the transaction.
@@ -195,7 +204,7 @@ class TransactionCoordinator {
   std::uint64_t next_add_number_ = 1;
   Instant abort_at_ = kNever;   // the next check for timed-out transactions
   Instant expire_at_ = kNever;  // the next check for expired transactional ids
-  Instant armed_ = kNever;
+  Instant armed_ = kNever;      // the time that the timer is set to
 };
 
 }  // namespace kafkasim::core

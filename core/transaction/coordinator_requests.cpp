@@ -72,7 +72,7 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::init(Transaction
     turn.out.note(Decided{.decision = Decision::producer_replaced, .transactional_id = id});
   if (current.state == TransactionState::ongoing) {
     TransactionReply retry_reply = reply;
-    retry_reply.api = TransactionReply::Api::fenced_init;  // the client must retry to get its own epoch
+    retry_reply.api = TransactionReply::Api::init_after_abort;  // the client must retry to get its own epoch
     return abort(target, metadata, retry_reply, false, ids, turn);
   }
   TransactionWrite transition;

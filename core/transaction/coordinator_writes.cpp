@@ -102,7 +102,7 @@ void TransactionCoordinator::respond(const TransactionReply& reply, ErrorCode er
       return;
     case TransactionReply::Api::init_producer_id:
       return turn.out.reply(reply.to, InitProducerIdResponse{error, id, epoch});
-    case TransactionReply::Api::fenced_init:
+    case TransactionReply::Api::init_after_abort:
       return turn.out.reply(reply.to,
                             InitProducerIdResponse{succeeded ? ErrorCode::CONCURRENT_TRANSACTIONS : error, {}, {}});
     case TransactionReply::Api::add_partitions:
@@ -116,7 +116,7 @@ void TransactionCoordinator::respond(const TransactionReply& reply, ErrorCode er
 
 // Records the result for one transaction of an AddPartitionsToTxn request. The last result sends the response.
 void TransactionCoordinator::respond_for_transaction(const TransactionReply& reply, ErrorCode error, Turn& turn) {
-  const auto found = pending_adds_.find(reply.adding);
+  const auto found = pending_adds_.find(reply.add_number);
   INVARIANT(found != pending_adds_.end(), "a request is answered once");
   if (error != ErrorCode::NONE)
     for (auto& part : found->second.response.transactions.at(reply.index).partitions) part.error = error;

@@ -24,6 +24,7 @@ constexpr bool exhausted(ProducerEpoch epoch) { return epoch.value() >= 0x7fff -
 
 /// A transition takes effect only when it is in the log, so it has two steps. A `prepare_` function returns the record
 /// to write. No other transition may be prepared until complete_transition() or cancel_transition().
+/// The parameter `version` is the transaction.version of the request, and `now` is the coordinator's wall-clock time.
 class TransactionMetadata {
  public:
   TransactionMetadata() = default;
@@ -36,7 +37,7 @@ class TransactionMetadata {
   bool failed_epoch_fence() const { return failed_epoch_fence_; }
 
   /// Bumps the epoch for a new producer, or for one that recovers from an error and has the epoch `expected`. Returns
-  /// nothing if that producer is fenced.
+  /// nothing if that producer is fenced. The current epoch must not be exhausted().
   std::optional<TransactionRecord> prepare_next_epoch(Duration timeout, std::optional<ProducerEpoch> expected,
                                                       Instant now);
   /// Assigns a new producer id when the epochs are exhausted. `keep_last_epoch`: the producer has sent its epoch and
@@ -50,9 +51,12 @@ class TransactionMetadata {
   TransactionRecord prepare_end(bool commit, std::int32_t version, ProducerId next_id, bool nothing_added, Instant now);
   /// Returns the record to write after all markers are written.
   TransactionRecord prepare_complete(Instant now);
+  /// Prepares the expiry of the transactional id. After the write, the caller drops this object instead of calling
+  /// complete_transition().
   TransactionRecord prepare_dead();
 
   /// Before transaction.version 2: bumps the epoch at once, before the write, so that the current producer is fenced.
+  /// The transaction must be ongoing.
   void fence();
   /// The fence's log write failed.
   void fence_failed() { failed_epoch_fence_ = true; }

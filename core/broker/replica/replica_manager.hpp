@@ -11,7 +11,7 @@
 #include "core/base/rules.hpp"
 #include "core/broker/alter_partition_manager.hpp"
 #include "core/broker/replica/cleaner_thread.hpp"
-#include "core/broker/replica/parked.hpp"
+#include "core/broker/replica/delayed_operations.hpp"
 #include "core/broker/replica/partition_table.hpp"
 #include "core/broker/replica/purgatory.hpp"
 #include "core/log/log_dir.hpp"

@@ -17,13 +17,16 @@ namespace kafkasim::core {
 class BrokerSender {
  public:
   BrokerSender() = default;
+  /// The sender numbers its channels from `base`. The owner must call on_timer() when `timer` expires.
   BrokerSender(ChannelId base, TimerKey timer);
 
+  /// Queues the request, and sends it as soon as the connection is ready and free.
   void submit(NodeId to, Request request, std::int64_t tag, Turn& turn);
 
+  /// Whether this is one of the sender's connections. The owner passes only their events to the functions below.
   bool owns(ChannelId channel) const { return client_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
-  // These two return the tags of the requests that failed with a connection.
+  // These two return the tags of the requests that failed with a connection, whether in flight or still queued.
   std::vector<std::int64_t> on_disconnected(ChannelId channel, bool refused, Turn& turn);
   std::vector<std::int64_t> on_timer(Turn& turn);
   /// Returns the tag of the request, or nothing if the response matches no request in flight.
@@ -46,7 +49,7 @@ class BrokerSender {
   TimerKey timer_;
   NetworkClient client_;
   std::map<NodeId, std::deque<Unsent>> unsent_;
-  Instant armed_ = kNever;
+  Instant armed_ = kNever;  // the time that the timer is set to
 };
 
 }  // namespace kafkasim::core

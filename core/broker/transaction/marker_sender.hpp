@@ -12,8 +12,9 @@
 namespace kafkasim::core {
 
 /// Sends each marker to the leader that this broker knows. It retries without backoff until the partition has the
-/// marker or the coordinator no longer needs it (R4.14). The thread wakes at every event and at least every 30 s, so a
-/// partition without a leader may wait that long.
+/// marker or the coordinator no longer needs it (R4.14). New markers, responses and failed requests wake the thread.
+/// While a marker has no leader or a Complete record must be written again, the thread also wakes after 30 s. A
+/// metadata change does not wake it, so a partition without a leader may wait that long.
 class MarkerSender {
  public:
   MarkerSender();
@@ -23,9 +24,11 @@ class MarkerSender {
   /// Runs one iteration of the thread: sends the markers that are due.
   void run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn);
 
+  /// Whether this is one of the sender's connections. The broker passes only their events to the functions below.
   bool owns(ChannelId channel) const { return sender_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn) { sender_.on_connected(channel, turn); }
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);
+  /// `response` may be null only if it matches no request in flight.
   void on_response(ChannelId channel, Correlation correlation, const WriteTxnMarkersResponse* response,
                    TransactionCoordinator& coordinator, Turn& turn);
   void on_timer(TimerKey key, Turn& turn);
@@ -37,10 +40,10 @@ class MarkerSender {
   void requeue(const std::vector<std::int64_t>& tags);
 
   BrokerSender sender_;
-  std::vector<PendingMarker> waiting_;  // each lists only the partitions that still need the marker
-  std::map<std::int64_t, std::vector<PendingMarker>> in_flight_;
+  std::vector<PendingMarker> waiting_;  // not sent; each lists only the partitions that still need the marker
+  std::map<std::int64_t, std::vector<PendingMarker>> in_flight_;  // by the tag of the request
   std::int64_t next_tag_ = 1;
-  Instant wake_at_ = kNever;
+  Instant wake_at_ = kNever;  // the end of the 30 s sleep; kNever while the thread is idle
   bool awake_ = false;
 };
 

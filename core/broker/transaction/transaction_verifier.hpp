@@ -34,7 +34,9 @@ class TransactionVerifier {
     BrokerId coordinator;  // unknown: no coordinator is available
   };
 
-  /// Verifies the partitions that have a guard from begin_verification() in `held.verified`. The others need no check.
+  /// Verifies the partitions that have a guard from ReplicaManager::begin_verification() in `held.verified`. The others
+  /// need no check. `verification` must list exactly the guarded partitions, in the same order. The request comes back
+  /// through take_ready() or take_retries(), possibly at once.
   void verify(HeldRequest&& held, Verification&& verification, Turn& turn);
   /// Whether take_ready() and take_retries() have nothing to return.
   bool settled() const { return ready_.empty() && retries_.empty(); }
@@ -43,9 +45,11 @@ class TransactionVerifier {
   /// Returns the requests to verify again with new guards, because the previous transaction was still completing.
   std::vector<HeldRequest> take_retries() { return std::exchange(retries_, {}); }
 
+  /// Whether this is one of the verifier's connections. The broker passes only their events to the functions below.
   bool owns(ChannelId channel) const { return sender_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn) { sender_.on_connected(channel, turn); }
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);
+  /// `response` may be null only if it matches no request in flight.
   void on_response(ChannelId channel, Correlation correlation, const AddPartitionsToTxnResponse* response, Turn& turn);
   void on_timer(TimerKey key, Turn& turn);
 
@@ -59,7 +63,8 @@ class TransactionVerifier {
     friend bool operator==(const Pending&, const Pending&) = default;
     FIELDS(held, transaction)
   };
-  using Numbers = std::vector<std::uint64_t>;
+  using Numbers = std::vector<std::uint64_t>;  // keys of `pending_`
+  /// Ends a verification. Its request becomes ready, or backs off for a retry.
   void settle(std::uint64_t number, ErrorCode error, Turn& turn);
   void settle(std::uint64_t number, const std::vector<AddPartitionsToTxnResponse::Partition>& answers, Turn& turn);
   void send(BrokerId coordinator, Turn& turn);
@@ -68,10 +73,10 @@ class TransactionVerifier {
 
   BrokerSender sender_;
   std::map<std::uint64_t, Pending> pending_;
-  std::map<BrokerId, Numbers> waiting_;    // not sent yet
-  std::map<BrokerId, Numbers> in_flight_;  // in the order of the request
-  std::vector<std::pair<Instant, HeldRequest>> backing_off_;
-  std::vector<HeldRequest> ready_;  // not taken yet; empty between turns
+  std::map<BrokerId, Numbers> waiting_;                       // by coordinator: not sent yet
+  std::map<BrokerId, Numbers> in_flight_;                     // by coordinator: in the order of the request
+  std::vector<std::pair<Instant, HeldRequest>> backing_off_;  // with the time of the retry
+  std::vector<HeldRequest> ready_;                            // not taken yet; empty between turns
   std::vector<HeldRequest> retries_;
   std::uint64_t next_ = 1;
 };

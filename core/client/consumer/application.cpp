@@ -21,13 +21,13 @@ constexpr Thrown kTimeout{ErrorCode::REQUEST_TIMED_OUT, "TimeoutException"};
 void Consumer::enter(ApplicationCall::Kind kind, Stage stage, Duration limit, Turn& turn) {
   INVARIANT(!in_call(), "the application makes one call at a time");
   INVARIANT(!closed_, "a closed consumer is not called");
-  const bool all_positions = call_.all_positions;
+  const bool all_positions = call_.has_all_positions;
   if (listener_) listener_->outer = std::move(call_);
   call_ = ApplicationCall{};
   call_.kind = kind;
   call_.stage = stage;
   call_.deadline = later(turn.now, limit);
-  call_.all_positions = all_positions;
+  call_.has_all_positions = all_positions;
 }
 
 /// Each turn of this loop is one return of ConsumerNetworkClient.poll to the thread that called it.
@@ -46,8 +46,8 @@ bool Consumer::step(Turn& turn) {
       return step_poll(turn);
     case ApplicationCall::Kind::commit_sync:
       return step_commit(turn);
-    case ApplicationCall::Kind::lookup:
-      return step_lookup(turn);
+    case ApplicationCall::Kind::offsets_for_times:
+      return step_offsets_for_times(turn);
     default:
       INVARIANT(call_.kind == ApplicationCall::Kind::close, "a step is part of a call");
       return step_close(turn);
@@ -130,7 +130,7 @@ void Consumer::end_commit(Thrown thrown, Turn& turn) {
 }
 
 void Consumer::end_call(Thrown thrown, Turn& turn) {
-  turn.out.add(CallReturned{call_.number, thrown.error, thrown.exception});
+  turn.out.add(CallReturned{call_.id, thrown.error, thrown.exception});
   call_.kind = ApplicationCall::Kind::none;
   if (listener_) call_ = std::move(*std::exchange(listener_->outer, std::nullopt));
 }
@@ -157,11 +157,11 @@ bool Consumer::step_close(Turn& turn) {
     // The coordinator had request.timeout.ms at most, and so have the sessions; both together have the whole time.
     const Instant began = call_.deadline - std::min(consumer::kCloseTimeout, config_.client.request_timeout);
     call_.deadline = std::min(later(began, consumer::kCloseTimeout), later(turn.now, config_.client.request_timeout));
-    call_.asked = fetcher_.close_sessions(config_, metadata_, transport_, turn);
+    call_.requests_in_flight = fetcher_.close_sessions(config_, metadata_, transport_, turn);
     call_.stage = Stage::sessions;
     return true;
   }
-  if (call_.asked > 0 && turn.now < call_.deadline) return false;
+  if (call_.requests_in_flight > 0 && turn.now < call_.deadline) return false;
   finish_close(turn);
   return true;
 }

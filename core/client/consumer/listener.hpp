@@ -9,7 +9,8 @@
 
 namespace kafkasim::core::consumer {
 
-/// The callbacks in which the application does work. The application is notified of all events in any case.
+/// The callbacks in which the application does work, so that the consumer must wait for them to return. The application
+/// is notified of all rebalance events in any case.
 struct ListenerCallbacks {
   bool revoked = false;  // also covers lost partitions
   bool assigned = false;

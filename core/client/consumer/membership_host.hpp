@@ -7,6 +7,7 @@
 
 namespace kafkasim::core {
 
+/// A temporary adapter that is valid for one turn. MembershipHost in membership.hpp describes the functions.
 class Consumer::ForMembership final : public consumer::MembershipHost {
  public:
   ForMembership(Consumer& self, Turn& current_turn)

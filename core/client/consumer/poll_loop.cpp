@@ -24,16 +24,16 @@ bool Consumer::step_poll(Turn& turn) {
     case Stage::coordinator: {
       const Wait wait = ensure_coordinator(turn);
       if (wait == Wait::blocked) return false;
-      call_.stage = wait == Wait::timed_out ? Stage::fetch : topics_are_fresh(turn) ? Stage::upkeep : Stage::topics;
+      call_.stage = wait == Wait::timed_out ? Stage::fetch : topics_are_fresh(turn) ? Stage::membership : Stage::topics;
       return true;
     }
     case Stage::topics:
       if (metadata_.version() == call_.awaited_metadata && turn.now < call_.deadline) return false;
-      call_.stage = metadata_.version() == call_.awaited_metadata ? Stage::fetch : Stage::upkeep;
+      call_.stage = metadata_.version() == call_.awaited_metadata ? Stage::fetch : Stage::membership;
       call_.woken = false;  // metadata is no answer to the consumer itself
       match_topics();
       return true;
-    case Stage::upkeep: {
+    case Stage::membership: {
       const Stage next = group_upkeep(turn);
       if (call_.kind == ApplicationCall::Kind::poll) call_.stage = next;
       return true;
@@ -80,7 +80,7 @@ Consumer::Stage Consumer::group_upkeep(Turn& turn) {
   ForMembership host{*this, turn};
   for (;;) {
     consumer::Upkeep next = member_.upkeep(host);
-    if (next.change && !take_over(std::move(*next.change), turn)) return Stage::upkeep;
+    if (next.change && !take_over(std::move(*next.change), turn)) return Stage::membership;
     if (next.change) continue;
     if (next.thrown) end_poll({}, next.thrown, turn);
     if (next.thrown || !next.joined) return next.thrown ? Stage::begin : Stage::fetch;
@@ -201,7 +201,7 @@ bool Consumer::fetch_or_wait(Turn& turn) {
   send_fetches(turn);
   call_.wake = std::min(call_.deadline, time_to_next_poll(turn.now));
   const Instant backoff_over = later(turn.now, std::max<Duration>(config_.client.retry_backoff, 1ms));  // 0 is allowed
-  if (!call_.all_positions) call_.wake = std::min(call_.wake, backoff_over);
+  if (!call_.has_all_positions) call_.wake = std::min(call_.wake, backoff_over);
   if (transport_.in_flight() == 0) call_.wake = std::min(call_.wake, backoff_over);
   call_.stage = Stage::await;
   // `woken` stands: an answer that was dealt with since the last wait ends this one at once, and what follows from it

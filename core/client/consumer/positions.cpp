@@ -18,9 +18,9 @@ using consumer::Thrown;
 Consumer::Stage Consumer::update_positions(Thrown& thrown, Turn& turn) {
   validate_positions(thrown, turn);
   if (thrown) return Stage::fetch;
-  call_.all_positions = subscriptions_.has_all_positions();
+  call_.has_all_positions = subscriptions_.has_all_positions();
   call_.committed_attempts = 0;
-  return call_.all_positions ? Stage::fetch : Stage::committed;
+  return call_.has_all_positions ? Stage::fetch : Stage::committed;
 }
 
 /// ConsumerCoordinator.initWithCommittedOffsetsIfNeeded.
@@ -32,7 +32,7 @@ Consumer::Wait Consumer::fetch_committed(Thrown& thrown, Turn& turn) {
   if (coordinator != Wait::ready) return coordinator;
   const bool same = committed_ && committed_->partitions == wanted && committed_->generation == generation();
   if (!same) {
-    committed_ = consumer::CommittedLookup{++committed_id_, generation(), wanted, true, std::nullopt};
+    committed_ = consumer::PendingOffsetFetch{++committed_id_, generation(), wanted, true, std::nullopt};
     RequestContext context;
     context.lookup = committed_->id;
     send_to_coordinator(OffsetFetchRequest{group_, wanted}, config_.client.request_timeout, std::move(context), turn);

@@ -112,7 +112,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
     // The code tells for which reason a record was refused only when it is one alone.
     const OffsetRunsPtr& invalid = reply.record_errors;
     const bool several = invalid && (invalid->size() > 1 || invalid->front().count > 1);
-    const bool open = transactions_.on() && !batch.done;
+    const bool open = transactions_.enabled() && !batch.done;
     fail(batch, several ? ErrorCode::INVALID_RECORD : error, adjust, turn, invalid);
     if (open) {
       transactions_.on_batch_failed(error);

@@ -48,7 +48,7 @@ ErrorCode Producer::never_fits(const RecordRun& record) const {
 /// send() throws IllegalStateException, and the sender leaves the queued batches alone. In an error state and during an
 /// abort the sender drops them at once, so there it makes no difference that send() appends first.
 bool Producer::outside_transaction() const {
-  return transactions_.on() && !transactions_.has_error() &&
+  return transactions_.enabled() && !transactions_.has_error() &&
          transactions_.state() != TransactionManager::State::aborting && transactions_.send_error() != ErrorCode::NONE;
 }
 
@@ -78,7 +78,7 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   INVARIANT(run.count > 0, "a run has records");
   INVARIANT(run.timestamp(run.count - 1) <= turn.now, "records are handed over at or before now");
   const bool outside = outside_transaction();
-  if (transactions_.on() && !outside)
+  if (transactions_.enabled() && !outside)
     if (const ErrorCode error = transactions_.send_error(); error != ErrorCode::NONE) {
       reject(run, topic, choice, error, turn);
       return run.count;
@@ -98,12 +98,12 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   }
   if (const ErrorCode error = never_fits(run); error != ErrorCode::NONE) {  // fails this record alone (P-3)
     reject(run, topic, choose, error, turn);
-    if (transactions_.on()) transactions_.on_batch_failed(error);
+    if (transactions_.enabled()) transactions_.on_batch_failed(error);
     if (held && !more) pass(turn);
     return run.count;
   }
   const auto appended = accumulator_.append(topic, choose, run, Instant::min(), metadata_, turn);
-  if (transactions_.on()) accumulator_.each_fresh([this](TopicPartition tp) { transactions_.add(tp); });
+  if (transactions_.enabled()) accumulator_.each_fresh([this](TopicPartition tp) { transactions_.add(tp); });
   if (appended.out_of_memory) {
     block(first_of(after(run, appended.count), 1), topic, choose, deadline, turn);
     return appended.count + 1;
@@ -165,12 +165,12 @@ void Producer::try_unblock(Turn& turn) {
   if (known) {
     if (const ErrorCode error = never_fits(waiting.record); error != ErrorCode::NONE) {
       reject(waiting.record, waiting.topic, waiting.choice, error, turn);
-      if (transactions_.on()) transactions_.on_batch_failed(error);
+      if (transactions_.enabled()) transactions_.on_batch_failed(error);
       unblock(turn);
       return;
     }
     const auto appended = accumulator_.append(waiting.topic, waiting.choice, waiting.record, turn.now, metadata_, turn);
-    if (transactions_.on()) accumulator_.each_fresh([this](TopicPartition tp) { transactions_.add(tp); });
+    if (transactions_.enabled()) accumulator_.each_fresh([this](TopicPartition tp) { transactions_.add(tp); });
     if (!appended.out_of_memory) {
       unblock(turn);
       return;
@@ -181,7 +181,7 @@ void Producer::try_unblock(Turn& turn) {
   if (turn.now < waiting.deadline) return;
   const ErrorCode error = blocked_->for_memory ? ErrorCode::BUFFER_EXHAUSTED : ErrorCode::REQUEST_TIMED_OUT;
   reject(waiting.record, waiting.topic, waiting.choice, error, turn);
-  if (transactions_.on()) transactions_.on_batch_failed(error);
+  if (transactions_.enabled()) transactions_.on_batch_failed(error);
   unblock(turn);
 }
 

@@ -69,7 +69,7 @@ bool Producer::send_produce_data(Turn& turn, const Accumulator::Ready*& seen) {
     accumulator_.see_node(node, takes, turn.now);
     if (!takes) continue;  // its batches stay queued (P-15)
     std::vector<ProducerBatch> batches =
-        accumulator_.drain(node, metadata_, sequencing(), turn.now, transactions_.on() ? &transactions_ : nullptr);
+        accumulator_.drain(node, metadata_, sequencing(), turn.now, transactions_.enabled() ? &transactions_ : nullptr);
     if (batches.empty()) continue;
     send_request(node, std::move(batches), turn);
     sent = true;
@@ -94,7 +94,7 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
     data.producer_id = batch.producer_id;
     data.producer_epoch = batch.producer_epoch;
     data.base_sequence = batch.base_sequence;
-    data.transactional = transactions_.on();
+    data.transactional = transactions_.enabled();
     data.max_timestamp = batch.newest;
     set_times(data, batch.runs);
     for (const RecordRun& run : batch.runs) data.lacks_keys = data.lacks_keys || run.lacks_key;
@@ -111,7 +111,7 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
 /// P-37: false while an idempotent producer has no producer id; asks the least loaded broker for one.
 bool Producer::identity_ready(Turn& turn) {
   if (!config_.enable_idempotence) return true;
-  if (transactions_.on()) return transaction_allows_sending(turn);
+  if (transactions_.enabled()) return transaction_allows_sending(turn);
   if (sequences_.unsettled()) sequences_.resolve();
   if (sequences_.bump_due()) {
     sequences_.bump();
@@ -157,7 +157,7 @@ bool Producer::expire_batches(Turn& turn) {
                                payload(batch)));
     }
     fail(batch, ErrorCode::REQUEST_TIMED_OUT, false, turn);
-    if (!transactions_.on()) return;
+    if (!transactions_.enabled()) return;
     // P-67: between transactions there is none to abort, and the invalid state transition is fatal.
     const bool between = transactions_.state() == TransactionManager::State::ready;
     transactions_.on_batch_failed(between ? ErrorCode::ILLEGAL_STATE : ErrorCode::REQUEST_TIMED_OUT);

@@ -47,7 +47,8 @@ class TransactionManager {
   TransactionManager(TransactionalId id, Duration timeout, Duration retry_backoff)
       : id_{id}, timeout_{timeout}, retry_backoff_{retry_backoff} {}
 
-  bool on() const { return id_.known(); }
+  /// Whether the producer has a transactional.id.
+  bool enabled() const { return id_.known(); }
   TransactionalId id() const { return id_; }
   State state() const { return state_; }
   ErrorCode last_error() const { return last_error_; }
@@ -58,10 +59,13 @@ class TransactionManager {
   // --- the application's calls --------------------------------------------------------------------------------------
 
   enum class Operation : std::uint8_t { init, commit, abort, send_offsets };
-  /// Starts a call and returns the error that it throws at once. After NONE, take_result() gives the outcome. After a
-  /// timeout, the application may repeat the same call but may not make another one (P-60).
+  /// Starts initTransactions(), commitTransaction() or abortTransaction(), and returns the error that the call throws
+  /// at once. After NONE, take_result() gives the outcome. After a timeout, the application may repeat the same call
+  /// but may not make another one (P-60).
   ErrorCode start(Operation operation);
+  /// Starts sendOffsetsToTransaction(). It reports errors as start() does, which must not be used for this operation.
   ErrorCode send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets, const GroupMembership& group);
+  /// beginTransaction(), which does not block. Returns the error that it throws, or NONE.
   ErrorCode begin();
   /// Adds the partition of a record in send(). Returns the error that send() throws, or NONE.
   ErrorCode add(TopicPartition tp);
@@ -86,6 +90,7 @@ class TransactionManager {
   /// Returns true once after the producer id or epoch has changed. The sequence numbers must then start again.
   bool take_reset() { return std::exchange(reset_, false); }
   bool may_send_to(TopicPartition tp) const { return state_ != State::fatal_error && partitions_.contains(tp); }
+  /// Whether a commit or an abort is in progress.
   bool completing() const { return state_ == State::committing || state_ == State::aborting; }
   bool has_error() const { return state_ == State::abortable_error || state_ == State::fatal_error; }
 
@@ -97,8 +102,9 @@ class TransactionManager {
     FIELDS(request, node, not_before)
   };
   /// Returns the request to send now; all other requests wait for its response. If there is none, batches may be sent.
-  /// `incomplete` says that some batches are not acknowledged yet, which delays EndTxn.
+  /// `incomplete` says that some batches are not acknowledged yet, which delays EndTxn. Requires !busy().
   std::optional<Next> next(bool incomplete, Instant now);
+  /// Whether a request from next() awaits on_response() or on_lost(). These two may be called only then.
   bool busy() const { return in_flight_.has_value(); }
   /// While busy(): the group whose coordinator the request needs. Unknown if it needs the transaction coordinator.
   GroupId awaited_group() const {
@@ -112,6 +118,7 @@ class TransactionManager {
   void on_lost(Instant now);
   void on_response(const Response& response, Instant now);
 
+  /// A batch has failed for good. The transaction must be aborted, or the error is fatal.
   void on_batch_failed(ErrorCode error);
   /// Some sequence numbers are missing and will never be sent (P-41).
   void on_unresolved();
@@ -138,7 +145,7 @@ class TransactionManager {
     Kind kind = Kind::init;
     Instant not_before{};
     Identity identity{};  // at the time when the request was queued
-    bool commit = false;
+    bool commit = false;  // Kind::end: commit, not abort
     std::vector<OffsetCommitRequest::Partition> offsets{};
     GroupMembership group{};
     friend bool operator==(const QueuedRequest&, const QueuedRequest&) = default;
@@ -153,6 +160,7 @@ class TransactionManager {
   };
 
   bool is_valid_transition(State to) const;
+  /// The error that a call throws in an error state; otherwise NONE.
   ErrorCode pending_error() const;
   void enqueue(QueuedRequest item);
   void enqueue_partitions();
@@ -176,14 +184,14 @@ class TransactionManager {
   State state_ = State::uninitialized;
   ErrorCode last_error_ = ErrorCode::NONE;
   Identity identity_;
-  bool reset_ = false;
+  bool reset_ = false;        // see take_reset()
   bool started_ = false;      // the coordinator knows or will know this transaction, so it needs an EndTxn
   bool bump_wanted_ = false;  // before version 2: bump the epoch after the abort (KIP-360)
-  std::set<TopicPartition> new_partitions_;
+  std::set<TopicPartition> new_partitions_;      // not yet in an AddPartitionsToTxn
   std::set<TopicPartition> pending_partitions_;  // in an AddPartitionsToTxn
-  std::set<TopicPartition> partitions_;
-  std::vector<QueuedRequest> queue_;        // ordered by kind, then by arrival
-  std::optional<QueuedRequest> in_flight_;  // at most one
+  std::set<TopicPartition> partitions_;          // in the transaction, so their batches may be sent
+  std::vector<QueuedRequest> queue_;             // ordered by kind, then by arrival
+  std::optional<QueuedRequest> in_flight_;       // at most one
   BrokerId coordinator_;
   BrokerId group_coordinator_;
   std::optional<Call> call_;

@@ -122,7 +122,7 @@ void Producer::close_hole(const ProducerBatch& batch) {
 /// close() aborts an open transaction and waits for the abort.
 bool Producer::transaction_over(Turn& turn) {
   using enum TransactionManager::State;
-  if (!transactions_.on()) return true;
+  if (!transactions_.enabled()) return true;
   const TransactionManager::State state = transactions_.state();
   if (state == in_transaction || state == abortable_error) {
     if (transactions_.start(TransactionManager::Operation::abort) != ErrorCode::NONE) return true;

@@ -35,7 +35,7 @@ Instant Producer::next_flight_expiry(Instant horizon) const {
 Instant Producer::rests_until(const Accumulator::Ready* seen) const {
   const bool lingers = seen != nullptr && seen->nodes.empty() && !seen->unknown_leaders && seen->next_check == armed_ &&
                        accumulator_.ready_until() == armed_ && !accumulator_.backlog();
-  const bool waited_for = blocked_ || inside_ || transactions_.on() || hurried();
+  const bool waited_for = blocked_ || inside_ || transactions_.enabled() || hurried();
   return lingers && !waited_for && !sequences_.unsettled() ? armed_ : Instant::min();
 }
 

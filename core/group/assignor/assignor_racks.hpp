@@ -13,12 +13,13 @@ class AssignorRacks {
  public:
   AssignorRacks() = default;
   /// `members` has each member's rack, or "". `partitions` has the racks of each partition's replicas, or null if
-  /// unknown.
+  /// unknown. The other functions take indexes into these two vectors.
   AssignorRacks(const std::vector<std::string>& members,
                 const std::vector<const std::vector<std::string>*>& partitions);
 
   bool used() const { return !member_racks_.empty(); }
-  /// Whether the member is in a rack without a replica of the partition.
+  /// Whether the member is in a rack without a replica of the partition. A member without a rack is neither misplaced
+  /// nor near.
   bool misplaced(std::size_t member, std::size_t partition) const;
   /// Whether the member is in a rack with a replica of the partition.
   bool near(std::size_t member, std::size_t partition) const;

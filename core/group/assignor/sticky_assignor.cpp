@@ -14,7 +14,7 @@ GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, co
   GroupAssignment result;
   for (const AssignorMember& member : members) result.emplace_back(member.member_id, Assignment{});
   StickyInput input{members, topics};
-  if (input.partitions() == 0) return result;
+  if (input.partition_count() == 0) return result;
   if (!cooperative)  // the eager assignor gets the previous assignment grouped by topic
     for (std::vector<std::size_t>& owned : input.owned)
       stable_order(owned, [&input](std::size_t a, std::size_t b) { return input.topic_of[a] < input.topic_of[b]; });
@@ -24,7 +24,7 @@ GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, co
     for (const auto& [partition, member] : assignment.in_transit) std::erase(assignment.by_member[member], partition);
   for (std::size_t member = 0; member < assignment.by_member.size(); ++member)
     for (const std::size_t partition : assignment.by_member[member])
-      result[input.member_index[member]].second.push_back(input.name(partition));
+      result[input.member_index[member]].second.push_back(input.topic_partition(partition));
   return result;
 }
 

@@ -15,17 +15,17 @@ class ConstrainedAssignmentBuilder {
  public:
   explicit ConstrainedAssignmentBuilder(const StickyInput& input)
       : input_{input},
-        min_quota_{input.partitions() / input.member_index.size()},
-        expected_at_max_{input.partitions() % input.member_index.size()},
-        kept_(input.partitions()),
-        revoked_from_(input.partitions(), kNoMember) {
+        min_quota_{input.partition_count() / input.member_index.size()},
+        expected_at_max_{input.partition_count() % input.member_index.size()},
+        kept_(input.partition_count()),
+        revoked_from_(input.partition_count(), kNoMember) {
     result_.by_member.resize(input.member_index.size());
   }
 
   StickyResult run() {
     for (std::size_t member = 0; member < result_.by_member.size(); ++member) keep(member);
     std::vector<std::size_t> unassigned;
-    for (std::size_t partition = 0; partition < input_.partitions(); ++partition)
+    for (std::size_t partition = 0; partition < input_.partition_count(); ++partition)
       if (!kept_[partition]) unassigned.push_back(partition);
     if (input_.racks.used()) {
       stable_order(unassigned, [this](std::size_t a, std::size_t b) {
@@ -50,7 +50,7 @@ class ConstrainedAssignmentBuilder {
         owned.push_back(partition);
     }
     std::sort(owned.begin(), owned.end(), [this](std::size_t a, std::size_t b) {
-      return std::pair{input_.number(a), a} < std::pair{input_.number(b), b};
+      return std::pair{input_.number_in_topic(a), a} < std::pair{input_.number_in_topic(b), b};
     });
     std::size_t keep_count = min_quota_;
     if (owned.size() < min_quota_) {

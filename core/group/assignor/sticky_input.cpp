@@ -50,9 +50,9 @@ void StickyInput::resolve_claims(const std::vector<AssignorMember>& members) {
   for (std::size_t topic = 0; topic < topics.size(); ++topic) numbers[topics[topic]->id] = topic;
   claimed.resize(member_index.size());
   owned.resize(member_index.size());
-  contested.resize(partitions());
-  previous.resize(partitions());
-  std::vector<Claim> holder(partitions());
+  contested.resize(partition_count());
+  previous.resize(partition_count());
+  std::vector<Claim> holder(partition_count());
   std::int32_t latest = -1;
   for (std::size_t member = 0; member < member_index.size(); ++member) {
     const std::int32_t generation = members[member_index[member]].generation.value();

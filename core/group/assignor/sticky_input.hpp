@@ -22,14 +22,15 @@ struct StickyInput {
     std::int32_t generation = -1;
   };
 
+  /// `all_topics` must outlive this object, because `topics` points into it.
   StickyInput(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& all_topics);
 
-  std::size_t partitions() const { return topic_of.size(); }
+  std::size_t partition_count() const { return topic_of.size(); }
   /// The partition's number within its topic.
-  std::size_t number(std::size_t partition) const { return partition - first_partition[topic_of[partition]]; }
+  std::size_t number_in_topic(std::size_t partition) const { return partition - first_partition[topic_of[partition]]; }
   bool subscribes_to(std::size_t member, std::size_t topic) const { return subscribed[member][topic]; }
-  TopicPartition name(std::size_t partition) const {
-    return {topics[topic_of[partition]]->id, static_cast<std::int32_t>(number(partition))};
+  TopicPartition topic_partition(std::size_t partition) const {
+    return {topics[topic_of[partition]]->id, static_cast<std::int32_t>(number_in_topic(partition))};
   }
 
   std::vector<std::size_t> member_index;      // by member: its index in the constructor's argument
@@ -41,9 +42,10 @@ struct StickyInput {
   bool equal_subscriptions = true;            // all members subscribe to the same topics
 
   std::vector<std::vector<std::size_t>> claimed;  // by member: the partitions that it claims to own
-  std::vector<std::vector<std::size_t>> owned;    // by member: its claims that no newer claim overrides
+  /// by member: its claims that are neither overridden by a newer claim nor contested
+  std::vector<std::vector<std::size_t>> owned;
   std::vector<bool> contested;  // by partition: two members of one generation claim it, so neither keeps it
-  std::vector<Claim> previous;  // by partition: the newest claim from before the latest generation
+  std::vector<Claim> previous;  // by partition: the newest claim from before the latest generation, or kNoMember
   AssignorRacks racks;
 
  private:
@@ -51,8 +53,10 @@ struct StickyInput {
 };
 
 struct StickyResult {
-  std::vector<std::vector<std::size_t>> by_member;  // in Kafka's order
-  /// partition and new owner, while another member still owns it
+  /// The partitions of each member, in the order in which Kafka's assignor adds them to its list. They are not sorted.
+  std::vector<std::vector<std::size_t>> by_member;
+  /// Pairs of a partition and its new owner, while another member still owns it. They are also in `by_member`; the
+  /// cooperative assignor removes them there until they are revoked.
   std::vector<std::pair<std::size_t, std::size_t>> in_transit;
 };
 

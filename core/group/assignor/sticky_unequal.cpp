@@ -47,7 +47,10 @@ class Movements {
 class GeneralAssignmentBuilder {
  public:
   explicit GeneralAssignmentBuilder(const StickyInput& input)
-      : input_{input}, assigned_(input.member_index.size()), owner_(input.partitions(), kNoMember), movements_{input} {}
+      : input_{input},
+        assigned_(input.member_index.size()),
+        owner_(input.partition_count(), kNoMember),
+        movements_{input} {}
 
   StickyResult run() {
     std::vector<std::size_t> unassigned = keep();
@@ -206,7 +209,7 @@ class GeneralAssignmentBuilder {
 
   /// A partition that one member claims and another member gets is in transit.
   void find_transits(StickyResult& assignment) const {
-    std::vector<std::size_t> owner(input_.partitions(), kNoMember);
+    std::vector<std::size_t> owner(input_.partition_count(), kNoMember);
     for (std::size_t member = 0; member < assignment.by_member.size(); ++member)
       for (const std::size_t partition : assignment.by_member[member]) owner[partition] = member;
     std::set<std::pair<std::size_t, std::size_t>> claims;

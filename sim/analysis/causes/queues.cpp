@@ -48,7 +48,7 @@ class QueueAnalysis {
         sender_finding(sender, SymptomKind::lost, "finding.messages-lost", sender.lost, {event->at, event->event});
     finding.explanation = {.cause = redis ? Cause::queue_saved_later : Cause::queue_not_flushed,
                            .host = queues_.servers[event->server].host};
-    const bool snapshots = redis && queue.saving == queue::RedisPersistence::snapshots;
+    const bool snapshots = redis && queue.persistence == queue::RedisPersistence::snapshots;
     Analyzer::cite(finding.explanation,
                    {snapshots ? "queue.after-snapshot" : "queue.not-flushed",
                     {{"queue", queue.name}, {"at", event->snapshot_at > kStart ? event->snapshot_at : kNever}}});

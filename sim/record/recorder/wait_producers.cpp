@@ -170,7 +170,7 @@ void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer,
   const HostIndex peer = broker_of(node).index;
   if (producer.transactions().busy()) return add(coordinator_of(wait.host));
   if (producer.config().enable_idempotence && !producer.sequences().has_producer_id()) {
-    if (!producer.transactions().on()) add(Wait{.kind = WaitKind::producer_id, .host = wait.host});
+    if (!producer.transactions().enabled()) add(Wait{.kind = WaitKind::producer_id, .host = wait.host});
     return;
   }
   if (batch.backing_off(now_) && !network_partition_between(wait.host, peer))
@@ -217,7 +217,7 @@ void WaitReader::expand_rejected(const Wait& wait) {
       add(stale_leader(wait.host, wait.partition, broker.node, producer.network().channel(broker.node)));
   } else if (too_few && replica->under_min_isr()) {
     expand_replication({.kind = WaitKind::replication, .host = wait.peer, .partition = wait.partition});
-  } else if (producer.transactions().on() && (too_few || wait.error == ErrorCode::CONCURRENT_TRANSACTIONS)) {
+  } else if (producer.transactions().enabled() && (too_few || wait.error == ErrorCode::CONCURRENT_TRANSACTIONS)) {
     // The leader could not verify the transaction with its coordinator.
     add(Wait{.kind = WaitKind::coordinator, .host = wait.host, .partition = state_partition(wait.host)});
   }

@@ -154,7 +154,7 @@ void WaitReader::expand_parked(const Wait& wait, ConnectionId id) {
   if (appended || side == nullptr || side->in_flight.empty()) return;
   const core::InFlight& oldest = side->in_flight.front();
   if (oldest.is<FetchRequest>() || oldest.is<JoinGroupRequest>()) return;
-  if (sender.producer() != nullptr && !sender.producer()->transactions().on()) return;
+  if (sender.producer() != nullptr && !sender.producer()->transactions().enabled()) return;
   if (!oldest.is<ProduceRequest>() && add(replication(server, coordinator_of(wait.host).partition))) return;
   // The leader verifies the transaction with its coordinator.
   if (oldest.is<ProduceRequest>() || oldest.is<TxnOffsetCommitRequest>())

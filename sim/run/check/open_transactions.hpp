@@ -19,7 +19,7 @@ struct OpenTransaction {
   ProducerId producer_id;
   std::optional<HostIndex> producer;  // nullopt if a group coordinator wrote the records (offset commits)
   Offset first;                       // the offset of its first record in the partition
-  Instant since = kNever;             // when the leader appended that record
+  Instant since = kNever;             // when the leader appended that record; kNever if that is not known
 };
 
 /// The transaction at which read_committed consumers stop. Returns nullopt if they can read up to the high watermark,
@@ -30,7 +30,7 @@ std::optional<OpenTransaction> first_open_transaction(const View& view, TopicPar
 /// open. It reads the whole log.
 void add_commit_waits(const View& view, TopicPartition tp, LatencyHistogram& waits);
 
-/// The number of records between the last stable offset and the high watermark.
+/// The number of data records between the last stable offset and the high watermark; 0 without a running leader.
 std::int64_t withheld(const View& view, TopicPartition tp);
 
 }  // namespace kafkasim::sim

@@ -10,7 +10,7 @@ namespace kafkasim::sim {
 class View;
 
 /// The pauses that waited for this rebalance. The partition had no owner, or its owner had stopped consuming while it
-/// was still a member.
+/// was still a member. `rebalance` must be an element of `group.rebalances`, not a copy. An open pause ends at `now`.
 std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now);
 
 /// All periods in which no live member consumed a partition, regardless of the assignment and of what ended the period.

@@ -33,8 +33,8 @@ const core::Log* authoritative_log(const View& view, TopicPartition tp);
 /// counts the records that auto.offset.reset would give it. It is negative if no replica has the log.
 std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp);
 
-/// The number of data records in [from, to). Each offset whose batch is no longer in memory counts as one record. With
-/// `read_committed`, aborted records do not count.
+/// The number of data records at the offsets [from, to), where from <= to. Each offset whose batch is no longer in
+/// memory counts as one record. With `read_committed`, aborted records do not count.
 std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed);
 
 }  // namespace kafkasim::sim

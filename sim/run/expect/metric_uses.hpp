@@ -12,11 +12,11 @@ struct Name;
 
 /// One occurrence of a metric in an expression.
 struct MetricUse {
-  const Name* name = nullptr;
-  std::string text;        // "offsets(t-0)"
-  bool over_time = false;  // the expression needs past values, not only the current one
-  bool triggers = false;   // it is in a `when` or a `wait`, so its value can trigger a timeline entry
-  Place place;
+  const Name* name = nullptr;  // the row of the metric table
+  std::string text;            // "offsets(t-0)"
+  bool over_time = false;      // the expression needs past values, not only the current one
+  bool triggers = false;       // it is in a `when` or a `wait`, so its value can trigger a timeline entry
+  Place place;                 // the position in the scenario file
 };
 
 /// The uses in the timeline, `expect`, `ask` and `show`, in this order. Lines with errors are skipped.

@@ -34,7 +34,7 @@ class TimeScopes {
  public:
   explicit TimeScopes(const View& view) : view_{view} {}
 
-  /// Why the time that the line refers to never came; empty if it came. `run_ended` selects the wording.
+  /// The reason why the time that the line refers to never came; empty if it came. `run_ended` selects the wording.
   std::string missing(const CompiledLine& line, bool run_ended) const;
   /// The interval that functions over time search; nullopt for the whole run. With `at`, it ends at that time.
   std::optional<RunInterval> window_of(const CompiledLine& line) const;
@@ -45,8 +45,9 @@ class TimeScopes {
 
   /// When the entry was applied or reverted; kNever if that has not happened.
   Instant applied_at(EntryInstant at) const;
+  /// Whether the entry has been applied or reverted, as `at` asks.
   bool known(EntryInstant at) const { return applied_at(at) != kNever; }
-  /// Whether the entry acts because of something at the same instant, such as a response or a condition.
+  /// Whether the entry is triggered by another event at the same time: the end of the previous entry, or a condition.
   bool follows(EntryInstant at) const;
 
  private:

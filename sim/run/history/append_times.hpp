@@ -17,7 +17,9 @@ namespace kafkasim::sim {
 /// The times are kept per leader epoch, because a deposed leader may still append while the new leader does.
 class AppendTimes {
  public:
+  /// Records that the broker on this host has become the leader in `epoch`.
   void set_epoch(HostIndex leader, LeaderEpoch epoch);
+  /// Records that the leader has appended a batch with the base offset `first`. Offsets must rise within an epoch.
   void add(HostIndex leader, Offset first, Instant at);
   /// When the batch was appended; kNever if no leader appended it during the run.
   Instant of(const Batch& batch) const {

@@ -21,9 +21,10 @@ struct Payload;
 struct RecordSummary {
   HostIndex producer = 0;
   std::int64_t begin = 0, end = 0;  // the producer's record indices, as a half-open range
-  std::int64_t count = 0;
-  PayloadId payload;  // the id of the kept batch; otherwise the default, which belongs to no client
+  std::int64_t count = 0;           // the number of records; the range may also span records of other partitions
+  PayloadId payload;                // the id of the kept batch; otherwise the default, which belongs to no client
 
+  /// Whether this is a single batch whose payload is kept.
   bool kept() const { return payload.client >= 0; }
   /// The kept batch, with a record at each offset. Compacted logs are never summarized.
   Batch as_batch() const {
@@ -37,7 +38,7 @@ struct RecordSummary {
 
 /// The records between two offsets at which some replica starts a segment. Retention removes all of them or none.
 struct SegmentSummary {
-  Offset end;
+  Offset end;            // the offset after its last batch
   bool removed = false;  // retention has removed it from the leader's log
   std::vector<RecordSummary> records;
   friend bool operator==(const SegmentSummary&, const SegmentSummary&) = default;
@@ -56,6 +57,7 @@ class LogSummary {
     while (!segments_.empty() && segments_.front().end <= start) segments_.pop_front();
   }
 
+  /// The offset after the last batch that was added.
   Offset end() const { return end_; }
   const boost::container::deque<SegmentSummary>& segments() const { return segments_; }
   boost::container::deque<SegmentSummary>& segments() { return segments_; }

@@ -30,11 +30,11 @@ struct Payload {
   TopicPartition partition;
   std::int32_t size_bytes = 0;
   std::int32_t records = 0;
-  /// while the batch is in flight: the index of its timestamps in LatencySplits
+  /// While the batch is in flight: the index of its timestamps in LatencySplits.
   std::optional<std::uint32_t> split_slot;
-  RecordRuns runs;
-  Offset base_offset;  // set when the batch is acknowledged; unknown with acks=0
-  Instant closed{};
+  RecordRuns runs;        // the producer's indices of the records
+  Offset base_offset;     // set when the batch is acknowledged; unknown with acks=0
+  Instant closed{};       // when the batch stopped accepting records
   Instant done = kNever;  // when the batch was acknowledged or failed
 
   friend bool operator==(const Payload&, const Payload&) = default;
@@ -84,10 +84,10 @@ struct Removal {
 /// Records that never were in a closed batch: send() rejected them, or they were buffered when their process ended.
 struct UnsentRecords {
   TopicPartition partition;  // partition -1 if none was chosen yet
-  std::int64_t first = 0;
+  std::int64_t first = 0;    // the producer's index of the first record
   std::int64_t count = 0;
-  Instant since{};  // when they were passed to send()
-  Instant at{};
+  Instant since{};                    // when they were passed to send()
+  Instant at{};                       // when they failed, or their process ended
   ErrorCode error = ErrorCode::NONE;  // NONE if their process ended
   /// Whether the records were meant for `tp`, or timed out while they waited for the metadata of its topic.
   bool affects(TopicPartition tp) const {
@@ -116,7 +116,7 @@ struct ProducerHistory {
   RunMeter runs;
   LatencyHistogram latency;
   LatencyHistogram blocked;  // the duration of the send() calls that blocked
-  GapMeter gap;
+  GapMeter gap;              // write outages
   PartitionMap<GapMeter> gap_by_partition;
   PayloadTable<Payload> payloads;
   std::int64_t open_batches = 0;  // the batches for which the current process still awaits a response

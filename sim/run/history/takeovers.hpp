@@ -12,8 +12,8 @@ void record_takeover_poll(GroupHistory& group, HostIndex member, TopicPartition 
 /// Records that the partition was revoked from the member, or that the member died.
 void record_takeover_lost(GroupHistory& group, HostIndex member, TopicPartition tp, Instant now);
 
-/// Until when an owner consumed the partition. It is earlier than `now` if the owner is frozen, or if records have been
-/// waiting for it, as after it was removed from the group without knowing it.
+/// The time until which an owner consumed the partition. It is earlier than `now` if the owner is frozen, or if records
+/// have been waiting for it, as after it was removed from the group without knowing it.
 Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp, Instant now);
 /// Records that a member resumes its own partitions after it consumed nothing from `since` on. No rebalance is
 /// involved, so the pause is stored with the latest rebalance, after the end of that rebalance.

@@ -12,7 +12,7 @@ namespace kafkasim::sim {
 
 struct StoredTable {
   std::array<std::int64_t, 4> parameters;  // the arguments of QuantileTable::lognormal
-  std::span<const std::int64_t> steps;
+  std::span<const std::int64_t> steps;     // the argument of QuantileTable::from_steps
 };
 
 std::span<const StoredTable> stored_tables();

@@ -55,10 +55,17 @@ enum class Past : std::uint8_t { none, dates, records, deliveries, polls };
 
 struct Name {
   std::string_view name;
-  /// Allowed arguments, alternatives separated by `|`, e.g. "tp", "P", "P, error?"; see metric_table.cpp.
+  /// The allowed arguments: kinds separated by commas, and alternatives separated by `|`, as in "P, error? | tp". A `?`
+  /// marks an optional argument. The main kinds are P (producer), G (group), M (member), tp (topic or partition),
+  /// R (P or tp), replica ("t-0 on broker 1"), broker, X (any process), statistic and error. Binder::accept() in
+  /// metric_table.cpp defines all kinds and the members of Subject that they set.
   std::string_view signature;
   Measure measure;
+  /// The type of the value, which decides what it can be compared with. Use each_partition() for a metric that has one
+  /// value for each partition of a topic.
   Dimension dimension;
+  /// The parts of the state that can change the value (sim/run/world/domains.hpp). Conditions and the metric's history
+  /// are updated only after events that touch one of them, so a missing domain makes them miss changes.
   Domains domains;
   std::string_view doc;
   Value (*evaluate)(const Asked&);

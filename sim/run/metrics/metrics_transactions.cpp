@@ -46,7 +46,8 @@ Value transaction_epoch(const Asked& asked) {
 Value client_state(const Asked& asked) {
   for (const HostIndex host : producers_of(asked))
     if (const core::Producer* producer = asked.view.host(host).producer())
-      if (producer->transactions().on()) return Value::word(std::string{core::name(producer->transactions().state())});
+      if (producer->transactions().enabled())
+        return Value::word(std::string{core::name(producer->transactions().state())});
   return Value::none();
 }
 

@@ -55,7 +55,7 @@ void add_server(World& world, const QueueSpec& spec) {
   if (spec.kind == QueueKind::sqs)
     server.store = queue::SqsQueue{spec.sqs};
   else if (spec.kind == QueueKind::redis)
-    server.store = queue::RedisServer{spec.saving, kStart - spec.last_save};
+    server.store = queue::RedisServer{spec.persistence, kStart - spec.last_save};
   else if (spec.kind == QueueKind::service)
     server.store = queue::Service{};
   else

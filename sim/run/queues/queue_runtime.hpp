@@ -17,6 +17,8 @@ void create_all(World& world);
 
 /// Handles an event_kind::application.
 void on_event(World& world, Host& host, std::uint32_t payload);
+/// These five report that the host's process has started, has ended, begins a clean shutdown, is about to be frozen, or
+/// continues after a freeze.
 void on_started(World& world, Host& host);
 void on_ended(World& world, Host& host);
 void on_shutdown(World& world, Host& host);
@@ -34,6 +36,7 @@ std::vector<Message> pending(const World& world);
 
 /// The kind of an event: a message arrives, a timer is due, a worker has processed a message, or a server has died.
 enum class Step : std::uint32_t { message, timer, processed, server_down };
+/// Schedules a call of on_event(). Except for `server_down`, it is ignored if the host's process ends before.
 void schedule(World& world, HostIndex host, Instant at, Step step);
 /// Sends a message. It arrives after QueueSystems::latency, unless the destination's process has ended by then.
 void transmit(World& world, HostIndex to, QueueMessage message);
@@ -43,7 +46,7 @@ QueueServer* server_on(World& world, HostIndex host);
 QueueSender* sender_on(World& world, HostIndex host);
 QueueWorker* worker_on(World& world, HostIndex host);
 
-// --- queue_server.cpp -----------------------------------------------------------------------------------------------
+// --- queue_server.cpp: `worker` and `group` are indices in QueueSystems::workers and QueueSystems::groups ---------
 
 void on_request(World& world, QueueServer& server, const QueueMessage& request);
 /// Handles expired timeouts of deliveries, connections and message visibility.
@@ -52,7 +55,7 @@ void on_server_timer(World& world, QueueServer& server);
 void connect(World& world, QueueServer& server, std::size_t worker);
 /// A worker's process has ended or is frozen. The server notices by a closed socket or by missing heartbeats.
 void on_worker_silent(World& world, QueueServer& server, std::size_t worker);
-/// A frozen worker continues. False: its connection was closed meanwhile.
+/// A frozen worker continues. Returns false if its connection was closed meanwhile.
 bool resume(World& world, QueueServer& server, std::size_t worker);
 /// A worker that shuts down takes no new messages. It can still acknowledge those it has.
 void stop_deliveries(World& world, QueueServer& server, std::size_t worker);
@@ -71,7 +74,8 @@ bool has_work_for(const World& world, std::size_t group);
 void begin_sending(World& world, QueueSender& sender);
 void on_sender_timer(World& world, QueueSender& sender);
 void on_response(World& world, QueueSender& sender, const QueueMessage& response);
-/// The sender's connection to a server is gone, so the outcome of the messages in flight there is unknown.
+/// The sender's connection to a server is gone, so the outcome of the messages in flight there is unknown. `server` is
+/// an index in QueueSystems::servers.
 void on_server_lost(World& world, QueueSender& sender, std::size_t server);
 
 // --- queue_worker.cpp -----------------------------------------------------------------------------------------------

@@ -1,5 +1,5 @@
 # Runs the timeline: triggers, targets, faults, admin requests and client calls.
 kafkasim_module(timeline WARM PCH world
   DEPENDS expect verbs
-  SOURCES actions.cpp client_actions.cpp lose_data.cpp machine_actions.cpp machine_faults.cpp network_faults.cpp
-    operator.cpp restart.cpp targets.cpp timeline_runner.cpp verb_actions.cpp)
+  SOURCES admin_actions.cpp client_actions.cpp entry_lifecycle.cpp lose_data.cpp machine_actions.cpp machine_faults.cpp
+    network_faults.cpp restart.cpp targets.cpp timeline_runner.cpp verb_actions.cpp)

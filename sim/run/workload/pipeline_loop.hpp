@@ -24,7 +24,7 @@ bool waits_for_producer(const World& world, const ConsumerDriver& driver);
 void produce(World& world, ConsumerDriver& driver, const UnprocessedRecord& record);
 /// Takes the next step when the thread is idle: a producer call, the next record or the next poll.
 void continue_pipeline(World& world, ConsumerDriver& driver);
-/// Handles the result of sending an output.
+/// Handles the result of sending an output. `number` is the producer's index of that record.
 void on_output_result(ConsumerDriver& driver, std::int64_t number, ErrorCode error);
 /// Handles the result of a call that the loop made on its producer.
 void producer_returned(World& world, ProducerDriver& sender, ProducerMethod call, ErrorCode error);

@@ -29,7 +29,8 @@ Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout);
 void drop_work(World& world, ConsumerDriver& driver);
 /// All polled records are finished. The loop commits and polls again.
 void finish_poll_round(World& world, ConsumerDriver& driver);
-/// Commits each partition up to its first unfinished record. Returns false if there is nothing new to commit.
+/// Commits each partition up to its first unfinished record, with commitSync() if `wait` is set. Returns false if there
+/// is nothing new to commit.
 bool commit_processed(World& world, ConsumerDriver& driver, bool wait);
 
 // --- the threads (record_threads.cpp) -------------------------------------------------------------------------------
@@ -38,11 +39,13 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait);
 void on_thread_timer(World& world, ConsumerDriver& driver, std::uint32_t number);
 /// Each idle thread takes its next record.
 void start_idle_threads(World& world, ConsumerDriver& driver);
-/// Handles the result of sending a record that a member has forwarded.
+/// Handles the result of sending a record that a member has forwarded to a retry or dead letter topic. `number` is the
+/// index of that record at `sender`.
 void on_forward_result(World& world, const ProducerDriver& sender, std::int64_t number, ErrorCode error);
 
 // --- the identity of records (record_origins.cpp) -------------------------------------------------------------------
 
+/// The records of a range that poll() has returned, each with its origin.
 std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range);
 /// Returns nullopt for a null key.
 std::optional<std::string> key_of(const World& world, const RecordOrigin& record);
@@ -53,7 +56,7 @@ void forward_record(World& world, ProducerDriver& sender, const RecordOrigin& re
 
 /// Whether an attempt to process this record fails now.
 bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin& record);
-/// The backoff before the next attempt in place.
+/// The backoff before the same thread tries a record again, after `failures` failed attempts.
 Duration retry_backoff(const FailureSpec& failure, std::int32_t failures);
 /// The retry or dead letter topic for a record that has used up its attempts in `from`; unknown if there is none.
 TopicId next_topic(const World& world, const FailureSpec& failure, TopicId from);

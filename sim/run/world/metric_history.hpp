@@ -27,9 +27,9 @@ struct MetricHistory {
   std::shared_ptr<const WatchList> watched;  // the recorded metrics; copies of a run share the list
   std::vector<Series> series;                // one for each watched metric
   std::vector<BeforeEntry> before_entries;
-  Domains domains = 0;  // the parts of the state that can change a watched metric
-  bool grows = false;   // a watched metric, such as an age, grows between events
-  Instant grown_until = kStart;
+  Domains domains = 0;           // the parts of the state that can change a watched metric
+  bool grows = false;            // a watched metric, such as an age, grows between events
+  Instant grown_until = kStart;  // the time up to which that growth is recorded
 
   template <std::same_as<MetricHistory> Self>  // a template, so that only the tests that compare compile it
   friend bool operator==(const Self& a, const Self& b) {

@@ -66,8 +66,8 @@ struct QueueServer {
 /// A message that some of its queues have not responded to yet.
 struct OpenMessage {
   std::vector<std::size_t> missing;  // those queues, as indices in QueueSystems::servers
-  bool refused = false;
-  bool unknown = false;
+  bool refused = false;              // some queue has refused it
+  bool unknown = false;              // its outcome at some queue is unknown
   friend bool operator==(const OpenMessage&, const OpenMessage&) = default;
   FIELDS(missing, refused, unknown)
 };
@@ -90,7 +90,7 @@ struct QueueSender {
   std::vector<std::size_t> queues;  // indices in QueueSystems::servers
   Traffic traffic;
   KeyModel keys;
-  bool stopped = false;
+  bool stopped = false;  // it sends no new messages
   std::int64_t sent = 0, acked = 0, failed = 0;
   std::int64_t lost = 0;                     // acknowledged messages that a queue lost in a crash or power loss
   std::map<std::int64_t, OpenMessage> open;  // by message number
@@ -109,9 +109,9 @@ struct QueueSender {
 /// A consumer of a queue, or an instance of a service. It processes one message at a time.
 struct QueueWorker {
   HostIndex host = 0;
-  std::size_t group = 0;  // index in QueueSystems::groups and in Scenario::receivers
-  Distribution process;
-  Stream stream;
+  std::size_t group = 0;                    // index in QueueSystems::groups and in Scenario::receivers
+  Distribution process;                     // the processing time of a message
+  Stream stream;                            // the random stream for `process`
   queue::WorkerId connection;               // unknown if the worker is not connected
   std::deque<queue::Delivery> unprocessed;  // received messages; the first one is being processed
   std::vector<queue::Delivery> finished;    // processed messages that are not acknowledged yet
@@ -133,10 +133,12 @@ struct QueueGroup {
     FIELDS(latest, deliveries)
   };
 
-  std::size_t server = 0;
+  std::size_t server = 0;  // index in QueueSystems::servers
+  /// `delivered` includes `redelivered`, and `processed` includes `processed_again`. A message is `overtaken` if it is
+  /// first processed after a later one with the same sender and key. `failures` counts the failed attempts.
   std::int64_t delivered = 0, redelivered = 0, processed = 0, processed_again = 0, overtaken = 0, failures = 0;
-  std::set<MessageId> seen;
-  std::set<MessageId> done;
+  std::set<MessageId> seen;            // delivered at least once
+  std::set<MessageId> done;            // processed at least once
   std::map<MessageId, KeyStats> keys;  // by the index of the sender and the number of the key
 
   void record_delivery(const queue::Message& message);
@@ -155,11 +157,11 @@ struct QueueEvent {
   enum class Kind : std::uint8_t { abandoned, lost, dead_lettered, late_delete };
   Kind kind = Kind::abandoned;
   Instant at{};
-  std::uint64_t event = 0;
-  std::size_t server = 0;
+  std::uint64_t event = 0;  // the number of the simulation event in which it happened
+  std::size_t server = 0;   // index in QueueSystems::servers
   HostIndex host = 0;
   std::int64_t count = 0;
-  Instant snapshot_at{};  // for messages that Redis lost: the time of its last snapshot
+  Instant snapshot_at{};  // for messages that Redis lost: RedisServer::last_save()
   friend bool operator==(const QueueEvent&, const QueueEvent&) = default;
   FIELDS(kind, at, event, server, host, count, snapshot_at)
 };

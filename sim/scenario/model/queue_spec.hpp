@@ -29,7 +29,7 @@ struct QueueSpec {
   QueueKind kind = QueueKind::classic;
   queue::RabbitSettings rabbit;
   queue::SqsSettings sqs;
-  queue::RedisPersistence saving = queue::RedisPersistence::snapshots;
+  queue::RedisPersistence persistence = queue::RedisPersistence::snapshots;
   Duration last_save{};  // Redis: the age of the latest snapshot when the run starts
   queue::CallSettings call;
   Place place;

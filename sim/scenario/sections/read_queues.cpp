@@ -57,9 +57,9 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   if (always && section.has("last.save"))
     context.warning(section.field("last.save")->place, "'last.save' has no effect with saves: always");
   if (section.has("saves"))
-    queue.saving = saves == "always"         ? queue::RedisPersistence::always
-                   : saves == "every_second" ? queue::RedisPersistence::every_second
-                                             : queue::RedisPersistence::snapshots;
+    queue.persistence = saves == "always"         ? queue::RedisPersistence::always
+                        : saves == "every_second" ? queue::RedisPersistence::every_second
+                                                  : queue::RedisPersistence::snapshots;
 }
 
 QueueSpec& add_queue(Context& context, const Field& field, const char* noun, std::vector<QueueSpec>& specs) {

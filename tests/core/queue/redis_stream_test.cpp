@@ -11,8 +11,8 @@ constexpr WorkerId kFirst{1}, kSecond{2};
 constexpr std::int32_t kBilling = 0, kAudit = 1;
 
 /// A server that received 100 orders per second for ten seconds, starting at 1 min.
-RedisServer after_a_sale(RedisPersistence saving, Duration last_save) {
-  RedisServer server{saving, kStart + last_save};
+RedisServer after_a_sale(RedisPersistence persistence, Duration last_save) {
+  RedisServer server{persistence, kStart + last_save};
   for (std::int64_t i = 0; i < 1000; ++i) server.change(kStart + 1min + i * 10ms).add(order(i));
   return server;
 }
@@ -52,7 +52,7 @@ TEST_CASE("the entries of a dead consumer stay pending until another consumer cl
 TEST_CASE("the persistence mode decides how many entries survive a Redis failure (RS-8)", "[queue]") {
   struct Case {
     const char* description;
-    RedisPersistence saving;
+    RedisPersistence persistence;
     Duration last_save;
     bool power_loss;
     std::int64_t least, most;  // of 1,000 orders
@@ -67,7 +67,7 @@ TEST_CASE("the persistence mode decides how many entries survive a Redis failure
   };
   for (const Case& row : cases) {
     INFO(row.description);
-    RedisServer server = after_a_sale(row.saving, row.last_save);
+    RedisServer server = after_a_sale(row.persistence, row.last_save);
     const std::size_t lost = server.crash(kStart + 70s, row.power_loss).size();
     CHECK(server.stream().length() >= row.least);
     CHECK(server.stream().length() <= row.most);

@@ -21,7 +21,7 @@ void Consumer::on_outcome(consumer::Outcome&& outcome, Turn& turn) {
   Response* const reply = std::get_if<Response>(&outcome.result);
   const auto* const fetch = std::get_if<FetchRequest>(&request.request);
   if (fetch == nullptr) return on_other_outcome(std::move(outcome), turn);
-  if (fetch->partitions.empty()) return void(--call_.asked);  // the end of a session
+  if (fetch->partitions.empty()) return void(--call_.requests_in_flight);  // the end of a session
   if (reply == nullptr) return fetcher_.on_failure(request, subscriptions_);
   auto& data = std::get<FetchResponse>(*reply);
   if (fetch->read_committed)  // for this reader the partition ends there, and so does its lag
