@@ -83,12 +83,12 @@ void write_effects(JsonWriter& json, const Result& result, const Scenario& scena
     write_count(json, "twice", figures.twice);
     write_count(json, "missing", figures.missing);
     json.key("harmed").begin_array();
-    for (const AffectedInputFigures& harmed : figures.affected) {
+    for (const AffectedInputFigures& affected : figures.affected) {
       json.begin_object();
-      write_count(json, "records", harmed.records);
-      write_count(json, "outputs", harmed.outputs);
+      write_count(json, "records", affected.records);
+      write_count(json, "outputs", affected.outputs);
       json.key("places").begin_array();
-      for (const std::string& place : harmed.places) json.string(place);
+      for (const std::string& place : affected.places) json.string(place);
       json.end_array();
       write_text(json, "blow", affected.fault);
       json.key("t");
