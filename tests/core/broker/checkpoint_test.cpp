@@ -30,7 +30,7 @@ TEST_CASE("high watermarks are checkpointed every 5 s and recovery points every 
   }
 }
 
-TEST_CASE("a clean shutdown checkpoints the current high watermarks (R1.35)", "[broker][life][later]") {
+TEST_CASE("a clean shutdown checkpoints the current high watermarks (R1.35)", "[broker][life]") {
   Cluster cluster{2};
   cluster.start();
   cluster.run_until(ms(1000));

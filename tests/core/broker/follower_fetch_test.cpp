@@ -22,7 +22,7 @@ Instant truncated_at(const Cluster& cluster, BrokerId broker) {
 }  // namespace
 
 TEST_CASE("a fetch that waits at a follower fails when the log is truncated below its offset (R2.13, R2.34)",
-          "[broker][fetch][later]") {
+          "[broker][fetch]") {
   Cluster cluster{3};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -43,7 +43,7 @@ TEST_CASE("a fetch that waits at a follower fails when the log is truncated belo
 }
 
 TEST_CASE("a broker in controlled shutdown stops replicating a partition after leaving its ISR (R3.18)",
-          "[broker][fetcher][later]") {
+          "[broker][fetcher]") {
   Cluster cluster{3};
   cluster.start();
   cluster.run_until(ms(1000));
@@ -58,7 +58,7 @@ TEST_CASE("a broker in controlled shutdown stops replicating a partition after l
   CHECK(log_end_at(cluster, 3) == 1);
 }
 
-TEST_CASE("a follower sends a full fetch request after its connection broke (KIP-227)", "[broker][fetcher][later]") {
+TEST_CASE("a follower sends a full fetch request after its connection broke (KIP-227)", "[broker][fetcher]") {
   Cluster cluster{2};
   cluster.start();
   cluster.run_until(ms(2000));

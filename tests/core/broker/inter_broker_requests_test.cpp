@@ -38,8 +38,7 @@ Correlation last_correlation(const Steps& steps) { return steps.all<SendRequest>
 
 }  // namespace
 
-TEST_CASE("a broker sender has one request in flight, and a disconnect fails all its requests",
-          "[broker][senders][later]") {
+TEST_CASE("a broker sender has one request in flight, and a disconnect fails all its requests", "[broker][senders]") {
   BrokerSender sender{1'000, {TimerKind::transaction, 9}};
   Steps steps;
   Turn begin = steps.at(0);
@@ -112,7 +111,7 @@ struct VerifierBench {
 }  // namespace
 
 TEST_CASE("verifications that queue up behind a request in flight are sent in one request (KIP-890)",
-          "[broker][senders][later]") {
+          "[broker][senders]") {
   VerifierBench broker;
   broker.verify(1, 0);
   broker.finish_handshake(1);
@@ -140,7 +139,7 @@ TEST_CASE("verifications that queue up behind a request in flight are sent in on
 }
 
 TEST_CASE("each verification that gets CONCURRENT_TRANSACTIONS is retried after its own 20 ms (KIP-890)",
-          "[broker][senders][later]") {
+          "[broker][senders]") {
   constexpr TimerKey kRetryTimer{TimerKind::transaction, static_cast<std::int32_t>(TransactionTimer::verification)};
   VerifierBench broker;
   broker.verify(1, 0);
@@ -157,8 +156,7 @@ TEST_CASE("each verification that gets CONCURRENT_TRANSACTIONS is retried after 
   }
 }
 
-TEST_CASE("a marker is resent immediately after a disconnect or a retriable error (R4.14)",
-          "[broker][senders][later]") {
+TEST_CASE("a marker is resent immediately after a disconnect or a retriable error (R4.14)", "[broker][senders]") {
   transaction_bench::Bench decided{2};
   decided.begin({kOrders});
   decided.end(true);

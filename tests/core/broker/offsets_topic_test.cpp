@@ -13,7 +13,7 @@ std::int64_t log_end_at(Cluster& cluster, std::int32_t broker, TopicPartition tp
 }  // namespace
 
 TEST_CASE("a re-elected group coordinator does not wait for the writes of its earlier term (R5.2, R5.4)",
-          "[broker][group][later]") {
+          "[broker][group]") {
   const OffsetCommitRequest commit{GroupId{0}, Generation{}, "", {{kOrders, Offset{5}, LeaderEpoch{0}}}};
   Cluster cluster{2};
   cluster.start();
@@ -34,7 +34,7 @@ TEST_CASE("a re-elected group coordinator does not wait for the writes of its ea
 }
 
 TEST_CASE("a marker for the offsets topic is acknowledged after the group coordinator has written it (R4.12, R4.14)",
-          "[broker][group][later]") {
+          "[broker][group]") {
   Cluster cluster{2};
   cluster.start();
   cluster.run_until(ms(1000));

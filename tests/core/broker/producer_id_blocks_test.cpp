@@ -15,8 +15,7 @@ std::ptrdiff_t block_requests(const Cluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("a broker backs off for 50 ms after the controller rejects AllocateProducerIds (R4.1)",
-          "[broker][ids][later]") {
+TEST_CASE("a broker backs off for 50 ms after the controller rejects AllocateProducerIds (R4.1)", "[broker][ids]") {
   Cluster cluster{1};
   cluster.controller().id_errors = {ErrorCode::STALE_BROKER_EPOCH};
   cluster.start();
@@ -29,7 +28,7 @@ TEST_CASE("a broker backs off for 50 ms after the controller rejects AllocatePro
 }
 
 TEST_CASE("after AllocateProducerIds has timed out, the next InitProducerId triggers a new request (R4.1)",
-          "[broker][ids][later]") {
+          "[broker][ids]") {
   Cluster cluster{1};
   cluster.start();
   cluster.run_until(ms(1000));

@@ -58,7 +58,7 @@ TEST_CASE("a produce request adds its partition to the transaction, and a commit
 }
 
 TEST_CASE("an unreplicated write of the coordinator fails after the transaction timeout of its id (R4.8)",
-          "[broker][transaction][later]") {
+          "[broker][transaction]") {
   StartedCluster cluster{2};
   cluster.freeze(2);
   const Instant begin = cluster.now();
@@ -73,7 +73,7 @@ TEST_CASE("an unreplicated write of the coordinator fails after the transaction 
 }
 
 TEST_CASE("a broker that becomes leader of two transaction log partitions at once loads both (R4.8, R5.3)",
-          "[broker][transaction][later]") {
+          "[broker][transaction]") {
   StartedCluster cluster{2};
   REQUIRE(name(cluster.init(1).error) == "NONE");
   cluster.controller().deaf = {BrokerId{2}};  // Broker 2 learns of both elections at once.

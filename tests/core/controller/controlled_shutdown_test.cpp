@@ -21,7 +21,7 @@ bool may_shut_down(const BrokerRegistry& registry) {
 
 }  // namespace
 
-TEST_CASE("a repeated controlled shutdown request keeps the metadata offset of the first (R3.18)", "[later]") {
+TEST_CASE("a repeated controlled shutdown request keeps the metadata offset of the first (R3.18)", "[controller]") {
   BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.shutting_down(b(1), 30);
@@ -29,7 +29,7 @@ TEST_CASE("a repeated controlled shutdown request keeps the metadata offset of t
 }
 
 TEST_CASE("a broker whose registration changed delays a controlled shutdown until its next heartbeat (R3.18)",
-          "[later]") {
+          "[controller]") {
   BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.changed(b(2), false);
@@ -38,7 +38,7 @@ TEST_CASE("a broker whose registration changed delays a controlled shutdown unti
   CHECK(may_shut_down(registry));
 }
 
-TEST_CASE("brokers in controlled shutdown do not wait for each other (R3.18)", "[later]") {
+TEST_CASE("brokers in controlled shutdown do not wait for each other (R3.18)", "[controller]") {
   BrokerRegistry registry = two_brokers();
   registry.registered(b(3), false, 12);
   registry.touch(b(3), false, 15);
@@ -48,7 +48,7 @@ TEST_CASE("brokers in controlled shutdown do not wait for each other (R3.18)", "
   CHECK(may_shut_down(registry));
 }
 
-TEST_CASE("a broker that is fenced during controlled shutdown is in the fenced state (R3.14, R3.18)", "[later]") {
+TEST_CASE("a broker that is fenced during controlled shutdown is in the fenced state (R3.14, R3.18)", "[controller]") {
   BrokerRegistry registry = two_brokers();
   registry.shutting_down(b(1), 20);
   registry.touch(b(1), true, 20);

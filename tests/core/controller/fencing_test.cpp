@@ -6,7 +6,8 @@
 
 namespace kafkasim::core::testing::fencing_test {
 
-TEST_CASE("the expired session of an old process does not fence the newly registered one (R3.12, R3.15)", "[later]") {
+TEST_CASE("the expired session of an old process does not fence the newly registered one (R3.12, R3.15)",
+          "[controller]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {b(2), b(3)};
   host.choices.script[Choice::timer_phase] = {1'000'000'000};  // checks at 1, 2.125, ..., 10 s
@@ -22,7 +23,7 @@ TEST_CASE("the expired session of an old process does not fence the newly regist
   CHECK(fenced == "fenced unfenced ");
 }
 
-TEST_CASE("a broker that was fenced while frozen is unfenced by its next heartbeat (R3.14, R3.15)", "[later]") {
+TEST_CASE("a broker that was fenced while frozen is unfenced by its next heartbeat (R3.14, R3.15)", "[controller]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {b(2), b(3)};
   host.start();

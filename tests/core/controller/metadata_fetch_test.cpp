@@ -4,7 +4,7 @@
 
 namespace kafkasim::core::testing::metadata_fetch_test {
 
-TEST_CASE("each delayed metadata fetch completes after its own maximum wait (R3.34)", "[later]") {
+TEST_CASE("each delayed metadata fetch completes after its own maximum wait (R3.34)", "[controller]") {
   Host host{image_of(3, {bs({1, 2, 3})})};
   host.alive = {};
   host.start();

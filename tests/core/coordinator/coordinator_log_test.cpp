@@ -17,7 +17,7 @@ constexpr Instant at(std::int64_t seconds) { return kStart + std::chrono::second
 
 }  // namespace
 
-TEST_CASE("partition loads complete in the order of their end times", "[coordinator][later]") {
+TEST_CASE("partition loads complete in the order of their end times", "[coordinator]") {
   CoordinatorLog log{TopicId{1}};
   log.begin_load(0, LeaderEpoch{5}, at(3));
   log.begin_load(1, LeaderEpoch{6}, at(1));
@@ -31,7 +31,7 @@ TEST_CASE("partition loads complete in the order of their end times", "[coordina
   CHECK(log.next_load() == kNever);
 }
 
-TEST_CASE("a pending write is reported once, either as committed or as expired", "[coordinator][later]") {
+TEST_CASE("a pending write is reported once, either as committed or as expired", "[coordinator]") {
   CoordinatorLog log{TopicId{1}};
   log.wait(0, {Offset{1}, 10, at(9)});
   log.wait(0, {Offset{2}, 11, at(6)});

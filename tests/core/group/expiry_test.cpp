@@ -73,7 +73,7 @@ TEST_CASE("a new coordinator does not load expired offsets") {
   CHECK_FALSE(group_exists(next));
 }
 
-TEST_CASE("an Empty group does not expire while a commit is being written (R5.19)", "[later]") {
+TEST_CASE("an Empty group does not expire while a commit is being written (R5.19)", "[group]") {
   GroupBench bench{one_day_retention()};
   bench.until(10min - 1s);
   bench.log_commits_at_once = false;
@@ -84,7 +84,7 @@ TEST_CASE("an Empty group does not expire while a commit is being written (R5.19
   CHECK(bench.committed() == 7);
 }
 
-TEST_CASE("a pending member id expires without effect after its group was deleted (KIP-394, R5.19)", "[later]") {
+TEST_CASE("a pending member id expires without effect after its group was deleted (KIP-394, R5.19)", "[group]") {
   GroupBench bench{one_day_retention()};
   bench.form({"a"});
   bench.leave("a");

@@ -6,7 +6,7 @@
 
 namespace kafkasim::core::membership_test {
 
-TEST_CASE("a pending SyncGroup fails when its rebalance is interrupted (R5.9, R5.11)", "[later]") {
+TEST_CASE("a pending SyncGroup fails when its rebalance is interrupted (R5.9, R5.11)", "[group]") {
   GroupBench bench;
   bench.enter("a");
   bench.enter("b");
@@ -23,7 +23,7 @@ TEST_CASE("a pending SyncGroup fails when its rebalance is interrupted (R5.9, R5
   }
 }
 
-TEST_CASE("JoinGroup fails if the first record of a new group is not committed in time (R5.4)", "[later]") {
+TEST_CASE("JoinGroup fails if the first record of a new group is not committed in time (R5.4)", "[group]") {
   BrokerConfig long_delay;
   long_delay.group_initial_rebalance_delay = 10s;
   GroupBench bench{long_delay};

@@ -4,7 +4,7 @@
 
 namespace kafkasim::core::session_timeout_test {
 
-TEST_CASE("a member that rejoins gets the session timeout of its new request (R5.12, R5.14)", "[later]") {
+TEST_CASE("a member that rejoins gets the session timeout of its new request (R5.12, R5.14)", "[group]") {
   GroupBench bench;
   bench.form({"a"});  // Formed at 6 s, with a session timeout of 10 s.
   bench.join("a", bench.id("a"), 300s, {"range"}, 20s);
@@ -15,7 +15,7 @@ TEST_CASE("a member that rejoins gets the session timeout of its new request (R5
   CHECK(bench.group().state() == GroupState::empty);
 }
 
-TEST_CASE("a commit that is rejected during a rebalance does not renew the session (R5.14, R5.17)", "[later]") {
+TEST_CASE("a commit that is rejected during a rebalance does not renew the session (R5.14, R5.17)", "[group]") {
   GroupBench bench;
   bench.enter("a");
   bench.enter("b");

@@ -9,7 +9,7 @@ using test::batch;
 using test::replicated;
 
 TEST_CASE("after a truncation inside a batch and a restart, the log and its flushed part end before that batch",
-          "[log][later]") {
+          "[log]") {
   Log log;
   for (const std::int64_t base : {0, 5}) log.append_as_follower(replicated(base, 0, 5));
   log.flush();
@@ -19,7 +19,7 @@ TEST_CASE("after a truncation inside a batch and a restart, the log and its flus
   CHECK(log.flushed_end() == Offset{5});
 }
 
-TEST_CASE("a log is flushed as soon as it has flush.messages unflushed records (R1.7)", "[log][later]") {
+TEST_CASE("a log is flushed as soon as it has flush.messages unflushed records (R1.7)", "[log]") {
   TopicConfig config;
   config.flush_messages = 3;
   Log log{config};

@@ -33,7 +33,7 @@ std::string producer_summary(const Log& log) {
 
 }  // namespace
 
-TEST_CASE("a producer id expires relative to its newest batch (R4.6)", "[log][later]") {
+TEST_CASE("a producer id expires relative to its newest batch (R4.6)", "[log]") {
   core::ProducerState state;
   for (const int i : {0, 1}) {
     Batch next = idempotent(7, 0, i);
@@ -47,7 +47,7 @@ TEST_CASE("a producer id expires relative to its newest batch (R4.6)", "[log][la
   CHECK(state.entries().empty());
 }
 
-TEST_CASE("a truncation does not restore expired producers (R4.6, R4.7)", "[log][later]") {
+TEST_CASE("a truncation does not restore expired producers (R4.6, R4.7)", "[log]") {
   Log log;
   for (int i = 0; i < 4; ++i) {
     Batch next = idempotent(7, 0, i);
@@ -59,14 +59,14 @@ TEST_CASE("a truncation does not restore expired producers (R4.6, R4.7)", "[log]
   CHECK(producer_summary(log) == "");
 }
 
-TEST_CASE("a truncation to the start of a segment uses the snapshot taken at the roll (R4.7)", "[log][later]") {
+TEST_CASE("a truncation to the start of a segment uses the snapshot taken at the roll (R4.7)", "[log]") {
   Log log = two_producer_log();
   log.increment_log_start(Offset{1});
   log.truncate_to(Offset{2});
   CHECK(producer_summary(log) == "7x1");
 }
 
-TEST_CASE("a truncation takes a snapshot, which a second truncation to the same offset uses (R4.7)", "[log][later]") {
+TEST_CASE("a truncation takes a snapshot, which a second truncation to the same offset uses (R4.7)", "[log]") {
   Log log = two_producer_log();
   log.truncate_to(Offset{3});
   log.increment_log_start(Offset{2});  // This makes older snapshots unusable.
@@ -76,7 +76,7 @@ TEST_CASE("a truncation takes a snapshot, which a second truncation to the same 
   CHECK(producer_summary(log) == "7x1 8x1");
 }
 
-TEST_CASE("an empty log has no producer state after an unclean restart (R4.6)", "[log][later]") {
+TEST_CASE("an empty log has no producer state after an unclean restart (R4.6)", "[log]") {
   Log log = two_producer_log();
   log.increment_log_start(Offset{4});
   log.load(Offset{0});

@@ -6,7 +6,7 @@ using namespace kafkasim;
 using namespace kafkasim::test;
 
 TEST_CASE("fetches with an old broker epoch are accepted until the new process is unfenced (KIP-903)",
-          "[replication][later]") {
+          "[replication]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});
   bench.metadata.brokers[b2].epoch = BrokerEpoch{2000};

@@ -5,7 +5,7 @@
 using namespace kafkasim;
 using namespace kafkasim::test;
 
-TEST_CASE("metadata for an already acknowledged ISR change cancels a later proposal (R2.25)", "[replication][later]") {
+TEST_CASE("metadata for an already acknowledged ISR change cancels a later proposal (R2.25)", "[replication]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});
   bench.fetch(b3, 0);
@@ -22,7 +22,7 @@ TEST_CASE("metadata for an already acknowledged ISR change cancels a later propo
 }
 
 TEST_CASE("one fetch can both propose a follower for the ISR and advance the high watermark (R2.20, R2.27)",
-          "[replication][later]") {
+          "[replication]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2, b3});
   bench.fetch(b3, 0);
@@ -36,7 +36,7 @@ TEST_CASE("one fetch can both propose a follower for the ISR and advance the hig
   CHECK(bench.partition.high_watermark() == Offset{2});
 }
 
-TEST_CASE("an AlterPartition response without a change also completes the proposal (R2.25)", "[replication][later]") {
+TEST_CASE("an AlterPartition response without a change also completes the proposal (R2.25)", "[replication]") {
   Bench bench;
   bench.elect(b1, 1, {b1, b2});
   bench.fetch(b3, 0);
@@ -49,7 +49,7 @@ TEST_CASE("an AlterPartition response without a change also completes the propos
 }
 
 TEST_CASE("a follower that is proposed for the ISR counts towards min.insync.replicas after an append (R2.41)",
-          "[replication][later]") {
+          "[replication]") {
   Bench bench;
   bench.settings.topic.min_insync_replicas = 2;
   bench.elect(b1, 1, {b1, b2});

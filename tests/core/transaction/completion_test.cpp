@@ -4,7 +4,7 @@
 
 namespace kafkasim::core::transaction_bench {
 
-TEST_CASE("a request that waits for a log write fails when the coordinator resigns (R4.8)", "[transaction][later]") {
+TEST_CASE("a request that waits for a log write fails when the coordinator resigns (R4.8)", "[transaction]") {
   Bench bench{2};
   bench.logs_at_once = false;
   const std::uint32_t ticket = bench.init();
@@ -13,7 +13,7 @@ TEST_CASE("a request that waits for a log write fails when the coordinator resig
   CHECK(bench.response_error(ticket) == "NOT_COORDINATOR");
 }
 
-TEST_CASE("a transaction completes when all markers and the final state are written (R4.14)", "[transaction][later]") {
+TEST_CASE("a transaction completes when all markers and the final state are written (R4.14)", "[transaction]") {
   Bench bench{2};
   bench.begin({kOrders, kStock});
   CHECK(bench.response_error(bench.end(true)) == "NONE");
@@ -33,8 +33,7 @@ TEST_CASE("a transaction completes when all markers and the final state are writ
   CHECK(bench.state() == "CompleteCommit 1000/1");
 }
 
-TEST_CASE("a new coordinator completes the prepared abort of an empty transaction once (KIP-890)",
-          "[transaction][later]") {
+TEST_CASE("a new coordinator completes the prepared abort of an empty transaction once (KIP-890)", "[transaction]") {
   Bench bench{2};
   bench.init();
   bench.logs_at_once = false;
@@ -51,7 +50,7 @@ TEST_CASE("a new coordinator completes the prepared abort of an empty transactio
 }
 
 TEST_CASE("a coordinator that is fenced at one partition sends no more markers to the others (R4.14, R4.15)",
-          "[transaction][later]") {
+          "[transaction]") {
   Bench bench{2};
   bench.begin({kOrders, kStock});
   bench.end(true);

@@ -4,7 +4,7 @@
 
 namespace kafkasim::core::transaction_bench {
 
-TEST_CASE("an open transaction is aborted by the first check after its timeout (R4.16)", "[transaction][later]") {
+TEST_CASE("an open transaction is aborted by the first check after its timeout (R4.16)", "[transaction]") {
   Bench bench{2};
   bench.begin({kOrders});
   SECTION("on the coordinator that started it") {}
@@ -19,7 +19,7 @@ TEST_CASE("an open transaction is aborted by the first check after its timeout (
   CHECK(bench.state() == "PrepareAbort 1000/1");
 }
 
-TEST_CASE("an expired transactional id stays deleted after a coordinator failover (R4.18)", "[transaction][later]") {
+TEST_CASE("an expired transactional id stays deleted after a coordinator failover (R4.18)", "[transaction]") {
   BrokerConfig config;
   config.transactional_id_expiration = 2h;
   Bench bench{2, config};
@@ -33,8 +33,7 @@ TEST_CASE("an expired transactional id stays deleted after a coordinator failove
   CHECK(bench.state() == "unknown");
 }
 
-TEST_CASE("a transaction timeout bumps the epoch once, even if the first log write fails (R4.16)",
-          "[transaction][later]") {
+TEST_CASE("a transaction timeout bumps the epoch once, even if the first log write fails (R4.16)", "[transaction]") {
   Bench bench{0};
   bench.begin({kOrders});
   bench.logs_at_once = false;
@@ -54,7 +53,7 @@ TEST_CASE("a transaction timeout bumps the epoch once, even if the first log wri
 }
 
 TEST_CASE("a producer that was fenced by a timeout cannot reinitialize with any earlier epoch (KIP-360)",
-          "[transaction][later]") {
+          "[transaction]") {
   Bench bench{0};
   bench.init();
   bench.init(0);

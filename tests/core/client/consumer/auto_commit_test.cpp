@@ -24,7 +24,7 @@ FakeCluster about_to_rejoin() {
 
 }  // namespace
 
-TEST_CASE("a member waits for its auto-commit before it rejoins (C-29 b)", "[later]") {
+TEST_CASE("a member waits for its auto-commit before it rejoins (C-29 b)", "[consumer]") {
   FakeCluster cluster = about_to_rejoin();
   cluster.held = {"OffsetCommit"};
   cluster.poll(500ms);
@@ -34,7 +34,7 @@ TEST_CASE("a member waits for its auto-commit before it rejoins (C-29 b)", "[lat
   CHECK(cluster.take("JoinGroup->") == "JoinGroup->2 member=m1 range cooperative-sticky\n");
 }
 
-TEST_CASE("an auto-commit without a response delays the rejoin by max.poll.interval.ms (C-29 b)", "[later]") {
+TEST_CASE("an auto-commit without a response delays the rejoin by max.poll.interval.ms (C-29 b)", "[consumer]") {
   FakeCluster cluster = about_to_rejoin();
   cluster.held = {"OffsetCommit"};
   for (int i = 0; i < 38; ++i) cluster.poll(200ms);
@@ -43,7 +43,7 @@ TEST_CASE("an auto-commit without a response delays the rejoin by max.poll.inter
   CHECK(cluster.take("JoinGroup->") == "JoinGroup->2 member=m1 range cooperative-sticky\n");
 }
 
-TEST_CASE("an auto-commit that timed out does not replace the one before the next rebalance (C-29 b)", "[later]") {
+TEST_CASE("an auto-commit that timed out does not replace the one before the next rebalance (C-29 b)", "[consumer]") {
   FakeCluster cluster = about_to_rejoin();
   cluster.held = {"OffsetCommit"};
   for (int i = 0; i < 43; ++i) cluster.poll(200ms);
@@ -59,7 +59,7 @@ TEST_CASE("an auto-commit that timed out does not replace the one before the nex
   CHECK(requests.find("OffsetCommit->2 gen=2 orders-0=7 orders-1=0\nJoinGroup->2") != std::string::npos);
 }
 
-TEST_CASE("a poll that waits for records wakes up for each auto-commit (C-2, C-29 a)", "[later]") {
+TEST_CASE("a poll that waits for records wakes up for each auto-commit (C-2, C-29 a)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.fetch_max_wait = 60s;
   config.heartbeat_interval = 40s;

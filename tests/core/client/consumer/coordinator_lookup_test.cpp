@@ -16,14 +16,14 @@ std::ptrdiff_t request_count(FakeCluster& cluster, const std::string& api) {
 
 }  // namespace
 
-TEST_CASE("FindCoordinator is retried with exponential backoff (C-36)", "[later]") {
+TEST_CASE("FindCoordinator is retried with exponential backoff (C-36)", "[consumer]") {
   FakeCluster cluster{from_earliest()};
   cluster.errors["FindCoordinator"].assign(100, ErrorCode::COORDINATOR_NOT_AVAILABLE);
   cluster.poll(3s);
   CHECK(request_count(cluster, "FindCoordinator") <= 7);
 }
 
-TEST_CASE("a consumer refreshes its metadata before it retries FindCoordinator (C-36)", "[later]") {
+TEST_CASE("a consumer refreshes its metadata before it retries FindCoordinator (C-36)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.enable_auto_commit = false;
   FakeCluster cluster = member(config);
@@ -38,7 +38,7 @@ TEST_CASE("a consumer refreshes its metadata before it retries FindCoordinator (
   CHECK(cluster.take("call") == "call 1 ok\n");
 }
 
-TEST_CASE("OffsetFetch is retried with exponential backoff while the coordinator is loading (C-20)", "[later]") {
+TEST_CASE("OffsetFetch is retried with exponential backoff while the coordinator is loading (C-20)", "[consumer]") {
   FakeCluster cluster{from_earliest()};
   cluster.errors["OffsetFetch"].assign(100, ErrorCode::COORDINATOR_LOAD_IN_PROGRESS);
   cluster.poll(3s);
@@ -47,7 +47,7 @@ TEST_CASE("OffsetFetch is retried with exponential backoff while the coordinator
   CHECK(times <= 7);
 }
 
-TEST_CASE("a call does not wait for a coordinator lookup that has already failed (C-36)", "[later]") {
+TEST_CASE("a call does not wait for a coordinator lookup that has already failed (C-36)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.enable_auto_commit = false;
   FakeCluster cluster = member(config);

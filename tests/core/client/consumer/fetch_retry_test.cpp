@@ -5,7 +5,7 @@
 namespace kafkasim::core::test::fetch_retry_test {
 
 TEST_CASE("a partition keeps its place in the fetch order when the old leader names the new one (C-9, KIP-951)",
-          "[later]") {
+          "[consumer]") {
   FakeCluster cluster = member();
   cluster.append(orders(1), 1, 1);
   REQUIRE(cluster.poll(1s) == "orders-1 0..0");  // orders-1 moves to the end of the fetch order.
@@ -16,7 +16,7 @@ TEST_CASE("a partition keeps its place in the fetch order when the old leader na
   CHECK(cluster.take("Fetch->3 orders-0@5") == "Fetch->3 orders-0@5/e1 orders-1@1/e0\n");
 }
 
-TEST_CASE("a poll that can reach no leader checks again after retry.backoff.ms (C-2)", "[later]") {
+TEST_CASE("a poll that can reach no leader checks again after retry.backoff.ms (C-2)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.enable_auto_commit = false;
   config.heartbeat_interval = 40s;

@@ -19,7 +19,7 @@ std::vector<std::int64_t> heartbeat_times(FakeCluster& cluster) {
 
 }  // namespace
 
-TEST_CASE("a poll sends a due heartbeat without waiting for the heartbeat thread (C-41)", "[later]") {
+TEST_CASE("a poll sends a due heartbeat without waiting for the heartbeat thread (C-41)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.heartbeat_interval = 3050ms;  // The thread checks every 100 ms after the JoinGroup response.
   FakeCluster cluster = member(config);
@@ -30,7 +30,8 @@ TEST_CASE("a poll sends a due heartbeat without waiting for the heartbeat thread
   CHECK(heartbeat.substr(0, 4) < "3100");
 }
 
-TEST_CASE("the heartbeat thread waits retry.backoff.ms after each check, also when a poll woke it (C-41)", "[later]") {
+TEST_CASE("the heartbeat thread waits retry.backoff.ms after each check, also when a poll woke it (C-41)",
+          "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.heartbeat_interval = 3050ms;
   FakeCluster cluster = member(config);
@@ -44,7 +45,7 @@ TEST_CASE("the heartbeat thread waits retry.backoff.ms after each check, also wh
   CHECK(by_thread[0] - by_poll[0] == 3100);
 }
 
-TEST_CASE("a heartbeat that fails during a poll is retried right after its backoff (C-41)", "[later]") {
+TEST_CASE("a heartbeat that fails during a poll is retried right after its backoff (C-41)", "[consumer]") {
   FakeCluster cluster = member();
   cluster.with_times = true;
   cluster.held = {"Heartbeat"};

@@ -24,7 +24,7 @@ FakeCluster leader_awaiting_metadata(const JoinGroupResponse::Member& other) {
 
 }  // namespace
 
-TEST_CASE("a JoinGroup response is ignored if the member was removed from the group meanwhile (C-45)", "[later]") {
+TEST_CASE("a JoinGroup response is ignored if the member was removed from the group meanwhile (C-45)", "[consumer]") {
   ConsumerConfig config = from_earliest();
   config.enable_auto_commit = false;
   config.client.metadata_max_age = 2s;
@@ -41,7 +41,8 @@ TEST_CASE("a JoinGroup response is ignored if the member was removed from the gr
   CHECK(cluster.take("JoinGroup->").starts_with("JoinGroup->2 member= range"));
 }
 
-TEST_CASE("a group leader assigns partitions once it has metadata for all members (ensureFreshMetadata)", "[later]") {
+TEST_CASE("a group leader assigns partitions once it has metadata for all members (ensureFreshMetadata)",
+          "[consumer]") {
   const bool in_a_rack = GENERATE(false, true);
   JoinGroupResponse::Member other{"m0", {in_a_rack ? kOrders : kOther}};
   if (in_a_rack) other.details.rack = "a";
@@ -54,7 +55,7 @@ TEST_CASE("a group leader assigns partitions once it has metadata for all member
   CHECK(requests.find("JoinGroup") == std::string::npos);  // The new metadata triggers no further rebalance.
 }
 
-TEST_CASE("a group leader rejoins if its coordinator fails before the assignment", "[later]") {
+TEST_CASE("a group leader rejoins if its coordinator fails before the assignment", "[consumer]") {
   FakeCluster cluster = leader_awaiting_metadata({"m0", {kOther}});
   cluster.kill(BrokerId{2});
   cluster.coordinator = BrokerId{3};

@@ -4,7 +4,7 @@
 
 namespace kafkasim::core::test::offset_reset_test {
 
-TEST_CASE("a consumer does not repeat ListOffsets while the request is in flight (C-22)", "[later]") {
+TEST_CASE("a consumer does not repeat ListOffsets while the request is in flight (C-22)", "[consumer]") {
   FakeCluster cluster = member();
   cluster.pass(500ms);
   cluster.held = {"ListOffsets"};
@@ -13,7 +13,7 @@ TEST_CASE("a consumer does not repeat ListOffsets while the request is in flight
   CHECK(cluster.take("ListOffsets->") == "ListOffsets->1 orders-0=earliest\n");
 }
 
-TEST_CASE("a new seek does not wait for the backoff of the previous seek (C-22, C-27)", "[later]") {
+TEST_CASE("a new seek does not wait for the backoff of the previous seek (C-22, C-27)", "[consumer]") {
   FakeCluster cluster = member();
   cluster.pass(500ms);
   cluster.errors["ListOffsets"] = {ErrorCode::LEADER_NOT_AVAILABLE};

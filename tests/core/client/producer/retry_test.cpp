@@ -24,7 +24,7 @@ void hold_after_one(Bench& bench) {
 
 }  // namespace
 
-TEST_CASE("InitProducerId is retried after retry.backoff.ms when the broker has no producer ids (P-37)", "[later]") {
+TEST_CASE("InitProducerId is retried after retry.backoff.ms when the broker has no producer ids (P-37)", "[producer]") {
   Bench bench{without_linger(true)};
   bench.producer_ids = false;
   bench.send(1);
@@ -36,7 +36,7 @@ TEST_CASE("InitProducerId is retried after retry.backoff.ms when the broker has 
   CHECK(bench.count("identity 7 epoch 0") == 1);
 }
 
-TEST_CASE("a blocked send() requests metadata until its topic exists (P-2)", "[later]") {
+TEST_CASE("a blocked send() requests metadata until its topic exists (P-2)", "[producer]") {
   Bench bench{without_linger()};
   bench.topic_exists = false;
   bench.send(1);
@@ -48,7 +48,7 @@ TEST_CASE("a blocked send() requests metadata until its topic exists (P-2)", "[l
   CHECK(bench.log() == std::vector<std::int64_t>{0});
 }
 
-TEST_CASE("no records are appended to a batch that waits for a retry (P-24)", "[later]") {
+TEST_CASE("no records are appended to a batch that waits for a retry (P-24)", "[producer]") {
   Bench bench{without_linger()};
   hold_after_one(bench);
   bench.send(1);
@@ -61,7 +61,7 @@ TEST_CASE("no records are appended to a batch that waits for a retry (P-24)", "[
   CHECK(bench.log() == std::vector<std::int64_t>{0, 1, 2});
 }
 
-TEST_CASE("the sender thread wakes up for a request timeout while batches are queued (S-42)", "[later]") {
+TEST_CASE("the sender thread wakes up for a request timeout while batches are queued (S-42)", "[producer]") {
   ProducerConfig config = without_linger();
   config.client.request_timeout = 1s;
   config.max_in_flight = 1;
@@ -76,7 +76,7 @@ TEST_CASE("the sender thread wakes up for a request timeout while batches are qu
   CHECK(bench.count("timed out") == 1);
 }
 
-TEST_CASE("the parts of a split batch get new sequence numbers after an epoch bump (P-23, P-40)", "[later]") {
+TEST_CASE("the parts of a split batch get new sequence numbers after an epoch bump (P-23, P-40)", "[producer]") {
   Bench bench{without_linger(true)};
   hold_after_one(bench);
   bench.send(2);

@@ -23,7 +23,7 @@ ProducerBatch sent(Sequences& sequences, std::int32_t partition) {
 
 }  // namespace
 
-TEST_CASE("an epoch bump ends the wait for unresolved sequence numbers (P-40, P-41)", "[later]") {
+TEST_CASE("an epoch bump ends the wait for unresolved sequence numbers (P-40, P-41)", "[producer]") {
   Sequences sequences;
   sequences.set_identity(ProducerId{7}, ProducerEpoch{0});
   const ProducerBatch lost = sent(sequences, 0);
@@ -40,7 +40,7 @@ TEST_CASE("an epoch bump ends the wait for unresolved sequence numbers (P-40, P-
   CHECK(sequences.may_drain(one_record(0)));
 }
 
-TEST_CASE("after an epoch bump a partition waits for its batches of the old epoch (P-40)", "[later]") {
+TEST_CASE("after an epoch bump a partition waits for its batches of the old epoch (P-40)", "[producer]") {
   Sequences sequences;
   sequences.set_identity(ProducerId{7}, ProducerEpoch{0});
   const ProducerBatch old = sent(sequences, 0);
