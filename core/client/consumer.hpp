@@ -132,7 +132,7 @@ class Consumer {
   using Offsets = std::vector<OffsetCommitRequest::Partition>;
   using Stage = consumer::ApplicationCall::Stage;
   enum class Wait : std::uint8_t { ready, blocked, timed_out };
-  class ForMembership;  // consumer/member_host.hpp
+  class ForMembership;  // consumer/membership_host.hpp
 
   // The application thread (consumer/poll_loop.cpp, consumer/application.cpp).
   void run(Turn& turn);

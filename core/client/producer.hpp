@@ -205,7 +205,7 @@ class Producer {
   Instant coordinator_wake(Instant now) const;
   Instant next_flight_expiry(Instant horizon = kNever) const;
 
-  // producer/transaction_turn.cpp: what a transaction asks of the loop
+  // producer/transactional_requests.cpp: what a transaction asks of the loop
   bool transaction_allows_sending(Turn& turn);
   bool send_to_coordinator(Turn& turn);
   void on_coordinator_lost(Turn& turn);

@@ -5,8 +5,7 @@
 // - key: Kafka's API key.
 // - handler: the component that responds; see ApiHandler.
 //
-// Add new rows at the end. The position of a row is the index of its messages in the variants, which is part of the
-// fingerprint of a run.
+// Add new rows at the end. kafka_api_name() uses the first row with a key, so Fetch must precede MetadataFetch.
 API(Produce, 0, broker)
 API(Fetch, 1, broker)
 API(ListOffsets, 2, broker)
@@ -34,7 +33,7 @@ API(AddPartitionsToTxn, 24, coordinator)
 API(AddOffsetsToTxn, 25, coordinator)
 API(EndTxn, 26, coordinator)
 API(WriteTxnMarkers, 27, broker)
-API(TxnOffsetCommit, 28, coordinator)  // the broker verifies the transaction first
+API(TxnOffsetCommit, 28, coordinator)  // Broker::on_request verifies the transaction, and bypasses the routing
 API(DeleteRecords, 21, broker)
 API(DeleteGroups, 42, coordinator)
 API(AlterPartitionReassignments, 45, forwarded)

@@ -64,7 +64,8 @@ std::string offsets_topic() {
 
 }  // namespace
 
-TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients", "[luck]") {
+TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients",
+          "[random_streams]") {
   for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
                                  "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
     for (const std::uint64_t seed : {1, 2}) {
@@ -90,7 +91,7 @@ TEST_CASE("an unrelated producer, group and topic do not change the acknowledgem
     }
 }
 
-TEST_CASE("a second producer on another partition and broker changes no acknowledgement time", "[luck]") {
+TEST_CASE("a second producer on another partition and broker changes no acknowledgement time", "[random_streams]") {
   const std::string one_producer = R"(
 name: one producer
 duration: 20s

@@ -16,7 +16,7 @@ kafkasim_unit_tests(sim
     present/plot/axis_test.cpp present/plot/columns_test.cpp scenario/import/import_test.cpp
   SOURCES common/util/trace_file_test.cpp run/disk/disk_queue_test.cpp run/kernel/chooser_test.cpp
     run/kernel/default_tables_test.cpp run/kernel/distribution_test.cpp run/kernel/event_queue_test.cpp
-    run/kernel/fingerprint_test.cpp run/kernel/luck_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
+    run/kernel/fingerprint_test.cpp run/kernel/random_streams_test.cpp run/kernel/scheduler_test.cpp run/kernel/slab_test.cpp
     run/kernel/state_test.cpp run/net/network_test.cpp run/net/topology_test.cpp
   SOURCES common/text/number_format_test.cpp common/util/json_writer_test.cpp present/files/artefacts_test.cpp
     present/files/result_directory_test.cpp present/page/page_test.cpp present/terminal/summary_text_test.cpp

@@ -39,7 +39,7 @@ void Accumulator::see_load() {
 }
 
 void Accumulator::see_whole_load() {
-  // then the load also changes with time
+  // With an availability timeout, the load also changes with time.
   seen_.load_anew = config_.partitioner_availability_timeout > Duration::zero();
   seen_.loaded.clear();
   TopicId topic{};

@@ -168,7 +168,7 @@ class DuplicateAnalysis {
   Analyzer& analyzer_;
   HostIndex producer_;
   const ProducerVerdict& verdict_;
-  // unusual batches, by their time in the verdict
+  // The unusual batches, by their time in the verdict.
   std::multimap<std::pair<TopicPartition, Instant>, SentBatch> batches_;
 };
 

@@ -25,7 +25,8 @@ std::string entry_text(const Entry& entry) {
     for (const AssignedPartition& assigned : request->partitions)
       targets.push_back(assigned.partition < 0 ? assigned.topic
                                                : assigned.topic + "-" + std::to_string(assigned.partition));
-  if (const auto* request = entry.get_if<verbs::TopicRequest>()) targets.push_back(request->topic.name);
+  if (const auto* request = entry.get_if<verbs::TopicRequest>(); request != nullptr && !request->topic.name.empty())
+    targets.push_back(request->topic.name);
   if (const auto* request = entry.get_if<verbs::GroupRequest>()) targets.push_back(request->group);
   for (const std::string& target : targets) text += (&target == targets.data() ? ": " : ", ") + target;
   return text + "'";

@@ -23,7 +23,7 @@ bool is_wait(const Scenario& scenario, const std::string& id) {
 std::vector<const StoryLine*> lines_until(Instant until, const DrillQuestion& question) {
   std::vector<const StoryLine*> lines;
   const std::string& last = question.variants.front()->ask[question.number].until;
-  // whether the line of the `until` entry has been seen; later lines of the same time are omitted
+  // After the line of the `until` entry, further lines of the same time are omitted.
   bool reached = false;
   for (const StoryLine& line : question.results.front().story) {
     if (reached && line.at == until) break;

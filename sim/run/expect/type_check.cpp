@@ -207,7 +207,7 @@ Dimension dimension_of(const BoundName& name) {
   const Dimension dimension = name.name->dimension;
   if (!is_per_partition(dimension)) return dimension;
   const Dimension element = element_dimension(dimension);
-  // a count of partitions
+  // Without a topic, a flag becomes a count of partitions.
   if (name.subject.topic.empty()) return element == Dimension::flag ? Dimension::count : element;
   return name.subject.partition < 0 ? Dimension::list : element;
 }

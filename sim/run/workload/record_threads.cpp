@@ -246,7 +246,7 @@ void on_thread_timer(World& world, ConsumerDriver& driver, std::uint32_t number)
   ThreadRunner runner{world, driver};
   if (!runner.run_due()) return;
   runner.schedule_wake();
-  // with `workers`, the loop runs independently
+  // With `workers`, the poll loop runs independently.
   if (driver.step == Step::processing) continue_poll_loop(world, driver);
 }
 

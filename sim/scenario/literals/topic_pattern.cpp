@@ -250,7 +250,7 @@ class PatternMatcher {
   /// Runs the instructions [first, last) from position `at`. `whole`: they must consume the rest of the name.
   bool run(int first, int last, std::size_t at, bool whole) {
     budget_ -= 1 + (last - first) / 16;
-    // last position visited
+    // The last position at which each state was visited.
     std::vector<std::size_t> seen(static_cast<std::size_t>(last - first), std::string_view::npos);
     std::vector<int> current{first}, next;
     for (; !current.empty(); ++at, current.swap(next)) {

@@ -37,7 +37,7 @@ struct Verb {
   bool undoable = false;        // `for` and `undo` end its effect; the type has revert()
   bool stops_process = false;   // the process stays down until it is started
   bool blocks_links = false;    // it drops all packets on some links
-  bool can_lose_data = false;   // it can remove records from a broker's log
+  bool can_lose_data = false;   // it destroys log data without a note, so the recorder compares the logs
   bool time_sensitive = false;  // `why` searches for the times at which it causes the problem
   bool harmless = false;        // `why` does not rerun the scenario without it
 

@@ -19,7 +19,7 @@ std::vector<std::uint64_t> draws(RandomStreams& rng, StreamId id) {
 
 }  // namespace
 
-TEST_CASE("the draws of a stream depend on its name and the seed, not on other streams", "[kernel][luck]") {
+TEST_CASE("the draws of a stream depend on its name and the seed, not on other streams", "[kernel][random_streams]") {
   SeededStreams alone{5};
   SeededStreams crowded{5};
   for (int i = 0; i < 100; ++i) draws(crowded, crowded.stream_id("stranger " + std::to_string(i)));
@@ -29,7 +29,7 @@ TEST_CASE("the draws of a stream depend on its name and the seed, not on other s
   CHECK(draws(other_seed, other_seed.stream_id("checkout")) != draws(alone, alone.stream_id("checkout")));
 }
 
-TEST_CASE("a stream keeps its state when it is looked up again or copied", "[kernel][luck]") {
+TEST_CASE("a stream keeps its state when it is looked up again or copied", "[kernel][random_streams]") {
   SeededStreams rng{5};
   const StreamId first = rng.stream_id("checkout");
   Choices& kept = rng.choices(first);
