@@ -30,7 +30,7 @@ struct Payload {
   TopicPartition partition;
   std::int32_t size_bytes = 0;
   std::int32_t records = 0;
-  /// While the batch is in flight: the index of its timestamps in LatencySplits.
+  /// The index of its timestamps in LatencySplits, While the batch is in flight..
   std::optional<std::uint32_t> split_slot;
   RecordRuns runs;        // the producer's indices of the records
   Offset base_offset;     // set when the batch is acknowledged; unknown with acks=0

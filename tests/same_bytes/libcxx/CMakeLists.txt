@@ -9,5 +9,5 @@ add_subdirectory(../../.. kafkasim)
 
 set_target_properties(kafkasim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin CXX_STANDARD 20)
 target_sources(kafkasim PRIVATE tree_of_json.cpp)
-set_source_files_properties(../../../sim/common/util/log_sink.cpp TARGET_DIRECTORY kafkasim_report PROPERTIES COMPILE_OPTIONS
+set_source_files_properties(../../../sim/common/util/log_sink.cpp TARGET_DIRECTORY kafkasim_util PROPERTIES COMPILE_OPTIONS
                             "-USPDLOG_COMPILED_LIB;-USPDLOG_SHARED_LIB;-UFMT_SHARED;-DFMT_HEADER_ONLY")
