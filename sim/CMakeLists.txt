@@ -1,7 +1,5 @@
 # The stages, in the order in which data passes through them. A module may depend only on the modules above it.
 kafkasim_precompiled_header(world <filesystem> <sstream> [["sim/run/world/view.hpp"]] [["sim/run/world/world.hpp"]])
-kafkasim_precompiled_header(facts <algorithm> <filesystem> <functional> <sstream> [["sim/record/facts/facts.hpp"]]
-  [["sim/record/result/result.hpp"]])
 
 # Adds the modules of one stage. The playground is built without the modules after NATIVE.
 function(kafkasim_stage stage)

@@ -1,5 +1,5 @@
 # Turns the recorded facts into findings. Each rule is one file.
-kafkasim_module(causes PCH facts
+kafkasim_module(causes PCH effects
   DEPENDS result
   SOURCES analysis.cpp analyzer.cpp cleanup.cpp duplicates.cpp fact_index.cpp fact_messages.cpp failures.cpp lag.cpp
     latency.cpp loss.cpp outage_windows.cpp pipeline_outputs.cpp positions.cpp processing.cpp queues.cpp stalls.cpp

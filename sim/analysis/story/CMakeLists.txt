@@ -1,5 +1,5 @@
 # Selects and orders the key events of a run. It infers nothing.
-kafkasim_module(story PCH facts
+kafkasim_module(story PCH effects
   DEPENDS causes
   SOURCES story.cpp story_applications.cpp story_brokers.cpp story_clients.cpp story_entries.cpp story_groups.cpp
     story_partitions.cpp story_timeline.cpp story_variants.cpp)

@@ -40,6 +40,7 @@ std::string help_examples(const std::vector<CommandExample>& examples) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const CommandText> command_texts() {
   static const std::vector<CommandText> kCommands = {
       {"run",

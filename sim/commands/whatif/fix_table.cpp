@@ -2,6 +2,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const FixRow> fix_rows() {
   using enum Cause;
   static constexpr std::string_view kOneCopy = "cost.one-copy";

@@ -4,6 +4,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const Template> fact_templates() {
   static constexpr Template kTemplates[] = {
       {"clauses", "{parts;}"},

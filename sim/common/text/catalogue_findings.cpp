@@ -3,6 +3,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const Template> finding_templates() {
   static constexpr Template kTemplates[] = {
       // Symptoms. The analysis sets count, time, part, partitions and until.

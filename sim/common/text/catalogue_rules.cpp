@@ -3,6 +3,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const Template> rule_templates() {
   static constexpr Template kTemplates[] = {
       {"rule.acked-by-leader-alone",

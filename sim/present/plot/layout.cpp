@@ -101,16 +101,33 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   }
 }
 
-}  // namespace
-
-DataFiles lay_out(const Chart& chart) {
-  // The widths come first: the tick labels on the left determine the width that remains for the panels.
+double widest_tick_label(const Chart& chart) {
   double label_width = 0;
   for (const Tick& tick : chart.y.ticks) label_width = std::max(label_width, text_width(tick.label));
   for (const Panel& panel : chart.panels)
     for (const Tick& row : panel.rows)
       label_width = std::max(label_width, text_width(elide_middle(row.label, kMaxRowLabelWidth)));
-  const double left = label_width + (chart.y_label.empty() ? 1.5 : 3), right = kWidth - 2.5;
+  return label_width;
+}
+
+std::string legend_file(const Chart& chart, const std::vector<LegendPosition>& entries, double legend_height,
+                        double height) {
+  Columns legend;
+  legend.number(1).number(1).number(-1).number(-1).text("nowhere").end_row();
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const LegendEntry& entry = chart.legend[i];
+    const double y = kFoot + legend_height - kLegendRow * (entries[i].row + 0.5);
+    legend.number(entry.kind).number(entry.colour).number(entries[i].left / kWidth).number(y / height);
+    legend.text(elide_middle(entry.text, kMaxLegendWidth)).end_row();
+  }
+  return legend.str();
+}
+
+}  // namespace
+
+DataFiles lay_out(const Chart& chart) {
+  // The widths come first: the tick labels on the left determine the width that remains for the panels.
+  const double left = widest_tick_label(chart) + (chart.y_label.empty() ? 1.5 : 3), right = kWidth - 2.5;
 
   const std::vector<LegendPosition> entries = place_legend(chart, left, right);
   const double legend_height = entries.empty() ? 0 : kLegendRow * (entries.back().row + 1);
@@ -141,7 +158,7 @@ DataFiles lay_out(const Chart& chart) {
       flexible == 0 ? fixed : std::max(kHeight, fixed + kMinPanelHeight * static_cast<double>(flexible));
 
   DataFiles data_files;
-  Columns panels, points, labels, words, legend, texts, curves;
+  Columns panels, points, labels, words, texts, curves;
   double cursor = height - kHeading;
   std::size_t first = 1;
   words.number(0).number(0).number(0).text("nowhere").end_row();
@@ -174,13 +191,6 @@ DataFiles lay_out(const Chart& chart) {
       labels.number(position.top / height).number(label.left ? 1 : 0).text(label.text).end_row();
     }
   }
-  legend.number(1).number(1).number(-1).number(-1).text("nowhere").end_row();
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    const LegendEntry& entry = chart.legend[i];
-    const double y = kFoot + legend_height - kLegendRow * (entries[i].row + 0.5);
-    legend.number(entry.kind).number(entry.colour).number(entries[i].left / kWidth).number(y / height);
-    legend.text(elide_middle(entry.text, kMaxLegendWidth)).end_row();
-  }
   for (const std::string& text : {elide_end(chart.heading, (kWidth - 4) / 1.1), chart.x_label, chart.y_label, remark})
     texts.text(one_line(text)).end_row();
   add_ticks(data_files["ticks"], chart.x.ticks, 0);
@@ -195,7 +205,7 @@ DataFiles lay_out(const Chart& chart) {
                      {"points", points.str()},
                      {"words", words.str()},
                      {"labels", labels.str()},
-                     {"legend", legend.str()}});
+                     {"legend", legend_file(chart, entries, legend_height, height)}});
   return data_files;
 }
 
