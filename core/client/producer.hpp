@@ -210,7 +210,7 @@ class Producer {
   bool send_to_coordinator(Turn& turn);
   void on_coordinator_lost(Turn& turn);
   void on_coordinator_response(const Response& response, Turn& turn);
-  void drop_batches(bool all, ErrorCode error, Turn& turn);
+  void drop_batches(bool including_sent, ErrorCode error, Turn& turn);
   void finish_call(Turn& turn);
   void enter_call(ErrorCode thrown, std::int32_t call, Turn& turn);
   /// False: close() waits for the end of a transaction.

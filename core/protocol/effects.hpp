@@ -195,13 +195,13 @@ class Outbox {
     reply(to, Answer{response});
   }
   void no_reply(RequestToken to);
-  void drop(RequestToken of);
+  void drop(RequestToken request);
   void timer(TimerKey key, Instant at);
   void cancel(TimerKey key) { timer(key, kNever); }
   void flush(TopicPartition tp, Offset end, bool waits = false);
   /// `what`: an alternative of Note, or one itself.
   template <Given What>
-  void note(What&& what);
+  void note(What&& note);
   template <class What>
   void note(const What& what) {
     note(What{what});

@@ -66,7 +66,7 @@ class TransactionVerifier {
   using Numbers = std::vector<std::uint64_t>;  // keys of `pending_`
   /// Ends a verification. Its request becomes ready, or backs off for a retry.
   void settle(std::uint64_t number, ErrorCode error, Turn& turn);
-  void settle(std::uint64_t number, const std::vector<AddPartitionsToTxnResponse::Partition>& answers, Turn& turn);
+  void settle(std::uint64_t number, const std::vector<AddPartitionsToTxnResponse::Partition>& results, Turn& turn);
   void send(BrokerId coordinator, Turn& turn);
   void fail_requests(const std::vector<std::int64_t>& tags, Turn& turn);
   void arm(Turn& turn) const;

@@ -59,36 +59,48 @@ class Placeholders {
   }
 
   std::string value(std::string_view placeholder) const {
-    if (placeholder == "p") return producer_ == nullptr ? "" : producer_->name.substr(0, producer_->name.find('/'));
-    if (placeholder == "g") return group_ == nullptr ? "" : group_->name;
-    if (placeholder == "t") return topic_ == nullptr ? "" : topic_->name;
-    if (placeholder == "pipe") return producer_ == nullptr ? "" : producer_->pipeline;
     if (placeholder == "q") return queue_;
     if (placeholder == "r") return receivers_;
     if (placeholder == "10v")
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
-    if (placeholder == "loop") return producer_ == nullptr || !producer_->transaction ? "" : value("p");
     if (placeholder == "successor") return successor();
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
     if (placeholder == "unused") return unused_topic();
-    if (placeholder == "its id") return producer_ == nullptr ? "" : producer_->transactional_id;
-    if (placeholder == "own id") return producer_ == nullptr ? "" : producer_->transactional_id + "-of-its-own";
-    if (placeholder == "2p") return topic_ == nullptr ? "" : std::to_string(partitions() * 2);
-    if (placeholder == "all") return topic_ == nullptr ? "" : std::to_string(partitions());
-    if (placeholder == "2m") return group_ == nullptr ? "" : std::to_string(group_->members.size() * 2);
     if (placeholder == "fit") return records_per_poll();
-    if (placeholder == "w/4") return group_ == nullptr ? "" : shorter_processing_time();
-    if (placeholder == "10r") return topic_ == nullptr ? "" : std::to_string(topic_->config.retention / 1ms * 10);
     if (placeholder == "calm") return stalls_ ? "p99.99 1ms" : "";
     if (placeholder == "10c") return capacity_ == 0 ? "" : std::to_string(capacity_ * 10) + "B";
-    if (placeholder == "c/4") return topic_ == nullptr || capacity_ == 0 ? "" : retention_bytes();
     if (placeholder == "without") return assignment(true);
     if (placeholder == "more") return assignment(false);
-    return "";
+    return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder);  // at most one has it
   }
 
  private:
+  std::string producer_value(std::string_view placeholder) const {
+    if (producer_ == nullptr) return "";
+    if (placeholder == "p" || (placeholder == "loop" && producer_->transaction))
+      return producer_->name.substr(0, producer_->name.find('/'));
+    if (placeholder == "pipe") return producer_->pipeline;
+    if (placeholder == "its id") return producer_->transactional_id;
+    if (placeholder == "own id") return producer_->transactional_id + "-of-its-own";
+    return "";
+  }
+  std::string group_value(std::string_view placeholder) const {
+    if (group_ == nullptr) return "";
+    if (placeholder == "g") return group_->name;
+    if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
+    if (placeholder == "w/4") return shorter_processing_time();
+    return "";
+  }
+  std::string topic_value(std::string_view placeholder) const {
+    if (topic_ == nullptr) return "";
+    if (placeholder == "t") return topic_->name;
+    if (placeholder == "2p") return std::to_string(partitions() * 2);
+    if (placeholder == "all") return std::to_string(partitions());
+    if (placeholder == "10r") return std::to_string(topic_->config.retention / 1ms * 10);
+    if (placeholder == "c/4" && capacity_ != 0) return retention_bytes();
+    return "";
+  }
   bool shares_topic(const ProducerSpec& producer) const {
     return std::any_of(producer.topics.begin(), producer.topics.end(), [&](const std::string& topic) {
       return std::find(group_->topics.begin(), group_->topics.end(), topic) != group_->topics.end();

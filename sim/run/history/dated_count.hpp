@@ -33,8 +33,8 @@ class DatedCount {
   FIELDS(total_, dates_)
 
  private:
-  void append_to(Dates::sequence_type& all) const;
-  static DatedCount merged(Dates::sequence_type all);
+  void append_to(Dates::sequence_type& entries) const;
+  static DatedCount merged(Dates::sequence_type entries);
 
   std::int64_t total_ = 0;
   Dates dates_;

@@ -407,13 +407,13 @@ class History {
   void on(HostIndex who, const GroupStateChanged& note, Instant now);
   void on(HostIndex who, const PositionSet& note, Instant now);
   // history_partitions.cpp
-  void on(HostIndex who, const LogAppended& note, Instant now);
-  void on(HostIndex who, const BecameLeader& note, Instant now);
-  void on(HostIndex who, const BecameFollower& note, Instant now);
-  void on(HostIndex who, const BrokerStateChanged& note, Instant now);
+  void on(HostIndex broker, const LogAppended& note, Instant now);
+  void on(HostIndex broker, const BecameLeader& note, Instant now);
+  void on(HostIndex broker, const BecameFollower& note, Instant now);
+  void on(HostIndex broker, const BrokerStateChanged& note, Instant now);
   void on(HostIndex who, const PartitionChanged& note, Instant now);
-  void on(HostIndex who, const LogDirFailed& note, Instant now);
-  void on(HostIndex who, const LogTruncated& note, Instant now);
+  void on(HostIndex broker, const LogDirFailed& note, Instant now);
+  void on(HostIndex broker, const LogTruncated& note, Instant now);
   template <class Other>
   void on(HostIndex, const Other&, Instant) {
     static_assert(!std::is_same_v<Other, BatchClosed>, "its records are taken over");
@@ -429,7 +429,7 @@ class History {
   void give_up(GroupHistory& group, HostIndex member, Instant now);
   void log_ends_at(TopicPartition tp, std::int64_t end, Instant now);
   void await_readers(TopicPartition tp, Instant now);
-  void follow_service(PartitionHistory& at, Instant now) const;
+  void follow_service(PartitionHistory& partition, Instant now) const;
   void tell(StoryEvent event);
 
   CataloguePtr names_;

@@ -41,11 +41,11 @@ Duration random_duration(World& world, const Host& host, const DurationRange& ra
          Duration{static_cast<std::int64_t>(choices.below(Choice::start_time, static_cast<std::uint64_t>(span) + 1))};
 }
 
-void start_at(World& world, HostIndex index, const DurationRange& start, const std::optional<Duration>& stop) {
-  Host& host = world.hosts[index];
+void start_at(World& world, HostIndex target, const DurationRange& start, const std::optional<Duration>& stop) {
+  Host& host = world.hosts[target];
   host.state = ProcessState::starting;
-  world.scheduler.schedule(kStart + random_duration(world, host, start), index, event_kind::started, host.generation);
-  if (stop) world.scheduler.schedule(kStart + *stop, index, event_kind::stop_client, host.generation);
+  world.scheduler.schedule(kStart + random_duration(world, host, start), target, event_kind::started, host.generation);
+  if (stop) world.scheduler.schedule(kStart + *stop, target, event_kind::stop_client, host.generation);
 }
 
 void add_server(World& world, const QueueSpec& spec) {

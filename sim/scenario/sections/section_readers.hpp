@@ -19,7 +19,7 @@ void read_topics(Context& context, const Node* node, const ClusterSpec& cluster,
 void read_assignment(Context& context, const SectionReader& section, TopicSpec& topic);
 
 /// queues, direct.
-void read_queues(Context& context, const Node* queues, const Node* services, std::vector<QueueSpec>& all);
+void read_queues(Context& context, const Node* queues, const Node* services, std::vector<QueueSpec>& specs);
 
 /// The client has `queue:`: it is none of Kafka's.
 bool uses_queue(const Node& client);
