@@ -34,4 +34,5 @@ kafkasim_unit_tests(sim
     record/recorder/waits_test.cpp
   SOURCES analysis/causes/causes_test.cpp analysis/causes/json_patterns.cpp commands/why/answer_test.cpp
     common/text/catalogue_test.cpp common/text/message_test.cpp
+  SOURCES commands/shrink/shrink_test.cpp
   SOURCES run/simulation/state_coverage_test.cpp)

@@ -102,6 +102,14 @@ std::span<const CommandText> command_texts() {
        {{"Find the crashes that repeat records",
          "kafkasim explore one-crash-three-promises --crash biller --variant at-least-once"}},
        "0 if no crash loses or repeats a record, 1 if one does."},
+      {"shrink",
+       "Reduce a failing run to a small scenario",
+       "Removes faults, clients and settings from a scenario for as long as the same expectation fails for the same "
+       "cause. It prints the resulting scenario on standard output. After Ctrl-C or `--timeout`, it prints the "
+       "smallest scenario that it has found so far.",
+       {{"Find a small scenario that loses records",
+         "kafkasim shrink acks-and-a-leader-crash --variant acks-1 --set 'expect=lost()==0' --max-runs 50"}},
+       "0 if it printed a scenario, 2 if the run does not fail."},
       {"plot",
        "Draw the plots of a result directory",
        "Draws latency, consumer lag, throughput, availability and rebalance pauses as SVG and PNG files in the result "

@@ -15,6 +15,7 @@
 
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/shrink_command.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
@@ -96,6 +97,7 @@ struct Arguments {
   AssignOptions assign;
   WhyOptions why;
   ExploreOptions explore;
+  ShrinkOptions shrink;
   std::vector<std::string> check_files, check_sets, words, import_files;
   std::string plot_directory;
   ReportOptions report;
@@ -214,6 +216,22 @@ void describe_explore(CLI::App& explore, ExploreOptions& options) {
   explore.add_flag("--json", options.json, "Print JSON, with those scenario files.");
 }
 
+void describe_shrink(CLI::App& shrink, Arguments& arguments) {
+  WhyOptions& options = arguments.shrink.run;
+  shrink.add_option("FILE", options.file, kOneScenario)->required();
+  add_seed(shrink, options.seed);
+  add(shrink, "--of", "EXPECTATION", options.of,
+      "The failed expectation to keep: its number, its text or a part of its text. The default is the most serious "
+      "one.");
+  add(shrink, "--variant", "NAME", options.variant, "Use this variant. The default is the first one that fails.");
+  add_sets(shrink, options.sets);
+  add(shrink, "--max-runs", "N", arguments.shrink.max_runs, "End the search after N runs (default: 2000).")
+      ->check(check_number)
+      ->check(CLI::Range(1, 1'000'000));
+  add_jobs(shrink, options.jobs);
+  add_limits(shrink, arguments);
+}
+
 void describe_drill(CLI::App& drill, DrillOptions& options) {
   drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
   drill.add_flag("--list", options.list, "Only list the questions.");
@@ -241,6 +259,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   describe_run(command("run"), arguments);
   describe_why(command("why"), command("state"), arguments);
   describe_explore(command("explore"), arguments.explore);
+  describe_shrink(command("shrink"), arguments);
   describe_drill(command("drill"), arguments.drill);
   describe_assign(command("assign"), arguments.assign);
   command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
@@ -297,6 +316,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("why")) return why_command(arguments.why, terminal);
   if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
   if (app.got_subcommand("explore")) return explore_command(arguments.explore, terminal);
+  if (app.got_subcommand("shrink")) return shrink_command(arguments.shrink, terminal);
   if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
   if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
   if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);

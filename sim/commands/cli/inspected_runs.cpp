@@ -24,12 +24,13 @@ std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const T
     throw OutputError{arguments.file + ": contains several scenarios; name one of them: " + options.files.front()};
   if (options.seeds && !options.seed) options.seed = options.seeds->first;
   bool failed = false;
+  std::vector<std::string> texts;
   std::vector<std::vector<ScenarioPtr>> files =
-      load_files(options.files, {options.sets, options.seed}, terminal, failed);
+      load_files(options.files, {options.sets, options.seed}, terminal, failed, &texts);
   if (failed) return std::nullopt;
   std::vector<ScenarioPtr> variants = std::move(files.front());
   keep_variants(variants, arguments.variant.empty() ? options.variants : std::vector{arguments.variant});
-  return InspectedRuns{std::move(options), std::move(variants)};
+  return InspectedRuns{std::move(options), std::move(variants), std::move(texts.front())};
 }
 
 }  // namespace kafkasim::sim

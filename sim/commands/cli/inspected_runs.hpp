@@ -1,7 +1,8 @@
-// The input of `why` and `state`: one scenario file, or a directory with a saved run.
+// The input of `why`, `state` and `shrink`: one scenario file, or a directory with a saved run.
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
@@ -12,6 +13,7 @@ namespace kafkasim::sim {
 struct InspectedRuns {
   RunOptions options;
   std::vector<ScenarioPtr> variants;  // all with the same seed
+  std::string text;                   // of the scenario file
 };
 
 /// Returns nothing after it has reported errors in the scenario. Throws OutputError if the input is not one scenario.

@@ -12,6 +12,47 @@ constexpr Template kCommandTemplates[] = {
     {"run.next.replay-label", "replay:"},
     {"run.next.why-label", "why:"},
 
+    // shrink: notices and errors.
+    {"shrink.progress.original", "running the original scenario"},
+    {"shrink.progress", "{runs:run}, {entries} timeline {entries?entry|entries} left"},
+    {"shrink.summary",
+     "{runs:run}; timeline entries: {entries_before} -> {entries}; machines: {machines_before} -> {machines}"},
+    {"shrink.budget", "The search reached its limit of {runs:run}. Raise --max-runs, or shrink the result again."},
+    {"shrink.samples", "The result still needs a sample file. Its comments name the file."},
+    {"shrink.stopped", "the output is the smallest failing scenario so far"},
+    {"shrink.no-failure",
+     "no expectation fails with seed {seed}, so there is nothing to shrink. Describe the problem under 'expect', or "
+     "find a seed that fails: {command}"},
+    {"shrink.of.passes",
+     "the expectation '{text}' passes with seed {seed}, so there is nothing to shrink. Find a seed that fails: "
+     "{command}"},
+    {"shrink.of.unknown", "--of '{text}' matches no expectation. Use one of these numbers:"},
+    {"shrink.of.ambiguous", "--of '{text}' matches several expectations. Use one of these numbers:"},
+    {"shrink.nothing-happens",
+     "'{expectation}' fails because its value is 0. A scenario without faults and load fails in the same way, so a "
+     "smaller scenario would explain nothing. Select another expectation with --of"},
+    {"shrink.invalid-copy", "this run cannot be written as a scenario file of its own: {error}"},
+    {"shrink.not-reproduced",
+     "the failure does not occur without the scenario's 'show', 'ask' and other expectations, so it cannot be shrunk"},
+
+    // shrink: the comments of the scenario that it prints.
+    {"shrink.file.source", "Reduced by kafkasim shrink from {source}"},
+    {"shrink.file.fails", "This expectation fails: {expectation}[ (value: {value})]"},
+    {"shrink.file.invariant", "The run violates this invariant of kafkasim: {invariant}"},
+    {"shrink.file.symptom", "Symptom: {symptom}.[ Cause: {cause}.]"},
+    {"shrink.file.without.passes", "The failure needs {entries?entry|each of entries} {entries} of the timeline."},
+    {"shrink.file.without.differs",
+     "The run fails in another way without {entries?entry|any one of entries} {entries} of the timeline."},
+    {"shrink.file.without.fails",
+     "The failure also occurs without {entries?entry|any one of entries} {entries} of the timeline."},
+    {"shrink.file.without.invalid",
+     "The scenario is invalid without {entries?entry|any one of entries} {entries} of the timeline."},
+    {"shrink.file.without.unfinished",
+     "The run was too long to test without {entries?entry|any one of entries} {entries} of the timeline."},
+    {"shrink.file.seeds", "It also fails with {failing} of {seeds} other seeds ({first}..{last})."},
+    {"shrink.file.incomplete", "The search stopped early, after {runs:run}. A smaller scenario may exist."},
+    {"shrink.file.samples", "The scenario reads the sample file {file}"},
+
     // run: notices and errors.
     {"run.single-run-options", "--events and --metrics apply to a single run; use --seed N instead of --seeds"},
     {"run.report.written", "HTML report: {file}"},

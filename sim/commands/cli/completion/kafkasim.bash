@@ -3,7 +3,7 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore shrink check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
     return
   fi
   case $before in
@@ -12,7 +12,7 @@ _kafkasim() {
     --metrics | --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
     --report) COMPREPLY=($(compgen -f -- "$current")); return ;;
     --out) COMPREPLY=($(compgen -d -- "$current")); return ;;
-    --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-events | --timeout) return ;;
+    --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-runs | --max-events | --timeout) return ;;
   esac
   case $command in
     run)
@@ -32,6 +32,12 @@ _kafkasim() {
     explore)
       if [ "${current#-}" != "$current" ]; then
         COMPREPLY=($(compgen -W "--crash --variant --seed --set --jobs --out --json --max-events --timeout --help" -- "$current"))
+      else
+        COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
+      fi ;;
+    shrink)
+      if [ "${current#-}" != "$current" ]; then
+        COMPREPLY=($(compgen -W "--seed --of --variant --set --max-runs --jobs --max-events --timeout --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

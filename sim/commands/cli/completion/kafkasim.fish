@@ -1,10 +1,11 @@
 # fish completion of kafkasim
-set -l commands run why state explore check list drill import schema metrics plot report compare assign
+set -l commands run why state explore shrink check list drill import schema metrics plot report compare assign
 complete -c kafkasim -f
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a run -d 'Run scenarios and print a summary'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a why -d 'Explain a problem and try fixes'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a state -d 'Show the cluster at one point in time'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a explore -d 'Try a crash at every step of record processing'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a shrink -d 'Reduce a failing run to a small scenario'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a check -d 'Report all errors in scenario files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a list -d 'Search the lessons'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a drill -d 'Practise with interview questions'
@@ -15,7 +16,7 @@ complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a plot -d '
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a report -d 'Write the HTML report of a result directory'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a compare -d 'Show where two results diverge'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a assign -d 'Show the result of a partition assignor'
-complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore check drill import" -F
+complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore shrink check drill import" -F
 complete -c kafkasim -n "__fish_seen_subcommand_from plot report compare" -a '(__fish_complete_directories)'
 complete -c kafkasim -n "__fish_seen_subcommand_from report" -l live
 complete -c kafkasim -n "__fish_seen_subcommand_from run report" -l what-if
@@ -26,6 +27,9 @@ for option in crash variant seed jobs set
 end
 complete -c kafkasim -n "__fish_seen_subcommand_from explore" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from explore" -l json
+for option in seed of variant set max-runs jobs max-events timeout
+  complete -c kafkasim -n "__fish_seen_subcommand_from shrink" -l $option -x
+end
 complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l seed -x
 for option in seed seeds jobs set variant max-events timeout
   complete -c kafkasim -n "__fish_seen_subcommand_from run" -l $option -x

@@ -1,0 +1,196 @@
+// The command `kafkasim shrink`: its results, the identity of a failure, its limits and its errors.
+#include <string>
+#include <vector>
+
+#include "sim/commands/shrink/failure.hpp"
+#include "sim/commands/shrink/pinning.hpp"
+#include "sim/commands/shrink/scenario_tree.hpp"
+#include "sim/scenario/reader/reader.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
+
+namespace kafkasim::sim::shrink_test {
+namespace {
+
+using testing::CliResult;
+using testing::run_cli;
+using testing::Scratch;
+
+// The leader acknowledges records that its frozen followers lack, and then it crashes. The loss needs both faults.
+const std::string kLoss = R"(name: loss
+duration: 8s
+topics: { orders: { assignment: [[1, 2, 3]] }, clicks: {} }
+producers:
+  checkout: { topic: orders, rate: 10/s, config: { acks: 1, linger.ms: 2 } }
+  web: { topic: clicks, rate: 2/s }
+expect: [duplicated(web) == 0, lost(checkout) == 0]
+timeline:
+  - { at: 3s, freeze: followers of orders-0, for: 3s }
+  - { at: 5s, crash: leader of orders-0 }
+)";
+
+bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+
+Scenario scenario_of(const std::string& text) {
+  const Loaded loaded = load_scenario("s.yaml", text);
+  REQUIRE(loaded.scenarios.size() == 1);
+  return loaded.scenarios.front();
+}
+
+// Checks in an empty folder that the output of `shrink` is valid and fails.
+Scenario checked_output(const CliResult& shrunk, int status = exit_code::holds) {
+  INFO(shrunk.out << shrunk.err);
+  REQUIRE(shrunk.code == status);
+  const Scratch scratch;
+  const std::string file = scratch.write(shrunk.out);
+  CHECK(run_cli({"check", file}).code == exit_code::holds);
+  CHECK(run_cli({"run", file, "--quiet"}).code == exit_code::fails);
+  return scenario_of(shrunk.out);
+}
+
+}  // namespace
+
+TEST_CASE("a failure among 50 harmless faults shrinks to the two entries that it needs", "[shrink]") {
+  std::string text = kLoss;
+  const std::string harmless[] = {"freeze: web", "degrade: web, latency: +5ms", "slow_disk: random broker, by: 2x",
+                                  "isolate: web", "clock: web, by: +1ms"};
+  for (std::size_t i = 0; i < 50; ++i) text += "  - { at: 1s..7s, " + harmless[i % 5] + ", for: 10ms..50ms }\n";
+  const Scratch scratch;
+  const std::string file = scratch.write(text);
+  for (const char* seed : {"1", "2", "3"}) {
+    const CliResult shrunk = run_cli({"shrink", file, "--seed", seed, "--jobs", "1"});
+    INFO(shrunk.out);
+    const Scenario small = checked_output(shrunk);
+    REQUIRE(small.timeline.size() == 2);
+    CHECK(small.timeline[0].verb().name == "freeze");
+    CHECK(small.timeline[1].verb().name == "crash");
+    CHECK(small.producers.size() == 1);
+    CHECK(small.topics.size() == 1);
+    CHECK(small.duration < 8s);
+    REQUIRE(small.expect.size() == 1);
+    CHECK(small.expect.front().text == "lost(checkout) == 0");
+  }
+}
+
+TEST_CASE("the result of shrink does not depend on the threads, with or without a budget", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(kLoss);
+  for (const char* runs : {"12", "2000"}) {
+    const CliResult serial = run_cli({"shrink", file, "--max-runs", runs, "--jobs", "1"});
+    const CliResult parallel = run_cli({"shrink", file, "--max-runs", runs, "--jobs", "3"});
+    checked_output(serial);
+    CHECK(serial.out == parallel.out);
+    CHECK(serial.err == parallel.err);
+    CHECK(contains(serial.err, "--max-runs") == (runs == std::string{"12"}));
+  }
+}
+
+TEST_CASE("a timeline with fixed values has the faults of the random one", "[shrink]") {
+  const std::string text = R"(name: chaos
+duration: 10s
+topics: { orders: {} }
+timeline:
+  - { every: 3s from 1s until 8s, freeze: random broker, for: 100ms..900ms }
+  - { id: link, at: 2s..3s, cut: broker 1, from: random follower of orders-0, for: 1s }
+  - { after: link, delay: 3s..4s, crash: random broker }
+)";
+  const auto original = std::make_shared<const Scenario>(scenario_of(text));
+  const std::string pinned = scenario_text(pin_timeline(tree_of_run(*original, text, {}, {}), original));
+  INFO(pinned);
+  CHECK(scenario_of(pinned).timeline.size() == 5);
+  for (const char* part : {"every", "random", "..", "after"}) CHECK_FALSE(contains(pinned, part));
+  const Scratch scratch;
+  const auto machines = [&](const std::string& scenario, const std::string& time) {
+    const std::string out = run_cli({"state", scratch.write(scenario), "--at", time}).out;
+    return out.substr(out.find('\n'));
+  };
+  for (const char* time : {"1.05s", "1.5s", "4.05s", "4.5s", "6s", "7.05s", "7.5s"})
+    CHECK(machines(text, time) == machines(pinned, time));
+}
+
+TEST_CASE("a shrunk scenario does not fail merely because it has less load", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(R"(name: too few
+duration: 10s
+settle: 0s
+topics: { orders: {} }
+producers: { checkout: { topic: orders, rate: 20/s } }
+timeline: [{ at: 4s, crash: all brokers }]
+expect: [acked(checkout) > 150]
+)");
+  const CliResult shrunk = run_cli({"shrink", file});
+  CHECK(checked_output(shrunk).timeline.size() == 1);
+  Diagnostics ignored;
+  Node root = parse_yaml("", shrunk.out, ignored);
+  erase_field(root, "timeline");
+  CHECK(run_cli({"run", scratch.write(scenario_text(root)), "--quiet"}).code == exit_code::holds);
+}
+
+TEST_CASE("a shrunk scenario has no private values and needs no other files", "[shrink]") {
+  const Scratch scratch;
+  scratch.write("acks=1\nssl.key.password=hunter2\n", "p.properties");
+  scratch.write("90B\n100B\n400B\n", "sizes.csv");
+  const std::string file = scratch.write(kLoss + R"(variants:
+  safe: { producers.checkout.config.acks: all }
+  fast: { producers.checkout: { config: p.properties, value.size: empirical(sizes.csv) } }
+)");
+  for (const char* runs : {"1", "2000"}) {
+    const CliResult shrunk =
+        run_cli({"shrink", file, "--max-runs", runs, "--set", "producers.web.config.ssl.keystore.password=swordfish"});
+    checked_output(shrunk);
+    CHECK(contains(shrunk.out, "--variant fast"));
+    for (const char* part : {"hunter2", "swordfish", "p.properties"}) CHECK_FALSE(contains(shrunk.out, part));
+    CHECK(contains(shrunk.out, "sizes.csv") == (runs == std::string{"1"}));
+  }
+}
+
+TEST_CASE("shrink selects an expectation, and prints nothing if there is no failure to keep", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(kLoss);
+  for (const char* name : {"2", "lost", "lost(checkout)==0"})
+    CHECK(checked_output(run_cli({"shrink", file, "--of", name, "--max-runs", "1"})).expect.size() == 1);
+  const std::vector<std::string> refused[] = {{"--of", "1"},
+                                              {"--of", "3"},
+                                              {"--of", "== 0"},
+                                              {"--variant", "other"},
+                                              {"--max-runs", "0"},
+                                              {"--set", "producers.checkout.config.acks=all"},
+                                              {"--set", "expect=duplicated(web) > 0"}};
+  for (std::vector<std::string> arguments : refused) {
+    INFO(arguments.back());
+    arguments.insert(arguments.begin(), {"shrink", file});
+    const CliResult ran = run_cli(arguments);
+    CHECK(ran.code == exit_code::usage);
+    CHECK(ran.out.empty());
+    CHECK_FALSE(ran.err.empty());
+  }
+}
+
+TEST_CASE("two failures are the same only with the same invariant, or symptom and cause", "[shrink]") {
+  const Failure loss{.expectation = "lost() == 0",
+                     .value = "9",
+                     .number = 9,
+                     .side = Failure::Side::too_high,
+                     .symptom = SymptomKind::lost,
+                     .cause = Cause::initial_rebalance_delay};
+  const auto changed = [](Failure failure, auto member, auto value) {
+    failure.*member = value;
+    return failure;
+  };
+  CHECK(is_same_failure(loss, changed(loss, &Failure::number, 1), false));
+  CHECK_FALSE(is_same_failure(loss, changed(loss, &Failure::symptom, SymptomKind::failed), true));
+  CHECK_FALSE(is_same_failure(loss, changed(loss, &Failure::cause, Cause::unknown), true));
+  CHECK_FALSE(is_same_failure(loss, changed(loss, &Failure::side, Failure::Side::too_low), true));
+
+  const Failure shortage = changed(loss, &Failure::side, Failure::Side::too_low);
+  CHECK(is_same_failure(shortage, changed(shortage, &Failure::number, 1), true));
+  CHECK_FALSE(is_same_failure(shortage, changed(shortage, &Failure::number, 1), false));
+
+  const Failure violation{.invariant = "log.cpp:1: offsets rise"};
+  CHECK(is_same_failure(violation, violation, false));
+  CHECK_FALSE(is_same_failure(violation, {.invariant = "log.cpp:2: epochs rise"}, false));
+  CHECK_FALSE(is_same_failure(loss, violation, false));
+}
+
+}  // namespace kafkasim::sim::shrink_test
