@@ -112,7 +112,15 @@ class Shrinker {
     const std::optional<std::size_t> index = select_expectation(*trial.result, plan_.expectation);
     if (!index) return false;
     original_ = failure_of(*trial.result, *index);
-    needs_faults_ = passes_without_faults(*plan_.scenario, shrunk_.runs);
+    const TrialRun faultless = run_without_faults(*plan_.scenario, shrunk_.runs);
+    needs_faults_ = passes(faultless);
+    // If a value is no higher without the faults, the finding may blame a fault that did not make it too low.
+    if (const std::optional<std::size_t> failed = failed_index(faultless);
+        failed && original_.side == Failure::Side::too_low &&
+        failure_of(*faultless.result, *failed).number <= original_.number) {
+      original_.symptom.reset();
+      original_.cause = Cause::unknown;
+    }
     if (!needs_faults_ && !original_.symptom && original_.side == Failure::Side::too_low && original_.number == 0)
       throw OutputError{say("shrink.nothing-happens", {{"expectation", original_.expectation}})};
     return true;
@@ -215,24 +223,26 @@ class Shrinker {
       assessment.outcome = trial.result ? Removal::passes : Removal::unfinished;
     if (assessment.outcome == Removal::fails_differently &&
         is_same_failure(original_, assessment.failure, needs_faults_) &&
-        (!needs_faults_ || passes_without_faults(*candidate.scenario, assessment.runs)))
+        (!needs_faults_ || passes(run_without_faults(*candidate.scenario, assessment.runs))))
       assessment.outcome = Removal::fails;
     return assessment;
   }
 
-  // The faults are disabled and not removed, because other entries and the expectation may refer to them.
-  bool passes_without_faults(Scenario scenario, std::size_t& runs) const {
+  // The faults are disabled and not removed, because other entries and the expectation may refer to them. A scenario
+  // without faults is not run again, and has no result.
+  TrialRun run_without_faults(Scenario scenario, std::size_t& runs) const {
     bool has_faults = false;
     for (Entry& entry : scenario.timeline) {
       if (!entry.verb().fault) continue;
       disable_entry(entry);
       has_faults = true;
     }
-    if (!has_faults) return false;
+    if (!has_faults) return {};
     ++runs;
-    const TrialRun trial = run_bounded(std::make_shared<const Scenario>(std::move(scenario)), false);
-    return trial.result && !failed_index(trial);
+    return run_bounded(std::make_shared<const Scenario>(std::move(scenario)), false);
   }
+
+  bool passes(const TrialRun& trial) const { return trial.result && !failed_index(trial); }
 
   // The index of the original expectation, if it failed in this run.
   std::optional<std::size_t> failed_index(const TrialRun& trial) const {
@@ -278,6 +288,7 @@ class Shrinker {
     best_ = std::move(candidate);
     best_events_ = assessment.events;
     shrunk_.failure = assessment.failure;
+    if (!original_.symptom) shrunk_.failure.symptom.reset();  // the search did not keep this symptom
   }
 
   Candidate read(Node root) const { return read_candidate(plan_.scenario->file, std::move(root)); }

@@ -5,6 +5,7 @@
 #include "sim/commands/shrink/failure.hpp"
 #include "sim/commands/shrink/pinning.hpp"
 #include "sim/commands/shrink/scenario_tree.hpp"
+#include "sim/commands/shrink/shrinker.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
@@ -39,9 +40,9 @@ Scenario scenario_of(const std::string& text) {
 }
 
 // Checks in an empty folder that the output of `shrink` is valid and fails.
-Scenario checked_output(const CliResult& shrunk, int status = exit_code::holds) {
+Scenario checked_output(const CliResult& shrunk) {
   INFO(shrunk.out << shrunk.err);
-  REQUIRE(shrunk.code == status);
+  REQUIRE(shrunk.code == exit_code::holds);
   const Scratch scratch;
   const std::string file = scratch.write(shrunk.out);
   CHECK(run_cli({"check", file}).code == exit_code::holds);
@@ -125,6 +126,27 @@ expect: [acked(checkout) > 150]
   Node root = parse_yaml("", shrunk.out, ignored);
   erase_field(root, "timeline");
   CHECK(run_cli({"run", scratch.write(scenario_text(root)), "--quiet"}).code == exit_code::holds);
+
+  // This bound is out of reach even without the crash. The load must still give as many records as before.
+  const CliResult unreachable = run_cli({"shrink", file, "--set", "expect=acked(checkout) > 9999"});
+  const Scenario small = checked_output(unreachable);
+  CHECK(small.producers.size() == 1);
+  CHECK(small.duration >= 4s);
+}
+
+TEST_CASE("an interrupted search gives a failing scenario and reports no checks", "[shrink]") {
+  ShrinkPlan plan{std::make_shared<const Scenario>(scenario_of(kLoss)), kLoss, {}, "", 2000, 2, {}};
+  plan.progress = [](std::size_t runs, const Complexity& /*best*/) {
+    if (runs > 15) run_limits.requested = StopReason::interrupt;
+  };
+  const std::optional<ShrunkScenario> shrunk = shrink(plan);
+  run_limits.requested = StopReason::none;
+  REQUIRE(shrunk);
+  CHECK(shrunk->stop == StopReason::interrupt);
+  CHECK_FALSE(shrunk->complete);
+  CHECK(shrunk->removals.empty());
+  CHECK_FALSE(shrunk->failing_seeds);
+  checked_output({exit_code::holds, shrunk_file(plan, *shrunk), ""});
 }
 
 TEST_CASE("a shrunk scenario has no private values and needs no other files", "[shrink]") {
