@@ -4,6 +4,9 @@
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/runner/exit_code.hpp"
 #include "sim/commands/runner/load.hpp"
+#include "sim/commands/sweep/grid.hpp"
+#include "sim/commands/sweep/sweep_text.hpp"
+#include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 
@@ -44,10 +47,19 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
   std::vector<std::string> files;
   for (const std::string& name : names) files.push_back(scenario_file(name));
   bool failed = false;
-  const auto loaded = load_files(files, {sets, std::nullopt}, terminal, failed);
+  std::vector<std::string> texts;
+  const auto loaded = load_files(files, {sets, std::nullopt}, terminal, failed, &texts);
   for (std::size_t i = 0; i < loaded.size(); ++i) {
+    std::optional<SweepGrid> grid;
+    if (has_sweep_key(texts[i])) {
+      grid = load_grid({files[i], sets}, texts[i], loaded[i], terminal);
+      failed = failed || !grid;
+      if (!grid) continue;
+      terminal.err << invalid_cells_text(grid->definition, terminal);
+    }
     terminal.out << printable_line(files[i]) << ": ok";
     if (loaded[i].size() > 1) terminal.out << ", " << loaded[i].size() << " variants";
+    if (grid) terminal.out << ", a sweep of " << counted(grid->definition.runs(), "run");
     terminal.out << "\n";
     // Variants have most of it in common.
     if (!loaded[i].empty()) tell_memory(*loaded[i].front(), terminal.out);

@@ -110,6 +110,28 @@ std::span<const CommandText> command_texts() {
        {{"Find a small scenario that loses records",
          "kafkasim shrink acks-and-a-leader-crash --variant acks-1 --set 'expect=lost()==0' --max-runs 50"}},
        "0 if it printed a scenario, 2 if the run does not fail."},
+      {"sweep",
+       "Run a scenario with many settings and random seeds",
+       "Runs every combination of the varied settings with every random seed. Such a combination is a cell. The "
+       "settings come from `--vary` and from the scenario's `sweep` key, and the variants are one more axis. For each "
+       "cell it prints the mean of each `show` metric with its confidence interval, and how many runs failed.\n\n"
+       "With `--out`, the same command resumes an interrupted sweep. The results do not depend on threads, shards or "
+       "interruptions.",
+       {{"Compare three values of a setting",
+         "kafkasim sweep acks-and-a-leader-crash --variant acks-all --seeds 3 --vary "
+         "producers.checkout.config.linger.ms=0,20,100"},
+        {"Find the pause of the followers from which records are lost",
+         "kafkasim sweep acks-and-a-leader-crash --seeds 1 --of 'lost() < 100' "
+         "--boundary timeline.pause.for=1s..3s"},
+        {"Run the first half of a sweep", "kafkasim sweep acks-and-a-leader-crash --seeds 2 --shard 0/2 > part0"},
+        {"Run the second half", "kafkasim sweep acks-and-a-leader-crash --seeds 2 --shard 1/2 > part1"}},
+       "0 if all expectations hold in all runs, 1 if one fails. A complete shard always gives 0."},
+      {"merge",
+       "Combine the shards of a sweep",
+       "Reads the outputs of `kafkasim sweep --shard`, and gives the same tables and files as a sweep on one machine. "
+       "It names each shard that is missing, incomplete or from another sweep, and then writes nothing.",
+       {{"Combine two shards", "kafkasim merge part0 part1 --out study"}},
+       "0 if all expectations hold in all runs, 1 if one fails."},
       {"plot",
        "Draw the plots of a result directory",
        "Draws latency, consumer lag, throughput, availability and rebalance pauses as SVG and PNG files in the result "

@@ -98,6 +98,8 @@ struct Arguments {
   WhyOptions why;
   ExploreOptions explore;
   ShrinkOptions shrink;
+  SweepOptions sweep;
+  std::vector<std::string> shard_files;
   std::vector<std::string> check_files, check_sets, words, import_files;
   std::string plot_directory;
   ReportOptions report;
@@ -232,6 +234,48 @@ void describe_shrink(CLI::App& shrink, Arguments& arguments) {
   add_limits(shrink, arguments);
 }
 
+void add_sweep_output(CLI::App& command, SweepOutput& output) {
+  add(command, "--out", "DIR", output.directory,
+      "Write the runs, their statistics and the scenario to this directory. Runs that it already has are kept.")
+      ->check([](const std::string& text) -> std::string { return text.empty() ? "needs a directory" : ""; });
+  CLI::Option* csv = command.add_flag("--csv", output.csv, "Print the content of runs.csv instead of the tables.");
+  command.add_flag("--json", output.json, "Print the content of runs.ndjson instead of the tables.")->excludes(csv);
+}
+
+void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
+  SweepOptions& options = arguments.sweep;
+  sweep.add_option("FILE", options.file, "A scenario file or the name of a lesson.")->required();
+  add(sweep, "--vary", "PATH=VALUES", options.vary,
+      "Add an axis. VALUES is a list such as `0,5,20`, or a range such as `1..8`, `2s..12s step 500ms` or "
+      "`1000/s..64000/s x2`. You can repeat this option.");
+  add(sweep, "--seeds", "N|A..B", arguments.seeds,
+      "Run each cell with the random seeds from 1 to N, or from A to B (default: `sweep.seeds`, or 10).")
+      ->check([](const std::string& text) { return check_seeds(text, kMostSeeds); });
+  add(sweep, "--baseline", "PATH=VALUE", options.baseline,
+      "Compare each cell with the cell that has this value, as in `variant=acks-1`. You can repeat this option.");
+  add(sweep, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
+  add_sets(sweep, options.sets);
+  add_jobs(sweep, options.jobs);
+  add_sweep_output(sweep, options.output);
+  sweep.add_flag("--dry-run", options.dry_run, "Check all cells, count the runs, and estimate the time from one run.")
+      ->excludes("--csv", "--json");
+  add(sweep, "--shard", "I/N", options.shard,
+      "Run only part I of N, and print it for `kafkasim merge`. I is from 0 to N-1.")
+      ->excludes("--out", "--csv", "--json");
+  add(sweep, "--boundary", "PATH=LOW..HIGH", options.boundary,
+      "Search this range for the values at which an expectation starts to fail.")
+      ->excludes("--baseline");
+  add(sweep, "--of", "EXPECTATION", options.expectation,
+      "The expectation of the search: its number in `expect`, a part of its text, or a new condition (default: all).")
+      ->needs("--boundary");
+  add(sweep, "--precision", "STEP", options.precision,
+      "The distance at which the search stops, such as 100ms (default: about 1/200 of the range).")
+      ->needs("--boundary");
+  add_limits(sweep, arguments);
+  merge.add_option("PART", arguments.shard_files, "Files with the output of `kafkasim sweep --shard`.")->required();
+  add_sweep_output(merge, options.output);
+}
+
 void describe_drill(CLI::App& drill, DrillOptions& options) {
   drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
   drill.add_flag("--list", options.list, "Only list the questions.");
@@ -260,6 +304,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   describe_why(command("why"), command("state"), arguments);
   describe_explore(command("explore"), arguments.explore);
   describe_shrink(command("shrink"), arguments);
+  describe_sweep(command("sweep"), command("merge"), arguments);
   describe_drill(command("drill"), arguments.drill);
   describe_assign(command("assign"), arguments.assign);
   command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
@@ -302,7 +347,7 @@ CommandHelp help_of(const CLI::App& command) {
 
 void take_seeds(Arguments& arguments) {
   if (arguments.seeds.empty()) return;
-  const auto range = arguments.run.seeds = seed_range(arguments.seeds);
+  const auto range = arguments.run.seeds = arguments.sweep.seeds = seed_range(arguments.seeds);
   arguments.why.seeds = range ? range->second - range->first + 1 : 0;
   if (arguments.seeds.find("..") != std::string::npos) arguments.why.seed_range = range;
 }
@@ -317,6 +362,8 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
   if (app.got_subcommand("explore")) return explore_command(arguments.explore, terminal);
   if (app.got_subcommand("shrink")) return shrink_command(arguments.shrink, terminal);
+  if (app.got_subcommand("sweep")) return sweep_command(arguments.sweep, terminal);
+  if (app.got_subcommand("merge")) return merge_command(arguments.shard_files, arguments.sweep.output, terminal);
   if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
   if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
   if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);

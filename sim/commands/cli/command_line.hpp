@@ -70,6 +70,23 @@ struct ExploreOptions {
   bool json = false;
 };
 
+struct SweepOutput {
+  std::string directory;  // empty: none
+  bool csv = false, json = false;
+};
+
+struct SweepOptions {
+  std::string file;
+  std::vector<std::string> vary, baseline, sets, variants;
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds;  // first and last
+  std::size_t jobs = 0;                                          // 0 = all cores
+  std::optional<std::string> shard;                              // I/N
+  std::optional<std::string> boundary;                           // PATH=LOW..HIGH
+  std::string expectation, precision;                            // of the boundary; empty: the default
+  bool dry_run = false;
+  SweepOutput output;
+};
+
 struct DrillOptions {
   std::vector<std::string> words;  // of the lessons; or scenario files
   std::optional<std::uint64_t> seed;
@@ -84,6 +101,10 @@ int why_command(const WhyOptions& options, const Terminal& terminal);
 int state_command(const WhyOptions& options, const Terminal& terminal);
 /// Where a crash makes a pipeline lose or repeat work. Code 1 when one does.
 int explore_command(const ExploreOptions& options, const Terminal& terminal);
+/// Runs a scenario for each combination of settings and each random seed.
+int sweep_command(const SweepOptions& options, const Terminal& terminal);
+/// Combines the outputs of `sweep --shard`.
+int merge_command(const std::vector<std::string>& files, const SweepOutput& output, const Terminal& terminal);
 int check_command(const std::vector<std::string>& files, const std::vector<std::string>& sets,
                   const Terminal& terminal);
 /// The lessons that are relevant to the words, or all lessons. Without `all`, a search shows only the best hits.

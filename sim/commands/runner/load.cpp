@@ -43,6 +43,14 @@ void make_harmless(std::string& source) {
 
 }  // namespace
 
+void make_printable(std::vector<Diagnostic>& findings) {
+  for (Diagnostic& finding : findings) {
+    finding.message = printable(finding.message);
+    finding.place.file = printable_line(finding.place.file);
+    make_harmless(finding.source);
+  }
+}
+
 LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions& options) {
   LoadedFiles all;
   for (const std::string& file : files) {
@@ -62,11 +70,7 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
     for (Scenario& scenario : loaded.scenarios)
       all.scenarios.back().push_back(std::make_shared<const Scenario>(std::move(scenario)));
   }
-  for (Diagnostic& finding : all.findings) {
-    finding.message = printable(finding.message);
-    finding.place.file = printable_line(finding.place.file);
-    make_harmless(finding.source);
-  }
+  make_printable(all.findings);
   if (has_errors(all.findings)) all.scenarios.clear();
   return all;
 }

@@ -24,6 +24,9 @@ std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>&
                                                  const Terminal& terminal, bool& failed,
                                                  std::vector<std::string>* texts = nullptr);
 
+/// Escapes the characters that a terminal would obey.
+void make_printable(std::vector<Diagnostic>& findings);
+
 /// Removes the variants that are not wanted; an empty list wants all. Throws OutputError for an unknown name.
 void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted);
 

@@ -26,12 +26,23 @@ std::string time_left(Duration spent, double share) {
   return ", about " + short_duration(std::chrono::seconds{seconds}) + " left";
 }
 
-void Progress::show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way) {
-  if (!due()) return;
+std::string Progress::count_text(std::size_t done, std::size_t of, const char* noun, std::size_t failed,
+                                 double under_way) const {
   std::string line =
-      grouped(static_cast<std::int64_t>(done)) + " of " + grouped(static_cast<std::int64_t>(of)) + " runs";
+      grouped(static_cast<std::int64_t>(done)) + " of " + grouped(static_cast<std::int64_t>(of)) + " " + noun;
   if (failed > 0) line += ", " + grouped(static_cast<std::int64_t>(failed)) + " failed";
-  put(line + time_left(spent(), (static_cast<double>(done) + under_way) / static_cast<double>(of)));
+  return line + time_left(spent(), (static_cast<double>(done) + under_way) / static_cast<double>(of));
+}
+
+void Progress::show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way) {
+  if (due()) put(count_text(done, of, "runs", failed, under_way));
+}
+
+void Progress::show_bar(std::size_t done, std::size_t of, const char* noun, std::size_t failed) {
+  constexpr std::size_t kBarWidth = 20;
+  if (!due()) return;
+  put("[" + pad_right(std::string(kBarWidth * done / of, '#'), kBarWidth) + "] " +
+      count_text(done, of, noun, failed, 0));
 }
 
 void Progress::show_search(const std::string& what) {

@@ -26,12 +26,16 @@ class Progress {
   /// The same of many runs: how many of them are done, how many failed. `under_way`: what is done of those that are
   /// not, in runs.
   void show_runs(std::size_t done, std::size_t of, std::size_t failed, double under_way = 0);
+  /// Like show_runs(), with a bar in front. `noun` is a plural, such as "runs".
+  void show_bar(std::size_t done, std::size_t of, const char* noun, std::size_t failed);
   /// Work whose end nobody knows: how long it has taken so far.
   void show_search(const std::string& what);
   void clear();
 
  private:
   bool due();
+  std::string count_text(std::size_t done, std::size_t of, const char* noun, std::size_t failed,
+                         double under_way) const;
   void put(const std::string& line);
   std::size_t room() const;  // columns of the terminal's row
   Duration spent() const;

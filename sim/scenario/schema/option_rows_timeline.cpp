@@ -40,6 +40,16 @@ constexpr Option kRowsAfterVerbs[] = {
     {"variants", K::named, "",
      "Runs the scenario several times with different settings. It maps each variant's name to its overrides, which "
      "are a map from path to value."},
+    {"sweep", K::section, "",
+     "The settings and random seeds that `kafkasim sweep` combines. `kafkasim check` validates this key, and the "
+     "other commands ignore it."},
+    {"sweep/vary", K::free_form, "",
+     "The axes of the sweep. It maps a path, as for `--set`, to a list of values or to a range such as `1..8`, "
+     "`2s..12s step 500ms` or `1000/s..64000/s x2`.", "{ cluster.brokers: [3, 5] }", "{ cluster.brokers: [3, 5] }"},
+    {"sweep/seeds", K::free_form, "10", "The random seeds of each cell: a count or a range.", "1..30", "30 or 1..30"},
+    {"sweep/baseline", K::free_form, "the first value of the first axis that is not numeric",
+     "The cell with which the others are compared. It maps the path of an axis, or `variant`, to one of its values.",
+     "{ cluster.brokers: 3 }", "{ cluster.brokers: 3 }"},
     {"expect", K::lines, "",
      "The conditions that the run must meet. If one is false, the run is reported as failed. An item is a condition, "
      "`any:` with a list of alternatives, or `VARIANT:` with conditions for that variant only.",

@@ -13,7 +13,6 @@ constexpr Option unmodelled(std::string_view path, std::string_view doc = "") {
 }
 
 constexpr Option kUnmodelledRows[] = {
-    unmodelled("sweep", "Parameter sweeps. Use `variants` and `--seeds` instead."),
     unmodelled("cluster/combined", "Nodes that are both broker and controller."),
     unmodelled("cluster/zookeeper", "ZooKeeper mode."),
     unmodelled("cluster/features/group.version", "The feature level of the consumer group protocol (KIP-848)."),

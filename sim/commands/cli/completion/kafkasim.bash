@@ -3,7 +3,7 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore shrink check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
     return
   fi
   case $before in
@@ -12,6 +12,7 @@ _kafkasim() {
     --metrics | --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
     --report) COMPREPLY=($(compgen -f -- "$current")); return ;;
     --out) COMPREPLY=($(compgen -d -- "$current")); return ;;
+    --vary | --baseline | --shard | --boundary | --precision) return ;;
     --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-runs | --max-events | --timeout) return ;;
   esac
   case $command in
@@ -41,6 +42,13 @@ _kafkasim() {
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
+    sweep)
+      if [ "${current#-}" != "$current" ]; then
+        COMPREPLY=($(compgen -W "--vary --seeds --baseline --variant --set --jobs --out --csv --json --dry-run --shard --boundary --of --precision --max-events --timeout --help" -- "$current"))
+      else
+        COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
+      fi ;;
+    merge) COMPREPLY=($(compgen -W "--out --csv --json --help" -- "$current") $(compgen -f -- "$current")) ;;
     check)
       if [ "${current#-}" != "$current" ]; then
         COMPREPLY=($(compgen -W "--set --help" -- "$current"))

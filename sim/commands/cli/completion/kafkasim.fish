@@ -1,11 +1,13 @@
 # fish completion of kafkasim
-set -l commands run why state explore shrink check list drill import schema metrics plot report compare assign
+set -l commands run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign
 complete -c kafkasim -f
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a run -d 'Run scenarios and print a summary'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a why -d 'Explain a problem and try fixes'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a state -d 'Show the cluster at one point in time'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a explore -d 'Try a crash at every step of record processing'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a shrink -d 'Reduce a failing run to a small scenario'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a sweep -d 'Run a scenario with many settings and random seeds'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a merge -d 'Combine the shards of a sweep'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a check -d 'Report all errors in scenario files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a list -d 'Search the lessons'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a drill -d 'Practise with interview questions'
@@ -42,5 +44,13 @@ complete -c kafkasim -n "__fish_seen_subcommand_from run" -l metrics -x -a 'few 
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l report -r -F
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l log -x -a 'trace debug info warn error off'
+complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -F
+for option in vary seeds baseline variant set jobs shard boundary of precision max-events timeout
+  complete -c kafkasim -n "__fish_seen_subcommand_from sweep" -l $option -x
+end
+complete -c kafkasim -n "__fish_seen_subcommand_from sweep" -l dry-run
+complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l out -r
+complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l csv
+complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from state" -l group -x
 complete -c kafkasim -n "__fish_seen_subcommand_from assign" -a 'range roundrobin'

@@ -1,0 +1,173 @@
+#include "sim/commands/sweep/axis.hpp"
+
+#include <cmath>
+#include <set>
+
+#include "sim/commands/sweep/unit_number.hpp"
+#include "sim/common/util/utf8.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using ValueTexts = std::vector<std::string>;
+
+// Splits at the commas that are outside of brackets and quotes.
+ValueTexts split_values(std::string_view text) {
+  ValueTexts pieces(1);
+  int depth = 0;
+  char quote = 0;
+  for (const char c : text) {
+    if (quote != 0)
+      quote = c == quote ? '\0' : quote;
+    else if (c == '"' || c == '\'')
+      quote = c;
+    else if (c == '(' || c == '[' || c == '{')
+      ++depth;
+    else if (c == ')' || c == ']' || c == '}')
+      --depth;
+    if (c == ',' && depth == 0 && quote == 0)
+      pieces.emplace_back();
+    else
+      pieces.back() += c;
+  }
+  for (std::string& piece : pieces) piece = std::string{trimmed(piece)};
+  return pieces;
+}
+
+Read<ValueTexts> linear_range(UnitNumber low, const UnitNumber& high, std::string_view step_text) {
+  std::optional<UnitNumber> step = read_unit_number(step_text);
+  if (!step || step->amount == 0 || step->kind != low.kind)
+    return unreadable<ValueTexts>("the step must be above 0 and have a unit like the ends, as in 2s..12s step 500ms");
+  ValueTexts texts;
+  for (std::int64_t i = 0; i <= (high.amount - low.amount) / step->amount && texts.size() <= kMaxCells; ++i)
+    texts.push_back(amount_text(low.amount + i * step->amount, low));
+  return {texts, ""};
+}
+
+Read<ValueTexts> geometric_range(const UnitNumber& low, const UnitNumber& high, std::string_view factor_text) {
+  const std::optional<UnitNumber> factor = read_unit_number(factor_text);
+  if (!factor || !factor->suffix.empty() || factor->number() < 1.001 || low.amount == 0)
+    return unreadable<ValueTexts>("a range with a factor needs a start above 0 and a factor above 1, as in 1..64 x2");
+  const std::int64_t resolution = resolution_between(low, high);
+  const double last = static_cast<double>(high.amount / resolution);
+  ValueTexts texts;
+  for (double steps = static_cast<double>(low.amount / resolution); std::round(steps) <= last;
+       steps *= factor->number()) {
+    const std::string text = amount_text(std::llround(steps) * resolution, low);
+    if (texts.empty() || texts.back() != text) texts.push_back(text);
+  }
+  return {texts, ""};
+}
+
+// Expands "A..B", "A..B step S" or "A..B xF". Any other text is a single value.
+Read<ValueTexts> expand_range(const std::string& piece) {
+  const std::size_t dots = piece.find("..");
+  std::optional<UnitNumber> low = dots == std::string::npos ? std::nullopt : read_unit_number(piece.substr(0, dots));
+  if (!low) return {{piece}, ""};
+  const std::size_t step = piece.find(" step ", dots), factor = piece.find(" x", dots);
+  std::optional<UnitNumber> high = read_unit_number(piece.substr(0, std::min(step, factor)).substr(dots + 2));
+  if (!high || !unify_kinds(*low, *high) || low->amount > high->amount)
+    return unreadable<ValueTexts>(in_quotes(piece) + " is not a range from a lower to a higher value, such as 1..8, " +
+                                  "2s..12s step 500ms or 1000/s..64000/s x2");
+  if (step != std::string::npos) return linear_range(*low, *high, piece.substr(step + 6));
+  if (factor != std::string::npos) return geometric_range(*low, *high, piece.substr(factor + 2));
+  if (low->suffix.empty() && resolution_between(*low, *high) == low->kind->per_unit)
+    return linear_range(*low, *high, "1");
+  return unreadable<ValueTexts>("the range " + in_quotes(piece) +
+                                " needs a step or a factor, as in 2s..12s step 500ms or 1s..8s x2");
+}
+
+// The shortest form of a list item that --set reads as the same value.
+std::string item_text(const Node& item) {
+  Diagnostics problems;
+  const Node plain = parse_yaml("", item.text, problems);
+  if (item.is_text() && plain.is_text() && plain.text == item.text && !problems.has_errors()) return item.text;
+  std::string text = yaml_text(item, YamlStyle::one_line);
+  while (text.ends_with('\n')) text.pop_back();
+  return text;
+}
+
+Read<ValueTexts> value_texts(const Node& values) {
+  ValueTexts texts;
+  for (const Node& item : values.items) texts.push_back(item.kind == Node::Kind::nothing ? "" : item_text(item));
+  if (values.is_text())
+    for (const std::string& piece : split_values(values.text)) {
+      const Read<ValueTexts> range = expand_range(piece);
+      if (!range.ok()) return range;
+      texts.insert(texts.end(), range.value.begin(), range.value.end());
+      if (texts.size() > kMaxCells) break;
+    }
+  if (texts.empty() || std::find(texts.begin(), texts.end(), "") != texts.end())
+    return unreadable<ValueTexts>("a value is missing; write a list such as [0, 5, 20] or a range such as 1..8");
+  if (texts.size() > kMaxCells)
+    return unreadable<ValueTexts>("a sweep can have at most 10,000 cells; use fewer values");
+  return {texts, ""};
+}
+
+// The messages never contain a value, because the value of a setting that is not modelled may be a password.
+std::string axis_problem(const std::string& path, const ValueTexts& texts) {
+  const std::string first_key = path.substr(0, path.find('.'));
+  if (first_key == "seed") return "'seed' cannot be an axis; use --seeds or 'sweep.seeds'";
+  if (first_key == kVariantAxis) return "the variants are an axis already; select some of them with --variant";
+  if (first_key == "show" || first_key == "sweep" || first_key == "name" || first_key == "about" || first_key == "ask")
+    return in_quotes(first_key) + " cannot be an axis, because it does not change a run";
+  bool unmodelled = is_unmodelled_key(path);
+  for (const std::string& text : texts) {
+    if (find_invalid_utf8(path + text) != std::string::npos) return "the path or a value is not valid UTF-8";
+    Diagnostics ignored;
+    Node value = parse_yaml("", text, ignored);
+    unmodelled = unmodelled || redact_values(value, path.ends_with("config"));
+  }
+  if (!unmodelled) return "";
+  return in_quotes(path) + " varies a Kafka setting that is not modelled, so it cannot change the results (see " +
+         "docs/kafka-settings.md)";
+}
+
+}  // namespace
+
+std::optional<std::size_t> SweepAxis::find(std::string_view text) const {
+  for (std::size_t i = 0; i < values.size(); ++i)
+    if (values[i].text == text) return i;
+  return std::nullopt;
+}
+
+SweepAxis make_axis(const std::string& path, const std::vector<std::string>& texts) {
+  SweepAxis axis{path};
+  for (const std::string& text : texts) axis.values.push_back({text});
+  std::vector<UnitNumber> quantities;
+  std::optional<UnitNumber> model;
+  for (const std::string& text : texts) {
+    std::optional<UnitNumber> quantity = read_unit_number(text);
+    if (!model) model = quantity;
+    if (!quantity || !unify_kinds(*model, *quantity)) return axis;
+    quantities.push_back(*quantity);
+  }
+  // The values of acks are levels, not amounts.
+  if (!model || path == kVariantAxis || path.ends_with(".acks")) return axis;
+  for (std::size_t i = 0; i < texts.size(); ++i) axis.values[i].number = quantities[i].number();
+  axis.kind = model->kind->name;
+  axis.unit = model->kind->unit;
+  if (!axis.unit.empty()) return axis;
+  // Kafka's settings have their unit in their name.
+  if (path.ends_with(".ms")) return {path, "duration", "ms", axis.values};
+  for (const char* ending : {".bytes", ".batch.size", ".buffer.memory", ".max.request.size"})
+    if (path.ends_with(ending)) return {path, "size", "bytes", axis.values};
+  return axis;
+}
+
+SweepAxis read_axis(const std::string& path, const Node& values, const Place& place, Diagnostics& diagnostics) {
+  const Read<ValueTexts> texts = value_texts(values);
+  std::string problem = axis_problem(path, texts.value);
+  if (problem.empty()) problem = texts.problem;
+  const SweepAxis axis = make_axis(path, texts.value);
+  std::set<std::string> seen;
+  for (const SweepValue& value : axis.values)
+    if (!seen.insert(value.number ? decimal_text(*value.number) : value.text).second && problem.empty())
+      problem = "the value " + in_quotes(value.text) + " occurs twice; remove one";
+  if (!problem.empty()) diagnostics.error(place, problem);
+  return axis;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,77 @@
+#include "sim/commands/sweep/run_record.hpp"
+
+#include <array>
+#include <cstdlib>
+
+#include "sim/commands/sweep/unit_number.hpp"
+#include "sim/present/terminal/shell_text.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::array<std::string_view, 4> kStatusNames{"passed", "failed", "stalled", "broken"};
+
+std::optional<RunStatus> status_in(const JsonValue& line) {
+  for (std::size_t i = 0; i < kStatusNames.size(); ++i)
+    if (line["status"].string() == kStatusNames[i]) return static_cast<RunStatus>(i);
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<double> RunRecord::value(const std::string& metric) const {
+  const auto found = values.find(metric);
+  return found == values.end() ? std::nullopt : std::optional{found->second};
+}
+
+std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
+  JsonWriter json{JsonWriter::Style::one_line};
+  json.begin_object();
+  write_cell(json.key("cell"), sweep, record.cell);
+  json.key("seed").raw(std::to_string(record.seed));
+  json.key("fingerprint").string(record.fingerprint);
+  json.key("status").string(kStatusNames[static_cast<std::size_t>(record.status)]);
+  json.key("expectations").begin_array();
+  for (const auto& [text, holds] : record.expectations) {
+    json.begin_object();
+    json.key("text").string(text);
+    json.key("holds").boolean(holds);
+    json.end_object();
+  }
+  json.end_array();
+  json.key("measures").begin_object();
+  for (const SweepMetric& metric : sweep.metrics) {
+    const std::optional<double> value = record.value(metric.name);
+    json.key(metric.name).raw(value ? decimal_text(*value) : "null");
+  }
+  json.end_object();
+  if (!record.error.empty()) {
+    json.key("error").string(record.error);
+    json.key("replay").string("kafkasim run " + shell_word(sweep.file) + set_options(sweep.sets) +
+                              sweep.run_options(record.cell, record.seed));
+  }
+  json.end_object();
+  return json.text() + "\n";
+}
+
+bool is_record(const JsonValue& line) {
+  return line["cell"].is_object() && line["seed"].unsigned_integer() && status_in(line) && line["measures"].is_object();
+}
+
+std::optional<RunRecord> read_run_record(const JsonValue& line, const SweepDefinition& sweep) {
+  if (!is_record(line)) return std::nullopt;
+  const std::optional<std::size_t> cell = read_cell(line["cell"], sweep);
+  const std::uint64_t seed = *line["seed"].unsigned_integer();
+  if (!cell || !sweep.is_valid(*cell) || seed < sweep.first_seed || seed > sweep.last_seed) return std::nullopt;
+  RunRecord record{*cell, seed, line["fingerprint"].string(), *status_in(line)};
+  for (const JsonValue& expectation : line["expectations"].elements())
+    record.expectations.emplace_back(expectation["text"].string(), expectation["holds"].text() == "true");
+  const JsonValue values = line["measures"];
+  for (const SweepMetric& metric : sweep.metrics)
+    if (const std::string text = values[metric.name].text(); !text.empty() && text != "null")
+      record.values[metric.name] = std::strtod(text.c_str(), nullptr);
+  record.error = line["error"].string();
+  return record;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,39 @@
+// What a sweep keeps of one run, and its line in runs.ndjson and in a shard. A line names its cell and its metrics, so
+// it remains valid when the sweep gets more values or seeds.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/commands/sweep/definition.hpp"
+
+namespace kafkasim::sim {
+
+/// `stalled`: the simulated time stopped advancing. `broken`: the simulator violated an invariant.
+enum class RunStatus : std::uint8_t { passed, failed, stalled, broken };
+
+struct RunRecord {
+  std::size_t cell = 0;
+  std::uint64_t seed = 0;
+  std::string fingerprint{};  // empty if the run did not finish
+  RunStatus status = RunStatus::passed;
+  std::vector<std::pair<std::string, bool>> expectations{};  // the text, and whether it holds
+  std::map<std::string, double> values{};                    // by metric; without those that have no value
+  std::string error{};                                       // why the run did not finish
+
+  std::optional<double> value(const std::string& metric) const;
+};
+
+/// Returns the line with its line break.
+std::string record_line(const RunRecord& record, const SweepDefinition& sweep);
+
+/// Whether the value is the line of a run, of this sweep or of another one.
+bool is_record(const JsonValue& line);
+/// Returns nullopt if the value is not the line of a run of this sweep.
+std::optional<RunRecord> read_run_record(const JsonValue& line, const SweepDefinition& sweep);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,198 @@
+#include "sim/commands/sweep/sweep_runs.hpp"
+
+#include <atomic>
+#include <mutex>
+#include <set>
+
+#include "core/base/invariant.hpp"
+#include "sim/commands/sweep/boundary_search.hpp"
+#include "sim/common/util/parallel.hpp"
+#include "sim/common/util/run_limits.hpp"
+#include "sim/present/terminal/progress.hpp"
+#include "sim/run/expect/compiled.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/run/expect/type_check.hpp"
+#include "sim/run/simulation/simulation.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::optional<double> number_of(const Value& value) {
+  if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
+  const double divisor = value.kind == Value::Kind::duration ? 1e6 : static_cast<double>(value.divisor);
+  return static_cast<double>(value.number) / divisor;
+}
+
+// Returns nullopt if a mean of such values has no meaning.
+std::optional<std::string> unit_of(Dimension dimension) {
+  switch (dimension) {
+    case Dimension::duration:
+      return "ms";
+    case Dimension::size:
+      return "bytes";
+    case Dimension::share:
+      return "%";
+    case Dimension::rate:
+      return "records/s";
+    case Dimension::any:
+    case Dimension::count:
+    case Dimension::flag:
+      return "";
+    default:
+      return std::nullopt;
+  }
+}
+
+struct MetricSource {
+  SweepMetric metric;
+  std::optional<std::size_t> shown{};  // the line of `show`; nullopt for a default metric
+};
+
+std::vector<MetricSource> default_metrics(const Scenario& scenario) {
+  std::vector<MetricSource> sources;
+  const auto add = [&](const char* function, const std::string& client, const char* rest, const char* unit) {
+    const std::string expression = function + ("(" + client) + rest + ")";
+    sources.push_back({{expression, expression, unit}});
+  };
+  std::set<std::string> producers;  // the instances of a producer count together
+  for (const ProducerSpec& producer : scenario.producers) {
+    const std::string name = producer.name.substr(0, producer.name.find('/'));
+    if (!producers.insert(name).second) continue;
+    add("throughput", name, "", "records/s");
+    add("latency", name, ", p50", "ms");
+    add("latency", name, ", p99", "ms");
+    add("gap", name, "", "ms");
+    for (const char* count : {"failed", "lost", "duplicated"}) add(count, name, "", "");
+  }
+  for (const GroupSpec& group : scenario.consumers) {
+    add("end_to_end", group.name, ", p99", "ms");
+    for (const char* count : {"redelivered", "skipped"}) add(count, group.name, "", "");
+  }
+  for (const SenderSpec& sender : scenario.senders)
+    for (const char* count : {"acked", "failed", "lost"}) add(count, sender.name, "", "");
+  for (const QueueGroupSpec& receivers : scenario.receivers)
+    for (const char* count : {"processed", "redelivered"}) add(count, receivers.name, "", "");
+  return sources;
+}
+
+std::vector<MetricSource> metric_sources(const Scenario& scenario, Diagnostics& diagnostics) {
+  std::vector<MetricSource> sources;
+  std::set<std::string> names{kThroughputMetric, kNotTakenMetric, kFailedMetric};
+  for (std::size_t i = 0; i < scenario.show.size(); ++i) {
+    const ShowLine& line = scenario.show[i];
+    std::vector<Diagnostic> none;
+    const Condition compiled = compile_shown(line, scenario, none);
+    const auto unit = compiled.line() ? unit_of(dimension_of(compiled.line()->test.left)) : std::nullopt;
+    const std::string& name = line.label.empty() || names.contains(line.label) ? line.text : line.label;
+    if (!unit)
+      diagnostics.warning({scenario.file}, in_quotes(line.text) + " is not a quantity, so the sweep leaves it out");
+    else if (names.insert(name).second)
+      sources.push_back({{name, line.text, *unit}, i});
+  }
+  return sources.empty() ? default_metrics(scenario) : sources;
+}
+
+// Evaluates a metric that needs no past values. The scenario stays unchanged, so the run is the one that `run` makes.
+std::optional<double> final_value(const std::string& expression, const View& view, const Verdict& verdict) {
+  std::vector<Diagnostic> errors;
+  const Condition condition = compile_condition(expression + " >= 0", {}, view.scenario(), errors, false);
+  return condition.line() ? number_of(evaluate_line(*condition.line(), view, &verdict).measured) : std::nullopt;
+}
+
+void record_outcome(const Simulation& simulation, RunRecord& record) {
+  const View view = simulation.view();
+  const Verdict verdict = judge(view);
+  record.fingerprint = simulation.fingerprint().hex();
+  for (const Outcome& outcome : evaluate_expectations(view, verdict)) {
+    record.expectations.emplace_back(outcome.text, outcome.holds);
+    if (!outcome.holds) record.status = RunStatus::failed;
+  }
+  if (!record.expectations.empty()) record.values[kFailedMetric] = record.status == RunStatus::failed ? 100 : 0;
+  Diagnostics ignored;
+  const std::vector<Shown> shown = evaluate_shown(view, verdict);
+  for (const auto& [metric, line] : metric_sources(view.scenario(), ignored))
+    if (const auto value = line ? number_of(shown[*line].value) : final_value(metric.expression, view, verdict))
+      record.values[metric.name] = *value;
+  for (const ProducerSpec& producer : view.scenario().producers)
+    record.values[kThroughputMetric] += final_value("throughput(" + producer.name + ")", view, verdict).value_or(0);
+  if (const auto records = final_value("not_taken()", view, verdict)) record.values[kNotTakenMetric] = *records;
+}
+
+}  // namespace
+
+std::vector<SweepMetric> metrics_of(const Scenario& scenario, Diagnostics& diagnostics) {
+  std::vector<SweepMetric> metrics;
+  for (MetricSource& source : metric_sources(scenario, diagnostics)) metrics.push_back(std::move(source.metric));
+  return metrics;
+}
+
+RunRecord simulate_run(const Scenario& scenario, std::uint64_t seed) {
+  auto seeded = std::make_shared<Scenario>(scenario);
+  seeded->seed = seed;
+  try {
+    Simulation simulation{seeded};
+    simulation.leave_out_latency_parts();
+    simulation.run();
+    RunRecord record{.seed = seed};
+    record_outcome(simulation, record);
+    return record;
+  } catch (const InvariantViolation& violation) {
+    return {.seed = seed, .status = RunStatus::broken, .error = violation.what()};
+  } catch (const RunStopped& stopped) {
+    if (stopped.reason() != StopReason::no_progress) throw;
+    return {.seed = seed, .status = RunStatus::stalled, .error = stopped.what()};
+  }
+}
+
+std::vector<std::uint32_t> open_tasks(const SweepDefinition& sweep,
+                                      const std::function<bool(std::size_t task)>& selected,
+                                      const std::function<bool(std::size_t run)>& stored) {
+  std::vector<std::uint32_t> tasks;
+  for (std::size_t task = 0; task < sweep.run_numbers(); task += sweep.cells_per_task())
+    if ((sweep.boundary || (sweep.is_valid(sweep.cell_of(task)) && !stored(task))) && selected(task))
+      tasks.push_back(static_cast<std::uint32_t>(task));
+  return tasks;
+}
+
+void simulate_missing_runs(const SweepGrid& grid, const std::function<bool(std::size_t task)>& selected,
+                           std::size_t jobs, RunStore& store, const Terminal& terminal) {
+  const SweepDefinition& sweep = grid.definition;
+  const std::vector<std::uint32_t> tasks = open_tasks(sweep, selected, [&](std::size_t run) { return store.has(run); });
+  std::mutex store_mutex;
+  const auto record_of = [&](std::size_t cell, std::uint64_t seed) {
+    if (const std::lock_guard lock{store_mutex}; store.has(sweep.run_number(cell, seed)))
+      return store.get(sweep.run_number(cell, seed));
+    try {
+      RunRecord record = simulate_run(*grid.scenarios[cell], seed);
+      record.cell = cell;
+      const std::lock_guard lock{store_mutex};
+      store.add(record);
+      return record;
+    } catch (const RunStopped& stopped) {
+      if (stopped.reason() != StopReason::event_limit) throw RunStopped{stopped.reason(), ""};
+      throw RunStopped{stopped.reason(), stopped.what() + ("\n  in the run with" + sweep.run_options(cell, seed))};
+    }
+  };
+  std::atomic<std::size_t> finished{0}, failed{0};
+  Progress progress{terminal};
+  const ProgressLine line{progress};
+  OrderedWork pieces;
+  pieces.work = [&](std::size_t i) {
+    const std::size_t first_cell = sweep.cell_of(tasks[i]);
+    const std::uint64_t seed = sweep.seed_of(tasks[i]);
+    if (sweep.boundary)
+      search_boundary(sweep, first_cell,
+                      [&](std::size_t cell) { return fails_boundary(record_of(cell, seed), sweep); });
+    else if (record_of(first_cell, seed).status != RunStatus::passed)
+      ++failed;
+    ++finished;
+  };
+  pieces.waiting = [&] {
+    progress.show_bar(finished, tasks.size(), sweep.boundary ? "searches" : "runs", failed);
+    return run_limits.requested == StopReason::none;
+  };
+  pieces.done = [&](std::size_t) { return pieces.waiting(); };
+  if (!run_ordered(tasks.size(), jobs, pieces)) throw RunStopped{run_limits.requested, ""};
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,187 @@
+#include "sim/commands/sweep/sweep_text.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/commands/sweep/text_table.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/command_text.hpp"
+#include "sim/present/terminal/style.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxListedItems = 10;
+
+std::string margin_text(const SampleSummary& sample) {
+  if (sample.interval) return "± " + rounded_text(sample.interval->high - sample.mean);
+  return sample.count > 1 ? "constant" : "";
+}
+
+TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::size_t metric) {
+  const auto& [values, differences, above, below] = cell.metrics[metric];
+  TextRow row = axis_labels(sweep, cell.cell);
+  row.push_back(values.count > 0 ? rounded_text(values.mean) : "none");
+  row.push_back(margin_text(values));
+  for (const double value : {values.min, values.max}) row.push_back(values.interval ? rounded_text(value) : "");
+  if (differences.count > 0) {
+    row.push_back((differences.mean > 0 ? "+" : "") + rounded_text(differences.mean));
+    row.push_back(margin_text(differences));
+    row.push_back(std::to_string(above) + "/" + std::to_string(differences.count - above - below) + "/" +
+                  std::to_string(below));
+  }
+  row.resize(sweep.axes.size() + 7);
+  std::string note;
+  if (cell.saturated_runs > 0) note = "saturated";
+  if (cell.saturated_runs > 0 && cell.saturated_runs < sweep.seeds())
+    note += " in " + counted(cell.saturated_runs, "run");
+  if (values.count > 0 && values.count < sweep.seeds())
+    note += (note.empty() ? "no value in " : ", no value in ") + counted(sweep.seeds() - values.count, "run");
+  row.push_back(note);
+  return row;
+}
+
+std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t index,
+                        const Style& style) {
+  const SweepMetric& metric = sweep.metrics[index];
+  const std::string heading = "\n  " + style(Colour::bold, printable_line(metric.name));
+  const SampleSummary& first = summary.cells.front().metrics[index].values;
+  const auto everywhere = [&](const auto& condition) {
+    return std::all_of(summary.cells.begin(), summary.cells.end(),
+                       [&](const CellSummary& cell) { return condition(cell.metrics[index].values); });
+  };
+  if (everywhere([](const SampleSummary& values) { return values.count == 0; }))
+    return heading + ": no value in any run\n";
+  if (everywhere([&](const SampleSummary& values) {
+        return values.count == sweep.seeds() && values.min == first.min && values.max == first.min;
+      }))
+    return heading + ": " + rounded_text(first.min) + (metric.unit.empty() ? "" : " " + printable_line(metric.unit)) +
+           " in every run\n";
+  std::vector<TextRow> rows{axis_headings(sweep)};
+  for (const char* name : {"mean", "95 % CI", "min", "max", "difference", "95 % CI", "+/=/-", ""})
+    rows.front().push_back(name);
+  for (const CellSummary& cell : summary.cells) rows.push_back(metric_row(sweep, cell, index));
+  return heading + (metric.unit.empty() ? "" : " in " + printable_line(metric.unit)) + "\n" +
+         aligned_table(std::move(rows), sweep.axes.size());
+}
+
+std::string failure_table(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t metric) {
+  std::vector<TextRow> rows{axis_headings(sweep)};
+  rows.front().insert(rows.front().end(), {"failed runs", "probability of failure (95 % CI)"});
+  for (const CellSummary& cell : summary.cells) {
+    const SampleSummary& runs = cell.metrics[metric].values;
+    if (runs.count == 0) continue;
+    // The bounds are rounded outwards, so that they never claim more than the runs show.
+    const double scale = runs.count < 1000 ? 10 : 10'000;
+    const std::string low = rounded_text(std::floor(runs.interval->low * scale) / scale) + " %";
+    const std::string high = rounded_text(std::ceil(runs.interval->high * scale) / scale) + " %";
+    rows.push_back(axis_labels(sweep, cell.cell));
+    rows.back().push_back(grouped(std::llround(runs.mean * static_cast<double>(runs.count) / 100)) + " of " +
+                          grouped(static_cast<std::int64_t>(runs.count)));
+    rows.back().push_back(runs.max == 0 ? "below " + high : runs.min > 0 ? "above " + low : low + " to " + high);
+  }
+  return rows.size() > 1 ? aligned_table(std::move(rows), sweep.axes.size()) : "";
+}
+
+std::string expectations_text(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t metric,
+                              const Style& style) {
+  const std::string table = failure_table(sweep, summary, metric);
+  if (table.empty()) return "";
+  std::string text = "\n  " + style(Colour::bold, "expectations") + "\n" + table;
+  for (const auto& [expectation, runs] : summary.failures)
+    text +=
+        "    " + style(Colour::red, "FAIL") + " in " + counted(runs, "run") + ": " + printable_line(expectation) + "\n";
+  return text;
+}
+
+std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& summary) {
+  std::string text = sweep.seeds() == 1
+                         ? "One seed gives no confidence interval (CI) of a mean."
+                         : "Each mean is over the runs of a cell, also for a percentile. A confidence interval (CI) "
+                           "covers the variation between seeds, not the error of the simulator's estimated service "
+                           "times. About 1 in 20 intervals misses the true value.";
+  std::vector<std::string> baseline;
+  for (const auto& [axis, value] : sweep.baseline)
+    baseline.push_back(sweep.axes[axis].name + "=" + sweep.axes[axis].values[value].text);
+  if (!baseline.empty())
+    text += " A difference is from the run with " + joined(baseline) +
+            " and the same seed. +/=/- counts the seeds with a higher, equal and lower value.";
+  if (std::any_of(summary.cells.begin(), summary.cells.end(),
+                  [](const CellSummary& cell) { return cell.saturated_runs > 0; }))
+    text +=
+        " In a saturated run, a producer was blocked or stopped and did not send all its records. The latency "
+        "does not include those records.";
+  return text;
+}
+
+}  // namespace
+
+std::string command_lines(const std::string& command, const Terminal& terminal) {
+  std::string text;
+  for (const std::string& row : command_rows({command}, static_cast<std::size_t>(terminal.columns) - 4))
+    text += "    " + row + "\n";
+  return text;
+}
+
+std::string plan_text(const SweepDefinition& sweep, const Terminal& terminal) {
+  std::string size = counted(sweep.seeds(), "seed") + " (" + std::to_string(sweep.first_seed) + ".." +
+                     std::to_string(sweep.last_seed) + ")";
+  if (sweep.boundary)
+    size = "Boundary search with " + size;
+  else
+    size = counted(sweep.cells() - sweep.invalid_cells.size(), "cell") + " x " + size + " = " +
+           counted(sweep.runs(), "run");
+  std::string text = Style{terminal.out_colours}(Colour::bold, printable_line(sweep.title)) + "\n  " + size + "\n";
+  for (const SweepAxis& axis : sweep.axes) {
+    const std::size_t listed = axis.values.size() > kMaxListedItems ? 3 : kMaxListedItems;
+    std::string values;
+    for (std::size_t i = 0; i < axis.values.size(); ++i)
+      if (i < listed || i + 1 == axis.values.size())
+        values += (i == 0 ? "" : i > listed ? ", ..., " : ", ") + axis.values[i].text;
+    text += indented_paragraph(axis.name + ": " + values, terminal.columns);
+  }
+  return text;
+}
+
+std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& terminal) {
+  std::string text;
+  std::size_t listed = 0;
+  for (const auto& [cell, reason] : sweep.invalid_cells)
+    if (listed++ < kMaxListedItems)
+      text += indented_paragraph("Left out " + sweep.cell_text(cell) + ": " + reason, terminal.columns);
+  if (listed > kMaxListedItems) text += "  Left out " + counted(listed - kMaxListedItems, "more invalid cell") + ".\n";
+  return text;
+}
+
+std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& summary, const std::string& scenario,
+                            const Terminal& terminal) {
+  const Style style{terminal.out_colours};
+  std::string text;
+  for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
+    const std::string& name = sweep.metrics[i].name;
+    if (name == kFailedMetric)
+      text += expectations_text(sweep, summary, i, style);
+    else if (name != kThroughputMetric && name != kNotTakenMetric)
+      text += metric_text(sweep, summary, i, style);
+  }
+  text += "\n" + indented_paragraph(explanation_text(sweep, summary), terminal.columns);
+  if (const auto failed = summary.statuses.find(RunStatus::failed); failed != summary.statuses.end()) {
+    const std::string run = scenario + sweep.run_options(failed->second.first.cell, failed->second.first.seed);
+    text += "\n  Repeat or explain the first failed run:\n";
+    for (const char* command : {"kafkasim run ", "kafkasim why "}) text += command_lines(command + run, terminal);
+  }
+  return text;
+}
+
+std::string unfinished_runs_text(const SweepDefinition& sweep, const SweepSummary& summary,
+                                 const std::string& scenario) {
+  std::string text;
+  for (const auto& [status, runs] : summary.statuses)
+    if (status == RunStatus::stalled || status == RunStatus::broken)
+      text += std::string{status == RunStatus::broken ? "kafkasim: internal error in " : "kafkasim: error in "} +
+              counted(runs.count, "run") + ": " + printable(runs.first.error) + "\n  replay: kafkasim run " + scenario +
+              sweep.run_options(runs.first.cell, runs.first.seed) + "\n";
+  return text;
+}
+
+}  // namespace kafkasim::sim

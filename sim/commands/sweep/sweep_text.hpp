@@ -1,0 +1,29 @@
+// The terminal output of `sweep` and `merge`.
+#pragma once
+
+#include <string>
+
+#include "sim/commands/sweep/sweep_summary.hpp"
+#include "sim/present/terminal/terminal.hpp"
+
+namespace kafkasim::sim {
+
+/// The title, the size of the sweep and its axes.
+std::string plan_text(const SweepDefinition& sweep, const Terminal& terminal);
+
+/// The cells that have no runs, with their reasons. The text is empty if all cells are valid.
+std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& terminal);
+
+/// A table for each metric, and the outcome of the expectations. `scenario` is the file and its --set options, quoted
+/// for a shell, for the suggested commands.
+std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& summary, const std::string& scenario,
+                            const Terminal& terminal);
+
+/// The runs that did not finish, with the command that repeats the first of each kind. It is empty if there are none.
+std::string unfinished_runs_text(const SweepDefinition& sweep, const SweepSummary& summary,
+                                 const std::string& scenario);
+
+/// A command that can be pasted into a shell, wrapped and indented.
+std::string command_lines(const std::string& command, const Terminal& terminal);
+
+}  // namespace kafkasim::sim
