@@ -1,23 +1,23 @@
 # Shared by all plots. A script is called with the format ('svg' or 'png') and this folder's path, in a folder that holds
 # its columns (tab-separated, names and labels as data); the picture goes to the file 'picture' there.
-# `height`: share of a slide's height, set before.
+# `height`: share of a slide's height, and `zoom`: scale of the text; both set before.
 set encoding utf8
 set datafile separator "\t"
 set datafile commentschars ''
+points = (format eq 'svg' ? 20 : 22.5) * zoom
+font_of(size) = sprintf('DejaVu Sans,%.1f', size)
 if (format eq 'svg') {
-  set terminal svg size 1280,720 * height dynamic font 'DejaVu Sans,20' background rgb 'white' noenhanced
+  set terminal svg size 1280,720 * height dynamic font font_of(points) background rgb 'white' noenhanced
 } else {
-  set terminal pngcairo size 1920,1080 * height font 'DejaVu Sans,22.5' background rgb 'white' noenhanced
+  set terminal pngcairo size 1920,1080 * height font font_of(points) background rgb 'white' noenhanced
 }
 set output 'picture'
-points = format eq 'svg' ? 20 : 22.5
-font_of(size) = sprintf('DejaVu Sans,%.1f', size)
 small = font_of(points * 0.85)
 bold = sprintf('DejaVu Sans:Bold,%.1f', points)
 heading = font_of(points * 1.15)
-# Okabe and Ito's palette, told apart by colour-blind people too; then a pale grey and a pale vermilion for what stands
-# behind.
-array palette[10] = [0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9, 0x000000, 0xF0E442, 0xBBBBBB, 0xEDB08A]
+# Okabe and Ito's palette, told apart by colour-blind people too; then grey and pale colours for backgrounds.
+array palette[12] = [0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9, 0x000000, 0xF0E442, 0xBBBBBB, 0xEDB08A, \
+  0xDDDDDD, 0xBFE0F5]
 colour(i) = palette[int(i)]
 set border 3 lw 1.5 lc rgb '#444444'
 set tics nomirror out scale 0.6 textcolor rgb '#222222'

@@ -24,8 +24,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kMostSideBySide = 6;
-
 class Plotter {
  public:
   Plotter(const fs::path& directory, const Terminal& terminal)
@@ -118,16 +116,15 @@ int plot_command(const std::string& directory, const Terminal& terminal) {
   // Results that somebody collected in a folder have their own pictures; here they stand side by side.
   const bool one_result = runs.size() == 1 || fs::exists(fs::path{directory} / "result.json");
   bool whole = true;
+  // The comparison comes first, so that the first file is the overview of the whole result.
+  if (runs.size() > 1) {
+    std::vector<RunData> all;
+    for (std::size_t i = 0; i < runs.size() && !interrupted(); ++i) all.push_back(read(runs[i]));
+    whole = !interrupted() && plotter.draw_all(all, "");
+  }
   for (std::size_t i = 0; whole && one_result && i < runs.size(); ++i) {
     whole = plotter.draw_all({read(runs[i])}, runs[i]);
     plotter.show(i + 1, runs.size());
-  }
-  if (whole && runs.size() > 1) {
-    std::vector<RunData> some;
-    for (std::size_t i = 0; i < std::min(runs.size(), kMostSideBySide); ++i) some.push_back(read(runs[i]));
-    whole = plotter.draw_all(some, "");
-    if (some.size() < runs.size())
-      terminal.err << "side by side: the first " << some.size() << " of " << runs.size() << " runs\n";
   }
   if (!whole) {
     terminal.err << "kafkasim: interrupted; no plot was changed\n";

@@ -12,6 +12,7 @@
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/files/hgrm.hpp"
 #include "sim/present/files/result_json.hpp"
+#include "sim/record/recorder/count_series.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
@@ -92,7 +93,8 @@ void write_series(const View& view, const SeriesRecorder& series, const std::fil
 std::vector<std::string> recorded_files(const Scenario& scenario) {
   std::vector<std::string> files{"result.json", "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
                                  std::string{kPageData}};
-  for (const char* series : {"lag", "throughput", "latency", "availability", "faults"})
+  for (const char* series :
+       {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets", "changes"})
     files.push_back("series/" + std::string{series} + ".csv");
   for (const ProducerSpec& producer : scenario.producers)
     files.push_back(latency_file(scenario, "produce", producer.name));
@@ -110,8 +112,10 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (watch.log != nullptr && watch.log_level != "off") observers.add(log.emplace(*watch.log, watch.log_level));
   std::optional<TraceLog> trace;
   std::optional<SeriesRecorder> series;
+  std::optional<CountRecorder> counts;
   if (watch.folder) {
     observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
+    observers.add(counts.emplace(simulation.world()));
   }
   std::optional<PageRecorder> page;
   if (watch.folder || watch.page != nullptr) {
@@ -153,6 +157,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (watch.folder) {
     trace->close();
     write_series(view, *series, *watch.folder);
+    for (const auto& [name, text] : counts->finish(simulation.world(), verdict))
+      write_file(*watch.folder / "series" / name, text);
     write_latencies(view, *watch.folder);
     write_file(*watch.folder / "result.json", result_document({result}));
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "sim/present/plot/plots.hpp"
 
@@ -11,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMaxStrips = 24;  // in one plot
 constexpr double kStripHeight = 1.9;    // lines of text
-constexpr double kStripWidth = 80;      // approximate width of a panel in ems of the small font
+constexpr double kStripWidth = 60;      // approximate width of a panel in ems of the small font
 
 struct ValueSpan {
   double begin = 0, end = 0;
@@ -88,7 +89,9 @@ std::vector<std::string> select_partitions(const Csv& series, std::size_t limit,
 }  // namespace
 
 void add_availability(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
-  Chart chart = time_chart(runs);
+  Chart chart = time_chart(runs, "Availability of each partition");
+  std::vector<Panel> panels(runs.size());
+  std::set<int> colours;
   bool any = false, believed_only = false;
   for (std::size_t r = 0; r < runs.size(); ++r) {
     const Csv& series = runs[r].availability;
@@ -98,7 +101,7 @@ void add_availability(const std::vector<RunData>& runs, std::vector<Plot>& plots
     if (names.size() < total)
       chart.remark = std::to_string(names.size()) + " of " + std::to_string(total) +
                      " partitions, preferring those that changed state";
-    Panel& panel = chart.panels[r];
+    Panel& panel = panels[r];
     panel.height = kStripHeight * static_cast<double>(std::max<std::size_t>(names.size(), 1));
     for (std::size_t i = 0; i < names.size(); ++i) {
       const double top = kStripHeight * static_cast<double>(i);
@@ -111,12 +114,15 @@ void add_availability(const std::vector<RunData>& runs, std::vector<Plot>& plots
       panel.rows.push_back({top + 0.85, names[i]});
       any = true;
     }
+    for (const Box& box : panel.boxes) colours.insert(box.colour);
   }
   if (!any) return;
-  chart.legend = {{1, Palette::green, "all replicas in sync"},
-                  {1, Palette::yellow, "under-replicated"},
-                  {1, Palette::orange, "below min.insync.replicas"},
-                  {1, Palette::vermilion, "unavailable"}};
+  chart.legend = {{Stroke::square, Palette::green, "all replicas in sync"},
+                  {Stroke::square, Palette::yellow, "under-replicated"},
+                  {Stroke::square, Palette::orange, "below min.insync.replicas"},
+                  {Stroke::square, Palette::vermilion, "unavailable"}};
+  std::erase_if(chart.legend, [&](const LegendEntry& entry) { return !colours.contains(entry.colour); });
+  stack_runs(runs, std::move(panels), chart);
   if (believed_only)
     chart.remark += std::string{chart.remark.empty() ? "" : "; "} + "the controller's view";
   else

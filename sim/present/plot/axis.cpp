@@ -80,6 +80,11 @@ std::string time_label(double seconds, double step) {
   return grouped(std::llround(seconds / unit->seconds)) + " " + unit->name;
 }
 
+std::string short_seconds(double seconds) {
+  constexpr double kLongest = 9e9;  // an edited file may have a value that no Duration can hold
+  return short_duration(Duration{std::llround(std::clamp(seconds, 0.0, kLongest) * 1e9)});
+}
+
 Axis time_axis(double last) {
   Axis axis{0, last, false, {}};
   axis.ticks = time_ticks(last);

@@ -22,6 +22,9 @@ struct Axis {
 /// multiple.
 std::string time_label(double seconds, double step);
 
+/// Formats a duration as the summary does, such as "9.4 s".
+std::string short_seconds(double seconds);
+
 /// A linear axis from 0 to `last` seconds.
 Axis time_axis(double last);
 /// A logarithmic axis that covers `low` to `high` seconds, both above 0. It has ticks at the powers of ten, and at 2

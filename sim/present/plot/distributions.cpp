@@ -6,11 +6,12 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/plots.hpp"
+#include "sim/present/plot/quantity.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxDistributions = 8, kMaxBars = 20;
+constexpr std::size_t kMaxDistributions = 7, kMaxBars = 24;
 
 std::string with_run_name(const std::vector<RunData>& runs, const RunData& run, const std::string& label) {
   const std::string name = name_of(runs, run);
@@ -28,26 +29,21 @@ Axis percentile_axis(double highest) {
   return axis;
 }
 
-std::string short_seconds(double seconds) { return short_duration(Duration{std::llround(seconds * 1e9)}); }
-
 }  // namespace
 
-void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
-  Chart chart;
-  chart.heading = heading_of(runs);
-  chart.x_label = "percentile";
-  chart.y_label = "latency";
-  Panel panel;
+Quantity percentiles(const std::vector<RunData>& runs) {
+  Quantity quantity{"latency-cdf", "Latency by percentile", "latency"};
   double low = std::numeric_limits<double>::infinity(), high = 0, rank = 1;
-  std::size_t total = 0;
+  Colours colours;
   for (const RunData& run : runs) {
-    const bool single_producer =
-        std::count_if(run.distributions.begin(), run.distributions.end(),
-                      [](const LatencyCurve& distribution) { return !distribution.end_to_end; }) == 1;
+    Panel& panel = quantity.panels.emplace_back();
     for (const LatencyCurve& distribution : run.distributions) {
-      if (++total > kMaxDistributions) continue;
-      Curve curve{distribution.end_to_end ? 2 : 1, 0, {}};
-      curve.colour = static_cast<int>((total - 1) % 7) + 1;
+      if (panel.curves.size() == kMaxDistributions) {
+        quantity.remark = subset_remark(kMaxDistributions, run.distributions.size(), "curves");
+        break;
+      }
+      const std::string label = distribution.client + (distribution.end_to_end ? " end to end" : " acknowledged");
+      Curve curve{distribution.end_to_end ? Stroke::dashed : Stroke::thick, colours.of(label), {}};
       for (const LatencyCurve::Point& point : distribution.points) {
         if (point.seconds <= 0) continue;
         curve.points.push_back({point.rank, point.seconds});
@@ -55,21 +51,37 @@ void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots)
         high = std::max(high, point.seconds);
         rank = std::max(rank, point.rank);
       }
-      if (curve.points.empty()) continue;
-      const std::string label = distribution.end_to_end              ? distribution.client + " end to end"
-                                : single_producer && runs.size() > 1 ? "acknowledged"
-                                                                     : distribution.client + " acknowledged";
-      chart.legend.push_back({curve.kind, curve.colour, with_run_name(runs, run, label)});
-      panel.curves.push_back(std::move(curve));
+      add_curve(panel, std::move(curve), label);
     }
   }
-  if (panel.curves.empty()) return;
-  if (total > kMaxDistributions)
-    chart.remark = "the first " + std::to_string(kMaxDistributions) + " of " + std::to_string(total) + " curves";
-  chart.panels.push_back(std::move(panel));
-  chart.x = percentile_axis(rank);
-  chart.y = latency_axis(low, high);
-  plots.push_back({"latency-cdf", lay_out(chart)});
+  if (high == 0) return {};
+  quantity.x = percentile_axis(rank);
+  quantity.y = latency_axis(low, high);
+  return quantity;
+}
+
+void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
+  const Quantity quantity = percentiles(runs);
+  if (quantity.panels.empty()) return;
+  Chart chart{quantity.title, "percentile", quantity.unit,   quantity.remark, {}, {},
+              *quantity.x,    quantity.y,   heading_of(runs)};
+  std::size_t curves = 0;
+  for (const Panel& panel : quantity.panels) curves += panel.curves.size();
+  // The runs share one panel if each curve can have its own colour.
+  const bool shared = curves <= kMaxDistributions;
+  chart.panels.resize(shared ? 1 : runs.size());
+  for (std::size_t r = 0; r < runs.size(); ++r) {
+    Panel& panel = chart.panels[shared ? 0 : r];
+    if (!shared) panel.title = name_of(runs, runs[r]);
+    for (std::size_t i = 0; i < quantity.panels[r].curves.size(); ++i) {
+      Curve curve = quantity.panels[r].curves[i];
+      std::string label = quantity.panels[r].legend[i].text;
+      if (shared) curve.colour = palette_colour(panel.curves.size());
+      add_curve(panel, std::move(curve), shared ? with_run_name(runs, runs[r], label) : label);
+    }
+  }
+  chart.legend = take_legends(chart.panels);
+  plots.push_back({quantity.name, lay_out(chart)});
 }
 
 void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
@@ -78,7 +90,8 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
   const char* const labels[kParts] = {"client queue", "retries and backoff", "network",  "broker queue",
                                       "append",       "replication",         "purgatory"};
   Chart chart;
-  chart.heading = heading_of(runs);
+  chart.heading = "Parts of the mean produce latency";
+  chart.subheading = heading_of(runs);
   chart.x_label = "mean produce latency";
   Panel panel;
   double longest = 0;
@@ -109,8 +122,7 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
   panel.height = 2.0 * static_cast<double>(panel.rows.size());
   chart.panels.push_back(std::move(panel));
   chart.x = duration_axis(longest);
-  for (std::size_t part = 0; part < kParts; ++part)
-    chart.legend.push_back({1, static_cast<int>(part) + 1, labels[part]});
+  chart.legend = legend_of_parts(chart.panels.front(), labels);
   plots.push_back({"latency-split", lay_out(chart)});
 }
 

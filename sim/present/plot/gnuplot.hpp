@@ -9,7 +9,7 @@
 
 namespace kafkasim::sim {
 
-/// Draws the plot into `file` with the script `scripts`/NAME.gp. `format` is "svg" or "png", and `work` is an empty
+/// Draws the plot into `file` with its script in `scripts`. `format` is "svg" or "png", and `work` is an empty
 /// folder for temporary files. `glyphs` applies only to PNG, because the viewer renders the text of an SVG. Throws
 /// OutputError if gnuplot is missing or writes no complete image.
 void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, const std::filesystem::path& scripts,

@@ -2,83 +2,55 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 
 namespace kafkasim::sim {
 namespace {
 
-// The size of a plot in lines of text. plots/style.gp sets 1280 by 720 points and a font of 20 points.
+// The size of a slide in lines of text at zoom 1. plots/style.gp sets 1280 by 720 points and a font of 20 points.
 constexpr double kWidth = 1280.0 / 20, kHeight = 720.0 / 20;
 // The heights of the parts, in lines of text.
-constexpr double kHeading = 2.6, kTitle = 1.5, kLabelRow = 1.12, kAboveLabels = 0.5, kPanelGap = 1.0;
-constexpr double kTicks = 1.7, kAxisName = 1.4, kLegendRow = 1.7, kFoot = 0.4;
-constexpr double kMinPanelHeight = 6;
-constexpr double kSmall = 0.85;  // relative font size of marks and remarks
-constexpr int kLabelRows = 5;
+constexpr double kHeading = 2.6, kTitle = 1.5, kNote = 1.3, kPanelGap = 0.9, kTicks = 1.7, kAxisName = 1.4;
+constexpr double kLegendRow = 1.6, kFoot = 0.4, kMinPanelHeight = 6;
+constexpr double kSmall = 0.85, kBold = 1.12, kLarge = 1.15;  // widths of text relative to the plain font
 // Limits in ems for names from the scenario, which leave enough space for the curves.
 constexpr double kMaxRowLabelWidth = 15, kMaxLegendWidth = 27;
-constexpr double kBold = 1.12;       // width of bold text relative to plain text
-constexpr double kBelowPanel = 2.5;  // from a panel to the middle of its axis label
+constexpr double kColumnGap = 2, kMargin = 1;  // ems
+constexpr std::size_t kMaxLines = 12;          // with more marks, a panel shows only the bands of faults
 
-struct PanelPosition {
-  double bottom = 0, top = 0;  // of the panel, in lines from the bottom of the plot
-  MarkLabels labels;
-};
+enum class TextStyle { heading = 1, title, note, axis_name, remark, vertical };
 
-// A panel needs no labels if its marks match those of the panel above it.
-bool same_marks(const std::vector<Mark>& a, const std::vector<Mark>& b, double last) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [last](const Mark& mark, const Mark& other) {
-    return mark.label == other.label && std::abs(mark.begin - other.begin) < last / 200;
-  });
-}
+// The horizontal geometry of a chart, in ems.
+struct Widths {
+  double picture = 0, left = 0, panel = 0;
 
-// The position of a legend entry below the panels: its row, counted from the top, and its left edge.
-struct LegendPosition {
-  double row = 0, left = 0;
-};
-
-std::vector<LegendPosition> place_legend(const Chart& chart, double left, double right) {
-  constexpr double kKey = 2.6, kEntryGap = 1.6;  // widths of the line sample and of the gap between entries
-  std::vector<LegendPosition> positions;
-  LegendPosition next{0, left};
-  for (const LegendEntry& entry : chart.legend) {
-    const double width = kKey + text_width(elide_middle(entry.text, kMaxLegendWidth));
-    if (next.left > left && next.left + width > right) next = {next.row + 1, left};
-    positions.push_back(next);
-    next.left += width + kEntryGap;
+  explicit Widths(const Chart& chart) : picture{kWidth / chart.zoom} {
+    bool named = !chart.y_label.empty();
+    for (const Panel& cell : chart.panels) {
+      for (const Tick& tick : !cell.rows.empty() ? cell.rows : cell.y ? cell.y->ticks : chart.y.ticks) {
+        // The labels of a panel without a frame may extend above the name of the vertical axis.
+        const double label = std::min(text_width(tick.label), kMaxRowLabelWidth);
+        left = std::max(left, cell.framed ? label : label - 1.5);
+      }
+      named = named || !cell.y_label.empty() || !cell.framed;
+    }
+    left += named ? 3 : 1.5;
+    const auto columns = static_cast<double>(chart.columns);
+    panel = (right() - left - kColumnGap * (columns - 1)) / columns;
   }
-  return positions;
-}
+  double right() const { return picture - 2.5; }
+  double left_of(std::size_t column) const { return left + (panel + kColumnGap) * static_cast<double>(column); }
+};
 
-// Headings and axis labels must have exactly one line and must not be empty.
+// Headings and labels must have exactly one line and must not be empty.
 std::string one_line(std::string text) {
   std::replace(text.begin(), text.end(), '\n', ' ');
   return text.empty() ? " " : text;
 }
 
-void add_ticks(std::string& rows, const std::vector<Tick>& ticks, double panel) {
-  Columns columns;
-  for (const Tick& tick : ticks) {
-    // gnuplot interprets tick labels as format strings.
-    std::string label;
-    for (const char c : elide_middle(tick.label, kMaxRowLabelWidth))
-      label += c == '%' ? std::string{"%%"} : std::string{c};
-    columns.number(panel).number(tick.at).text(label).end_row();
-  }
-  rows += columns.str();
-}
-
 // gnuplot rejects empty data sets, so each set gets a dummy point at this position left of the panel.
-double outside(const Chart& chart) { return chart.x.logarithmic ? chart.x.low / 4 : chart.x.low - chart.x.high; }
-
-void add_curves(const Panel& panel, const Chart& chart, Columns& curves, Columns& points) {
-  const std::vector<Curve> none{{1, 1, {{outside(chart), chart.y.low}}}};
-  for (const Curve& curve : panel.curves.empty() ? none : panel.curves) {
-    curves.number(curve.kind).number(curve.colour).end_row();
-    for (const Curve::Point& point : curve.points) points.number(point.x).number(point.y).end_row();
-    points.end_set();
-  }
-}
+double outside(const Axis& x) { return x.logarithmic ? x.low / 4 : x.low - (x.high - x.low); }
 
 void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   Columns bands, lines, bars, boxes;
@@ -88,7 +60,7 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   boxes.number(dummy).number(dummy).number(1).number(1).number(1).end_row();
   for (const Mark& mark : panel.marks) {
     if (mark.fault) bands.number(mark.begin).number(mark.end).end_row();
-    lines.number(mark.begin).end_row();
+    if (panel.marks.size() <= kMaxLines) lines.number(mark.begin).end_row();
   }
   for (const Bar& bar : panel.bars) bars.number(bar.x).number(bar.from).number(bar.to).number(bar.colour).end_row();
   for (const Box& box : panel.boxes)
@@ -101,112 +73,208 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   }
 }
 
-double widest_tick_label(const Chart& chart) {
-  double label_width = 0;
-  for (const Tick& tick : chart.y.ticks) label_width = std::max(label_width, text_width(tick.label));
-  for (const Panel& panel : chart.panels)
-    for (const Tick& row : panel.rows)
-      label_width = std::max(label_width, text_width(elide_middle(row.label, kMaxRowLabelWidth)));
-  return label_width;
+// Returns the ticks with every n-th label, so that the labels do not touch on an axis of `length` ems.
+std::vector<Tick> thinned(const Axis& axis, double length, bool horizontal) {
+  const auto position = [&](double at) {
+    return length * (axis.logarithmic ? std::log(at / axis.low) / std::log(axis.high / axis.low)
+                                      : (at - axis.low) / (axis.high - axis.low));
+  };
+  const std::vector<Tick>& all = axis.ticks;
+  const auto fits = [&](std::size_t stride) {
+    for (std::size_t i = stride; i < all.size(); i += stride) {
+      const double room = horizontal ? (text_width(all[i].label) + text_width(all[i - stride].label)) / 2 + 0.8 : 1.15;
+      if (std::abs(position(all[i].at) - position(all[i - stride].at)) < room) return false;
+    }
+    return true;
+  };
+  std::size_t stride = 1;
+  while (!fits(stride)) ++stride;
+  std::vector<Tick> ticks = all;
+  for (std::size_t i = 0; i < ticks.size(); ++i)
+    if (i % stride != 0) ticks[i].label.clear();
+  return ticks;
 }
 
-std::string legend_file(const Chart& chart, const std::vector<LegendPosition>& entries, double legend_height,
-                        double height) {
-  Columns legend;
-  legend.number(1).number(1).number(-1).number(-1).text("nowhere").end_row();
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    const LegendEntry& entry = chart.legend[i];
-    const double y = kFoot + legend_height - kLegendRow * (entries[i].row + 0.5);
-    legend.number(entry.kind).number(entry.colour).number(entries[i].left / kWidth).number(y / height);
-    legend.text(elide_middle(entry.text, kMaxLegendWidth)).end_row();
+// Places the parts of a chart from top to bottom. `height` and `flexible` are the heights of the picture and of each
+// row without a height of its own, in lines. A first pass with any values yields used() and flexible_rows().
+class Placement {
+ public:
+  Placement(const Chart& chart, double height, double flexible)
+      : chart_{chart}, widths_{chart}, height_{height}, flexible_{flexible} {
+    // Each file starts with a dummy row, because gnuplot rejects empty files.
+    words_.number(0).number(0).number(0).text("none").end_row();
+    ticks_.number(0).number(0).number(0).text("none").end_row();
+    legend_.number(1).number(1).number(-1).number(-1).text("none").end_row();
+    const double room = widths_.picture - 2 * kMargin;
+    line(TextStyle::heading, widths_.picture / 2, kHeading, elide_end(chart.heading, room / kLarge));
+    if (!chart.subheading.empty()) {
+      used_ -= 0.5;
+      line(TextStyle::axis_name, widths_.picture / 2, kTitle, elide_end(chart.subheading, room / kSmall));
+    }
+    const double top = used_;
+    const std::span<const Panel> panels{chart.panels};
+    for (std::size_t i = 0; i < panels.size(); i += chart.columns) {
+      const std::size_t end = std::min(i + chart.columns, panels.size());
+      // The labels of the shared horizontal axis go below the last row that uses it.
+      const bool lowest = end == panels.size() || panels[end].x.has_value();
+      add_row(panels.subspan(i, end - i), lowest);
+    }
+    text(TextStyle::vertical, kMargin, (top + used_ - kTicks) / 2, chart.y_label);
+    add_remark();
+    add_legend(chart.legend, widths_.left, widths_.left);
+    used_ += kFoot;
   }
-  return legend.str();
-}
+
+  double used() const { return used_; }
+  double flexible_rows() const { return flexible_rows_; }
+
+  DataFiles files() {
+    Columns sizes;
+    sizes.number(height_ * chart_.zoom / kHeight).number(chart_.zoom).end_row();
+    files_.insert({{"sizes", sizes.str()},
+                   {"texts", texts_.str()},
+                   {"panels", panels_.str()},
+                   {"curves", curves_.str()},
+                   {"points", points_.str()},
+                   {"words", words_.str()},
+                   {"ticks", ticks_.str()},
+                   {"legend", legend_.str()}});
+    return std::move(files_);
+  }
+
+ private:
+  double screen_y(double from_top) const { return 1 - from_top / height_; }
+
+  void text(TextStyle style, double x, double from_top, const std::string& content) {
+    texts_.number(static_cast<int>(style)).number(x / widths_.picture).number(screen_y(from_top));
+    texts_.text(one_line(content)).end_row();
+  }
+
+  void line(TextStyle style, double x, double lines, const std::string& content) {
+    text(style, x, used_ + lines / 2, content);
+    used_ += lines;
+  }
+
+  // The first entry starts at `x`, and further lines start at `left`.
+  void add_legend(const std::vector<LegendEntry>& entries, double x, double left) {
+    constexpr double kKey = 2.6, kEntryGap = 1.3;  // widths of the line sample and of the gap between entries
+    for (const LegendEntry& entry : entries) {
+      const std::string label = elide_middle(entry.text, kMaxLegendWidth);
+      const double width = kKey + text_width(label);
+      if (x > left && x + width > widths_.picture - kMargin) {
+        x = left;
+        used_ += kLegendRow;
+      }
+      legend_.number(entry.kind).number(entry.colour).number(x / widths_.picture);
+      legend_.number(screen_y(used_ + kLegendRow / 2)).text(one_line(label)).end_row();
+      x += width + kEntryGap;
+    }
+    if (!entries.empty()) used_ += kLegendRow;
+  }
+
+  // The remark goes next to the centred axis name if it fits there, and otherwise below it.
+  void add_remark() {
+    if (chart_.remark.empty()) return;
+    const double room = widths_.right() - widths_.left;
+    if (named_axis_ && kSmall * (text_width(chart_.remark) + text_width(chart_.x_label) / 2) + 1 <= room / 2)
+      used_ -= kAxisName;
+    line(TextStyle::remark, widths_.right(), kAxisName, elide_end(chart_.remark, room / kSmall));
+  }
+
+  void add_row_texts(std::span<const Panel> row) {
+    const Panel& first = row.front();
+    if (!first.caption.empty()) {
+      text(TextStyle::title, kMargin, used_ + kLegendRow / 2, first.caption);
+      add_legend(first.legend, kMargin + kBold * text_width(first.caption) + 2, widths_.left);
+      if (first.legend.empty()) used_ += kLegendRow;
+    }
+    double lines = 0;
+    for (std::size_t column = 0; column < row.size(); ++column) {
+      const double x = widths_.left_of(column), room = widths_.panel + kColumnGap - 0.5;
+      double offset = row[column].title.empty() ? 0 : kTitle;
+      if (offset > 0) text(TextStyle::title, x, used_ + kTitle / 2, elide_middle(row[column].title, room / kBold));
+      for (const std::string& note : row[column].notes) {
+        text(TextStyle::note, x, used_ + offset + kNote / 2, elide_end(note, room));
+        offset += kNote;
+      }
+      lines = std::max(lines, offset);
+    }
+    used_ += lines + 0.2;
+  }
+
+  void add_row(std::span<const Panel> row, bool lowest) {
+    add_row_texts(row);
+    const Panel& first = row.front();
+    const double lines = first.height > 0 ? first.height : flexible_;
+    if (first.height == 0) ++flexible_rows_;
+    const bool labelled = first.framed && (lowest || first.x);
+    for (std::size_t column = 0; column < row.size(); ++column) add_panel(row[column], column, lines, labelled);
+    text(TextStyle::vertical, kMargin + 0.4, used_ + lines / 2, first.y_label);
+    used_ += lines + (labelled ? kTicks : first.framed ? kPanelGap : 0.3);
+    const std::string& axis_name = first.x_label.empty() ? chart_.x_label : first.x_label;
+    named_axis_ = labelled && !axis_name.empty();
+    if (named_axis_) line(TextStyle::axis_name, (widths_.left + widths_.right()) / 2, kAxisName, axis_name);
+  }
+
+  void add_ticks(int axis, const std::vector<Tick>& ticks, bool labelled) {
+    for (const Tick& tick : ticks) {
+      // gnuplot interprets tick labels as format strings.
+      std::string label;
+      for (const char c : labelled ? elide_middle(tick.label, kMaxRowLabelWidth) : "")
+        label += c == '%' ? std::string{"%%"} : std::string{c};
+      ticks_.number(panel_count_).number(axis).number(tick.at).text(one_line(label)).end_row();
+    }
+  }
+
+  void add_panel(const Panel& panel, std::size_t column, double lines, bool labelled) {
+    ++panel_count_;
+    const Axis& x = panel.x ? *panel.x : chart_.x;
+    const Axis y = !panel.rows.empty() ? Axis{panel.height, 0, false, panel.rows} : panel.y.value_or(chart_.y);
+    const std::vector<Curve> none{{1, 1, {{outside(x), y.low}}}};
+    const std::vector<Curve>& curves = panel.curves.empty() ? none : panel.curves;
+    const double left = widths_.left_of(column);
+    panels_.number(screen_y(used_ + lines)).number(screen_y(used_));
+    panels_.number(left / widths_.picture).number((left + widths_.panel) / widths_.picture);
+    for (const Axis* axis : {&x, &y}) panels_.number(axis->low).number(axis->high).number(axis->logarithmic ? 1 : 0);
+    panels_.number(curve_count_ + 1);
+    curve_count_ += static_cast<double>(curves.size());
+    panels_.number(curve_count_).number(panel.framed ? 1 : 0).end_row();
+    if (panel.framed) add_ticks(1, thinned(x, widths_.panel, true), labelled);
+    add_ticks(2, thinned(y, lines, false), column == 0);
+    for (const Curve& curve : curves) {
+      curves_.number(curve.kind).number(curve.colour).end_row();
+      for (const Curve::Point& point : curve.points) points_.number(point.x).number(point.y).end_row();
+      points_.end_set();
+    }
+    add_sets(panel, outside(x), files_);
+    for (const TextLabel& word : panel.labels)
+      words_.number(panel_count_).number(word.x).number(word.y).text(one_line(word.text)).end_row();
+  }
+
+  const Chart& chart_;
+  Widths widths_;
+  double height_, flexible_;
+  double used_ = 0, flexible_rows_ = 0, panel_count_ = 0, curve_count_ = 0;
+  bool named_axis_ = false;  // the last line so far is the name of a horizontal axis
+  DataFiles files_;
+  Columns panels_, curves_, points_, words_, ticks_, texts_, legend_;
+};
 
 }  // namespace
 
+int palette_colour(std::size_t i) { return static_cast<int>(i % 7) + 1; }
+
+double note_room(const Chart& chart) { return Widths{chart}.panel; }
+
+double label_room(const Chart& chart) { return note_room(chart) / kSmall; }
+
+double spare_lines(const Chart& chart) { return kHeight / chart.zoom - Placement{chart, 1, kMinPanelHeight}.used(); }
+
 DataFiles lay_out(const Chart& chart) {
-  // The widths come first: the tick labels on the left determine the width that remains for the panels.
-  const double left = widest_tick_label(chart) + (chart.y_label.empty() ? 1.5 : 3), right = kWidth - 2.5;
-
-  const std::vector<LegendPosition> entries = place_legend(chart, left, right);
-  const double legend_height = entries.empty() ? 0 : kLegendRow * (entries.back().row + 1);
-
-  std::vector<PanelPosition> positions;
-  double fixed = kHeading + kTicks + kAxisName + legend_height + kFoot;
-  std::size_t flexible = 0;  // panels that share the remaining height
-  std::size_t unlabelled = 0;
-  for (const Panel& panel : chart.panels) {
-    PanelPosition position;
-    const bool repeated = !positions.empty() && same_marks(panel.marks, (&panel - 1)->marks, chart.x.high);
-    if (!repeated) position.labels = place_labels(panel.marks, chart.x.high, (right - left) / kSmall, kLabelRows);
-    unlabelled += position.labels.unlabelled;
-    fixed += (panel.title.empty() ? 0 : kTitle) + panel.height + (positions.empty() ? 0 : kPanelGap) +
-             (position.labels.rows > 0 ? position.labels.rows * kLabelRow + kAboveLabels : 0);
-    flexible += panel.height == 0 ? 1 : 0;
-    positions.push_back(std::move(position));
-  }
-  std::string remark = chart.remark;
-  if (unlabelled > 0)
-    remark += (remark.empty() ? "" : "; ") + std::to_string(unlabelled) +
-              (unlabelled == 1 ? " mark has" : " marks have") + " no room for a label";
-  remark = elide_end(remark, (right - left) / kSmall);
-  // The remark goes next to the centred axis label if it fits there, and otherwise below it.
-  const bool remark_fits = kSmall * (text_width(remark) + text_width(chart.x_label) / 2) + 1 <= (right - left) / 2;
-  if (!remark_fits) fixed += kAxisName;
-  const double height =
-      flexible == 0 ? fixed : std::max(kHeight, fixed + kMinPanelHeight * static_cast<double>(flexible));
-
-  DataFiles data_files;
-  Columns panels, points, labels, words, texts, curves;
-  double cursor = height - kHeading;
-  std::size_t first = 1;
-  words.number(0).number(0).number(0).text("nowhere").end_row();
-  labels.number(0).number(0).number(0).number(0).number(0).text("nowhere").end_row();
-  for (std::size_t p = 0; p < positions.size(); ++p) {
-    const Panel& panel = chart.panels[p];
-    PanelPosition& position = positions[p];
-    const auto number = static_cast<double>(p + 1);
-    if (p > 0) cursor -= kPanelGap;
-    const double title = cursor - kTitle / 2;
-    if (!panel.title.empty()) cursor -= kTitle;
-    if (position.labels.rows > 0) cursor -= position.labels.rows * kLabelRow + kAboveLabels;
-    position.top = cursor;
-    position.bottom = cursor -= panel.height > 0 ? panel.height : (height - fixed) / static_cast<double>(flexible);
-    const std::size_t last = first + std::max<std::size_t>(panel.curves.size(), 1) - 1;
-    const bool own_axis = !panel.rows.empty();
-    panels.number(position.bottom / height).number(position.top / height).number(title / height);
-    panels.number(own_axis ? panel.height : chart.y.low).number(own_axis ? 0 : chart.y.high);
-    panels.number(static_cast<double>(first)).number(static_cast<double>(last));
-    panels.text(one_line(elide_middle(panel.title, (right - left) / kBold))).end_row();
-    first = last + 1;
-    add_ticks(data_files["rows"], own_axis ? panel.rows : chart.y.ticks, number);
-    add_curves(panel, chart, curves, points);
-    add_sets(panel, outside(chart), data_files);
-    for (const TextLabel& word : panel.labels)
-      words.number(number).number(word.x).number(word.y).text(word.text).end_row();
-    for (const MarkLabel& label : position.labels.labels) {
-      const double y = position.top + 0.3 + kLabelRow * (label.row + 0.5);
-      labels.number(number).number((left + label.at * (right - left)) / kWidth).number(y / height);
-      labels.number(position.top / height).number(label.left ? 1 : 0).text(label.text).end_row();
-    }
-  }
-  for (const std::string& text : {elide_end(chart.heading, (kWidth - 4) / 1.1), chart.x_label, chart.y_label, remark})
-    texts.text(one_line(text)).end_row();
-  add_ticks(data_files["ticks"], chart.x.ticks, 0);
-  Columns sizes;
-  sizes.number(height / kHeight).number(left / kWidth).number(right / kWidth).number(chart.x.low);
-  sizes.number(chart.x.high).number(chart.x.logarithmic ? 1 : 0).number(chart.y.logarithmic ? 1 : 0);
-  sizes.number(kBelowPanel + (remark_fits ? 0 : kAxisName)).end_row();
-  data_files.insert({{"sizes", sizes.str()},
-                     {"texts", texts.str()},
-                     {"panels", panels.str()},
-                     {"curves", curves.str()},
-                     {"points", points.str()},
-                     {"words", words.str()},
-                     {"labels", labels.str()},
-                     {"legend", legend_file(chart, entries, legend_height, height)}});
-  return data_files;
+  const Placement smallest{chart, 1, kMinPanelHeight};
+  const double rows = smallest.flexible_rows();
+  const double height = rows > 0 || chart.slide ? std::max(kHeight / chart.zoom, smallest.used()) : smallest.used();
+  return Placement{chart, height, kMinPanelHeight + (height - smallest.used()) / std::max(rows, 1.0)}.files();
 }
 
 }  // namespace kafkasim::sim

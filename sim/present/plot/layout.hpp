@@ -1,8 +1,8 @@
-// Lays out a chart: a panel for each run, stacked vertically on one scale, with the marks of the timeline. The result
-// is a set of data files that plots/panels.gp draws.
+// Lays out a chart as a grid of panels with their texts. The result is a set of data files that plots/panels.gp draws.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,10 +14,25 @@ namespace kafkasim::sim {
 /// The contents of the data files that a gnuplot script reads, by file name.
 using DataFiles = std::map<std::string, std::string>;
 
-/// A plot that is ready to be drawn. The script plots/NAME.gp produces NAME.svg and NAME.png.
+/// A plot that is ready to be drawn. It becomes NAME.svg and NAME.png.
 struct Plot {
   std::string name;
   DataFiles data_files;
+  std::string script{};  // the script is plots/SCRIPT.gp, or plots/NAME.gp if this is empty
+};
+
+/// The colours of plots/style.gp.
+struct Palette {
+  static constexpr int blue = 1, vermilion = 2, green = 3, purple = 4, orange = 5, sky = 6, black = 7, yellow = 8,
+                       grey = 9, pale_vermilion = 10, pale_grey = 11, pale_blue = 12;
+};
+/// Returns the colour of the i-th curve, counted from 0.
+int palette_colour(std::size_t i);
+
+/// The kinds of curves that plots/run.gp draws.
+struct Stroke {
+  static constexpr int thin = 1, thick = 2, dots = 3, dashed = 4, wide = 5, square = 6, dotted = 7, cross = 8,
+                       triangle = 9, diamond = 10;
 };
 
 /// The coordinates of all shapes are in the units of the axes. The plot's script maps `kind` and `colour` (see Palette)
@@ -46,6 +61,11 @@ struct TextLabel {
   std::string text;
 };
 
+struct LegendEntry {
+  int kind = 1, colour = 1;
+  std::string text;
+};
+
 struct Panel {
   std::string title;  // may be empty
   std::vector<Mark> marks;
@@ -55,20 +75,33 @@ struct Panel {
   std::vector<TextLabel> labels;
   std::vector<Tick> rows;  // labels of the panel's own vertical axis, from 0 at the top to `height`; empty for Chart::y
   double height = 0;       // in lines of text; panels with 0 share the remaining height
-};
-
-struct LegendEntry {
-  int kind = 1, colour = 1;
-  std::string text;
+  std::vector<std::string> notes{};  // lines of text between the title and the panel
+  std::optional<Axis> x{}, y{};      // replace the axes of the chart
+  bool framed = true;                // false omits the border, the grid and the horizontal axis
+  // These members apply to a whole row of the grid, and are read from its first panel.
+  std::string caption{};              // a title above the row
+  std::vector<LegendEntry> legend{};  // next to the caption
+  std::string x_label{}, y_label{};   // `x_label` is for a row with its own `x`
 };
 
 struct Chart {
   std::string heading, x_label, y_label;  // each may be empty
   std::string remark;                     // a small note, such as "the 10 longest"; may be empty
-  std::vector<Panel> panels;
+  std::vector<Panel> panels;              // row by row
   std::vector<LegendEntry> legend;
   Axis x, y;
+  std::string subheading{};
+  std::size_t columns = 1;  // only the first column has labels on its vertical axis
+  double zoom = 1;          // scale of the text; smaller text leaves more lines on a slide
+  bool slide = false;       // the picture is at least 16:9 high, even if all panels have a fixed height
 };
+
+/// Returns the width of each panel in ems of the font of Panel::labels.
+double label_room(const Chart& chart);
+/// Returns the width of each panel in ems of the font of Panel::notes.
+double note_room(const Chart& chart);
+/// Returns the lines of text that remain free on a 16:9 slide. If this is negative, the picture is higher than a slide.
+double spare_lines(const Chart& chart);
 
 /// Returns the data files from which plots/panels.gp draws the chart.
 DataFiles lay_out(const Chart& chart);

@@ -1,6 +1,7 @@
 // Defines the content of each plot, from the data of the runs to the layout. A plot without data is omitted.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -9,30 +10,27 @@
 
 namespace kafkasim::sim {
 
-/// Returns all plots of these runs, in the order in which the command lists them. Several runs share one scale.
+/// Returns all plots of these runs, the overview first. A plot of more than six runs continues in NAME-2, NAME-3 and so
+/// on.
 std::vector<Plot> plots_of(const std::vector<RunData>& runs);
 
-// --- Helpers of the individual plots ---
+/// Returns the chart that sums up the runs on one slide. Defined in overview.cpp.
+Chart overview_chart(const std::vector<RunData>& runs);
 
-/// Colours of plots/style.gp.
-struct Palette {
-  static constexpr int blue = 1, vermilion = 2, green = 3, orange = 5, sky = 6, yellow = 8, grey = 9,
-                       pale_vermilion = 10;
-};
-/// Returns the colour of the i-th curve, counted from 0.
-int palette_colour(std::size_t i);
+// --- Helpers of the individual plots ---
 
 /// Returns the heading of a plot: the scenario, and its variant if there is only one run.
 std::string heading_of(const std::vector<RunData>& runs);
 /// Returns a name that distinguishes `run` from the other runs, or "" if it is the only one.
 std::string name_of(const std::vector<RunData>& runs, const RunData& run);
-/// Returns a chart with a time axis and a panel for each run. The panels have titles and marks but no curves.
-Chart time_chart(const std::vector<RunData>& runs);
+/// Returns a chart with a time axis and no panels.
+Chart time_chart(const std::vector<RunData>& runs, const std::string& title);
+/// Adds the panel of each run to a time chart, below the run's name and events.
+void stack_runs(std::span<const RunData> runs, std::vector<Panel> panels, Chart& chart);
+/// Returns a legend entry for each part that has a box in the panel. Part i has the colour i + 1.
+std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const char* const> parts);
 
-/// Each of these functions appends one plot, unless the runs have no data for it.
-void add_latency(const std::vector<RunData>& runs, std::vector<Plot>& plots);
-void add_lag(const std::vector<RunData>& runs, std::vector<Plot>& plots);
-void add_throughput(const std::vector<RunData>& runs, std::vector<Plot>& plots);
+// Each of these functions appends one plot, unless the runs have no data for it.
 /// Defined in availability.cpp.
 void add_availability(const std::vector<RunData>& runs, std::vector<Plot>& plots);
 /// Defined in distributions.cpp.

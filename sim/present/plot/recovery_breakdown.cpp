@@ -46,7 +46,8 @@ double add_recovery_bar(Panel& panel, const Csv& pauses, std::size_t row, double
 
 void add_recovery_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
   Chart chart;
-  chart.heading = heading_of(runs);
+  chart.heading = "Parts of each rebalance pause";
+  chart.subheading = heading_of(runs);
   chart.x_label = "time from a partition losing its owner until the new owner has caught up";
   Panel panel;
   double longest = 0;
@@ -66,8 +67,7 @@ void add_recovery_breakdown(const std::vector<RunData>& runs, std::vector<Plot>&
   panel.height = 2.0 * static_cast<double>(panel.rows.size());
   chart.panels.push_back(std::move(panel));
   chart.x = duration_axis(longest);
-  for (std::size_t phase = 0; phase < kRecoveryPhases; ++phase)
-    chart.legend.push_back({1, static_cast<int>(phase) + 1, kPhaseLabels[phase]});
+  chart.legend = legend_of_parts(chart.panels.front(), kPhaseLabels);
   plots.push_back({"pauses", lay_out(chart)});
 }
 

@@ -65,6 +65,8 @@ std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& 
 
 }  // namespace
 
+double number_of(const JsonValue& value) { return Csv{{""}, {{value.text()}}}.number(0, 0); }
+
 RunData read_run(const fs::path& directory, const std::string& folder) {
   const fs::path from = folder.empty() ? directory : directory / folder;
   RunData run;
@@ -78,6 +80,11 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   run.throughput = read_csv(from / "series" / "throughput.csv");
   run.latency = read_csv(from / "series" / "latency.csv");
   run.availability = read_csv(from / "series" / "availability.csv");
+  run.backlog = read_csv(from / "series" / "backlog.csv");
+  run.records = read_csv(from / "series" / "records.csv");
+  run.offsets = read_csv(from / "series" / "offsets.csv");
+  run.changes = read_csv(from / "series" / "changes.csv");
+  run.result = document;
   run.split = read_csv(from / "latency" / "split.csv");
   run.pauses = read_csv(from / "latency" / "pauses.csv");
   for (const Csv* series : {&run.lag, &run.throughput, &run.latency, &run.availability})

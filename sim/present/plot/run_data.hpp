@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/common/util/json_value.hpp"
 #include "sim/present/plot/columns.hpp"
 #include "sim/present/plot/marks.hpp"
 
@@ -25,14 +26,20 @@ struct RunData {
   std::string scenario, variant;  // names
   std::string version;            // of the program that wrote the result; empty for releases that did not record it
   std::string folder;             // relative to the plotted directory; empty for that directory itself
+  std::string label;              // the name among all plotted runs, if a plot has only some of them; see name_of()
   bool has_result = true;         // result.json exists and names a scenario
   double last = 0;                // time of the last sample, in seconds
   std::vector<Mark> marks;
   Csv lag, throughput, latency, availability;  // series/NAME.csv; a missing file gives an empty table
+  Csv backlog, records, offsets, changes;      // the same; earlier releases did not write these
   Csv split;                                   // latency/split.csv: the parts of the produce latency
   Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::vector<LatencyCurve> distributions;
+  JsonValue result;  // result.json
 };
+
+/// Returns a JSON number, or NaN for any other value.
+double number_of(const JsonValue& value);
 
 /// Reads the run in `folder` below `directory`. Throws OutputError if it cannot be read or has no time series.
 RunData read_run(const std::filesystem::path& directory, const std::string& folder);

@@ -10,6 +10,7 @@
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -237,6 +238,8 @@ std::string faults_csv(const View& view) {
                             ? entry.get<verbs::Note>().text
                             : hosts_text(view, state.hosts) + " " + verb_word(entry, state.hosts.size() != 1);
     if (state.hosts.size() > 3) label = std::to_string(state.hosts.size()) + " machines " + verb_word(entry, true);
+    if (const auto* isolate = entry.get_if<verbs::Isolate>(); isolate != nullptr && isolate->except_clients)
+      label += ", but not from clients";
     text += csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(hosts) + "," +
             seconds_text(state.applied_at - kStart) + "," +
             (state.ended == kNever ? "" : seconds_text(state.ended - kStart)) + "," + (entry.verb().fault ? "1" : "0") +

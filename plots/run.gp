@@ -1,0 +1,12 @@
+# Draws the plots of a result directory. The kinds of curves are those of Stroke in sim/present/plot/layout.hpp:
+# 1 thin, 2 thick, 3 dots, 4 dashed, 5 wide, 6 square, 7 dotted, 8 cross, 9 triangle, 10 diamond.
+format = ARG1
+scripts = ARG2
+array widths[10] = [2, 4, 0, 3, 10, 0, 2, 0, 0, 0]
+array signs[10] = [0, 0, 7, 0, 0, 5, 0, 2, 9, 13]
+array sizes[10] = [0, 0, 0.5, 0, 0, 1.6, 0, 1.3, 1.4, 1.4]
+wide(k) = widths[int(k)]
+dash(k) = k == 4 ? 2 : k == 7 ? 3 : 1
+sign(k) = signs[int(k)]
+size(k) = sizes[int(k)]
+load scripts . '/panels.gp'

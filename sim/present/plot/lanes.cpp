@@ -1,0 +1,204 @@
+#include "sim/present/plot/lanes.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "core/base/stable_order.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr double kLaneHeight = 1.25;  // lines of text
+constexpr double kLabelGap = 0.35;    // ems between a tick and its label
+constexpr double kSameTime = 0.005;   // changes closer than this fraction of the run count as one event
+constexpr const char* kLongestLaneName = "write outages";
+
+std::string partitions_text(const std::set<std::string>& partitions) {
+  return partitions.size() == 1 ? *partitions.begin() : std::to_string(partitions.size()) + " partitions";
+}
+
+// Describes a row of series/changes.csv.
+std::string change_text(const Csv& changes, std::size_t row) {
+  const std::string& change = changes.text(row, changes.column("change"));
+  if (change == "offline") return "no leader";
+  if (change.ends_with("election"))
+    return "broker " + changes.text(row, changes.column("leader")) + (change == "election" ? "" : " (unclean)");
+  std::string isr = changes.text(row, changes.column("isr"));
+  std::replace(isr.begin(), isr.end(), ' ', ',');
+  return isr.empty() ? "empty" : isr;
+}
+
+// Returns the ISR changes, or the leader changes. One event covers the partitions that change at the same time.
+std::vector<LaneEvent> change_events(const RunData& run, bool isr) {
+  const Csv& changes = run.changes;
+  const bool several = run.result["partitions"].keys().size() > 1;
+  std::vector<LaneEvent> events;
+  std::set<std::string> partitions, outcomes;
+  for (std::size_t row = 0; row < changes.rows.size(); ++row) {
+    const double at = changes.number(row, 0);
+    if (changes.text(row, changes.column("change")).starts_with("isr") != isr || !(at <= run.last)) continue;
+    if (events.empty() || at - events.back().begin > kSameTime * run.last) {
+      events.push_back({at, at, ""});
+      partitions.clear();
+      outcomes.clear();
+    }
+    partitions.insert(changes.text(row, changes.column("partition")));
+    if (partitions.size() == 1) outcomes.clear();  // the last change of a single partition is its outcome
+    outcomes.insert(change_text(changes, row));
+    events.back().label = !several               ? *outcomes.begin()
+                          : outcomes.size() == 1 ? *outcomes.begin() + " (" + partitions_text(partitions) + ")"
+                                                 : partitions_text(partitions);
+  }
+  return events;
+}
+
+std::vector<LaneEvent> rebalance_events(const RunData& run) {
+  const JsonValue groups = run.result["groups"];
+  const std::vector<std::string> names = groups.keys();
+  std::vector<LaneEvent> events;
+  for (const std::string& group : names) {
+    bool first = true;
+    for (const JsonValue& rebalance : groups[group]["rebalances"].elements()) {
+      const double begin = number_of(rebalance["start_s"]), end = number_of(rebalance["end_s"]);
+      const std::string label = std::exchange(first, false) ? "first join"
+                                : std::isnan(end)           ? "unfinished"
+                                                            : short_seconds(end - begin);
+      if (begin <= run.last)
+        events.push_back({begin, std::isnan(end) ? run.last : end, names.size() > 1 ? group + ": " + label : label});
+    }
+  }
+  return events;
+}
+
+// Returns the outages of producers, or those of consumer groups, with the lengths that the summary prints.
+std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
+  const JsonValue clients = run.result[writes ? "records" : "delivery"], partitions = run.result["partitions"];
+  const std::vector<std::string> names = clients.keys();
+  const bool several = names.size() > (writes ? 2 : 1);  // `records` also has the member `total`
+  std::vector<LaneEvent> events;
+  for (const JsonValue& finding : run.result["findings"].elements()) {
+    const std::string client = finding["of"].string(), id = finding["message"]["id"].string();
+    const bool read = id == "finding.consumer-stall" || id == "finding.pause";
+    if (writes ? id != "finding.write-outage" : !read) continue;
+    const double begin = number_of(finding["from"]), end = number_of(finding["to"]),
+                 length = number_of(finding["amount"]);
+    if (!(begin <= end && length > 0)) continue;
+    std::string label = (several ? client + ": " : "") + short_seconds(length);
+    const std::vector<std::string> affected = finding["partitions"].strings();
+    if (!affected.empty() && affected.size() < partitions.keys().size())
+      label += " (" + partitions_text({affected.begin(), affected.end()}) + ")";
+    events.push_back({begin, end, label});
+  }
+  if (!writes || !events.empty()) return events;
+  // Results of earlier releases have no findings.
+  for (const std::string& partition : partitions.keys())
+    for (const JsonValue& window : partitions[partition]["windows"].elements())
+      if (const double begin = number_of(window["start_s"]), end = number_of(window["end_s"]); begin < end)
+        events.push_back({begin, end, short_seconds(end - begin) + " (" + partition + ")"});
+  return events;
+}
+
+// Places as many events as possible with their labels in `rows` rows, and puts the others below these.
+std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std::size_t rows, double last,
+                                       double width) {
+  const double em = last / width;
+  std::vector<std::vector<std::pair<double, double>>> occupied(rows);
+  std::vector<PlacedEvent> placed;
+  for (const LaneEvent& event : events) {
+    const std::string label = elide_end(event.label, width * 0.9);
+    const double length = (text_width(label) + kLabelGap) * em;
+    PlacedEvent best{{event.begin, event.end, ""}, rows, 0};
+    std::vector<double> starts{event.begin + kLabelGap * em, event.begin - length};
+    std::erase_if(starts, [&](double start) { return start < 0 || start + length > last + em; });
+    if (starts.empty()) starts.push_back(last - length);  // the label crosses its own tick
+    for (std::size_t row = 0; row < rows && best.row == rows; ++row)
+      for (const double start : starts) {
+        const double from = std::min(start, event.begin),
+                     to = std::max({start + length, event.end, event.begin + em / 2});
+        if (std::any_of(occupied[row].begin(), occupied[row].end(),
+                        [&](const auto& other) { return from < other.second && other.first < to; }))
+          continue;
+        occupied[row].emplace_back(from, to);
+        best = {{event.begin, event.end, label}, row, start};
+        break;
+      }
+    placed.push_back(std::move(best));
+  }
+  return placed;
+}
+
+std::size_t rows_used(const std::vector<PlacedEvent>& placed) {
+  std::size_t rows = 0;
+  for (const PlacedEvent& one : placed) rows = std::max(rows, one.row + 1);
+  return rows;
+}
+
+void draw_lane(const Lane& lane, const std::vector<PlacedEvent>& placed, Panel& strip) {
+  for (const auto& [event, row, label_at] : placed) {
+    const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
+    if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, top, lane.bar_colour});
+    strip.bars.push_back({event.begin, top, bottom, lane.colour});
+    if (!event.label.empty()) strip.labels.push_back({label_at, (top + bottom) / 2, event.label});
+  }
+}
+
+}  // namespace
+
+std::vector<Lane> lanes_of(const RunData& run) {
+  Lane faults{"faults", Palette::black, Palette::pale_grey, 3},
+      actions{"actions", Palette::grey, Palette::pale_grey, 2};
+  for (const Mark& mark : run.marks)
+    (mark.fault ? faults : actions).events.push_back({mark.begin, mark.fault ? mark.end : mark.begin, mark.label});
+  return {std::move(faults),
+          std::move(actions),
+          {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false)},
+          {"new ISR", Palette::green, Palette::green, 2, change_events(run, true)},
+          {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run)},
+          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 2, outage_events(run, true)},
+          {"read outages", Palette::vermilion, Palette::pale_vermilion, 2, outage_events(run, false)}};
+}
+
+std::vector<PlacedEvent> place_events(const Lane& lane, double last, double width) {
+  std::vector<LaneEvent> events = lane.events;
+  stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
+  std::vector<PlacedEvent> placed = place_in_rows(events, lane.max_rows, last, width);
+  if (rows_used(placed) <= lane.max_rows) return placed;
+  stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.end - a.begin > b.end - b.begin; });
+  return place_in_rows(events, lane.max_rows - 1, last, width);
+}
+
+Panel empty_strip() {
+  Panel strip;
+  strip.framed = false;
+  strip.rows.push_back({0, kLongestLaneName});
+  return strip;
+}
+
+std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width) {
+  std::vector<std::vector<Lane>> lanes;
+  for (const RunData& run : runs) lanes.push_back(lanes_of(run));
+  std::vector<Panel> strips(runs.size());
+  for (std::size_t lane = 0; lane < lanes.front().size(); ++lane) {
+    std::size_t rows = 0;
+    for (std::size_t r = 0; r < runs.size(); ++r) {
+      const std::vector<PlacedEvent> placed = place_events(lanes[r][lane], last, width);
+      draw_lane(lanes[r][lane], placed, strips[r]);
+      rows = std::max(rows, rows_used(placed));
+    }
+    for (Panel& strip : strips) {
+      if (rows > 0) strip.rows.push_back({strip.height + kLaneHeight / 2, lanes.front()[lane].name});
+      strip.height += kLaneHeight * static_cast<double>(rows);
+    }
+  }
+  for (Panel& strip : strips) {
+    strip.framed = false;
+    if (!strip.rows.empty()) continue;
+    strip.rows.push_back({0, ""});
+    strip.height = 0.1;
+  }
+  return strips;
+}
+
+}  // namespace kafkasim::sim

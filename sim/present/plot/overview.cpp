@@ -1,0 +1,173 @@
+// The overview: one 16:9 slide for a whole result. A few runs stand side by side, with their events, the most relevant
+// quantities and the measured values. Many runs are compared as bars.
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/lanes.hpp"
+#include "sim/present/plot/plots.hpp"
+#include "sim/present/plot/relevance.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxColumns = 4, kMaxQuantities = 3;
+constexpr double kValueLine = 1.15;                       // height of a line of measured values
+constexpr double kMinValueLines = 2, kMaxValueLines = 6;  // the minimum takes precedence over a second quantity
+constexpr double kValueColumnWidth = 36;                  // ems
+
+// Breaks each note after its commas so that it fits `width` ems.
+void wrap_notes(Panel& panel, double width) {
+  std::vector<std::string> lines;
+  for (std::string note : panel.notes) {
+    while (text_width(note) > width) {
+      const std::size_t comma = note.rfind(", ", elide_end(note, width + 1).size() - 3);
+      if (comma == std::string::npos) break;
+      lines.push_back(note.substr(0, comma + 1));
+      note.erase(0, comma + 2);
+    }
+    lines.push_back(note);
+  }
+  panel.notes = std::move(lines);
+}
+
+void add_quantity_row(Quantity quantity, const std::vector<RunData>& runs, Chart& chart) {
+  const std::vector<LegendEntry> legend = take_legends(quantity.panels);
+  Panel& first = quantity.panels.front();
+  first.legend = legend;
+  first.caption = quantity.title + (quantity.remark.empty() ? "" : " (" + quantity.remark + ")");
+  first.y_label = quantity.unit;
+  if (quantity.x) first.x_label = "percentile";
+  const double width = note_room(chart);
+  for (std::size_t r = 0; r < runs.size(); ++r) {
+    Panel& panel = quantity.panels[r];
+    panel.x = quantity.x;
+    panel.y = quantity.y;
+    if (!quantity.x) panel.marks = runs[r].marks;
+    wrap_notes(panel, width);
+  }
+  // The rows over time stay together, directly below the events.
+  const auto place = quantity.x ? chart.panels.end()
+                                : std::find_if(chart.panels.begin(), chart.panels.end(),
+                                               [](const Panel& panel) { return panel.x.has_value(); });
+  chart.panels.insert(place, quantity.panels.begin(), quantity.panels.end());
+}
+
+// Adds a row without a frame that lists at most `max_lines` lines of values for each run.
+void add_values(const std::vector<std::vector<std::string>>& values, double max_lines, Chart& chart) {
+  const double width = label_room(chart);
+  const auto columns = static_cast<std::size_t>(std::max(1.0, width / kValueColumnWidth));
+  std::size_t lines = 0;
+  for (const std::vector<std::string>& of_run : values)
+    lines = std::max(lines, (of_run.size() + columns - 1) / columns);
+  lines = std::min(lines, static_cast<std::size_t>(std::max(0.0, max_lines)));
+  if (lines == 0) return;
+  for (const std::vector<std::string>& of_run : values) {
+    Panel& panel = chart.panels.emplace_back();
+    panel.framed = false;
+    panel.x = Axis{0, static_cast<double>(columns), false, {}};
+    panel.height = kValueLine * static_cast<double>(lines);
+    panel.rows.push_back({kValueLine / 2, "measured"});
+    for (std::size_t i = 0; i < std::min(of_run.size(), lines * columns); ++i) {
+      const std::size_t column = i / lines, row = i % lines;
+      panel.labels.push_back({static_cast<double>(column), kValueLine * (static_cast<double>(row) + 0.5),
+                              elide_middle(of_run[i], width / static_cast<double>(columns))});
+    }
+  }
+}
+
+Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
+  Chart chart = time_chart(runs, heading_of(runs));
+  chart.subheading.clear();
+  chart.columns = runs.size();
+  chart.zoom = zoom;
+  chart.slide = true;
+  chart.panels = {empty_strip()};
+  chart.panels = strips_of(runs, chart.x.high, label_room(chart));
+  for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].title = name_of(runs, runs[r]);
+  const std::vector<std::vector<std::string>> values = measured_lines(runs);
+  std::size_t rows = 0;
+  for (const Quantity& quantity : relevant_quantities(runs)) {
+    Chart larger = chart;
+    add_quantity_row(quantity, runs, larger);
+    Chart complete = larger;
+    add_values(values, kMinValueLines, complete);
+    if (rows > 0 && spare_lines(complete) < 0) break;
+    chart = std::move(larger);
+    if (++rows == kMaxQuantities) break;
+  }
+  // Without curves, the events still need their time axis.
+  if (rows == 0)
+    for (Panel& strip : chart.panels) strip.framed = true;
+  const double free_lines = (spare_lines(chart) - 0.5) / kValueLine;
+  add_values(values,
+             rows == 0 ? free_lines : std::min({kMaxValueLines, free_lines, std::max(kMinValueLines, free_lines / 2)}),
+             chart);
+  return chart;
+}
+
+std::string value_text(double value, const std::string& unit) {
+  if (std::isnan(value)) return "none";
+  if (unit == "s") return value == 0 ? "0" : short_seconds(value);
+  if (unit == "B") return size_text(std::llround(value));
+  if (value >= 100 || value == std::round(value)) return grouped(std::llround(value));
+  char text[32];
+  std::snprintf(text, sizeof text, "%.3g", value);
+  return text;
+}
+
+// Each metric is a column, and each run a row. With very many runs, only some rows have labels.
+Chart bars(const std::vector<RunData>& runs, std::vector<ComparedMetric> metrics) {
+  constexpr double kBarsHeight = 35, kMaxPitch = 4, kMinLabelPitch = 1.15;  // lines of text
+  if (metrics.front().differs) std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.differs; });
+  metrics.resize(std::min(metrics.size(), kMaxColumns));
+  Chart chart;
+  chart.heading = heading_of(runs);
+  chart.columns = metrics.size();
+  chart.zoom = 0.8;
+  chart.slide = true;
+  const double pitch = std::min(kMaxPitch, kBarsHeight / static_cast<double>(runs.size()));
+  std::vector<Tick> rows;
+  for (const RunData& run : runs)
+    rows.push_back({pitch * (static_cast<double>(rows.size()) + 0.5), name_of(runs, run)});
+  for (const ComparedMetric& metric : metrics) {
+    Panel& panel = chart.panels.emplace_back();
+    panel.title = metric.label;
+    panel.notes = {metric.unit == "s"    ? "time"
+                   : metric.unit == "B"  ? "bytes"
+                   : metric.unit.empty() ? "count"
+                                         : metric.unit};
+    panel.rows = rows;
+    panel.height = pitch * static_cast<double>(runs.size());
+    double high = 0;
+    for (std::size_t r = 0; r < runs.size(); ++r) {
+      const double value = metric.values[r], length = std::fmax(value, 0), y = rows[r].at;
+      high = std::max(high, length);
+      if (length > 0) panel.boxes.push_back({0, length, y + 0.35 * pitch, y - 0.35 * pitch, Palette::blue});
+      if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
+    }
+    panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
+  }
+  return chart;
+}
+
+}  // namespace
+
+Chart overview_chart(const std::vector<RunData>& runs) {
+  if (runs.size() > kMaxColumns) {
+    if (std::vector<ComparedMetric> metrics = compared_metrics(runs); !metrics.empty())
+      return bars(runs, std::move(metrics));
+    Chart chart = overview_chart({runs.begin(), runs.begin() + kMaxColumns});
+    chart.heading = heading_of(runs) + " (" + subset_remark(kMaxColumns, runs.size(), "runs") + ")";
+    return chart;
+  }
+  // The text shrinks only if the events and one quantity do not fit otherwise.
+  double zoom = runs.size() > 2 ? 0.72 : 0.8;
+  Chart chart = side_by_side(runs, zoom);
+  while (spare_lines(chart) < 0 && zoom > 0.5) chart = side_by_side(runs, zoom -= 0.08);
+  return chart;
+}
+
+}  // namespace kafkasim::sim

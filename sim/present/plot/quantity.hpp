@@ -1,0 +1,60 @@
+// The quantities that the plots draw as curves. A quantity has one panel for each run, and all panels have the same
+// axes. Each quantity is a plot of its own, and can be a row of the overview.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/present/plot/layout.hpp"
+#include "sim/present/plot/run_data.hpp"
+
+namespace kafkasim::sim {
+
+struct Quantity {
+  std::string name{};           // of the plot's files
+  std::string title{}, unit{};  // `unit` names the vertical axis
+  std::vector<Panel> panels{};  // each with the legend of its own curves; empty if no run has data
+  Axis y{};
+  std::optional<Axis> x{};  // empty for the simulated time
+  std::string remark{};
+};
+
+/// Defined in record_quantities.cpp.
+Quantity durability(const std::vector<RunData>& runs);
+Quantity delivery(const std::vector<RunData>& runs);
+Quantity consumer_lag(const std::vector<RunData>& runs);
+Quantity log_offsets(const std::vector<RunData>& runs);
+/// Defined in rate_quantities.cpp.
+Quantity produce_latency(const std::vector<RunData>& runs);
+Quantity throughput(const std::vector<RunData>& runs);
+/// Defined in distributions.cpp.
+Quantity percentiles(const std::vector<RunData>& runs);
+
+// --- Helpers of the individual quantities ---
+
+/// Gives a name the same colour in all panels.
+class Colours {
+ public:
+  int of(const std::string& name);
+
+ private:
+  std::vector<std::string> names_;
+};
+
+/// Returns the clients whose columns have this ending, such as "checkout" for "checkout p99_ms".
+std::vector<std::string> clients_with_column(const Csv& series, std::string_view ending);
+/// Returns a column over time. All values are NaN if the column is missing.
+Curve curve_of(const Csv& series, const std::string& column, int kind, int colour, double factor = 1);
+/// Adds a curve and its legend entry, unless the curve has no value.
+void add_curve(Panel& panel, Curve curve, const std::string& label);
+/// Returns the highest value of a curve or of all curves, and at least 0.
+double highest(const Curve& curve);
+double highest(const std::vector<Panel>& panels);
+/// Removes the legends from the panels, and returns their distinct entries.
+std::vector<LegendEntry> take_legends(std::vector<Panel>& panels);
+/// Returns a remark such as "the first 4 of 9 producers", or "" if all are shown.
+std::string subset_remark(std::size_t shown, std::size_t total, const char* noun);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,107 @@
+// The quantities that describe each sampling interval: produce latency and throughput.
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+#include "sim/present/plot/quantity.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxProducers = 4, kMaxRates = 7;  // in a panel; the first ones in the file are shown
+
+// Merges adjacent samples until a typical one covers enough records. Otherwise a steady low rate would alternate
+// between 0 and one record per interval.
+void smooth(Curve& curve, std::size_t samples) {
+  std::vector<Curve::Point> merged;
+  double start = 0, previous = 0, records = 0;
+  for (std::size_t i = 0; i < curve.points.size(); ++i) {
+    const Curve::Point point = curve.points[i];
+    records += point.y * (point.x - std::exchange(previous, point.x));
+    if ((i + 1) % samples != 0 && i + 1 < curve.points.size()) continue;
+    merged.push_back({point.x, std::exchange(records, 0) / (point.x - std::exchange(start, point.x))});
+  }
+  curve.points = std::move(merged);
+}
+
+// Returns the value that three quarters of the positive values do not exceed, or 0 if there is none.
+double typical_rate(const std::vector<Panel>& panels) {
+  std::vector<double> values;
+  for (const Panel& panel : panels)
+    for (const Curve& curve : panel.curves)
+      for (const Curve::Point& point : curve.points)
+        if (point.y > 0) values.push_back(point.y);
+  std::sort(values.begin(), values.end());
+  return values.empty() ? 0 : values[values.size() * 3 / 4];
+}
+
+}  // namespace
+
+Quantity produce_latency(const std::vector<RunData>& runs) {
+  Quantity quantity{"latency", "Produce latency", "latency"};
+  double low = std::numeric_limits<double>::infinity();
+  Colours colours;
+  for (const RunData& run : runs) {
+    std::vector<std::string> producers = clients_with_column(run.latency, " p99_ms");
+    if (producers.size() > kMaxProducers) quantity.remark = subset_remark(kMaxProducers, producers.size(), "producers");
+    producers.resize(std::min(producers.size(), kMaxProducers));
+    const bool single = producers.size() == 1;
+    Panel& panel = quantity.panels.emplace_back();
+    for (const std::string& name : producers) {
+      const int colour = single ? Palette::blue : colours.of(name);
+      const Curve maximum =
+          curve_of(run.latency, name + " max_ms", Stroke::dots, single ? Palette::vermilion : colour, 1e-3);
+      const Curve p99 = curve_of(run.latency, name + " p99_ms", Stroke::thick, colour, 1e-3);
+      const Curve median = curve_of(run.latency, name + " p50_ms", Stroke::thin, Palette::sky, 1e-3);
+      for (std::size_t i = 0; i < maximum.points.size(); ++i) {
+        if (std::isnan(maximum.points[i].y)) continue;
+        panel.bars.push_back(
+            {maximum.points[i].x, p99.points[i].y, maximum.points[i].y, single ? Palette::pale_vermilion : colour});
+        if (median.points[i].y > 0) low = std::min(low, median.points[i].y);
+      }
+      if (single) add_curve(panel, median, "median");
+      add_curve(panel, p99, single ? "p99" : name + " p99");
+      add_curve(panel, maximum, single ? "max" : name + " max");
+    }
+  }
+  const double high = highest(quantity.panels);
+  if (high == 0) return {};  // nothing was acknowledged
+  quantity.y = latency_axis(std::min(low, high), high);
+  return quantity;
+}
+
+Quantity throughput(const std::vector<RunData>& runs) {
+  Quantity quantity{"throughput", "Throughput", "records/s"};
+  Colours colours;
+  for (const RunData& run : runs) {
+    const Csv& series = run.throughput;
+    Panel& panel = quantity.panels.emplace_back();
+    std::vector<std::string> sent = clients_with_column(series, " sent");
+    sent.resize(std::min(sent.size(), kMaxProducers));
+    for (const std::string& name : sent)
+      add_curve(panel, curve_of(series, name + " sent", Stroke::wide, Palette::grey),
+                sent.size() == 1 ? name + " sent" : "sent");
+    std::size_t total = 0;
+    for (const auto& [ending, word] : {std::pair{" acked", " acknowledged"}, std::pair{" delivered", " delivered"}})
+      for (const std::string& name : clients_with_column(series, ending))
+        if (++total <= kMaxRates)
+          add_curve(panel, curve_of(series, name + ending, Stroke::thick, colours.of(name + ending)), name + word);
+    if (total > kMaxRates) quantity.remark = subset_remark(kMaxRates, total, "curves");
+  }
+  const double typical = typical_rate(quantity.panels);
+  if (typical == 0) return {};
+  for (Panel& panel : quantity.panels)
+    for (Curve& curve : panel.curves) {
+      const double records = typical * curve.points.front().x;
+      smooth(curve, records < 5 ? 10 : records < 20 ? 5 : 1);
+    }
+  // Typical values determine the height, so that a burst after an outage does not flatten the curves.
+  const double limit = typical_rate(quantity.panels) * 2.5, maximum = highest(quantity.panels);
+  if (maximum > limit)
+    quantity.remark += std::string{quantity.remark.empty() ? "" : "; "} + "higher bursts are clipped";
+  quantity.y = count_axis(std::min(limit, maximum));
+  return quantity;
+}
+
+}  // namespace kafkasim::sim

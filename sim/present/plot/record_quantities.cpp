@@ -1,0 +1,234 @@
+// The quantities that count records: durability, delivery, consumer lag and log offsets.
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <span>
+#include <utility>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/present/plot/quantity.hpp"
+#include "sim/present/plot/relevance.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxClients = 3;  // with more clients, a panel shows their sum
+constexpr std::size_t kMaxLagCurves = 7;
+
+// One client, or several whose counts are added.
+struct ClientSet {
+  std::string label;
+  std::vector<std::string> names;
+};
+
+// Returns the clients that have a column with this ending. The instances "checkout/1" and "checkout/2" form one set.
+std::vector<ClientSet> client_sets(const Csv& records, std::string_view ending, const std::string& noun) {
+  const std::vector<std::string> names = clients_with_column(records, ending);
+  std::vector<ClientSet> sets;
+  for (const std::string& name : names) {
+    const std::string label = name.substr(0, name.find('/'));
+    if (sets.empty() || sets.back().label != label) sets.push_back({label, {}});
+    sets.back().names.push_back(name);
+  }
+  if (sets.size() > kMaxClients) return {{"all " + noun, names}};
+  return sets;
+}
+
+Curve sum_of(const Csv& records, const ClientSet& clients, const std::string& count, int kind = 1, int colour = 1) {
+  Curve sum = curve_of(records, "time_s", kind, colour, 0);
+  for (const std::string& name : clients.names) {
+    const std::size_t column = records.column(name + " " + count);
+    for (std::size_t row = 0; row < sum.points.size(); ++row)
+      sum.points[row].y += std::fmax(0, records.number(row, column));
+  }
+  return sum;
+}
+
+std::string count_text(double count) { return grouped(std::llround(count)); }
+
+// A count that a panel marks on a curve wherever it grows.
+struct MarkedCount {
+  const char* name;
+  int kind, colour;
+};
+
+// Adds the marks and returns the totals as text, such as "3,993 lost, 44 reordered". The first count is always listed.
+std::string mark_counts(const Csv& records, const ClientSet& clients, std::span<const MarkedCount> counts,
+                        const Curve& on, Panel& panel) {
+  std::string text;
+  for (const MarkedCount& count : counts) {
+    const Curve total = sum_of(records, clients, count.name);
+    Curve marks{count.kind, count.colour, {}};
+    double before = 0;
+    for (std::size_t i = 0; i < total.points.size(); ++i) {
+      if (total.points[i].y <= std::exchange(before, total.points[i].y)) continue;
+      // The gap keeps gnuplot from joining the marks.
+      marks.points.insert(marks.points.end(),
+                          {on.points[i], {on.points[i].x, std::numeric_limits<double>::quiet_NaN()}});
+    }
+    if (before > 0 || text.empty()) text += (text.empty() ? "" : ", ") + count_text(before) + " " + count.name;
+    add_curve(panel, std::move(marks), count.name);
+  }
+  return text;
+}
+
+Quantity with_count_axis(Quantity quantity) {
+  if (std::all_of(quantity.panels.begin(), quantity.panels.end(),
+                  [](const Panel& panel) { return panel.curves.empty(); }))
+    return {};
+  quantity.y = count_axis(highest(quantity.panels));
+  return quantity;
+}
+
+// Rounds a sampled maximum to three digits, because the exact maximum may lie between two samples.
+std::string approximate_count(double count) {
+  if (count < 1000) return count_text(count);
+  const double unit = std::pow(10.0, std::floor(std::log10(count)) - 2);
+  return count_text(std::round(count / unit) * unit);
+}
+
+void add_group_lag(const RunData& run, const std::string& group, bool single, Colours& colours, Panel& panel) {
+  const int colour = colours.of(group);
+  const std::string prefix = single ? "" : group + " ";
+  const Curve backlog = curve_of(run.backlog, group, Stroke::thick, colour);
+  add_curve(panel, curve_of(run.lag, group, single ? Stroke::thin : Stroke::dotted, single ? Palette::orange : colour),
+            single ? "committed-offset lag (shown by tools)" : prefix + "committed-offset lag");
+  add_curve(panel, backlog, single ? "backlog (not yet processed)" : prefix + "backlog");
+  if (!backlog.points.empty() && panel.notes.size() < kMaxClients)
+    panel.notes.push_back(prefix + "peak backlog about " + approximate_count(highest(backlog)));
+}
+
+bool same_values(const Curve& a, const Curve& b) {
+  return std::equal(a.points.begin(), a.points.end(), b.points.begin(), b.points.end(),
+                    [](const Curve::Point& x, const Curve::Point& y) { return !(x.y < y.y) && !(x.y > y.y); });
+}
+
+// Returns the partition that the scenario's lines name most often, or else the first one with the most records.
+std::string featured_partition(const std::vector<RunData>& runs) {
+  std::string best;
+  std::pair<std::size_t, double> best_rank{0, 0};
+  for (const RunData& run : runs) {
+    const std::vector<std::string> lines = expressions_of(run);
+    for (const std::string& partition : clients_with_column(run.offsets, " log_end")) {
+      const std::pair<std::size_t, double> rank{
+          std::count_if(lines.begin(), lines.end(),
+                        [&](const std::string& line) { return line.find("(" + partition) != std::string::npos; }),
+          highest(curve_of(run.offsets, partition + " log_end", 1, 1))};
+      if (rank.second > 0 && rank > best_rank) std::tie(best, best_rank) = std::pair{partition, rank};
+    }
+  }
+  return best;
+}
+
+}  // namespace
+
+Quantity durability(const std::vector<RunData>& runs) {
+  constexpr MarkedCount kCounts[] = {{"lost", Stroke::cross, Palette::vermilion},
+                                     {"duplicated", Stroke::triangle, Palette::orange},
+                                     {"reordered", Stroke::diamond, Palette::purple},
+                                     {"failed", Stroke::cross, Palette::black}};
+  constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::sky};
+  Quantity quantity{"durability", "Acknowledged and surviving records", "records"};
+  for (const RunData& run : runs) {
+    Panel& panel = quantity.panels.emplace_back();
+    const std::vector<ClientSet> sets = client_sets(run.records, " acked", "producers");
+    for (std::size_t i = 0; i < sets.size(); ++i) {
+      const std::string prefix = sets.size() == 1 ? "" : sets[i].label + " ";
+      const Curve acked = sum_of(run.records, sets[i], "acked", Stroke::dashed, kColours[i]);
+      const Curve lost = sum_of(run.records, sets[i], "lost");
+      if (highest(acked) + highest(sum_of(run.records, sets[i], "failed")) == 0) continue;
+      Curve surviving{Stroke::thick, kColours[i], acked.points};
+      for (std::size_t row = 0; row < surviving.points.size(); ++row) {
+        Curve::Point& point = surviving.points[row];
+        point.y = std::max(0.0, point.y - lost.points[row].y);
+        if (row > 0 && lost.points[row].y > 0)
+          panel.boxes.push_back(
+              {acked.points[row - 1].x, point.x, point.y, acked.points[row].y, Palette::pale_vermilion});
+      }
+      if (highest(lost) > 0) add_curve(panel, acked, prefix + "acknowledged");
+      add_curve(panel, surviving, prefix + "surviving");
+      panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(acked)) + " acked, " +
+                            mark_counts(run.records, sets[i], kCounts, surviving, panel));
+    }
+  }
+  return with_count_axis(std::move(quantity));
+}
+
+Quantity delivery(const std::vector<RunData>& runs) {
+  constexpr MarkedCount kCounts[] = {{"redelivered", Stroke::triangle, Palette::orange},
+                                     {"skipped", Stroke::cross, Palette::vermilion}};
+  constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::purple};
+  Quantity quantity{"delivery", "Delivered and processed records", "records"};
+  for (const RunData& run : runs) {
+    Panel& panel = quantity.panels.emplace_back();
+    const std::vector<ClientSet> sets = client_sets(run.records, " delivered", "groups");
+    for (std::size_t i = 0; i < sets.size(); ++i) {
+      const std::string prefix = sets.size() == 1 ? "" : sets[i].label + " ";
+      const Curve delivered = sum_of(run.records, sets[i], "delivered", Stroke::dashed, kColours[i]);
+      const Curve processed = sum_of(run.records, sets[i], "processed", Stroke::thick, kColours[i]);
+      if (sets.size() == 1 && !same_values(delivered, processed)) add_curve(panel, delivered, "delivered");
+      add_curve(panel, processed, prefix + "processed");
+      panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(processed)) +
+                            " processed, " + mark_counts(run.records, sets[i], kCounts, processed, panel));
+    }
+  }
+  return with_count_axis(std::move(quantity));
+}
+
+Quantity consumer_lag(const std::vector<RunData>& runs) {
+  Quantity quantity{"lag", "Consumer lag", "records"};
+  Colours colours;
+  for (const RunData& run : runs) {
+    Panel& panel = quantity.panels.emplace_back();
+    std::vector<std::string> groups, partitions;
+    for (std::size_t i = 1; i < run.lag.names.size(); ++i)
+      (run.lag.names[i].find(' ') == std::string::npos ? groups : partitions).push_back(run.lag.names[i]);
+    // Consumers of queues have a backlog but no offsets.
+    if (run.backlog.names.size() > groups.size()) groups.assign(run.backlog.names.begin() + 1, run.backlog.names.end());
+    if (groups.size() > kMaxLagCurves) quantity.remark = subset_remark(kMaxLagCurves, groups.size(), "groups");
+    groups.resize(std::min(groups.size(), kMaxLagCurves));
+    for (const std::string& group : groups) add_group_lag(run, group, groups.size() == 1, colours, panel);
+    // A partition gets a curve if it has most of the lag of a single group, which the total would hide.
+    if (groups.size() != 1 || partitions.size() < 2) continue;
+    std::vector<double> peaks;
+    for (const std::string& partition : partitions) peaks.push_back(highest(curve_of(run.lag, partition, 1, 1)));
+    const auto worst = static_cast<std::size_t>(std::max_element(peaks.begin(), peaks.end()) - peaks.begin());
+    const double peak = std::exchange(peaks[worst], 0);
+    if (peak > 2 * *std::max_element(peaks.begin(), peaks.end()))
+      add_curve(panel, curve_of(run.lag, partitions[worst], Stroke::dotted, Palette::black),
+                "of which " + partitions[worst].substr(partitions[worst].find(' ') + 1));
+  }
+  return with_count_axis(std::move(quantity));
+}
+
+Quantity log_offsets(const std::vector<RunData>& runs) {
+  const std::string partition = featured_partition(runs);
+  if (partition.empty()) return {};
+  Quantity quantity{"offsets", "Offsets of " + elide_middle(partition, 15), "offset"};
+  Colours colours;
+  for (const RunData& run : runs) {
+    Panel& panel = quantity.panels.emplace_back();
+    const auto offset = [&](const std::string& name, int kind, int colour) {
+      return curve_of(run.offsets, partition + " " + name, kind, colour);
+    };
+    const Curve watermark = offset("high_watermark", Stroke::wide, Palette::grey);
+    add_curve(panel, watermark, "high watermark");
+    const std::string replica = partition + " log_end on ";
+    std::size_t replicas = 0;
+    for (const std::string& column : run.offsets.names) {
+      if (!column.starts_with(replica)) continue;
+      // Replicas that are in sync cover each other, so each has another kind of line.
+      constexpr int kKinds[] = {Stroke::thick, Stroke::dashed, Stroke::thin};
+      const std::string broker = column.substr(replica.size());
+      add_curve(panel, curve_of(run.offsets, column, kKinds[replicas++ % 3], colours.of(broker)), broker + " log end");
+    }
+    if (const Curve stable = offset("last_stable_offset", Stroke::thick, Palette::black);
+        !same_values(stable, watermark))
+      add_curve(panel, stable, "last stable offset");
+    if (const Curve start = offset("log_start", Stroke::dashed, Palette::black); highest(start) > 0)
+      add_curve(panel, start, "log start");
+  }
+  return with_count_axis(std::move(quantity));
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,172 @@
+#include "sim/record/recorder/count_series.hpp"
+
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/common/text/csv.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/record/recorder/series.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxOffsetPartitions = 16;
+
+// Returns a function that evaluates the metric `name` of one table of metrics.
+auto metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
+  const auto row = std::find_if(table.begin(), table.end(), [name](const Name& one) { return one.name == name; });
+  INVARIANT(row != table.end(), "a series names a metric of this table");
+  return [bound = BoundName{&*row, std::move(subject)}](const View& view) -> std::optional<std::int64_t> {
+    const Value value = bound.evaluate(view, nullptr);
+    return value.is_none() ? std::nullopt : std::optional<std::int64_t>{value.number};
+  };
+}
+
+bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<BrokerId>& required) {
+  return std::any_of(required.begin(), required.end(),
+                     [&](BrokerId id) { return std::find(brokers.begin(), brokers.end(), id) == brokers.end(); });
+}
+
+}  // namespace
+
+CountRecorder::CountRecorder(const World& world)
+    : interval_{sampling_interval(world.scenario().duration.value_or(40s))} {
+  const View view{world};
+  add_kafka_clients(view);
+  add_queue_clients(view);
+  add_offsets(view);
+}
+
+void CountRecorder::add_kafka_clients(const View& view) {
+  for (const Host& host : view.hosts()) {
+    if (host.role != Role::producer) continue;
+    const auto counter = [index = host.index](std::int64_t RecordCounts::*member) {
+      return [index, member](const View& now) { return now.history().producer(index)->counts.*member; };
+    };
+    records_.push_back({host.name + " acked", counter(&RecordCounts::acked)});
+    records_.push_back({host.name + " failed", counter(&RecordCounts::failed)});
+  }
+  for (const GroupSpec& group : view.scenario().consumers) {
+    Subject subject;
+    subject.group = group.name;
+    for (const char* metric : {"delivered", "processed", "redelivered"})
+      records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
+    backlog_.push_back({group.name, [unread = metric_probe(group_names(), "unread", subject),
+                                     polled = metric_probe(work_names(), "in_hand", subject)](const View& now) {
+                          return unread(now).value_or(0) + polled(now).value_or(0);
+                        }});
+  }
+}
+
+void CountRecorder::add_queue_clients(const View& view) {
+  const Scenario& scenario = view.scenario();
+  Subject subject;
+  for (std::size_t i = 0; i < scenario.senders.size(); ++i) {
+    subject.number = static_cast<std::int64_t>(i);
+    for (const char* metric : {"acked", "failed", "lost"})
+      records_.push_back({scenario.senders[i].name + " " + metric, metric_probe(queue_names(), metric, subject)});
+  }
+  for (std::size_t i = 0; i < scenario.receivers.size(); ++i) {
+    subject.number = static_cast<std::int64_t>(i);
+    const std::string& name = scenario.receivers[i].name;
+    for (const char* metric : {"delivered", "processed", "redelivered"})
+      records_.push_back({name + " " + metric, metric_probe(queue_names(), metric, subject)});
+    backlog_.push_back({name, metric_probe(queue_names(), "unread", subject)});
+  }
+}
+
+void CountRecorder::add_offsets(const View& view) {
+  std::size_t partitions = 0;
+  for (const TopicSpec& topic : view.scenario().topics)
+    for (const TopicPartition tp : view.partitions(view.topic(topic.name))) {
+      if (++partitions > kMaxOffsetPartitions) return;
+      Subject subject;
+      subject.by_partition = true;
+      subject.topic = topic.name;
+      subject.partition = tp.partition;
+      const std::string name = view.names().name(tp) + " ";
+      for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
+        offsets_.push_back({name + metric, metric_probe(cluster_names(), metric, subject)});
+      for (const BrokerId replica : view.metadata().partition(tp)->replicas) {
+        subject.broker = replica.value();
+        offsets_.push_back({name + "log_end on broker " + std::to_string(subject.broker),
+                            metric_probe(cluster_names(), "log_end", subject)});
+      }
+    }
+}
+
+bool CountRecorder::watches(std::size_t note_kind) const { return note_kind == kNoteKind<PartitionChanged>; }
+
+void CountRecorder::executing(const World& world, std::uint64_t, const Event& event) {
+  for (; next_ < event.at; next_ += interval_) sample(world, next_);
+}
+
+// The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.
+void CountRecorder::noted(const World& world, HostIndex, const Note& note) {
+  const auto& changed = std::get<PartitionChanged>(note);
+  const PartitionRegistration &before = changed.before, &after = changed.after;
+  const std::string partition = View{world}.names().name(changed.partition);
+  if (before.replicas.empty() || partition.starts_with("__")) return;
+  std::string isr;
+  for (const BrokerId id : after.isr) isr += (isr.empty() ? "" : " ") + std::to_string(id.value());
+  const auto add = [&](const char* change) {
+    changes_ += seconds_text(world.now() - kStart) + "," + csv_field(partition) + "," + change + "," +
+                (after.leader.known() ? std::to_string(after.leader.value()) : "") + "," + isr + "\n";
+  };
+  if (after.leader.known() && after.leader_epoch > before.leader_epoch)
+    add(changed.unclean ? "unclean_election" : "election");
+  if (before.leader.known() && !after.leader.known()) add("offline");
+  if (lacks_a_broker(after.isr, before.isr)) add("isr_shrink");
+  if (lacks_a_broker(before.isr, after.isr)) add("isr_expand");
+}
+
+void CountRecorder::sample(const World& world, Instant at) {
+  const View view{world, at};
+  times_.push_back(at);
+  for (std::vector<Column>* table : {&backlog_, &records_, &offsets_})
+    for (Column& column : *table) column.values.push_back(column.probe(view));
+}
+
+void CountRecorder::add_dated(std::string name, const DatedCount& count) {
+  Column column{std::move(name)};
+  auto date = count.dates().begin();
+  std::int64_t sum = 0;
+  for (const Instant at : times_) {
+    for (; date != count.dates().end() && date->first <= at; ++date) sum += date->second;
+    column.values.emplace_back(sum);
+  }
+  column.values.back() = count.total();
+  records_.push_back(std::move(column));
+}
+
+std::string CountRecorder::csv(const std::vector<Column>& columns) const {
+  std::string text = "time_s";
+  for (const Column& column : columns) text += "," + csv_field(column.name);
+  for (std::size_t row = 0; row < times_.size(); ++row) {
+    text += "\n" + seconds_text(times_[row] - kStart);
+    for (const Column& column : columns)
+      text += column.values[row] ? "," + std::to_string(*column.values[row]) : ",NaN";
+  }
+  return text + "\n";
+}
+
+std::vector<std::pair<std::string, std::string>> CountRecorder::finish(const World& world, const Verdict& verdict) {
+  sample(world, world.now());
+  for (const auto& [host, producer] : verdict.producers) {
+    const std::string& name = View{world}.host(host).name;
+    add_dated(name + " lost", producer.all.lost);
+    add_dated(name + " duplicated", producer.all.duplicated);
+    add_dated(name + " reordered", producer.all.reordered);
+  }
+  for (const auto& [name, group] : verdict.groups) add_dated(name + " skipped", group.all.skipped);
+  return {{"backlog.csv", csv(backlog_)},
+          {"records.csv", csv(records_)},
+          {"offsets.csv", csv(offsets_)},
+          {"changes.csv", changes_}};
+}
+
+}  // namespace kafkasim::sim
