@@ -24,7 +24,7 @@ constexpr const char* kEngine = "kafkasim-engine.json";
 // Both folders stand side by side; only ours holds these.
 bool is_home(const fs::path& path) {
   std::error_code error;
-  return fs::exists(path / "plots" / "lag.gp", error) && fs::is_directory(path / "scenarios", error);
+  return fs::exists(path / "plots" / "panels.gp", error) && fs::is_directory(path / "scenarios", error);
 }
 
 fs::path executable_path(std::error_code& error) {
