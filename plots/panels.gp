@@ -42,9 +42,9 @@ n = 0
 stats 'words' using (next(0), word_panel[n] = $1, word_x[n] = $2, word_y[n] = $3, word[n] = strcol(4), 1) nooutput
 stats 'texts' using 1 nooutput
 texts = int(STATS_records)
-array text_style[texts]; array text_x[texts]; array text_y[texts]; array text[texts]
+array text_style[texts]; array text_x[texts]; array text_y[texts]; array said[texts]
 n = 0
-stats 'texts' using (next(0), text_style[n] = int($1), text_x[n] = $2, text_y[n] = $3, text[n] = strcol(4), 1) nooutput
+stats 'texts' using (next(0), text_style[n] = int($1), text_x[n] = $2, text_y[n] = $3, said[n] = strcol(4), 1) nooutput
 stats 'ticks' using 1 nooutput
 ticks = int(STATS_records)
 array tick_panel[ticks]; array tick_axis[ticks]; array tick_at[ticks]; array tick[ticks]
@@ -64,11 +64,12 @@ do for [p = 1:panels] {
   if (x_log[p]) { set logscale x }
   if (y_log[p]) { set logscale y }
   set ytics () scale 0
-  set xtics () scale 0.6
   if (framed[p]) {
+    set xtics () scale 0.6 nomirror out
     set border 3
     set grid ytics lt 1 lc rgb '#e2e2e2' lw 1.2
   } else {
+    unset xtics
     unset border
     unset grid
   }
@@ -80,16 +81,16 @@ do for [p = 1:panels] {
   if (p == panels) {
     do for [i = 1:texts] {
       s = text_style[i]
-      if (s == 1) { set label text[i] at screen text_x[i], text_y[i] center font heading tc rgb '#000000' }
-      if (s == 2) { set label text[i] at screen text_x[i], text_y[i] left font bold tc rgb '#222222' }
-      if (s == 3) { set label text[i] at screen text_x[i], text_y[i] left tc rgb '#222222' }
-      if (s == 4) { set label text[i] at screen text_x[i], text_y[i] center font small tc rgb '#444444' }
-      if (s == 5) { set label text[i] at screen text_x[i], text_y[i] right font small tc rgb '#666666' }
-      if (s == 6) { set label text[i] at screen text_x[i], text_y[i] center rotate by 90 tc rgb '#444444' }
+      if (s == 1) { set label i + 100000 said[i] at screen text_x[i], text_y[i] center font heading tc rgb '#000000' }
+      if (s == 2) { set label i + 100000 said[i] at screen text_x[i], text_y[i] left font bold tc rgb '#222222' }
+      if (s == 3) { set label i + 100000 said[i] at screen text_x[i], text_y[i] left tc rgb '#222222' }
+      if (s == 4) { set label i + 100000 said[i] at screen text_x[i], text_y[i] center font small tc rgb '#444444' }
+      if (s == 5) { set label i + 100000 said[i] at screen text_x[i], text_y[i] right font small tc rgb '#666666' }
+      if (s == 6) { set label i + 100000 said[i] at screen text_x[i], text_y[i] center rotate by 90 tc rgb '#444444' }
     }
     do for [i = 2:entries] {
       k = entry_kind[i]
-      set label entry[i] at screen entry_x[i] + 2.6 * em, entry_y[i] left tc rgb '#222222'
+      set label i + 200000 entry[i] at screen entry_x[i] + 2.6 * em, entry_y[i] left tc rgb '#222222'
       if (wide(k) > 0) {
         set arrow from screen entry_x[i], entry_y[i] to screen entry_x[i] + 2.2 * em, entry_y[i] nohead lw wide(k) dt dash(k) lc rgb colour(entry_hue[i])
       }
@@ -98,7 +99,7 @@ do for [p = 1:panels] {
       }
     }
   }
-  do for [i = 1:words] { if (word_panel[i] == p) { set label word[i] at first word_x[i], word_y[i] left font small tc rgb '#000000' front } }
+  do for [i = 1:words] { if (word_panel[i] == p) { set label i word[i] at first word_x[i], word_y[i] left font small tc rgb '#000000' front } }
   plot 'bands' index (p - 1) using 1:(low[p]):1:2:(low[p]):(high[p]) with boxxyerror fc rgb '#555555' fs transparent solid 0.10 noborder, \
        'boxes' index (p - 1) using 1:3:1:2:3:4:(colour($5)) with boxxyerror fc rgb variable, \
        'lines' index (p - 1) using 1:(low[p]):(0):(high[p] - low[p]) with vectors nohead lc rgb '#555555' lw 1.2 dt 3, \

@@ -2,11 +2,13 @@
 # 1 thin, 2 thick, 3 dots, 4 dashed, 5 wide, 6 square, 7 dotted, 8 cross, 9 triangle, 10 diamond.
 format = ARG1
 scripts = ARG2
-array widths[10] = [2, 4, 0, 3, 10, 0, 2, 0, 0, 0]
+array widths[10] = [2.5, 5, 0, 3, 10, 0, 2, 0, 0, 0]
 array signs[10] = [0, 0, 7, 0, 0, 5, 0, 2, 9, 13]
 array sizes[10] = [0, 0, 0.5, 0, 0, 1.6, 0, 1.3, 1.4, 1.4]
 wide(k) = widths[int(k)]
-dash(k) = k == 4 ? 2 : k == 7 ? 3 : 1
+set dashtype 11 (5, 4)
+set dashtype 12 (2, 4)
+dash(k) = k == 4 ? 11 : k == 7 ? 12 : 1
 sign(k) = signs[int(k)]
 size(k) = sizes[int(k)]
 load scripts . '/panels.gp'

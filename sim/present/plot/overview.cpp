@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxColumns = 4, kMaxQuantities = 3;
+constexpr std::size_t kMaxColumns = 4, kMaxQuantities = 2;
 constexpr double kValueLine = 1.15;                       // height of a line of measured values
 constexpr double kMinValueLines = 2, kMaxValueLines = 6;  // the minimum takes precedence over a second quantity
 constexpr double kValueColumnWidth = 36;                  // ems

@@ -28,7 +28,8 @@ void add_quantity(const Quantity& quantity, const std::vector<RunData>& page, st
   Chart chart = time_chart(page, quantity.title);
   chart.x = x;
   chart.y = quantity.y;
-  chart.remark = quantity.remark;
+  chart.remark =
+      quantity.remark + (quantity.remark.empty() || quantity.footnote.empty() ? "" : "; ") + quantity.footnote;
   std::vector<Panel> panels;
   for (std::size_t r = 0; r < page.size(); ++r) {
     panels.push_back(quantity.panels[first + r]);

@@ -18,7 +18,8 @@ struct Quantity {
   std::vector<Panel> panels{};  // each with the legend of its own curves; empty if no run has data
   Axis y{};
   std::optional<Axis> x{};  // empty for the simulated time
-  std::string remark{};
+  std::string remark{};     // says what the panels omit
+  std::string footnote{};   // explains the curves; the overview has no room for it
 };
 
 /// Defined in record_quantities.cpp.

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxClients = 3;  // with more clients, a panel shows their sum
 constexpr std::size_t kMaxLagCurves = 7;
+constexpr double kMarkDistance = 0.025;  // as a fraction of the run
 
 // One client, or several whose counts are added.
 struct ClientSet {
@@ -59,9 +60,10 @@ std::string mark_counts(const Csv& records, const ClientSet& clients, std::span<
   for (const MarkedCount& count : counts) {
     const Curve total = sum_of(records, clients, count.name);
     Curve marks{count.kind, count.colour, {}};
-    double before = 0;
+    double before = 0, next = 0;  // `next` is the earliest time for another mark
     for (std::size_t i = 0; i < total.points.size(); ++i) {
-      if (total.points[i].y <= std::exchange(before, total.points[i].y)) continue;
+      if (total.points[i].y <= std::exchange(before, total.points[i].y) || total.points[i].x < next) continue;
+      next = total.points[i].x + kMarkDistance * total.points.back().x;
       // The gap keeps gnuplot from joining the marks.
       marks.points.insert(marks.points.end(),
                           {on.points[i], {on.points[i].x, std::numeric_limits<double>::quiet_NaN()}});
@@ -94,8 +96,10 @@ void add_group_lag(const RunData& run, const std::string& group, bool single, Co
   add_curve(panel, curve_of(run.lag, group, single ? Stroke::thin : Stroke::dotted, single ? Palette::orange : colour),
             single ? "committed-offset lag (shown by tools)" : prefix + "committed-offset lag");
   add_curve(panel, backlog, single ? "backlog (not yet processed)" : prefix + "backlog");
-  if (!backlog.points.empty() && panel.notes.size() < kMaxClients)
-    panel.notes.push_back(prefix + "peak backlog about " + approximate_count(highest(backlog)));
+  if (backlog.points.empty() || panel.notes.size() == kMaxClients) return;
+  const double committed = number_of(run.result["lag"][group]["max"]);
+  panel.notes.push_back((single ? "" : group + ": ") + "peak backlog about " + approximate_count(highest(backlog)) +
+                        (committed > 0 ? ", peak committed-offset lag " + count_text(committed) : ""));
 }
 
 bool same_values(const Curve& a, const Curve& b) {
@@ -129,6 +133,7 @@ Quantity durability(const std::vector<RunData>& runs) {
                                      {"failed", Stroke::cross, Palette::black}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::sky};
   Quantity quantity{"durability", "Acknowledged and surviving records", "records"};
+  quantity.footnote = "cumulative; a lost record counts from its acknowledgement";
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();
     const std::vector<ClientSet> sets = client_sets(run.records, " acked", "producers");
@@ -137,7 +142,8 @@ Quantity durability(const std::vector<RunData>& runs) {
       const Curve acked = sum_of(run.records, sets[i], "acked", Stroke::dashed, kColours[i]);
       const Curve lost = sum_of(run.records, sets[i], "lost");
       if (highest(acked) + highest(sum_of(run.records, sets[i], "failed")) == 0) continue;
-      Curve surviving{Stroke::thick, kColours[i], acked.points};
+      // Later curves are thinner, so that they do not hide an equal earlier one.
+      Curve surviving{i == 0 ? Stroke::thick : Stroke::thin, kColours[i], acked.points};
       for (std::size_t row = 0; row < surviving.points.size(); ++row) {
         Curve::Point& point = surviving.points[row];
         point.y = std::max(0.0, point.y - lost.points[row].y);
@@ -145,7 +151,7 @@ Quantity durability(const std::vector<RunData>& runs) {
           panel.boxes.push_back(
               {acked.points[row - 1].x, point.x, point.y, acked.points[row].y, Palette::pale_vermilion});
       }
-      if (highest(lost) > 0) add_curve(panel, acked, prefix + "acknowledged");
+      if (sets.size() == 1 || highest(lost) > 0) add_curve(panel, acked, prefix + "acknowledged");
       add_curve(panel, surviving, prefix + "surviving");
       panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(acked)) + " acked, " +
                             mark_counts(run.records, sets[i], kCounts, surviving, panel));
@@ -159,13 +165,15 @@ Quantity delivery(const std::vector<RunData>& runs) {
                                      {"skipped", Stroke::cross, Palette::vermilion}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::purple};
   Quantity quantity{"delivery", "Delivered and processed records", "records"};
+  quantity.footnote = "cumulative, including repeats";
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();
     const std::vector<ClientSet> sets = client_sets(run.records, " delivered", "groups");
     for (std::size_t i = 0; i < sets.size(); ++i) {
       const std::string prefix = sets.size() == 1 ? "" : sets[i].label + " ";
       const Curve delivered = sum_of(run.records, sets[i], "delivered", Stroke::dashed, kColours[i]);
-      const Curve processed = sum_of(run.records, sets[i], "processed", Stroke::thick, kColours[i]);
+      const Curve processed =
+          sum_of(run.records, sets[i], "processed", i == 0 ? Stroke::thick : Stroke::thin, kColours[i]);
       if (sets.size() == 1 && !same_values(delivered, processed)) add_curve(panel, delivered, "delivered");
       add_curve(panel, processed, prefix + "processed");
       panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(processed)) +
@@ -177,6 +185,7 @@ Quantity delivery(const std::vector<RunData>& runs) {
 
 Quantity consumer_lag(const std::vector<RunData>& runs) {
   Quantity quantity{"lag", "Consumer lag", "records"};
+  quantity.footnote = "tools show no lag without a committed offset or a leader";
   Colours colours;
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();

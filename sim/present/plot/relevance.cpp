@@ -10,7 +10,8 @@ namespace kafkasim::sim {
 namespace {
 
 // The points that a quantity gets for each sign of relevance.
-constexpr double kShown = 4, kExpected = 2, kExpectedZero = 0.5, kMaxForLines = 7, kFinding = 5, kDiffers = 2;
+constexpr double kShown = 4, kExpected = 2, kExpectedZero = 0.5, kMaxForLines = 7, kDiffers = 2;
+constexpr double kFindingOfRecords = 5, kFindingOfDelay = 3;
 constexpr double kMinShare = 0.3;            // of the highest score
 constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and percentiles are noise
 
@@ -19,6 +20,7 @@ struct Topic {
   Quantity (*quantity)(const std::vector<RunData>&);
   std::string_view metrics;
   std::string_view producer_problems, group_problems;  // kinds of findings
+  double finding = kFindingOfDelay;
   bool needs_traffic = false;
 };
 
@@ -26,7 +28,7 @@ struct Topic {
 constexpr Topic kTopics[] = {
     {durability,
      "lost duplicated reordered reordered_by_key failed failed_in_log lost_unacked acked in_log indeterminate",
-     "lost duplicated reordered failed uncertain", ""},
+     "lost duplicated reordered failed uncertain", "", kFindingOfRecords},
     {consumer_lag,
      "lag position_lag records_lag current_lag unread committed position burrow rebalance_pause rebalances "
      "paused_partition_seconds messages in_hand",
@@ -34,10 +36,10 @@ constexpr Topic kTopics[] = {
     {delivery,
      "delivered processed redelivered skipped processed_again never_processed effects aborted_reads dead_lettered "
      "given_up",
-     "", "duplicated skipped passed aborted"},
+     "", "duplicated skipped passed aborted", kFindingOfRecords},
     {produce_latency, "latency blocked batch_records batch_bytes", "latency blocked", ""},
-    {percentiles, "end_to_end", "", "latency", true},
-    {throughput, "gap unavailable throughput sent not_taken", "outage", "", true},
+    {percentiles, "end_to_end", "", "latency", kFindingOfDelay, true},
+    {throughput, "gap unavailable throughput sent not_taken", "outage", "", kFindingOfDelay, true},
     {log_offsets,
      "log_end log_start high_watermark last_stable_offset truncations epochs segments size removed first_dirty "
      "open_transactions isr elr under_replicated under_min_isr",
@@ -117,8 +119,9 @@ std::vector<Quantity> relevant_quantities(const std::vector<RunData>& runs) {
     if (quantity.panels.empty() || (topic.needs_traffic && !traffic)) continue;
     const bool found =
         std::any_of(runs.begin(), runs.end(), [&](const RunData& run) { return has_finding(topic, run); });
-    scores.emplace_back(score_of_lines(topic, runs) + (found ? kFinding : 0) + (runs_differ(quantity) ? kDiffers : 0),
-                        candidates.size());
+    scores.emplace_back(
+        score_of_lines(topic, runs) + (found ? topic.finding : 0) + (runs_differ(quantity) ? kDiffers : 0),
+        candidates.size());
     candidates.push_back(std::move(quantity));
   }
   stable_order(scores, [](const auto& a, const auto& b) { return a.first > b.first; });

@@ -111,8 +111,10 @@ void CountRecorder::noted(const World& world, HostIndex, const Note& note) {
   const PartitionRegistration &before = changed.before, &after = changed.after;
   const std::string partition = View{world}.names().name(changed.partition);
   if (before.replicas.empty() || partition.starts_with("__")) return;
+  std::vector<BrokerId> members = after.isr;
+  std::sort(members.begin(), members.end());
   std::string isr;
-  for (const BrokerId id : after.isr) isr += (isr.empty() ? "" : " ") + std::to_string(id.value());
+  for (const BrokerId id : members) isr += (isr.empty() ? "" : " ") + std::to_string(id.value());
   const auto add = [&](const char* change) {
     changes_ += seconds_text(world.now() - kStart) + "," + csv_field(partition) + "," + change + "," +
                 (after.leader.known() ? std::to_string(after.leader.value()) : "") + "," + isr + "\n";

@@ -1,6 +1,5 @@
 #include "sim/present/plot/axis.hpp"
 
-#include "sim/present/plot/marks.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -31,31 +30,6 @@ TEST_CASE("texts are measured and shortened by characters, not bytes", "[plot]")
   CHECK(elide_end("short", 10) == "short");
   CHECK(elide_end("a rather long heading", 8) == "a rather long...");
   CHECK(elide_end("漢字漢字漢字", 4) == "漢字漢...");
-}
-
-TEST_CASE("the labels of 500 marks do not overlap", "[plot]") {
-  std::vector<Mark> marks;
-  for (int i = 0; i < 500; ++i) marks.push_back({i * 1.0, i + 0.5, i % 2 == 0, "broker 1 crashes"});
-  const MarkLabels placed = place_labels(marks, 500, 80, 5);
-  CHECK(placed.rows == 5);
-  CHECK(placed.labels.size() >= 15);
-  CHECK(placed.labels.size() + placed.unlabelled == marks.size());
-  const double length = text_width("broker 1 crashes");
-  for (std::size_t i = 0; i < placed.labels.size(); ++i)
-    for (std::size_t j = 0; j < i; ++j) {
-      const auto begin = [&](const MarkLabel& label) { return label.at * 80 - (label.left ? length : 0); };
-      const bool apart = placed.labels[i].row != placed.labels[j].row ||
-                         std::abs(begin(placed.labels[i]) - begin(placed.labels[j])) >= length;
-      CHECK(apart);
-    }
-}
-
-TEST_CASE("a label of several lines takes as many rows", "[plot]") {
-  const MarkLabels placed = place_labels({{10, 20, true, "one\ntwo\n"}, {11, 20, true, "three"}}, 100, 80, 5);
-  REQUIRE(placed.labels.size() == 2);
-  CHECK(placed.labels[0].text == "one\ntwo");
-  CHECK(placed.labels[0].row == placed.labels[1].row + 2);
-  CHECK(placed.rows == 3);
 }
 
 }  // namespace kafkasim::sim

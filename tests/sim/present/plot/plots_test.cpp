@@ -1,0 +1,171 @@
+// The content of the plots, from a run to the laid-out charts. Only the last test needs gnuplot.
+#include "sim/present/plot/plots.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/lanes.hpp"
+#include "sim/present/plot/relevance.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr const char* kLeaderCrash = R"(
+name: crash
+duration: 20s
+topics: { t: { assignment: [[1, 2, 3]] } }
+producers: { p: { topic: t, rate: 50/s, config: { enable.idempotence: false } } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }
+timeline:
+  - { at: 4s, freeze: followers of t-0, for: 3s }
+  - { at: 6s, crash: leader of t-0 }
+variants: { one: { producers.p.config.acks: 1 }, all: { producers.p.config.acks: all } }
+expect: [gap(p) > 1s, lost(p) >= 0, lost(p) < acked(p)]
+)";
+
+constexpr const char* kSlowConsumer = R"(
+name: slow
+duration: 30s
+topics: { t: { partitions: 1 } }
+producers: { p: { topic: t, rate: 50/s } }
+consumers: { g: { topics: [t], process: 1ms, config: { auto.offset.reset: earliest } } }
+timeline: [{ at: 8s, slow: g, process: 100ms, for: 10s }]
+show: [max(position_lag(g))]
+)";
+
+std::vector<RunData> runs_of(const std::string& scenario) {
+  const testing::Scratch folder;
+  const testing::CliResult run = testing::run_cli({"run", folder.write(scenario), "--out", folder.path("out")});
+  INFO(run.out << run.err);
+  REQUIRE(run.code == 0);
+  std::vector<RunData> runs;
+  for (const std::string& name : run_folders(folder.path("out"))) runs.push_back(read_run(folder.path("out"), name));
+  return runs;
+}
+
+const std::vector<RunData>& crash_runs() {
+  static const std::vector<RunData> runs = runs_of(kLeaderCrash);
+  return runs;
+}
+
+const RunData& crash_run(const std::string& variant) {
+  return *std::find_if(crash_runs().begin(), crash_runs().end(),
+                       [&](const RunData& run) { return run.variant == variant; });
+}
+
+double final_value(const Csv& series, const std::string& column) {
+  return series.number(series.rows.size() - 1, series.column(column));
+}
+
+bool has_entry(const Panel& panel, const std::string& text) {
+  return std::any_of(panel.legend.begin(), panel.legend.end(),
+                     [&](const LegendEntry& entry) { return entry.text == text; });
+}
+
+std::vector<LaneEvent> lane_events(const RunData& run, const std::string& name) {
+  const std::vector<Lane> lanes = lanes_of(run);
+  return std::find_if(lanes.begin(), lanes.end(), [&](const Lane& lane) { return lane.name == name; })->events;
+}
+
+}  // namespace
+
+TEST_CASE("the cumulative series end with the counts of result.json", "[plot]") {
+  for (const RunData& run : crash_runs()) {
+    for (const std::string count : {"acked", "failed", "lost", "duplicated", "reordered"})
+      CHECK(final_value(run.records, "p " + count) == number_of(run.result["records"]["p"][count]));
+    for (const std::string count : {"delivered", "processed", "redelivered", "skipped"})
+      CHECK(final_value(run.records, "g " + count) == number_of(run.result["delivery"]["g"][count]));
+    CHECK(final_value(run.offsets, "t-0 log_end") == number_of(run.result["partitions"]["t-0"]["log_end"]));
+  }
+}
+
+TEST_CASE("the lost records are those acknowledged while the followers were frozen", "[plot]") {
+  const Curve lost = curve_of(crash_run("one").records, "p lost", 1, 1);
+  REQUIRE(highest(lost) > 90);
+  for (const Curve::Point& point : lost.points) {
+    if (point.x < 3.9) CHECK(point.y == 0);
+    if (point.x > 6.1) CHECK(point.y == highest(lost));
+  }
+  CHECK(has_entry(durability({crash_run("one")}).panels.front(), "lost"));
+  CHECK_FALSE(has_entry(durability({crash_run("all")}).panels.front(), "lost"));
+}
+
+TEST_CASE("the backlog is known from time 0, and includes polled records", "[plot]") {
+  const std::vector<RunData> runs = runs_of(kSlowConsumer);
+  const Curve backlog = curve_of(runs.front().backlog, "g", 1, 1);
+  CHECK(backlog.points.front().x == 0);
+  for (const Curve::Point& point : backlog.points) {
+    CHECK(point.y >= 0);
+    if (point.x < 2) CHECK(point.y == Approx(50 * point.x).margin(3));  // the group has not formed yet
+    if (point.x > 9 && point.x < 17) CHECK(point.y == Approx(40 * (point.x - 8)).margin(10));
+  }
+  CHECK(relevant_quantities(runs).front().name == "lag");
+}
+
+TEST_CASE("the lanes show the election, the ISR change and the outage of the result", "[plot]") {
+  const RunData& run = crash_run("all");
+  CHECK(lane_events(run, "faults").size() == 2);
+  CHECK(lane_events(run, "new leader").at(0).label == "broker 2");
+  CHECK(lane_events(run, "new ISR").at(0).label == "2,3");
+  const double outage = number_of(run.result["partitions"]["t-0"]["unavailable_s"]);
+  CHECK(lane_events(run, "write outages").at(0).label == short_seconds(outage));
+}
+
+TEST_CASE("a lane keeps all of 500 events, and its labels do not overlap", "[plot]") {
+  Lane lane{"faults", 1, 1, 3};
+  for (int i = 0; i < 500; ++i) lane.events.push_back({i * 1.0, i + (i == 250 ? 0.9 : 0.5), "broker 1 crashes"});
+  const std::vector<PlacedEvent> placed = place_events(lane, 500, 80);
+  CHECK(placed.size() == 500);
+  CHECK(placed.front().event.begin == 250);  // the longest event has a label
+  CHECK_FALSE(placed.front().event.label.empty());
+  const double length = text_width("broker 1 crashes") * 500 / 80;
+  for (const PlacedEvent& one : placed) {
+    const auto covered = [&](const PlacedEvent& other) {
+      return &other != &one && other.row == one.row && other.event.begin > one.label_at &&
+             other.event.begin < one.label_at + length;
+    };
+    CHECK(one.row < 3);
+    if (!one.event.label.empty()) CHECK(std::none_of(placed.begin(), placed.end(), covered));
+  }
+}
+
+TEST_CASE("the overview starts with the loss, and lists only single measured values", "[plot]") {
+  CHECK(relevant_quantities(crash_runs()).front().name == "durability");
+  const std::vector<std::string> lines = measured_lines({crash_run("all")}).front();
+  REQUIRE(lines.size() == 2);
+  CHECK(lines.back() == "lost(p): 0");
+}
+
+TEST_CASE("any number of runs fits one overview, and the other plots get more pages", "[plot]") {
+  for (const std::size_t count : {1U, 2U, 4U, 5U, 7U, 60U}) {
+    CAPTURE(count);
+    std::vector<RunData> runs;
+    for (std::size_t i = 0; i < count; ++i) {
+      runs.push_back(crash_runs()[i % 2]);
+      runs.back().variant += std::to_string(i);
+    }
+    const Chart overview = overview_chart(runs);
+    CHECK(spare_lines(overview) >= 0);
+    CHECK((overview.columns == count || overview.panels.front().rows.size() == count));
+    if (count > 7) continue;
+    const std::vector<Plot> plots = plots_of(runs);
+    CHECK(plots.front().name == "overview");
+    CHECK(std::any_of(plots.begin(), plots.end(), [](const Plot& plot) { return plot.name == "lag-2"; }) ==
+          (count > 6));
+  }
+}
+
+TEST_CASE("plot lists the overview first", "[plot]") {
+  const testing::Scratch folder;
+  const std::string file = folder.write("name: idle\nduration: 1s\ntopics: { t: { partitions: 1 } }\n");
+  REQUIRE(testing::run_cli({"run", file, "--out", folder.path("out")}).code == 0);
+  CHECK(testing::run_cli({"plot", folder.path("out")}).out.starts_with(folder.path("out/overview.svg")));
+  CHECK(std::filesystem::exists(folder.path("out/overview.png")));
+}
+
+}  // namespace kafkasim::sim
