@@ -1,13 +1,13 @@
 # Draws the plots of a result directory. The kinds of curves are those of Stroke in sim/present/plot/layout.hpp:
-# 1 thin, 2 thick, 3 dots, 4 dashed, 5 wide, 6 square, 7 dotted, 8 cross, 9 triangle, 10 diamond.
+# 1 thin, 2 thick, 3 dots, 4 dashed, 5 wide, 6 square, 7 dotted, 8 and 9 triangles, 10 diamond.
 format = ARG1
 scripts = ARG2
-array widths[10] = [2.5, 5, 0, 3, 10, 0, 2, 0, 0, 0]
-array signs[10] = [0, 0, 7, 0, 0, 5, 0, 2, 9, 13]
-array sizes[10] = [0, 0, 0.5, 0, 0, 1.6, 0, 1.3, 1.4, 1.4]
+array widths[10] = [2.5, 5, 0, 3, 10, 0, 2.5, 0, 0, 0]
+array signs[10] = [0, 0, 7, 0, 0, 5, 0, 11, 9, 13]
+array sizes[10] = [0, 0, 0.5, 0, 0, 1.6, 0, 2.6, 2.6, 2.6]
 wide(k) = widths[int(k)]
-set dashtype 11 (5, 4)
-set dashtype 12 (2, 4)
+set dashtype 11 (10, 6)
+set dashtype 12 (3, 4)
 dash(k) = k == 4 ? 11 : k == 7 ? 12 : 1
 sign(k) = signs[int(k)]
 size(k) = sizes[int(k)]

@@ -35,6 +35,5 @@ kafkasim_unit_tests(sim
   SOURCES analysis/causes/causes_test.cpp analysis/causes/json_patterns.cpp commands/why/answer_test.cpp
     common/text/catalogue_test.cpp common/text/message_test.cpp
   SOURCES commands/shrink/shrink_test.cpp
-||||||| base
   SOURCES present/plot/plots_test.cpp
   SOURCES run/simulation/state_coverage_test.cpp)

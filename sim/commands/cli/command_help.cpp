@@ -134,8 +134,10 @@ std::span<const CommandText> command_texts() {
        "0 if all expectations hold in all runs, 1 if one fails."},
       {"plot",
        "Draw the plots of a result directory",
-       "Draws latency, consumer lag, throughput, availability and rebalance pauses as SVG and PNG files in the result "
-       "directory, and prints their names. It needs gnuplot.",
+       "Draws an overview for one slide, and plots of durability, latency, consumer lag, throughput, delivery, "
+       "offsets, "
+       "availability and rebalance pauses. It writes SVG and PNG files into the result directory, and prints their "
+       "names, the overview first. It needs gnuplot.",
        {{"Plot the output of run --out result", "kafkasim plot result"}},
        "0 if the plots were written."},
       {"report",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <set>
 
 #include "core/base/stable_order.hpp"
 #include "sim/present/plot/axis.hpp"
@@ -37,10 +38,13 @@ std::string measured_side(const std::string& expression) {
 std::vector<std::string> expectation_lines(const RunData& run) {
   std::vector<std::string> lines;
   const double end = number_of(run.result["simulated_s"]);
+  std::set<std::string> shown;
+  for (const std::string& label : run.result["shown_values"].keys())
+    shown.insert(run.result["shown_values"][label]["expression"].string());
   for (const JsonValue& expectation : run.result["expectations"].elements()) {
     const std::string side = measured_side(expectation["text"].string());
     const double at = number_of(expectation["at_s"]);
-    if (side.empty() || std::isnan(at)) continue;
+    if (side.empty() || std::isnan(at) || (at >= end && shown.contains(side))) continue;
     const std::string line = side + (at < end ? " at " + short_seconds(at) : "") + ": " + expectation["value"].string();
     if (std::find(lines.begin(), lines.end(), line) == lines.end()) lines.push_back(line);
   }

@@ -72,15 +72,26 @@ std::vector<LaneEvent> rebalance_events(const RunData& run) {
   return events;
 }
 
+// A rebalance pause that lies within a stall of the same group is the same outage.
+bool is_within_stall(const JsonValue& pause, const std::vector<JsonValue>& findings) {
+  const double middle = (number_of(pause["from"]) + number_of(pause["to"])) / 2;
+  return std::any_of(findings.begin(), findings.end(), [&](const JsonValue& stall) {
+    return stall["message"]["id"].string() == "finding.consumer-stall" &&
+           stall["of"].string() == pause["of"].string() && number_of(stall["from"]) <= middle &&
+           middle <= number_of(stall["to"]);
+  });
+}
+
 // Returns the outages of producers, or those of consumer groups, with the lengths that the summary prints.
 std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
   const JsonValue clients = run.result[writes ? "records" : "delivery"], partitions = run.result["partitions"];
   const std::vector<std::string> names = clients.keys();
   const bool several = names.size() > (writes ? 2 : 1);  // `records` also has the member `total`
   std::vector<LaneEvent> events;
-  for (const JsonValue& finding : run.result["findings"].elements()) {
+  const std::vector<JsonValue> findings = run.result["findings"].elements();
+  for (const JsonValue& finding : findings) {
     const std::string client = finding["of"].string(), id = finding["message"]["id"].string();
-    const bool read = id == "finding.consumer-stall" || id == "finding.pause";
+    const bool read = id == "finding.consumer-stall" || (id == "finding.pause" && !is_within_stall(finding, findings));
     if (writes ? id != "finding.write-outage" : !read) continue;
     const double begin = number_of(finding["from"]), end = number_of(finding["to"]),
                  length = number_of(finding["amount"]);
@@ -156,8 +167,8 @@ std::vector<Lane> lanes_of(const RunData& run) {
           {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false)},
           {"new ISR", Palette::green, Palette::green, 2, change_events(run, true)},
           {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run)},
-          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 2, outage_events(run, true)},
-          {"read outages", Palette::vermilion, Palette::pale_vermilion, 2, outage_events(run, false)}};
+          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, true)},
+          {"read outages", Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, false)}};
 }
 
 std::vector<PlacedEvent> place_events(const Lane& lane, double last, double width) {

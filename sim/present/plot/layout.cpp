@@ -16,8 +16,8 @@ constexpr double kLegendRow = 1.6, kFoot = 0.4, kMinPanelHeight = 6;
 constexpr double kSmall = 0.85, kBold = 1.12, kLarge = 1.15;  // widths of text relative to the plain font
 // Limits in ems for names from the scenario, which leave enough space for the curves.
 constexpr double kMaxRowLabelWidth = 15, kMaxLegendWidth = 27;
-constexpr double kColumnGap = 2, kMargin = 1;  // ems
-constexpr std::size_t kMaxLines = 12;          // with more marks, a panel shows only the bands of faults
+constexpr double kColumnGap = 2.6, kMargin = 1;  // ems
+constexpr std::size_t kMaxLines = 12;            // with more marks, a panel shows only the bands of faults
 
 enum class TextStyle { heading = 1, title, note, axis_name, remark, vertical };
 

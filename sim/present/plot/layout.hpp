@@ -31,7 +31,7 @@ int palette_colour(std::size_t i);
 
 /// The kinds of curves that plots/run.gp draws.
 struct Stroke {
-  static constexpr int thin = 1, thick = 2, dots = 3, dashed = 4, wide = 5, square = 6, dotted = 7, cross = 8,
+  static constexpr int thin = 1, thick = 2, dots = 3, dashed = 4, wide = 5, square = 6, dotted = 7, down_triangle = 8,
                        triangle = 9, diamond = 10;
 };
 

@@ -86,7 +86,7 @@ Quantity with_count_axis(Quantity quantity) {
 std::string approximate_count(double count) {
   if (count < 1000) return count_text(count);
   const double unit = std::pow(10.0, std::floor(std::log10(count)) - 2);
-  return count_text(std::round(count / unit) * unit);
+  return "about " + count_text(std::round(count / unit) * unit);
 }
 
 void add_group_lag(const RunData& run, const std::string& group, bool single, Colours& colours, Panel& panel) {
@@ -98,7 +98,7 @@ void add_group_lag(const RunData& run, const std::string& group, bool single, Co
   add_curve(panel, backlog, single ? "backlog (not yet processed)" : prefix + "backlog");
   if (backlog.points.empty() || panel.notes.size() == kMaxClients) return;
   const double committed = number_of(run.result["lag"][group]["max"]);
-  panel.notes.push_back((single ? "" : group + ": ") + "peak backlog about " + approximate_count(highest(backlog)) +
+  panel.notes.push_back((single ? "" : group + ": ") + "peak backlog " + approximate_count(highest(backlog)) +
                         (committed > 0 ? ", peak committed-offset lag " + count_text(committed) : ""));
 }
 
@@ -127,10 +127,10 @@ std::string featured_partition(const std::vector<RunData>& runs) {
 }  // namespace
 
 Quantity durability(const std::vector<RunData>& runs) {
-  constexpr MarkedCount kCounts[] = {{"lost", Stroke::cross, Palette::vermilion},
+  constexpr MarkedCount kCounts[] = {{"lost", Stroke::down_triangle, Palette::vermilion},
                                      {"duplicated", Stroke::triangle, Palette::orange},
                                      {"reordered", Stroke::diamond, Palette::purple},
-                                     {"failed", Stroke::cross, Palette::black}};
+                                     {"failed", Stroke::down_triangle, Palette::black}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::sky};
   Quantity quantity{"durability", "Acknowledged and surviving records", "records"};
   quantity.footnote = "cumulative; a lost record counts from its acknowledgement";
@@ -162,7 +162,7 @@ Quantity durability(const std::vector<RunData>& runs) {
 
 Quantity delivery(const std::vector<RunData>& runs) {
   constexpr MarkedCount kCounts[] = {{"redelivered", Stroke::triangle, Palette::orange},
-                                     {"skipped", Stroke::cross, Palette::vermilion}};
+                                     {"skipped", Stroke::down_triangle, Palette::vermilion}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::purple};
   Quantity quantity{"delivery", "Delivered and processed records", "records"};
   quantity.footnote = "cumulative, including repeats";

@@ -35,11 +35,12 @@ constexpr Topic kTopics[] = {
      "", "lag pause outage"},
     {delivery,
      "delivered processed redelivered skipped processed_again never_processed effects aborted_reads dead_lettered "
-     "given_up",
+     "given_up "
+     "processed_out_of_order",
      "", "duplicated skipped passed aborted", kFindingOfRecords},
-    {produce_latency, "latency blocked batch_records batch_bytes", "latency blocked", ""},
+    {produce_latency, "latency batch_records batch_bytes", "latency", ""},
     {percentiles, "end_to_end", "", "latency", kFindingOfDelay, true},
-    {throughput, "gap unavailable throughput sent not_taken", "outage", "", kFindingOfDelay, true},
+    {throughput, "gap unavailable throughput sent not_taken blocked", "outage blocked", "", kFindingOfDelay, true},
     {log_offsets,
      "log_end log_start high_watermark last_stable_offset truncations epochs segments size removed first_dirty "
      "open_transactions isr elr under_replicated under_min_isr",
