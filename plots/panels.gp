@@ -95,7 +95,7 @@ do for [p = 1:panels] {
         set arrow from screen entry_x[i], entry_y[i] to screen entry_x[i] + 2.2 * em, entry_y[i] nohead lw wide(k) dt dash(k) lc rgb colour(entry_hue[i])
       }
       if (size(k) > 0) {
-        set label '' at screen entry_x[i] + 1.1 * em, entry_y[i] point pt sign(k) ps (size(k) < 1.6 ? 2 * size(k) : 3.2) * zoom lc rgb colour(entry_hue[i])
+        set label i + 300000 '' at screen entry_x[i] + 1.1 * em, entry_y[i] point pt sign(k) ps (size(k) < 1.6 ? 2 * size(k) : 3.2) * zoom lc rgb colour(entry_hue[i])
       }
     }
   }

@@ -142,11 +142,11 @@ std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std
 
 std::size_t rows_used(const std::vector<PlacedEvent>& placed) {
   std::size_t rows = 0;
-  for (const PlacedEvent& one : placed) rows = std::max(rows, one.row + 1);
+  for (const PlacedEvent& event : placed) rows = std::max(rows, event.row + 1);
   return rows;
 }
 
-void draw_lane(const Lane& lane, const std::vector<PlacedEvent>& placed, Panel& strip) {
+void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, Panel& strip) {
   for (const auto& [event, row, label_at] : placed) {
     const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
     if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, top, lane.bar_colour});
@@ -157,8 +157,8 @@ void draw_lane(const Lane& lane, const std::vector<PlacedEvent>& placed, Panel& 
 
 }  // namespace
 
-std::vector<Lane> lanes_of(const RunData& run) {
-  Lane faults{"faults", Palette::black, Palette::pale_grey, 3},
+std::vector<EventLane> lanes_of(const RunData& run) {
+  EventLane faults{"faults", Palette::black, Palette::pale_grey, 3},
       actions{"actions", Palette::grey, Palette::pale_grey, 2};
   for (const Mark& mark : run.marks)
     (mark.fault ? faults : actions).events.push_back({mark.begin, mark.fault ? mark.end : mark.begin, mark.label});
@@ -171,7 +171,7 @@ std::vector<Lane> lanes_of(const RunData& run) {
           {"read outages", Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, false)}};
 }
 
-std::vector<PlacedEvent> place_events(const Lane& lane, double last, double width) {
+std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width) {
   std::vector<LaneEvent> events = lane.events;
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
   std::vector<PlacedEvent> placed = place_in_rows(events, lane.max_rows, last, width);
@@ -188,7 +188,7 @@ Panel empty_strip() {
 }
 
 std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width) {
-  std::vector<std::vector<Lane>> lanes;
+  std::vector<std::vector<EventLane>> lanes;
   for (const RunData& run : runs) lanes.push_back(lanes_of(run));
   std::vector<Panel> strips(runs.size());
   for (std::size_t lane = 0; lane < lanes.front().size(); ++lane) {

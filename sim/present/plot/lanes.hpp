@@ -16,7 +16,7 @@ struct LaneEvent {
   std::string label;
 };
 
-struct Lane {
+struct EventLane {
   std::string name;
   int colour = 1, bar_colour = 1;  // of the tick at an event's start, and of the bar over its duration
   std::size_t max_rows = 2;
@@ -24,7 +24,7 @@ struct Lane {
 };
 
 /// Returns all lanes of a run, including the empty ones, in a fixed order.
-std::vector<Lane> lanes_of(const RunData& run);
+std::vector<EventLane> lanes_of(const RunData& run);
 
 struct PlacedEvent {
   LaneEvent event;  // the label is empty if there is no room for it
@@ -34,7 +34,7 @@ struct PlacedEvent {
 
 /// Places every event in one of the lane's rows. No label overlaps another event of its row. If not all labels fit, the
 /// longest events get theirs, and the last row has the other events. The lane is `width` ems and `last` seconds wide.
-std::vector<PlacedEvent> place_events(const Lane& lane, double last, double width);
+std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width);
 
 /// Returns a placeholder that gives a chart the same left margin as any strip does.
 Panel empty_strip();

@@ -58,8 +58,12 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   lines.number(dummy).end_row();
   bars.number(dummy).number(1).number(1).number(1).end_row();
   boxes.number(dummy).number(dummy).number(1).number(1).number(1).end_row();
+  double shaded = 0;  // overlapping faults share one band; the marks are in the order of their starts
   for (const Mark& mark : panel.marks) {
-    if (mark.fault) bands.number(mark.begin).number(mark.end).end_row();
+    if (mark.fault && mark.end > shaded) {
+      bands.number(std::max(mark.begin, shaded)).number(mark.end).end_row();
+      shaded = mark.end;
+    }
     if (panel.marks.size() <= kMaxLines) lines.number(mark.begin).end_row();
   }
   for (const Bar& bar : panel.bars) bars.number(bar.x).number(bar.from).number(bar.to).number(bar.colour).end_row();
@@ -79,17 +83,17 @@ std::vector<Tick> thinned(const Axis& axis, double length, bool horizontal) {
     return length * (axis.logarithmic ? std::log(at / axis.low) / std::log(axis.high / axis.low)
                                       : (at - axis.low) / (axis.high - axis.low));
   };
-  const std::vector<Tick>& all = axis.ticks;
+  std::vector<Tick> ticks = axis.ticks;
   const auto fits = [&](std::size_t stride) {
-    for (std::size_t i = stride; i < all.size(); i += stride) {
-      const double room = horizontal ? (text_width(all[i].label) + text_width(all[i - stride].label)) / 2 + 0.8 : 1.15;
-      if (std::abs(position(all[i].at) - position(all[i - stride].at)) < room) return false;
+    for (std::size_t i = stride; i < ticks.size(); i += stride) {
+      const double room =
+          horizontal ? (text_width(ticks[i].label) + text_width(ticks[i - stride].label)) / 2 + 0.8 : 1.15;
+      if (std::abs(position(ticks[i].at) - position(ticks[i - stride].at)) < room) return false;
     }
     return true;
   };
   std::size_t stride = 1;
   while (!fits(stride)) ++stride;
-  std::vector<Tick> ticks = all;
   for (std::size_t i = 0; i < ticks.size(); ++i)
     if (i % stride != 0) ticks[i].label.clear();
   return ticks;

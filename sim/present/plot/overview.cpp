@@ -78,25 +78,48 @@ void add_values(const std::vector<std::vector<std::string>>& values, double max_
   }
 }
 
+// Returns the last time at which a curve changes, or an event begins or ends before the end of its run.
+double last_activity(const std::vector<RunData>& runs, const std::vector<Quantity>& quantities) {
+  double last = 0;
+  for (const RunData& run : runs)
+    for (const EventLane& lane : lanes_of(run))
+      for (const LaneEvent& event : lane.events)
+        last = std::max(last, event.end < run.last * 0.99 ? event.end : event.begin);
+  for (const Quantity& quantity : quantities)
+    for (const Panel& panel : quantity.panels)
+      for (const Curve& curve : panel.curves)
+        for (std::size_t i = 0; !quantity.x && i < curve.points.size(); ++i)
+          if (const Curve::Point& point = curve.points[i];
+              !std::isnan(point.y) && (i == 0 || point.y != curve.points[i - 1].y))
+            last = std::max(last, point.x);
+  return last;
+}
+
 Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
+  std::vector<Quantity> quantities = relevant_quantities(runs);
+  quantities.resize(std::min(quantities.size(), kMaxQuantities));
   Chart chart = time_chart(runs, heading_of(runs));
   chart.subheading.clear();
   chart.columns = runs.size();
   chart.zoom = zoom;
   chart.slide = true;
+  if (const double active = last_activity(runs, quantities); active > 0 && active < chart.x.high / 2) {
+    chart.remark = "unchanged until the end at " + short_seconds(chart.x.high);
+    chart.x = time_axis(std::max(active * 1.3, chart.x.high / 20));
+  }
   chart.panels = {empty_strip()};
   chart.panels = strips_of(runs, chart.x.high, label_room(chart));
   for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].title = name_of(runs, runs[r]);
   const std::vector<std::vector<std::string>> values = measured_lines(runs);
   std::size_t rows = 0;
-  for (const Quantity& quantity : relevant_quantities(runs)) {
+  for (const Quantity& quantity : quantities) {
     Chart larger = chart;
     add_quantity_row(quantity, runs, larger);
     Chart complete = larger;
     add_values(values, kMinValueLines, complete);
     if (rows > 0 && spare_lines(complete) < 0) break;
     chart = std::move(larger);
-    if (++rows == kMaxQuantities) break;
+    ++rows;
   }
   // Without curves, the events still need their time axis.
   if (rows == 0)

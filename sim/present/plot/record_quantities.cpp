@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxClients = 3;  // with more clients, a panel shows their sum
 constexpr std::size_t kMaxLagCurves = 7;
+constexpr double kMinHotLag = 20;        // records
 constexpr double kMarkDistance = 0.025;  // as a fraction of the run
 
 // One client, or several whose counts are added.
@@ -95,7 +96,7 @@ void add_group_lag(const RunData& run, const std::string& group, bool single, Co
   const Curve backlog = curve_of(run.backlog, group, Stroke::thick, colour);
   add_curve(panel, curve_of(run.lag, group, single ? Stroke::thin : Stroke::dotted, single ? Palette::orange : colour),
             single ? "committed-offset lag (shown by tools)" : prefix + "committed-offset lag");
-  add_curve(panel, backlog, single ? "backlog (not yet processed)" : prefix + "backlog");
+  add_curve(panel, backlog, single ? "backlog (still to process)" : prefix + "backlog");
   if (backlog.points.empty() || panel.notes.size() == kMaxClients) return;
   const double committed = number_of(run.result["lag"][group]["max"]);
   panel.notes.push_back((single ? "" : group + ": ") + "peak backlog " + approximate_count(highest(backlog)) +
@@ -203,7 +204,7 @@ Quantity consumer_lag(const std::vector<RunData>& runs) {
     for (const std::string& partition : partitions) peaks.push_back(highest(curve_of(run.lag, partition, 1, 1)));
     const auto worst = static_cast<std::size_t>(std::max_element(peaks.begin(), peaks.end()) - peaks.begin());
     const double peak = std::exchange(peaks[worst], 0);
-    if (peak > 2 * *std::max_element(peaks.begin(), peaks.end()))
+    if (peak >= kMinHotLag && peak > 2 * *std::max_element(peaks.begin(), peaks.end()))
       add_curve(panel, curve_of(run.lag, partitions[worst], Stroke::dotted, Palette::black),
                 "of which " + partitions[worst].substr(partitions[worst].find(' ') + 1));
   }

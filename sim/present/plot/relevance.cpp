@@ -13,7 +13,7 @@ namespace {
 constexpr double kShown = 4, kExpected = 2, kExpectedZero = 0.5, kMaxForLines = 7, kDiffers = 2;
 constexpr double kFindingOfRecords = 5, kFindingOfDelay = 3;
 constexpr double kMinShare = 0.3;            // of the highest score
-constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and percentiles are noise
+constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and latencies are noise
 
 // The lists of words are separated by blanks.
 struct Topic {
@@ -38,7 +38,7 @@ constexpr Topic kTopics[] = {
      "given_up "
      "processed_out_of_order",
      "", "duplicated skipped passed aborted", kFindingOfRecords},
-    {produce_latency, "latency batch_records batch_bytes", "latency", ""},
+    {produce_latency, "latency batch_records batch_bytes", "latency", "", kFindingOfDelay, true},
     {percentiles, "end_to_end", "", "latency", kFindingOfDelay, true},
     {throughput, "gap unavailable throughput sent not_taken blocked", "outage blocked", "", kFindingOfDelay, true},
     {log_offsets,

@@ -31,7 +31,7 @@ struct RunData {
   double last = 0;                // time of the last sample, in seconds
   std::vector<Mark> marks;
   Csv lag, throughput, latency, availability;  // series/NAME.csv; a missing file gives an empty table
-  Csv backlog, records, offsets, changes;      // the same; earlier releases did not write these
+  Csv backlog, records, offsets, changes;      // these series are missing from results of earlier releases
   Csv split;                                   // latency/split.csv: the parts of the produce latency
   Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::vector<LatencyCurve> distributions;

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
+#include "core/log/log.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/series.hpp"
+#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/view.hpp"
@@ -18,12 +20,37 @@ constexpr std::size_t kMaxOffsetPartitions = 16;
 
 // Returns a function that evaluates the metric `name` of one table of metrics.
 auto metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
-  const auto row = std::find_if(table.begin(), table.end(), [name](const Name& one) { return one.name == name; });
+  const auto row = std::find_if(table.begin(), table.end(), [name](const Name& metric) { return metric.name == name; });
   INVARIANT(row != table.end(), "a series names a metric of this table");
   return [bound = BoundName{&*row, std::move(subject)}](const View& view) -> std::optional<std::int64_t> {
     const Value value = bound.evaluate(view, nullptr);
     return value.is_none() ? std::nullopt : std::optional<std::int64_t>{value.number};
   };
+}
+
+Subject partition_subject(const View& view, TopicPartition tp) {
+  Subject subject;
+  subject.by_partition = true;
+  subject.topic = view.names().topics[static_cast<std::size_t>(tp.topic.value())];
+  subject.partition = tp.partition;
+  return subject;
+}
+
+// Counts the uncommitted records of the partitions without an owner. The next owner will receive them again.
+std::int64_t awaiting_redelivery(const View& view, const GroupSpec& group) {
+  std::int64_t records = 0;
+  for (const TopicPartition tp : partitions_read(view, group)) {
+    const core::Log* log = authoritative_log(view, tp);
+    if (log == nullptr || owner_of(view, group.name, tp) != nullptr) continue;
+    Subject subject = partition_subject(view, tp);
+    subject.group = group.name;
+    const std::optional<std::int64_t> commit = metric_probe(group_names(), "committed", subject)(view);
+    if (!commit) continue;
+    const Offset from = std::max(Offset{*commit}, log->log_start());
+    const Offset to = std::min(position_of(view, group.name, tp), log->log_end());
+    if (from < to) records += records_in(*log, from.value(), to.value(), group.prototype.config.read_committed);
+  }
+  return records;
 }
 
 bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<BrokerId>& required) {
@@ -37,7 +64,7 @@ CountRecorder::CountRecorder(const World& world)
     : interval_{sampling_interval(world.scenario().duration.value_or(40s))} {
   const View view{world};
   add_kafka_clients(view);
-  add_queue_clients(view);
+  add_queue_consumers(view);
   add_offsets(view);
 }
 
@@ -55,21 +82,16 @@ void CountRecorder::add_kafka_clients(const View& view) {
     subject.group = group.name;
     for (const char* metric : {"delivered", "processed", "redelivered"})
       records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
-    backlog_.push_back({group.name, [unread = metric_probe(group_names(), "unread", subject),
+    backlog_.push_back({group.name, [&group, unread = metric_probe(group_names(), "unread", subject),
                                      polled = metric_probe(work_names(), "in_hand", subject)](const View& now) {
-                          return unread(now).value_or(0) + polled(now).value_or(0);
+                          return unread(now).value_or(0) + polled(now).value_or(0) + awaiting_redelivery(now, group);
                         }});
   }
 }
 
-void CountRecorder::add_queue_clients(const View& view) {
+void CountRecorder::add_queue_consumers(const View& view) {
   const Scenario& scenario = view.scenario();
   Subject subject;
-  for (std::size_t i = 0; i < scenario.senders.size(); ++i) {
-    subject.number = static_cast<std::int64_t>(i);
-    for (const char* metric : {"acked", "failed", "lost"})
-      records_.push_back({scenario.senders[i].name + " " + metric, metric_probe(queue_names(), metric, subject)});
-  }
   for (std::size_t i = 0; i < scenario.receivers.size(); ++i) {
     subject.number = static_cast<std::int64_t>(i);
     const std::string& name = scenario.receivers[i].name;
@@ -84,10 +106,7 @@ void CountRecorder::add_offsets(const View& view) {
   for (const TopicSpec& topic : view.scenario().topics)
     for (const TopicPartition tp : view.partitions(view.topic(topic.name))) {
       if (++partitions > kMaxOffsetPartitions) return;
-      Subject subject;
-      subject.by_partition = true;
-      subject.topic = topic.name;
-      subject.partition = tp.partition;
+      Subject subject = partition_subject(view, tp);
       const std::string name = view.names().name(tp) + " ";
       for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
         offsets_.push_back({name + metric, metric_probe(cluster_names(), metric, subject)});

@@ -68,8 +68,8 @@ bool has_entry(const Panel& panel, const std::string& text) {
 }
 
 std::vector<LaneEvent> lane_events(const RunData& run, const std::string& name) {
-  const std::vector<Lane> lanes = lanes_of(run);
-  return std::find_if(lanes.begin(), lanes.end(), [&](const Lane& lane) { return lane.name == name; })->events;
+  const std::vector<EventLane> lanes = lanes_of(run);
+  return std::find_if(lanes.begin(), lanes.end(), [&](const EventLane& lane) { return lane.name == name; })->events;
 }
 
 }  // namespace
@@ -117,20 +117,20 @@ TEST_CASE("the lanes show the election, the ISR change and the outage of the res
 }
 
 TEST_CASE("a lane keeps all of 500 events, and its labels do not overlap", "[plot]") {
-  Lane lane{"faults", 1, 1, 3};
+  EventLane lane{"faults", 1, 1, 3};
   for (int i = 0; i < 500; ++i) lane.events.push_back({i * 1.0, i + (i == 250 ? 0.9 : 0.5), "broker 1 crashes"});
   const std::vector<PlacedEvent> placed = place_events(lane, 500, 80);
   CHECK(placed.size() == 500);
   CHECK(placed.front().event.begin == 250);  // the longest event has a label
   CHECK_FALSE(placed.front().event.label.empty());
   const double length = text_width("broker 1 crashes") * 500 / 80;
-  for (const PlacedEvent& one : placed) {
+  for (const PlacedEvent& mark : placed) {
     const auto covered = [&](const PlacedEvent& other) {
-      return &other != &one && other.row == one.row && other.event.begin > one.label_at &&
-             other.event.begin < one.label_at + length;
+      return &other != &mark && other.row == mark.row && other.event.begin > mark.label_at &&
+             other.event.begin < mark.label_at + length;
     };
-    CHECK(one.row < 3);
-    if (!one.event.label.empty()) CHECK(std::none_of(placed.begin(), placed.end(), covered));
+    CHECK(mark.row < 3);
+    if (!mark.event.label.empty()) CHECK(std::none_of(placed.begin(), placed.end(), covered));
   }
 }
 
