@@ -31,8 +31,8 @@ Axis percentile_axis(double highest) {
 
 }  // namespace
 
-Quantity percentiles(const std::vector<RunData>& runs) {
-  Quantity quantity{"latency-cdf", "Latency by percentile", "latency"};
+QuantityPlot percentiles(const std::vector<RunData>& runs) {
+  QuantityPlot quantity{"latency-cdf", "Latency by percentile", "latency"};
   double low = std::numeric_limits<double>::infinity(), high = 0, rank = 1;
   Colours colours;
   for (const RunData& run : runs) {
@@ -61,7 +61,7 @@ Quantity percentiles(const std::vector<RunData>& runs) {
 }
 
 void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
-  const Quantity quantity = percentiles(runs);
+  const QuantityPlot quantity = percentiles(runs);
   if (quantity.panels.empty()) return;
   Chart chart{quantity.title, "percentile", quantity.unit,   quantity.remark, {}, {},
               *quantity.x,    quantity.y,   heading_of(runs)};

@@ -33,7 +33,7 @@ void wrap_notes(Panel& panel, double width) {
   panel.notes = std::move(lines);
 }
 
-void add_quantity_row(Quantity quantity, const std::vector<RunData>& runs, Chart& chart) {
+void add_quantity_row(QuantityPlot quantity, const std::vector<RunData>& runs, Chart& chart) {
   const std::vector<LegendEntry> legend = take_legends(quantity.panels);
   Panel& first = quantity.panels.front();
   first.legend = legend;
@@ -79,13 +79,13 @@ void add_values(const std::vector<std::vector<std::string>>& values, double max_
 }
 
 // Returns the last time at which a curve changes, or an event begins or ends before the end of its run.
-double last_activity(const std::vector<RunData>& runs, const std::vector<Quantity>& quantities) {
+double last_activity(const std::vector<RunData>& runs, const std::vector<QuantityPlot>& quantities) {
   double last = 0;
   for (const RunData& run : runs)
     for (const EventLane& lane : lanes_of(run))
       for (const LaneEvent& event : lane.events)
         last = std::max(last, event.end < run.last * 0.99 ? event.end : event.begin);
-  for (const Quantity& quantity : quantities)
+  for (const QuantityPlot& quantity : quantities)
     for (const Panel& panel : quantity.panels)
       for (const Curve& curve : panel.curves)
         for (std::size_t i = 0; !quantity.x && i < curve.points.size(); ++i)
@@ -96,7 +96,7 @@ double last_activity(const std::vector<RunData>& runs, const std::vector<Quantit
 }
 
 Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
-  std::vector<Quantity> quantities = relevant_quantities(runs);
+  std::vector<QuantityPlot> quantities = relevant_quantities(runs);
   quantities.resize(std::min(quantities.size(), kMaxQuantities));
   Chart chart = time_chart(runs, heading_of(runs));
   chart.subheading.clear();
@@ -112,7 +112,7 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
   for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].title = name_of(runs, runs[r]);
   const std::vector<std::vector<std::string>> values = measured_lines(runs);
   std::size_t rows = 0;
-  for (const Quantity& quantity : quantities) {
+  for (const QuantityPlot& quantity : quantities) {
     Chart larger = chart;
     add_quantity_row(quantity, runs, larger);
     Chart complete = larger;

@@ -22,7 +22,7 @@ std::vector<RunData> page_of(const std::vector<RunData>& runs, std::size_t first
 }
 
 // `first` is the index of the page's first run in the quantity's panels.
-void add_quantity(const Quantity& quantity, const std::vector<RunData>& page, std::size_t first, const Axis& x,
+void add_quantity(const QuantityPlot& quantity, const std::vector<RunData>& page, std::size_t first, const Axis& x,
                   std::vector<Plot>& plots) {
   if (quantity.panels.empty()) return;
   Chart chart = time_chart(page, quantity.title);
@@ -99,14 +99,14 @@ std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const cha
 
 std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
   std::vector<Plot> plots{{"overview", lay_out(overview_chart(runs))}};
-  std::vector<Quantity> quantities;
+  std::vector<QuantityPlot> quantities;
   for (const auto quantity : {durability, produce_latency, consumer_lag, throughput, delivery, log_offsets})
     quantities.push_back(quantity(runs));
   const Axis x = time_chart(runs, "").x;
   for (std::size_t first = 0; first < runs.size(); first += kRunsPerPage) {
     const std::vector<RunData> page = page_of(runs, first);
     const std::size_t before = plots.size();
-    for (const Quantity& quantity : quantities) add_quantity(quantity, page, first, x, plots);
+    for (const QuantityPlot& quantity : quantities) add_quantity(quantity, page, first, x, plots);
     for (const auto add : {add_percentiles, add_latency_breakdown, add_availability, add_recovery_breakdown})
       add(page, plots);
     for (std::size_t i = before; first > 0 && i < plots.size(); ++i)

@@ -12,7 +12,7 @@
 
 namespace kafkasim::sim {
 
-struct Quantity {
+struct QuantityPlot {
   std::string name{};           // of the plot's files
   std::string title{}, unit{};  // `unit` names the vertical axis
   std::vector<Panel> panels{};  // each with the legend of its own curves; empty if no run has data
@@ -23,15 +23,15 @@ struct Quantity {
 };
 
 /// Defined in record_quantities.cpp.
-Quantity durability(const std::vector<RunData>& runs);
-Quantity delivery(const std::vector<RunData>& runs);
-Quantity consumer_lag(const std::vector<RunData>& runs);
-Quantity log_offsets(const std::vector<RunData>& runs);
+QuantityPlot durability(const std::vector<RunData>& runs);
+QuantityPlot delivery(const std::vector<RunData>& runs);
+QuantityPlot consumer_lag(const std::vector<RunData>& runs);
+QuantityPlot log_offsets(const std::vector<RunData>& runs);
 /// Defined in rate_quantities.cpp.
-Quantity produce_latency(const std::vector<RunData>& runs);
-Quantity throughput(const std::vector<RunData>& runs);
+QuantityPlot produce_latency(const std::vector<RunData>& runs);
+QuantityPlot throughput(const std::vector<RunData>& runs);
 /// Defined in distributions.cpp.
-Quantity percentiles(const std::vector<RunData>& runs);
+QuantityPlot percentiles(const std::vector<RunData>& runs);
 
 // --- Helpers of the individual quantities ---
 

@@ -38,8 +38,8 @@ double typical_rate(const std::vector<Panel>& panels) {
 
 }  // namespace
 
-Quantity produce_latency(const std::vector<RunData>& runs) {
-  Quantity quantity{"latency", "Produce latency", "latency"};
+QuantityPlot produce_latency(const std::vector<RunData>& runs) {
+  QuantityPlot quantity{"latency", "Produce latency", "latency"};
   double low = std::numeric_limits<double>::infinity();
   Colours colours;
   for (const RunData& run : runs) {
@@ -71,8 +71,8 @@ Quantity produce_latency(const std::vector<RunData>& runs) {
   return quantity;
 }
 
-Quantity throughput(const std::vector<RunData>& runs) {
-  Quantity quantity{"throughput", "Throughput", "records/s"};
+QuantityPlot throughput(const std::vector<RunData>& runs) {
+  QuantityPlot quantity{"throughput", "Throughput", "records/s"};
   Colours colours;
   for (const RunData& run : runs) {
     const Csv& series = run.throughput;

@@ -75,7 +75,7 @@ std::string mark_counts(const Csv& records, const ClientSet& clients, std::span<
   return text;
 }
 
-Quantity with_count_axis(Quantity quantity) {
+QuantityPlot with_count_axis(QuantityPlot quantity) {
   if (std::all_of(quantity.panels.begin(), quantity.panels.end(),
                   [](const Panel& panel) { return panel.curves.empty(); }))
     return {};
@@ -127,13 +127,13 @@ std::string featured_partition(const std::vector<RunData>& runs) {
 
 }  // namespace
 
-Quantity durability(const std::vector<RunData>& runs) {
+QuantityPlot durability(const std::vector<RunData>& runs) {
   constexpr MarkedCount kCounts[] = {{"lost", Stroke::down_triangle, Palette::vermilion},
                                      {"duplicated", Stroke::triangle, Palette::orange},
                                      {"reordered", Stroke::diamond, Palette::purple},
                                      {"failed", Stroke::down_triangle, Palette::black}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::sky};
-  Quantity quantity{"durability", "Acknowledged and surviving records", "records"};
+  QuantityPlot quantity{"durability", "Acknowledged and surviving records", "records"};
   quantity.footnote = "cumulative; a lost record counts from its acknowledgement";
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();
@@ -161,11 +161,11 @@ Quantity durability(const std::vector<RunData>& runs) {
   return with_count_axis(std::move(quantity));
 }
 
-Quantity delivery(const std::vector<RunData>& runs) {
+QuantityPlot delivery(const std::vector<RunData>& runs) {
   constexpr MarkedCount kCounts[] = {{"redelivered", Stroke::triangle, Palette::orange},
                                      {"skipped", Stroke::down_triangle, Palette::vermilion}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::purple};
-  Quantity quantity{"delivery", "Delivered and processed records", "records"};
+  QuantityPlot quantity{"delivery", "Delivered and processed records", "records"};
   quantity.footnote = "cumulative, including repeats";
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();
@@ -184,8 +184,8 @@ Quantity delivery(const std::vector<RunData>& runs) {
   return with_count_axis(std::move(quantity));
 }
 
-Quantity consumer_lag(const std::vector<RunData>& runs) {
-  Quantity quantity{"lag", "Consumer lag", "records"};
+QuantityPlot consumer_lag(const std::vector<RunData>& runs) {
+  QuantityPlot quantity{"lag", "Consumer lag", "records"};
   quantity.footnote = "tools show no lag without a committed offset or a leader";
   Colours colours;
   for (const RunData& run : runs) {
@@ -211,10 +211,10 @@ Quantity consumer_lag(const std::vector<RunData>& runs) {
   return with_count_axis(std::move(quantity));
 }
 
-Quantity log_offsets(const std::vector<RunData>& runs) {
+QuantityPlot log_offsets(const std::vector<RunData>& runs) {
   const std::string partition = featured_partition(runs);
   if (partition.empty()) return {};
-  Quantity quantity{"offsets", "Offsets of " + elide_middle(partition, 15), "offset"};
+  QuantityPlot quantity{"offsets", "Offsets of " + elide_middle(partition, 15), "offset"};
   Colours colours;
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();

@@ -17,7 +17,7 @@ constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and la
 
 // The lists of words are separated by blanks.
 struct Topic {
-  Quantity (*quantity)(const std::vector<RunData>&);
+  QuantityPlot (*quantity)(const std::vector<RunData>&);
   std::string_view metrics;
   std::string_view producer_problems, group_problems;  // kinds of findings
   double finding = kFindingOfDelay;
@@ -91,7 +91,7 @@ bool has_finding(const Topic& topic, const RunData& run) {
 }
 
 // The runs differ if a curve is missing from one of them, or if the peaks of their curves differ by a fifth.
-bool runs_differ(const Quantity& quantity) {
+bool runs_differ(const QuantityPlot& quantity) {
   const auto peak = [](const Panel& panel) { return highest(std::vector<Panel>{panel}); };
   const Panel& first = quantity.panels.front();
   return std::any_of(quantity.panels.begin(), quantity.panels.end(), [&](const Panel& panel) {
@@ -109,14 +109,14 @@ std::vector<std::string> expressions_of(const RunData& run) {
   return expressions;
 }
 
-std::vector<Quantity> relevant_quantities(const std::vector<RunData>& runs) {
+std::vector<QuantityPlot> relevant_quantities(const std::vector<RunData>& runs) {
   const bool traffic = std::any_of(runs.begin(), runs.end(), [](const RunData& run) {
     return number_of(run.result["records"]["total"]["sent"]) >= kMinRecordsForRates;
   });
-  std::vector<Quantity> candidates;
+  std::vector<QuantityPlot> candidates;
   std::vector<std::pair<double, std::size_t>> scores;  // with the index of the candidate
   for (const Topic& topic : kTopics) {
-    Quantity quantity = topic.quantity(runs);
+    QuantityPlot quantity = topic.quantity(runs);
     if (quantity.panels.empty() || (topic.needs_traffic && !traffic)) continue;
     const bool found =
         std::any_of(runs.begin(), runs.end(), [&](const RunData& run) { return has_finding(topic, run); });
@@ -126,7 +126,7 @@ std::vector<Quantity> relevant_quantities(const std::vector<RunData>& runs) {
     candidates.push_back(std::move(quantity));
   }
   stable_order(scores, [](const auto& a, const auto& b) { return a.first > b.first; });
-  std::vector<Quantity> quantities;
+  std::vector<QuantityPlot> quantities;
   for (const auto& [score, index] : scores)
     if (score >= kMinShare * scores.front().first) quantities.push_back(std::move(candidates[index]));
   return quantities;

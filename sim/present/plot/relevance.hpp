@@ -14,6 +14,6 @@ std::vector<std::string> expressions_of(const RunData& run);
 
 /// Returns the quantities that have data, the most relevant first. It omits those that are far less relevant than the
 /// first one.
-std::vector<Quantity> relevant_quantities(const std::vector<RunData>& runs);
+std::vector<QuantityPlot> relevant_quantities(const std::vector<RunData>& runs);
 
 }  // namespace kafkasim::sim

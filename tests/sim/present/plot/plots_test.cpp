@@ -24,7 +24,7 @@ consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }
 timeline:
   - { at: 4s, freeze: followers of t-0, for: 3s }
   - { at: 6s, crash: leader of t-0 }
-variants: { one: { producers.p.config.acks: 1 }, all: { producers.p.config.acks: all } }
+variants: { acks-1: { producers.p.config.acks: 1 }, acks-all: { producers.p.config.acks: all } }
 expect: [gap(p) > 1s, lost(p) >= 0, lost(p) < acked(p)]
 )";
 
@@ -85,14 +85,14 @@ TEST_CASE("the cumulative series end with the counts of result.json", "[plot]") 
 }
 
 TEST_CASE("the lost records are those acknowledged while the followers were frozen", "[plot]") {
-  const Curve lost = curve_of(crash_run("one").records, "p lost", 1, 1);
+  const Curve lost = curve_of(crash_run("acks-1").records, "p lost", 1, 1);
   REQUIRE(highest(lost) > 90);
   for (const Curve::Point& point : lost.points) {
     if (point.x < 3.9) CHECK(point.y == 0);
     if (point.x > 6.1) CHECK(point.y == highest(lost));
   }
-  CHECK(has_entry(durability({crash_run("one")}).panels.front(), "lost"));
-  CHECK_FALSE(has_entry(durability({crash_run("all")}).panels.front(), "lost"));
+  CHECK(has_entry(durability({crash_run("acks-1")}).panels.front(), "lost"));
+  CHECK_FALSE(has_entry(durability({crash_run("acks-all")}).panels.front(), "lost"));
 }
 
 TEST_CASE("the backlog is known from time 0, and includes polled records", "[plot]") {
@@ -108,7 +108,7 @@ TEST_CASE("the backlog is known from time 0, and includes polled records", "[plo
 }
 
 TEST_CASE("the lanes show the election, the ISR change and the outage of the result", "[plot]") {
-  const RunData& run = crash_run("all");
+  const RunData& run = crash_run("acks-all");
   CHECK(lane_events(run, "faults").size() == 2);
   CHECK(lane_events(run, "new leader").at(0).label == "broker 2");
   CHECK(lane_events(run, "new ISR").at(0).label == "2,3");
@@ -136,7 +136,7 @@ TEST_CASE("a lane keeps all of 500 events, and its labels do not overlap", "[plo
 
 TEST_CASE("the overview starts with the loss, and lists only single measured values", "[plot]") {
   CHECK(relevant_quantities(crash_runs()).front().name == "durability");
-  const std::vector<std::string> lines = measured_lines({crash_run("all")}).front();
+  const std::vector<std::string> lines = measured_lines({crash_run("acks-all")}).front();
   REQUIRE(lines.size() == 2);
   CHECK(lines.back() == "lost(p): 0");
 }
