@@ -1,5 +1,6 @@
 #include "sim/commands/cli/shrink_command.hpp"
 
+#include <memory>
 #include <ostream>
 
 #include "sim/commands/cli/inspected_runs.hpp"
@@ -48,25 +49,35 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
   const std::size_t jobs = run.jobs == 0 ? all_cores() : run.jobs;
   std::optional<UnknownExpectation> unknown;
   std::size_t passing = 0;
-  for (const ScenarioPtr& variant : input->variants) {
-    const ShrinkPlan plan{variant, input->text, input->options.sets, run.of, options.max_runs, jobs, {}};
-    try {
-      if (const std::optional<ShrunkScenario> shrunk = shrink_with_progress(plan, terminal)) {
-        print_shrunk(plan, *shrunk, terminal);
-        return exit_code::holds;
+  // A directory from `run --seeds` has several seeds. The variants were loaded with the first one.
+  const auto& seeds = input->options.seeds;
+  const std::uint64_t further_seeds = seeds && !run.seed ? seeds->second - seeds->first : 0;
+  for (std::uint64_t offset = 0; offset <= further_seeds; ++offset) {
+    for (const ScenarioPtr& variant : input->variants) {
+      const auto scenario = std::make_shared<Scenario>(*variant);
+      scenario->seed += offset;
+      const ShrinkPlan plan{scenario, input->text, input->options.sets, run.of, options.max_runs, jobs, {}};
+      try {
+        if (const std::optional<ShrunkScenario> shrunk = shrink_with_progress(plan, terminal)) {
+          print_shrunk(plan, *shrunk, terminal);
+          return exit_code::holds;
+        }
+        ++passing;
+      } catch (const UnknownExpectation& error) {  // another variant or seed may have the expectation
+        if (!unknown) unknown = error;
       }
-      ++passing;
-    } catch (const UnknownExpectation& error) {  // another variant may have the expectation
-      if (!unknown) unknown = error;
     }
   }
   if (passing == 0) throw *unknown;
+  const std::uint64_t first = input->variants.front()->seed;
+  const std::string tried = further_seeds == 0
+                                ? "seed " + std::to_string(first)
+                                : "seeds " + std::to_string(first) + ".." + std::to_string(first + further_seeds);
   const std::string command = "kafkasim run " + shell_word(run.file) +
                               (run.variant.empty() ? "" : " --variant " + shell_word(run.variant)) +
                               set_options(run.sets) + " --seeds 1..100";
-  throw OutputError{
-      say(run.of.empty() ? "shrink.no-failure" : "shrink.of.passes",
-          {{"text", run.of}, {"seed", std::to_string(input->variants.front()->seed)}, {"command", command}})};
+  throw OutputError{say(run.of.empty() ? "shrink.no-failure" : "shrink.of.passes",
+                        {{"text", run.of}, {"seeds", tried}, {"command", command}})};
 }
 
 }  // namespace kafkasim::sim

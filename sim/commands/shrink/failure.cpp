@@ -26,13 +26,15 @@ Side side_of(const Failure& failure) {
   const std::optional<Line> line = parse_line(failure.expectation, error);
   if (!line || !is_numeric(failure)) return Side::unknown;
   const Comparison& comparison = line->comparison;
+  // Less load also lowers a bound that is a metric, so neither side shows a lack of load.
+  if (comparison.right.kind != Expression::Kind::literal) return Side::unknown;
   const bool negated = line->scope.kind == TimeScope::Kind::never;
   if (comparison.op == Operator::less || comparison.op == Operator::less_equal)
     return negated ? Side::too_low : Side::too_high;
   if (comparison.op == Operator::greater || comparison.op == Operator::greater_equal)
     return negated ? Side::too_high : Side::too_low;
   const bool bounded = comparison.op == Operator::equal || comparison.op == Operator::between;
-  if (negated || !bounded || comparison.right.kind != Expression::Kind::literal) return Side::unknown;
+  if (negated || !bounded) return Side::unknown;
   const std::int64_t bound = comparison.right.value.number;
   if (!failure.number) return bound == 0 ? Side::too_high : Side::unknown;
   return *failure.number < bound ? Side::too_low : Side::too_high;
@@ -54,7 +56,7 @@ std::vector<std::size_t> named_expectations(const Result& result, const std::str
 
 Failure failure_of(const Result& result, std::size_t index) {
   const ExpectationResult& expected = result.expectations[index];
-  Failure failure{.expectation = expected.text, .value = expected.value};
+  Failure failure{.expectation = expected.text, .value = expected.value, .line = expected.line};
   if (expected.measured.is_number()) failure.number = expected.measured.number;
   failure.side = side_of(failure);
   const Symptom symptom = expectation_symptom(result, index);
@@ -89,15 +91,19 @@ std::optional<std::size_t> select_expectation(const Result& result, const std::s
   return std::nullopt;
 }
 
-bool is_same_failure(const Failure& original, const Failure& candidate, bool needs_faults) {
+bool has_same_cause(const Failure& original, const Failure& candidate) {
   if (original.invariant != candidate.invariant) return false;
   if (!original.invariant.empty()) return true;
   if (original.expectation != candidate.expectation || original.side != candidate.side ||
       is_numeric(original) != is_numeric(candidate))
     return false;
   if (original.symptom && original.symptom != candidate.symptom) return false;
-  if (original.cause != Cause::unknown && original.cause != candidate.cause) return false;
-  if (original.side == Side::too_high) return true;
+  return original.cause == Cause::unknown || original.cause == candidate.cause;
+}
+
+bool is_same_failure(const Failure& original, const Failure& candidate, bool needs_faults) {
+  if (!has_same_cause(original, candidate)) return false;
+  if (!original.invariant.empty() || original.side == Side::too_high) return true;
   if (original.side == Side::too_low)
     return needs_faults || (original.number ? candidate.number >= original.number : candidate.value == original.value);
   if (!needs_faults && !original.symptom) return candidate.value == original.value;

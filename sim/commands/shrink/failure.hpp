@@ -23,6 +23,7 @@ struct Failure {
   Side side = Side::unknown;
   std::optional<SymptomKind> symptom{};  // of the finding that explains the failure; none if no finding does
   Cause cause = Cause::unknown;          // of that finding
+  int line = 0;                          // of the expectation in its file
 };
 
 /// The failure of `result.expectations[index]`. The result must have its findings.
@@ -39,6 +40,9 @@ struct UnknownExpectation : OutputError {
 std::optional<std::size_t> select_expectation(const Result& result, const std::string& wanted);
 
 /// Whether `candidate` has the same expectation or invariant as `original`, the same symptom and the same cause.
+bool has_same_cause(const Failure& original, const Failure& candidate);
+
+/// Whether `candidate` has the same cause as `original`, and a value that can stand for the original one.
 ///
 /// A smaller scenario can also fail because it does too little work. `needs_faults` says that both runs pass without
 /// their faults, which rules this out. Otherwise a value that is too low must not fall further.

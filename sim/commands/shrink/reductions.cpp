@@ -74,9 +74,21 @@ bool is_broker_target(const TreeValue& value) {
   return value.section == "timeline" && value.node->text.starts_with("broker ");
 }
 
-// The count, rate or broker id in the value.
+// A member of a group, such as "billing/3". The group can lose members only after the entry names an earlier one.
+std::optional<EmbeddedNumber> member_in(const TreeValue& value) {
+  constexpr std::size_t kMostDigits = 6;
+  const std::string& text = value.node->text;
+  const std::size_t slash = text.find_last_not_of("0123456789");
+  if (value.section != "timeline" || slash == std::string::npos || text[slash] != '/') return std::nullopt;
+  const std::string digits = text.substr(slash + 1);
+  if (digits.empty() || digits.size() > kMostDigits) return std::nullopt;
+  return EmbeddedNumber{text.substr(0, slash + 1), std::stoll(digits), ""};
+}
+
+// The count, rate, broker id or member number in the value.
 std::optional<EmbeddedNumber> number_in(const TreeValue& value) {
   constexpr std::size_t kMostDigits = 12;  // sums cannot overflow
+  if (std::optional<EmbeddedNumber> member = member_in(value)) return member;
   const std::string& text = value.node->text;
   const bool is_rate = is_any_of(value.key, {"rate", "to"}) && text.find('/') != std::string::npos &&
                        text.find('.') == std::string::npos;

@@ -80,6 +80,9 @@ struct Assessment {
   std::size_t runs = 0;
 };
 
+// Another seed has the same load, so its value may differ freely.
+enum class Match : std::uint8_t { cause, cause_and_value };
+
 class Shrinker {
  public:
   explicit Shrinker(const ShrinkPlan& plan) : plan_{plan} {}
@@ -115,9 +118,9 @@ class Shrinker {
     const TrialRun faultless = run_without_faults(*plan_.scenario, shrunk_.runs);
     needs_faults_ = passes(faultless);
     // If a value is no higher without the faults, the finding may blame a fault that did not make it too low.
-    if (const std::optional<std::size_t> failed = failed_index(faultless);
-        failed && original_.side == Failure::Side::too_low &&
-        failure_of(*faultless.result, *failed).number <= original_.number) {
+    if (const std::vector<Failure> failures = failures_of(faultless); faultless.result && !failures.empty() &&
+                                                                      original_.side == Failure::Side::too_low &&
+                                                                      failures.front().number <= original_.number) {
       original_.symptom.reset();
       original_.cause = Cause::unknown;
     }
@@ -170,7 +173,7 @@ class Shrinker {
       if (!candidate.scenario || candidate.complexity >= best_.complexity || candidate.warnings > best_.warnings ||
           rejected_.contains(candidate.text))
         return;
-      Assessment assessment = assess(candidate);
+      Assessment assessment = assess(candidate.scenario);
       tested[i].emplace(std::move(candidate), std::move(assessment));
     };
     in_parallel(tested.size(), test, [&](std::size_t i) {
@@ -193,38 +196,48 @@ class Shrinker {
   void test_removals() {
     std::vector<Removal> removals(best_.scenario->timeline.size());
     in_parallel(removals.size(), [&](std::size_t i) {
+      // The text of a candidate has one line for each entry.
+      if (best_.scenario->timeline[i].place.line == shrunk_.failure.line) {
+        removals[i] = Removal::is_expectation;
+        return;
+      }
       Node root = best_.root;
       remove_entries(root, i, 1);
-      removals[i] = assess(read(std::move(root))).outcome;
+      removals[i] = assess(read(std::move(root)).scenario).outcome;
     });
     shrunk_.removals = std::move(removals);
   }
 
   void test_other_seeds() {
-    std::atomic<std::size_t> failing{0}, unfinished{0};
-    in_parallel(ShrunkScenario::kOtherSeeds, [&](std::size_t i) {
+    std::vector<Removal> outcomes(ShrunkScenario::kOtherSeeds);
+    in_parallel(outcomes.size(), [&](std::size_t i) {
       Scenario scenario = *best_.scenario;
       scenario.seed += i + 1;
-      const TrialRun trial = run_bounded(std::make_shared<const Scenario>(std::move(scenario)), false);
-      if (!trial.result && trial.invariant.empty()) ++unfinished;
-      if (trial.invariant == original_.invariant && (!trial.invariant.empty() || failed_index(trial))) ++failing;
+      outcomes[i] = assess(std::make_shared<const Scenario>(std::move(scenario)), Match::cause).outcome;
     });
-    if (unfinished == 0) shrunk_.failing_seeds = failing;
+    const auto count = [&](Removal outcome) {
+      return static_cast<std::size_t>(std::count(outcomes.begin(), outcomes.end(), outcome));
+    };
+    if (count(Removal::unfinished) > 0) return;
+    shrunk_.differing_seeds = count(Removal::fails_differently);
+    shrunk_.failing_seeds = count(Removal::fails) + shrunk_.differing_seeds;
   }
 
   // Several threads call this function and the functions that it uses.
-  Assessment assess(const Candidate& candidate) const {
-    if (!candidate.scenario) return {};
-    const TrialRun trial = run_bounded(candidate.scenario, true);
-    Assessment assessment{Removal::fails_differently, {.invariant = trial.invariant}, trial.events, 1};
-    if (const std::optional<std::size_t> index = failed_index(trial))
-      assessment.failure = failure_of(*trial.result, *index);
-    else if (trial.invariant.empty())
-      assessment.outcome = trial.result ? Removal::passes : Removal::unfinished;
-    if (assessment.outcome == Removal::fails_differently &&
-        is_same_failure(original_, assessment.failure, needs_faults_) &&
-        (!needs_faults_ || passes(run_without_faults(*candidate.scenario, assessment.runs))))
+  Assessment assess(const ScenarioPtr& scenario, Match match = Match::cause_and_value) const {
+    if (!scenario) return {};
+    const TrialRun trial = run_bounded(scenario, true);
+    Assessment assessment{Removal::fails_differently, {}, trial.events, 1};
+    const std::vector<Failure> failures = failures_of(trial);
+    if (failures.empty()) assessment.outcome = trial.result ? Removal::passes : Removal::unfinished;
+    const auto same = std::find_if(failures.begin(), failures.end(), [&](const Failure& failure) {
+      return match == Match::cause ? has_same_cause(original_, failure)
+                                   : is_same_failure(original_, failure, needs_faults_);
+    });
+    if (same != failures.end() && (!needs_faults_ || passes(run_without_faults(*scenario, assessment.runs)))) {
       assessment.outcome = Removal::fails;
+      assessment.failure = *same;
+    }
     return assessment;
   }
 
@@ -242,15 +255,18 @@ class Shrinker {
     return run_bounded(std::make_shared<const Scenario>(std::move(scenario)), false);
   }
 
-  bool passes(const TrialRun& trial) const { return trial.result && !failed_index(trial); }
+  bool passes(const TrialRun& trial) const { return trial.result && failures_of(trial).empty(); }
 
-  // The index of the original expectation, if it failed in this run.
-  std::optional<std::size_t> failed_index(const TrialRun& trial) const {
+  // The violated invariant, or the failures of the original expectation. A timeline can check it several times.
+  std::vector<Failure> failures_of(const TrialRun& trial) const {
+    if (!trial.invariant.empty()) return {{.invariant = trial.invariant}};
+    std::vector<Failure> failures;
     for (std::size_t i = 0; trial.result && i < trial.result->expectations.size(); ++i) {
       const ExpectationResult& expectation = trial.result->expectations[i];
-      if (!expectation.holds && expectation.text == original_.expectation) return i;
+      if (!expectation.holds && expectation.text == original_.expectation)
+        failures.push_back(failure_of(*trial.result, i));
     }
-    return std::nullopt;
+    return failures;
   }
 
   // An edit can keep a timeline from ending, or multiply the events of a run.
@@ -278,7 +294,7 @@ class Shrinker {
   }
 
   bool try_candidate(Candidate candidate) {
-    const Assessment assessment = assess(candidate);
+    const Assessment assessment = assess(candidate.scenario);
     shrunk_.runs += assessment.runs;
     if (assessment.outcome == Removal::fails) accept(std::move(candidate), assessment);
     return assessment.outcome == Removal::fails;

@@ -32,8 +32,8 @@ struct ShrinkPlan {
 
 /// The result of a search, and the facts that runs have shown about it.
 struct ShrunkScenario {
-  /// The outcome of a run without one timeline entry.
-  enum class Removal : std::uint8_t { passes, fails, fails_differently, invalid, unfinished };
+  /// The outcome of a run without one timeline entry. The entry that contains the expectation is not removed.
+  enum class Removal : std::uint8_t { passes, fails, fails_differently, invalid, unfinished, is_expectation };
   static constexpr std::size_t kOtherSeeds = 20;
 
   Node root;
@@ -44,6 +44,7 @@ struct ShrunkScenario {
   StopReason stop = StopReason::none;          // Ctrl-C or the timeout ended the work early
   std::vector<Removal> removals;               // by entry; empty if they were not tested
   std::optional<std::size_t> failing_seeds{};  // among the next kOtherSeeds seeds; none if they were not tested
+  std::size_t differing_seeds = 0;             // those of them that have another cause, or do not need the faults
 };
 
 /// Returns nothing if the run does not fail. Throws OutputError if the failure cannot be reduced, and RunStopped if a

@@ -35,11 +35,9 @@ void describe_failure(const Failure& failure, std::vector<Message>& comments) {
 void describe_removals(const std::vector<ShrunkScenario::Removal>& removals, std::vector<Message>& comments) {
   using enum ShrunkScenario::Removal;
   constexpr std::pair<ShrunkScenario::Removal, std::string_view> kMessages[] = {
-      {passes, "shrink.file.without.passes"},
-      {fails_differently, "shrink.file.without.differs"},
-      {fails, "shrink.file.without.fails"},
-      {invalid, "shrink.file.without.invalid"},
-      {unfinished, "shrink.file.without.unfinished"}};
+      {passes, "shrink.file.without.passes"},         {fails_differently, "shrink.file.without.differs"},
+      {fails, "shrink.file.without.fails"},           {invalid, "shrink.file.without.invalid"},
+      {unfinished, "shrink.file.without.unfinished"}, {is_expectation, "shrink.file.entry-checks"}};
   for (const auto& [outcome, id] : kMessages) {
     std::vector<std::string> numbers;
     for (std::size_t i = 0; i < removals.size(); ++i)
@@ -65,6 +63,7 @@ std::string shrunk_file(const ShrinkPlan& plan, const ShrunkScenario& shrunk) {
                          {"seeds", ShrunkScenario::kOtherSeeds},
                          {"first", std::to_string(original.seed + 1)},
                          {"last", std::to_string(original.seed + ShrunkScenario::kOtherSeeds)}}});
+  if (shrunk.differing_seeds > 0) comments.push_back({"shrink.file.seeds.differ", {{"seeds", shrunk.differing_seeds}}});
   if (!shrunk.complete) comments.push_back({"shrink.file.incomplete", {{"runs", shrunk.runs}}});
   Node root = shrunk.root;
   locate_sample_files(root, std::filesystem::path{original.file}.parent_path(), comments);

@@ -21,10 +21,10 @@ constexpr Template kCommandTemplates[] = {
     {"shrink.samples", "The result still needs a sample file. Its comments name the file."},
     {"shrink.stopped", "the output is the smallest failing scenario so far"},
     {"shrink.no-failure",
-     "no expectation fails with seed {seed}, so there is nothing to shrink. Describe the problem under 'expect', or "
+     "no expectation fails with {seeds}, so there is nothing to shrink. Describe the problem under 'expect', or "
      "find a seed that fails: {command}"},
     {"shrink.of.passes",
-     "the expectation '{text}' passes with seed {seed}, so there is nothing to shrink. Find a seed that fails: "
+     "the expectation '{text}' passes with {seeds}, so there is nothing to shrink. Find a seed that fails: "
      "{command}"},
     {"shrink.of.unknown", "--of '{text}' matches no expectation. Use one of these numbers:"},
     {"shrink.of.ambiguous", "--of '{text}' matches several expectations. Use one of these numbers:"},
@@ -50,6 +50,8 @@ constexpr Template kCommandTemplates[] = {
     {"shrink.file.without.unfinished",
      "The run was too long to test without {entries?entry|any one of entries} {entries} of the timeline."},
     {"shrink.file.seeds", "It also fails with {failing} of {seeds} other seeds ({first}..{last})."},
+    {"shrink.file.seeds.differ", "With {seeds} of these failing seeds, it fails in another way."},
+    {"shrink.file.entry-checks", "Entry {entries} of the timeline contains the expectation."},
     {"shrink.file.incomplete", "The search stopped early, after {runs:run}. A smaller scenario may exist."},
     {"shrink.file.samples", "The scenario reads the sample file {file}"},
 

@@ -9,6 +9,18 @@
 namespace kafkasim::sim {
 namespace {
 
+// The value of a valid `config` is a file name or has only known settings, so the rest of it can be shown.
+std::string repeatable_set(const std::string& set) {
+  const std::size_t equals = set.find('=');
+  const std::string path = set.substr(0, equals);
+  if (equals == std::string::npos || !path.ends_with(".config")) return redacted_set(set);
+  Diagnostics ignored;
+  Node value = parse_yaml("", std::string_view{set}.substr(equals + 1), ignored);
+  bool redacted = redact_values(value, true);
+  for (Node& item : value.items) redacted = redact_values(item, true) || redacted;
+  return redacted ? path + "=" + yaml_text(value, YamlStyle::one_line) : set;
+}
+
 // Quotes a word that contains control characters in the ANSI-C form: $'a\x1bb'.
 std::string escaped_word(std::string_view word) {
   constexpr std::string_view kHexDigits = "0123456789abcdef";
@@ -37,7 +49,7 @@ std::string shell_word(const std::string& word) {
 std::string set_options(const std::vector<std::string>& sets) {
   std::string text;
   for (const std::string& set : sets)
-    if (!is_unmodelled_key(set.substr(0, set.find('=')))) text += " --set " + shell_word(redacted_set(set));
+    if (!is_unmodelled_key(set.substr(0, set.find('=')))) text += " --set " + shell_word(repeatable_set(set));
   return text;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -125,6 +126,7 @@ class ConfigFiles {
 }  // namespace
 
 bool expand_config_file(Diagnostics& diagnostics, std::string_view path, Node& value, const std::string& folder) {
+  if (is_unmodelled_key(path)) return false;  // the value of sasl.jaas.config is a secret, and not a file name
   const std::optional<Section> section = section_at(path);
   const bool config = section && path.ends_with(".config") && !path.ends_with("brokers.config");
   if (config) return ConfigFiles{diagnostics, folder}.expand(value, *section);

@@ -31,6 +31,12 @@ timeline:
   - { at: 5s, crash: leader of orders-0 }
 )";
 
+const std::string kLoad = R"(name: load
+duration: 8s
+topics: { orders: {} }
+producers: { checkout: { topic: orders, rate: 10/s } }
+)";
+
 bool contains(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
 Scenario scenario_of(const std::string& text) {
@@ -159,9 +165,12 @@ TEST_CASE("a shrunk scenario has no private values and needs no other files", "[
 )");
   for (const char* runs : {"1", "2000"}) {
     const CliResult shrunk =
-        run_cli({"shrink", file, "--max-runs", runs, "--set", "producers.web.config.ssl.keystore.password=swordfish"});
+        run_cli({"shrink", file, "--max-runs", runs, "--set", "producers.web.config.ssl.keystore.password=swordfish",
+                 "--set", "producers.web.config={linger.ms: 1, ssl.key.password: swordfish}", "--set",
+                 "producers.web.config.sasl.jaas.config=swordfish"});
     checked_output(shrunk);
     CHECK(contains(shrunk.out, "--variant fast"));
+    CHECK_FALSE(contains(shrunk.err, "swordfish"));
     for (const char* part : {"hunter2", "swordfish", "p.properties"}) CHECK_FALSE(contains(shrunk.out, part));
     CHECK(contains(shrunk.out, "sizes.csv") == (runs == std::string{"1"}));
   }
@@ -187,6 +196,85 @@ TEST_CASE("shrink selects an expectation, and prints nothing if there is no fail
     CHECK(ran.out.empty());
     CHECK_FALSE(ran.err.empty());
   }
+}
+
+TEST_CASE("shrink keeps the selected one of two checks with the same text", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(kLoad + R"(timeline:
+  - { at: 2s, expect: acked(checkout) > 999 }
+  - { at: 4s, expect: acked(checkout) > 999 }
+)");
+  const CliResult shrunk = run_cli({"shrink", file, "--of", "2", "--jobs", "1"});
+  CHECK(checked_output(shrunk).timeline.size() == 1);
+  CHECK(contains(shrunk.out, "at: 4s"));
+}
+
+TEST_CASE("the checks of a shrunk scenario separate faults from expectations, and seeds by cause", "[shrink]") {
+  // With some seeds, broker 1 is not the leader even without the crash.
+  const std::string text = R"(name: leader
+duration: 20s
+topics: { orders: { assignment: [[1, 2, 3]] } }
+timeline: [{ at: 3s, crash: broker 1 }, { at: 15s, expect: leader(orders-0) == 1 }]
+)";
+  const auto shrunk = shrink({std::make_shared<const Scenario>(scenario_of(text)), text, {}, "", 2000, 1, {}});
+  REQUIRE(shrunk);
+  using enum ShrunkScenario::Removal;
+  CHECK(shrunk->removals == std::vector{passes, is_expectation});
+  Node faultless = shrunk->root;
+  remove_entries(faultless, 0, 1);
+  const Scratch scratch;
+  const auto failing_seeds = [&](const Node& root) {
+    const std::string file = scratch.write(scenario_text(root));
+    std::size_t count = 0;
+    for (int seed = 2; seed <= 21; ++seed)
+      if (run_cli({"run", file, "--quiet", "--seed", std::to_string(seed)}).code == exit_code::fails) ++count;
+    return count;
+  };
+  CHECK(shrunk->failing_seeds == failing_seeds(shrunk->root));
+  CHECK(shrunk->differing_seeds == failing_seeds(faultless));
+  CHECK(shrunk->differing_seeds > 0);
+}
+
+TEST_CASE("shrink lowers the load under a bound that is a metric, but not under a fixed bound", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(kLoad + "consumers: { billing: { topics: [orders] } }\n");
+  const auto duration = [&](const std::string& expectation) {
+    return checked_output(run_cli({"shrink", file, "--jobs", "1", "--set", "expect=" + expectation})).duration;
+  };
+  CHECK(duration("delivered(billing) >= acked(checkout)") == 1s);
+  CHECK(duration("999 < acked(checkout)") == 8s);
+}
+
+TEST_CASE("shrink removes the members before the one that crashes", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(R"(name: pause
+duration: 12s
+topics: { orders: { partitions: 4 } }
+producers: { checkout: { topic: orders, rate: 10/s } }
+consumers: { billing: { topics: [orders], members: 3, config: { session.timeout.ms: 10000 } } }
+timeline: [{ at: 8s, crash: billing/3 }]
+expect: [rebalance_pause(billing) < 5s]
+)");
+  CHECK(checked_output(run_cli({"shrink", file, "--jobs", "1"})).consumers.front().members.size() <= 2);
+}
+
+TEST_CASE("shrink takes the first failing seed of a result directory, and names its options in full", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write("name: leader\nduration: 1s\ntopics: { orders: {} }\n");
+  const auto fails = [&](const std::string& set, int seed) {
+    return run_cli({"run", file, "--quiet", "--set", set, "--seed", std::to_string(seed)}).code == exit_code::fails;
+  };
+  std::string set;
+  for (const char* broker : {"1", "2", "3"})
+    if (const std::string other = std::string{"expect=leader(orders-0) == "} + broker; !fails(other, 1)) set = other;
+  int seed = 2;
+  while (seed < 6 && !fails(set, seed)) ++seed;
+  const std::string folder = file + ".out", config = "topics.orders.config={retention.ms: 60000}";
+  run_cli({"run", file, "--quiet", "--set", set, "--set", config, "--seeds", "1..6", "--out", folder});
+  const CliResult shrunk = run_cli({"shrink", folder, "--jobs", "1"});
+  CHECK(checked_output(shrunk).seed == static_cast<std::uint64_t>(seed));
+  CHECK(contains(shrunk.out, config));
+  CHECK(run_cli({"shrink", folder, "--seed", "1"}).code == exit_code::usage);
 }
 
 TEST_CASE("two failures are the same only with the same invariant, or symptom and cause", "[shrink]") {
