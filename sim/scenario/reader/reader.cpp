@@ -18,6 +18,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
 
@@ -116,7 +117,8 @@ std::string folder_of(const std::string& path) {
 /// Lays one variant's paths over the tree.
 void apply_variant(Diagnostics& diagnostics, Node& root, const Field& variant) {
   for (const Field& setting : variant.value.fields) {
-    if (setting.value.kind == Node::Kind::nothing)
+    // A saved scenario has no values for the settings that are not modelled.
+    if (setting.value.kind == Node::Kind::nothing && !is_unmodelled_key(setting.key))
       diagnostics.error(setting.place, "'" + setting.key + "' has no value");
     else
       set_path(diagnostics, root, setting.key, setting.value, setting.place);

@@ -260,7 +260,11 @@ expect: [rebalance_pause(billing) < 5s]
 
 TEST_CASE("shrink takes the first failing seed of a result directory, and names its options in full", "[shrink]") {
   const Scratch scratch;
-  const std::string file = scratch.write("name: leader\nduration: 1s\ntopics: { orders: {} }\n");
+  const std::string file = scratch.write(R"(name: leader
+duration: 1s
+topics: { orders: {} }
+variants: { secure: { cluster.config.sasl.jaas.config: hunter2 } }
+)");
   const auto fails = [&](const std::string& set, int seed) {
     return run_cli({"run", file, "--quiet", "--set", set, "--seed", std::to_string(seed)}).code == exit_code::fails;
   };
