@@ -36,4 +36,5 @@ kafkasim_unit_tests(sim
     common/text/catalogue_test.cpp common/text/message_test.cpp
   SOURCES commands/shrink/shrink_test.cpp
   SOURCES present/plot/plots_test.cpp
+  SOURCES commands/sweep/statistics_test.cpp commands/sweep/sweep_command_test.cpp
   SOURCES run/simulation/state_coverage_test.cpp)

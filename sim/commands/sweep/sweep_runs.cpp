@@ -1,5 +1,6 @@
 #include "sim/commands/sweep/sweep_runs.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <mutex>
 #include <set>
@@ -48,16 +49,23 @@ struct MetricSource {
   std::optional<std::size_t> shown{};  // the line of `show`; nullopt for a default metric
 };
 
+// The instances of a producer count together.
+std::vector<std::string> producer_names(const Scenario& scenario) {
+  std::vector<std::string> names;
+  for (const ProducerSpec& producer : scenario.producers) {
+    const std::string name = producer.name.substr(0, producer.name.find('/'));
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  }
+  return names;
+}
+
 std::vector<MetricSource> default_metrics(const Scenario& scenario) {
   std::vector<MetricSource> sources;
   const auto add = [&](const char* function, const std::string& client, const char* rest, const char* unit) {
     const std::string expression = function + ("(" + client) + rest + ")";
     sources.push_back({{expression, expression, unit}});
   };
-  std::set<std::string> producers;  // the instances of a producer count together
-  for (const ProducerSpec& producer : scenario.producers) {
-    const std::string name = producer.name.substr(0, producer.name.find('/'));
-    if (!producers.insert(name).second) continue;
+  for (const std::string& name : producer_names(scenario)) {
     add("throughput", name, "", "records/s");
     add("latency", name, ", p50", "ms");
     add("latency", name, ", p99", "ms");
@@ -113,8 +121,8 @@ void record_outcome(const Simulation& simulation, RunRecord& record) {
   for (const auto& [metric, line] : metric_sources(view.scenario(), ignored))
     if (const auto value = line ? number_of(shown[*line].value) : final_value(metric.expression, view, verdict))
       record.values[metric.name] = *value;
-  for (const ProducerSpec& producer : view.scenario().producers)
-    record.values[kThroughputMetric] += final_value("throughput(" + producer.name + ")", view, verdict).value_or(0);
+  for (const std::string& name : producer_names(view.scenario()))
+    record.values[kThroughputMetric] += final_value("throughput(" + name + ")", view, verdict).value_or(0);
   if (const auto records = final_value("not_taken()", view, verdict)) record.values[kNotTakenMetric] = *records;
 }
 

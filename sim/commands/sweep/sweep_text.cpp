@@ -167,8 +167,9 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
   text += "\n" + indented_paragraph(explanation_text(sweep, summary), terminal.columns);
   if (const auto failed = summary.statuses.find(RunStatus::failed); failed != summary.statuses.end()) {
     const std::string run = scenario + sweep.run_options(failed->second.first.cell, failed->second.first.seed);
-    text += "\n  Repeat or explain the first failed run:\n";
-    for (const char* command : {"kafkasim run ", "kafkasim why "}) text += command_lines(command + run, terminal);
+    text += "\n  Repeat, explain or reduce the first failed run:\n";
+    for (const char* command : {"kafkasim run ", "kafkasim why ", "kafkasim shrink "})
+      text += command_lines(command + run, terminal);
   }
   return text;
 }
