@@ -21,6 +21,7 @@ constexpr double kMarkDistance = 0.025;  // as a fraction of the run
 struct ClientSet {
   std::string label;
   std::vector<std::string> names;
+  bool all = false;  // it stands for all clients of the run
 };
 
 // Returns the clients that have a column with this ending. The instances "checkout/1" and "checkout/2" form one set.
@@ -32,8 +33,12 @@ std::vector<ClientSet> client_sets(const Csv& records, std::string_view ending, 
     if (sets.empty() || sets.back().label != label) sets.push_back({label, {}});
     sets.back().names.push_back(name);
   }
-  if (sets.size() > kMaxClients) return {{"all " + noun, names}};
+  if (sets.size() > kMaxClients) return {{"sum of " + std::to_string(sets.size()) + " " + noun, names, true}};
   return sets;
+}
+
+std::string note_prefix(const std::vector<ClientSet>& sets, std::size_t index) {
+  return sets.size() > 1 || sets[index].all ? sets[index].label + ": " : "";
 }
 
 Curve sum_of(const Csv& records, const ClientSet& clients, const std::string& count, int kind = 1, int colour = 1) {
@@ -52,6 +57,7 @@ std::string count_text(double count) { return grouped(std::llround(count)); }
 struct MarkedCount {
   const char* name;
   int kind, colour;
+  const char* column = name;
 };
 
 // Adds the marks and returns the totals as text, such as "3,993 lost, 44 reordered". The first count is always listed.
@@ -59,7 +65,7 @@ std::string mark_counts(const Csv& records, const ClientSet& clients, std::span<
                         const Curve& on, Panel& panel) {
   std::string text;
   for (const MarkedCount& count : counts) {
-    const Curve total = sum_of(records, clients, count.name);
+    const Curve total = sum_of(records, clients, count.column);
     Curve marks{count.kind, count.colour, {}};
     double before = 0, next = 0;  // `next` is the earliest time for another mark
     for (std::size_t i = 0; i < total.points.size(); ++i) {
@@ -131,7 +137,8 @@ QuantityPlot durability(const std::vector<RunData>& runs) {
   constexpr MarkedCount kCounts[] = {{"lost", Stroke::down_triangle, Palette::vermilion},
                                      {"duplicated", Stroke::triangle, Palette::orange},
                                      {"reordered", Stroke::diamond, Palette::purple},
-                                     {"failed", Stroke::down_triangle, Palette::black}};
+                                     {"failed", Stroke::down_triangle, Palette::black},
+                                     {"removed by cleanup", Stroke::diamond, Palette::grey, "removed"}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::sky};
   QuantityPlot quantity{"durability", "Acknowledged and surviving records", "records"};
   quantity.footnote = "cumulative; a lost record counts from its acknowledgement";
@@ -154,7 +161,7 @@ QuantityPlot durability(const std::vector<RunData>& runs) {
       }
       if (sets.size() == 1 || highest(lost) > 0) add_curve(panel, acked, prefix + "acknowledged");
       add_curve(panel, surviving, prefix + "surviving");
-      panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(acked)) + " acked, " +
+      panel.notes.push_back(note_prefix(sets, i) + count_text(highest(acked)) + " acked, " +
                             mark_counts(run.records, sets[i], kCounts, surviving, panel));
     }
   }
@@ -163,7 +170,8 @@ QuantityPlot durability(const std::vector<RunData>& runs) {
 
 QuantityPlot delivery(const std::vector<RunData>& runs) {
   constexpr MarkedCount kCounts[] = {{"redelivered", Stroke::triangle, Palette::orange},
-                                     {"skipped", Stroke::down_triangle, Palette::vermilion}};
+                                     {"skipped", Stroke::down_triangle, Palette::vermilion},
+                                     {"out of order", Stroke::diamond, Palette::purple, "processed_out_of_order"}};
   constexpr int kColours[kMaxClients] = {Palette::blue, Palette::green, Palette::purple};
   QuantityPlot quantity{"delivery", "Delivered and processed records", "records"};
   quantity.footnote = "cumulative, including repeats";
@@ -177,8 +185,10 @@ QuantityPlot delivery(const std::vector<RunData>& runs) {
           sum_of(run.records, sets[i], "processed", i == 0 ? Stroke::thick : Stroke::thin, kColours[i]);
       if (sets.size() == 1 && !same_values(delivered, processed)) add_curve(panel, delivered, "delivered");
       add_curve(panel, processed, prefix + "processed");
-      panel.notes.push_back((sets.size() == 1 ? "" : sets[i].label + ": ") + count_text(highest(processed)) +
-                            " processed, " + mark_counts(run.records, sets[i], kCounts, processed, panel));
+      const std::string unprocessed =
+          highest(delivered) > highest(processed) ? count_text(highest(delivered)) + " delivered, " : "";
+      panel.notes.push_back(note_prefix(sets, i) + unprocessed + count_text(highest(processed)) + " processed, " +
+                            mark_counts(run.records, sets[i], kCounts, processed, panel));
     }
   }
   return with_count_axis(std::move(quantity));

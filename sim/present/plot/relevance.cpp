@@ -36,8 +36,8 @@ constexpr Topic kTopics[] = {
     {delivery,
      "delivered processed redelivered skipped processed_again never_processed effects aborted_reads dead_lettered "
      "given_up "
-     "processed_out_of_order",
-     "", "duplicated skipped passed aborted", kFindingOfRecords},
+     "processed_out_of_order out_of_order",
+     "", "duplicated reordered skipped passed aborted", kFindingOfRecords},
     {produce_latency, "latency batch_records batch_bytes", "latency", "", kFindingOfDelay, true},
     {percentiles, "end_to_end", "", "latency", kFindingOfDelay, true},
     {throughput, "gap unavailable throughput sent not_taken blocked", "outage blocked", "", kFindingOfDelay, true},
@@ -72,8 +72,12 @@ double score_of_lines(const Topic& topic, const std::vector<RunData>& runs) {
   for (const RunData& run : runs) {
     const JsonValue shown = run.result["shown_values"];
     for (const std::string& label : shown.keys()) add(shown[label]["expression"].string(), kShown);
-    for (const JsonValue& line : run.result["expectations"].elements())
-      add(line["text"].string(), line["value"].string() == "0" ? kExpectedZero : kExpected);
+    for (const JsonValue& line : run.result["expectations"].elements()) {
+      const std::string text = line["text"].string();
+      // A line about a single replica is as specific as a line of `show`.
+      const bool replica = text.find(" on broker ") != std::string::npos;
+      add(text, replica ? kShown : line["value"].string() == "0" ? kExpectedZero : kExpected);
+    }
   }
   double score = 0;
   for (const auto& [metric, weight] : weights) score += weight;

@@ -18,6 +18,12 @@ namespace {
 
 constexpr std::size_t kMaxOffsetPartitions = 16;
 
+// A scenario without a duration may end after milliseconds or after hours, so its interval grows with the time.
+Duration interval_after(const Scenario& scenario, Instant at) {
+  if (scenario.duration) return sampling_interval(*scenario.duration);
+  return at - kStart < 400ms ? Duration{1ms} : sampling_interval(at - kStart);
+}
+
 // Returns a function that evaluates the metric `name` of one table of metrics.
 auto metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
   const auto row = std::find_if(table.begin(), table.end(), [name](const Name& metric) { return metric.name == name; });
@@ -60,8 +66,7 @@ bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<Brok
 
 }  // namespace
 
-CountRecorder::CountRecorder(const World& world)
-    : interval_{sampling_interval(world.scenario().duration.value_or(40s))} {
+CountRecorder::CountRecorder(const World& world) {
   const View view{world};
   add_kafka_clients(view);
   add_queue_consumers(view);
@@ -76,12 +81,15 @@ void CountRecorder::add_kafka_clients(const View& view) {
     };
     records_.push_back({host.name + " acked", counter(&RecordCounts::acked)});
     records_.push_back({host.name + " failed", counter(&RecordCounts::failed)});
+    records_.push_back({host.name + " removed", counter(&RecordCounts::removed)});
   }
   for (const GroupSpec& group : view.scenario().consumers) {
     Subject subject;
     subject.group = group.name;
     for (const char* metric : {"delivered", "processed", "redelivered"})
       records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
+    records_.push_back(
+        {group.name + " processed_out_of_order", metric_probe(work_names(), "processed_out_of_order", subject)});
     backlog_.push_back({group.name, [&group, unread = metric_probe(group_names(), "unread", subject),
                                      polled = metric_probe(work_names(), "in_hand", subject)](const View& now) {
                           return unread(now).value_or(0) + polled(now).value_or(0) + awaiting_redelivery(now, group);
@@ -95,7 +103,7 @@ void CountRecorder::add_queue_consumers(const View& view) {
   for (std::size_t i = 0; i < scenario.receivers.size(); ++i) {
     subject.number = static_cast<std::int64_t>(i);
     const std::string& name = scenario.receivers[i].name;
-    for (const char* metric : {"delivered", "processed", "redelivered"})
+    for (const char* metric : {"delivered", "processed", "redelivered", "processed_out_of_order"})
       records_.push_back({name + " " + metric, metric_probe(queue_names(), metric, subject)});
     backlog_.push_back({name, metric_probe(queue_names(), "unread", subject)});
   }
@@ -121,7 +129,7 @@ void CountRecorder::add_offsets(const View& view) {
 bool CountRecorder::watches(std::size_t note_kind) const { return note_kind == kNoteKind<PartitionChanged>; }
 
 void CountRecorder::executing(const World& world, std::uint64_t, const Event& event) {
-  for (; next_ < event.at; next_ += interval_) sample(world, next_);
+  for (; next_ < event.at; next_ += interval_after(world.scenario(), next_)) sample(world, next_);
 }
 
 // The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.

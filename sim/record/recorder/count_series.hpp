@@ -18,7 +18,7 @@ class DatedCount;
 class View;
 struct Verdict;
 
-/// Samples at time 0 and then at the same times as SeriesRecorder.
+/// Samples from time 0. If the scenario has a duration, the interval is that of SeriesRecorder.
 class CountRecorder : public EventObserver {
  public:
   explicit CountRecorder(const World& world);
@@ -45,7 +45,6 @@ class CountRecorder : public EventObserver {
   void sample(const World& world, Instant at);
   std::string csv(const std::vector<Column>& columns) const;
 
-  Duration interval_;
   Instant next_ = kStart;
   std::vector<Instant> times_;
   std::vector<Column> backlog_, records_, offsets_;
