@@ -67,6 +67,7 @@ constexpr SummaryMetric kSummaryMetrics[] = {
     {"longest write outage", "s", "partitions", nullptr, "unavailable_s", false},
     {"reordered", "records", "records", nullptr, "reordered", true},
     {"produce latency p99", "s", "latency", "produce", "p99_ms", false, 1e-3},
+    {"median produce latency", "s", "latency", "produce", "p50_ms", false, 1e-3},
     {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, 1e-3},
     {"max consumer lag", "records", "lag", nullptr, "max", false},
     {"acknowledged", "records", "records", nullptr, "acked", true},
@@ -129,7 +130,7 @@ std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
       low = std::fmin(low, value);
       high = std::fmax(high, value);
     }
-    metric.differs = high - low > high / 100;
+    metric.differs = high - low > (metric.shown ? 0 : high / 20);
     const bool repeated = std::any_of(distinct.begin(), distinct.end(), [&](const ComparedMetric& other) {
       return !metric.shown && other.shown && other.values == metric.values;
     });

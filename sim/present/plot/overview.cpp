@@ -143,7 +143,7 @@ std::string value_text(double value, const std::string& unit) {
 
 // Each metric is a column, and each run a row. With very many runs, only some rows have labels.
 Chart bars(const std::vector<RunData>& runs, std::vector<ComparedMetric> metrics) {
-  constexpr double kBarsHeight = 35, kMaxPitch = 4, kMinLabelPitch = 1.15;  // lines of text
+  constexpr double kBarsHeight = 35, kMaxPitch = 6, kMinLabelPitch = 1.15;  // lines of text
   if (metrics.front().differs) std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.differs; });
   metrics.resize(std::min(metrics.size(), kMaxColumns));
   Chart chart;

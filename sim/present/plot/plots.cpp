@@ -88,10 +88,14 @@ void stack_runs(std::span<const RunData> runs, std::vector<Panel> panels, Chart&
 }
 
 std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const char* const> parts) {
+  constexpr double kVisible = 0.002;  // fraction of the longest bar
+  double longest = 0;
+  for (const Box& box : panel.boxes) longest = std::max(longest, box.right);
   std::vector<LegendEntry> legend;
   for (std::size_t part = 0; part < parts.size(); ++part) {
     const int colour = static_cast<int>(part) + 1;
-    if (std::any_of(panel.boxes.begin(), panel.boxes.end(), [colour](const Box& box) { return box.colour == colour; }))
+    if (std::any_of(panel.boxes.begin(), panel.boxes.end(),
+                    [&](const Box& box) { return box.colour == colour && box.right - box.left > kVisible * longest; }))
       legend.push_back({Stroke::square, colour, parts[part]});
   }
   return legend;

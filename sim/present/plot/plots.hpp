@@ -27,7 +27,7 @@ std::string name_of(const std::vector<RunData>& runs, const RunData& run);
 Chart time_chart(const std::vector<RunData>& runs, const std::string& title);
 /// Adds the panel of each run to a time chart, below the run's name and events.
 void stack_runs(std::span<const RunData> runs, std::vector<Panel> panels, Chart& chart);
-/// Returns a legend entry for each part that has a box in the panel. Part i has the colour i + 1.
+/// Returns a legend entry for each part that has a visible box in the panel. Part i has the colour i + 1.
 std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const char* const> parts);
 
 // Each of these functions appends one plot, unless the runs have no data for it.

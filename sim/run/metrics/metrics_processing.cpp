@@ -40,7 +40,8 @@ Value in_hand(const Asked& asked) {
     if (host.role != Role::consumer || !host.name.starts_with(prefix)) continue;
     const ConsumerDriver* driver = asked.view.consumer_driver(host.index);
     if (driver == nullptr) continue;
-    total += driver->work.unprocessed - driver->done_of_front;
+    total += driver->work.unprocessed;
+    if (!driver->to_process.empty()) total -= driver->done_of_front;  // a crash clears only the ranges
     for (const PolledRecords& range : driver->to_process) total += range.count;
     total -= done_before(host, *driver, asked.view.now(), std::nullopt);
   }

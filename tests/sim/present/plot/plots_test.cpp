@@ -107,6 +107,22 @@ TEST_CASE("the backlog is known from time 0, and includes polled records", "[plo
   CHECK(relevant_quantities(runs).front().name == "lag");
 }
 
+TEST_CASE("after a consumer's crash, the backlog is everything behind the commit", "[plot]") {
+  const std::vector<RunData> runs = runs_of(R"(
+name: crash in a batch
+duration: 20s
+topics: { t: { partitions: 1 } }
+producers: { p: { topic: t, rate: 20/s } }
+consumers: { g: { topics: [t], process: 100ms, config: { auto.offset.reset: earliest, max.poll.records: 20 } } }
+timeline: [{ at: 14s, crash: g/1 }]
+)");
+  const auto at_17_s = [](const Csv& series) {
+    const Curve curve = curve_of(series, "g", 1, 1);
+    return std::find_if(curve.points.begin(), curve.points.end(), [](const auto& point) { return point.x >= 17; })->y;
+  };
+  CHECK(at_17_s(runs.front().backlog) == Approx(at_17_s(runs.front().lag)).margin(1));
+}
+
 TEST_CASE("the lanes show the election, the ISR change and the outage of the result", "[plot]") {
   const RunData& run = crash_run("acks-all");
   CHECK(lane_events(run, "faults").size() == 2);
