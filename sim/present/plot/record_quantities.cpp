@@ -21,7 +21,7 @@ constexpr double kMarkDistance = 0.025;  // as a fraction of the run
 struct ClientSet {
   std::string label;
   std::vector<std::string> names;
-  bool all = false;  // it stands for all clients of the run
+  bool is_total = false;  // it stands for all clients of the run
 };
 
 // Returns the clients that have a column with this ending. The instances "checkout/1" and "checkout/2" form one set.
@@ -38,7 +38,7 @@ std::vector<ClientSet> client_sets(const Csv& records, std::string_view ending, 
 }
 
 std::string note_prefix(const std::vector<ClientSet>& sets, std::size_t index) {
-  return sets.size() > 1 || sets[index].all ? sets[index].label + ": " : "";
+  return sets.size() > 1 || sets[index].is_total ? sets[index].label + ": " : "";
 }
 
 Curve sum_of(const Csv& records, const ClientSet& clients, const std::string& count, int kind = 1, int colour = 1) {
