@@ -1,5 +1,6 @@
 #include "sim/commands/sweep/axis.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <set>
 
@@ -106,6 +107,16 @@ Read<ValueTexts> value_texts(const Node& values) {
   return {texts, ""};
 }
 
+// Whether a `config` map in `node` has a key whose value is private, such as a misspelled `ssl.key.password`.
+bool has_private_setting(const Node& node, bool is_config) {
+  for (const Field& field : node.fields)
+    if ((is_config && redacted_set(field.key + "=") == field.key) ||
+        has_private_setting(field.value, field.key.ends_with("config")))
+      return true;
+  return std::any_of(node.items.begin(), node.items.end(),
+                     [](const Node& item) { return has_private_setting(item, false); });
+}
+
 // The messages never contain a value, because the value of a setting that is not modelled may be a password.
 std::string axis_problem(const std::string& path, const ValueTexts& texts) {
   const std::string first_key = path.substr(0, path.find('.'));
@@ -119,6 +130,9 @@ std::string axis_problem(const std::string& path, const ValueTexts& texts) {
     Diagnostics ignored;
     Node value = parse_yaml("", text, ignored);
     unmodelled = unmodelled || redact_values(value, path.ends_with("config"));
+    // The cell would only be left out, but the files of a sweep have the values of such cells too.
+    if (!unmodelled && has_private_setting(value, path.ends_with("config")))
+      return "a value of " + in_quotes(path) + " has an unknown Kafka setting; check the names of its settings";
   }
   if (!unmodelled) return "";
   return in_quotes(path) + " varies a Kafka setting that is not modelled, so it cannot change the results (see " +

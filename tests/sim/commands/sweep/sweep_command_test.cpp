@@ -139,6 +139,7 @@ TEST_CASE("a wrong sweep is an error before the first run", "[sweep]") {
       {{"--vary", "producers.p.config.lingerms=1,2"}, "linger.ms"},
       {{"--vary", "producers.p.config.compression.type=lz4,zstd"}, "not modelled"},
       {{"--vary", "producers.p.config={compression.type: lz4},{}"}, "not modelled"},
+      {{"--vary", "producers.p.config={ssl.key.pasword: x},{}"}, "unknown Kafka setting"},
       {{"--vary", "topics.t.config.delete.retention.ms=1,2"}, "no effect"},
       {{"--vary", "duration=1s..2s"}, "step"},
       {{"--vary", "duration=2s..1s step 1s"}, "range"},
