@@ -68,7 +68,7 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
       }
     }
   }
-  if (passing == 0) throw *unknown;
+  if (passing == 0) throw UnknownExpectation{*unknown};
   const std::uint64_t first = input->variants.front()->seed;
   const std::string tried = further_seeds == 0
                                 ? "seed " + std::to_string(first)

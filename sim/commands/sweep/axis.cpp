@@ -52,9 +52,9 @@ Read<ValueTexts> geometric_range(const UnitNumber& low, const UnitNumber& high, 
   if (!factor || !factor->suffix.empty() || factor->number() < 1.001 || low.amount == 0)
     return unreadable<ValueTexts>("a range with a factor needs a start above 0 and a factor above 1, as in 1..64 x2");
   const std::int64_t resolution = resolution_between(low, high);
-  const double last = static_cast<double>(high.amount / resolution);
+  const std::int64_t first_step = low.amount / resolution, last_step = high.amount / resolution;
   ValueTexts texts;
-  for (double steps = static_cast<double>(low.amount / resolution); std::round(steps) <= last;
+  for (double steps = static_cast<double>(first_step); std::round(steps) <= static_cast<double>(last_step);
        steps *= factor->number()) {
     const std::string text = amount_text(std::llround(steps) * resolution, low);
     if (texts.empty() || texts.back() != text) texts.push_back(text);

@@ -27,10 +27,11 @@ std::int64_t default_precision(std::int64_t range, std::int64_t resolution) {
 // The amounts between the ends, with three significant digits.
 std::set<std::int64_t> geometric_amounts(const UnitNumber& low, const UnitNumber& high) {
   const std::int64_t resolution = resolution_between(low, high);
+  const std::int64_t first_step = low.amount / resolution;
   std::set<std::int64_t> amounts;
   for (int i = 1; i < kDefaultIntervals; ++i) {
     const double share = static_cast<double>(i) / kDefaultIntervals;
-    const double steps = static_cast<double>(low.amount / resolution) * std::pow(high.number() / low.number(), share);
+    const double steps = static_cast<double>(first_step) * std::pow(high.number() / low.number(), share);
     std::int64_t scale = 1;
     while (steps >= 1000 * static_cast<double>(scale)) scale *= 10;
     const std::int64_t amount = std::llround(steps / static_cast<double>(scale)) * scale * resolution;

@@ -55,9 +55,9 @@ std::vector<std::size_t> SweepDefinition::coordinates(std::size_t cell) const {
   return indexes;
 }
 
-std::size_t SweepDefinition::cell_at(const std::vector<std::size_t>& indexes) const {
+std::size_t SweepDefinition::cell_at(const std::vector<std::size_t>& coordinates) const {
   std::size_t cell = 0;
-  for (std::size_t i = 0; i < axes.size(); ++i) cell = cell * axes[i].values.size() + indexes[i];
+  for (std::size_t i = 0; i < axes.size(); ++i) cell = cell * axes[i].values.size() + coordinates[i];
   return cell;
 }
 
