@@ -47,7 +47,8 @@ void add_literals(const std::string& source, Ids& literals) {
   }
 }
 
-// String literals in sim/ that look like ids. File names and Kafka's settings look the same and are left out.
+// String literals in sim/ that look like ids. File names, Kafka's settings and the metrics that every sweep has look
+// the same and are left out.
 Ids literal_ids() {
   Ids literals, prefixes;
   for (const auto& file : std::filesystem::recursive_directory_iterator(test::source_path("sim"))) {
@@ -56,10 +57,10 @@ Ids literal_ids() {
       add_literals(test::read_text(file.path().string()), literals);
   }
   for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
-  Ids settings;
-  add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), settings);
+  Ids others{"run.failed", "run.not_taken", "run.throughput"};
+  add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), others);
   std::erase_if(literals, [&](const std::string& literal) {
-    if (settings.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
+    if (others.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
     const bool id = literal.find('.') != std::string::npos && prefixes.contains(first_word(literal));
     return literal != "clauses" && (!id || literal.ends_with('.'));
   });
