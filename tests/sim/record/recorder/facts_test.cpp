@@ -331,7 +331,7 @@ bool describes(const std::string& fact, const std::string& line) {
 bool some_case_has(const std::string& words) {
   return std::any_of(kFactCases.begin(), kFactCases.end(), [&](const FactCase& row) {
     return std::any_of(row.facts.begin(), row.facts.end(),
-                       [&](const std::string& fact) { return describes(words, fact); });
+                       [&](const std::string& line) { return describes(words, line); });
   });
 }
 
