@@ -107,6 +107,23 @@ std::optional<double> final_value(const std::string& expression, const View& vie
   return condition.line() ? number_of(evaluate_line(*condition.line(), view, &verdict).measured) : std::nullopt;
 }
 
+// All producers share one period, so the rates of producers that run one after the other do not add up. A producer that
+// forwards the records of a consumer is left out, because those records are already counted.
+std::optional<double> achieved_throughput(const View& view) {
+  std::optional<std::int64_t> acked;
+  Instant from = kNever, to = kStart;
+  for (const Host& host : view.hosts()) {
+    if (host.role != Role::producer) continue;
+    if (!view.scenario().producers[view.producer_driver(host.index)->spec].member.empty()) continue;
+    const ProducerHistory& history = *view.history().producer(host.index);
+    acked = acked.value_or(0) + history.counts.acked;
+    from = std::min(from, history.first_sent);
+    to = std::max(to, history.last_acked);
+  }
+  if (!acked) return std::nullopt;
+  return to > from ? static_cast<double>(*acked * 1'000'000'000) / static_cast<double>(nanoseconds(to - from)) : 0;
+}
+
 void record_outcome(const Simulation& simulation, RunRecord& record) {
   const View view = simulation.view();
   const Verdict verdict = judge(view);
@@ -121,8 +138,7 @@ void record_outcome(const Simulation& simulation, RunRecord& record) {
   for (const auto& [metric, line] : metric_sources(view.scenario(), ignored))
     if (const auto value = line ? number_of(shown[*line].value) : final_value(metric.expression, view, verdict))
       record.values[metric.name] = *value;
-  for (const std::string& name : producer_names(view.scenario()))
-    record.values[kThroughputMetric] += final_value("throughput(" + name + ")", view, verdict).value_or(0);
+  if (const auto rate = achieved_throughput(view)) record.values[kThroughputMetric] = *rate;
   if (const auto records = final_value("not_taken()", view, verdict)) record.values[kNotTakenMetric] = *records;
 }
 

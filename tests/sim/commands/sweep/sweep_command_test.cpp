@@ -112,6 +112,18 @@ TEST_CASE("a run of a sweep is the run that `run` makes", "[sweep]") {
   CHECK(line["measures"]["=count, all"].text() == "100");
 }
 
+TEST_CASE("the achieved throughput counts each record once, over one period", "[sweep]") {
+  const Study study{R"yaml(duration: 4s
+topics: { t: {}, copies: {} }
+producers:
+  first: { topic: t, rate: 200/s, stop: 2s }
+  second: { topic: t, rate: 200/s, start: 2s }
+pipelines: { copy: { from: [t], to: copies } }
+)yaml"};
+  const JsonValue line = JsonValue::parse(study.sweep({"--json", "--seeds", "1"}).out);
+  CHECK(std::abs(std::stod(line["measures"]["run.throughput"].text()) - 200) < 2);
+}
+
 TEST_CASE("the summary has paired differences, binomial bounds and saturation", "[sweep]") {
   const Study study;
   study.sweep_into("a", {"--variant", "safe", "--baseline", "producers.p.config.linger.ms=0"});
