@@ -113,7 +113,8 @@ TEST_CASE("a run of a sweep is the run that `run` makes", "[sweep]") {
 }
 
 TEST_CASE("the achieved throughput counts each record once, over one period", "[sweep]") {
-  const Study study{R"yaml(duration: 4s
+  const Study study{R"yaml(name: two periods
+duration: 4s
 topics: { t: {}, copies: {} }
 producers:
   first: { topic: t, rate: 200/s, stop: 2s }
