@@ -44,25 +44,26 @@ void tell_memory(const Scenario& scenario, std::ostream& out) {
 
 int check_command(const std::vector<std::string>& names, const std::vector<std::string>& sets,
                   const Terminal& terminal) {
-  std::vector<std::string> files;
-  for (const std::string& name : names) files.push_back(scenario_file(name));
-  bool failed = false;
-  std::vector<std::string> texts;
-  const auto loaded = load_files(files, {sets, std::nullopt}, terminal, failed, &texts);
-  for (std::size_t i = 0; i < loaded.size(); ++i) {
+  std::vector<SweepRequest> requests;
+  for (const std::string& name : names) requests.push_back({scenario_file(name), sets});
+  const std::vector<SweepSource> sources = load_sweep_sources(requests, terminal);
+  bool failed = sources.size() < requests.size();
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    const auto& [text, variants, needs_axes] = sources[i];
     std::optional<SweepGrid> grid;
-    if (has_sweep_key(texts[i])) {
-      grid = load_grid({files[i], sets}, texts[i], loaded[i], terminal);
+    if (has_sweep_key(text)) {
+      grid = load_grid(requests[i], text, variants, terminal);
       failed = failed || !grid;
       if (!grid) continue;
       terminal.err << invalid_cells_text(grid->definition, terminal);
     }
-    terminal.out << printable_line(files[i]) << ": ok";
-    if (loaded[i].size() > 1) terminal.out << ", " << loaded[i].size() << " variants";
+    terminal.out << printable_line(requests[i].file) << ": ok";
+    if (variants.size() > 1) terminal.out << ", " << variants.size() << " variants";
     if (grid) terminal.out << ", a sweep of " << counted(grid->definition.runs(), "run");
     terminal.out << "\n";
+    if (needs_axes) terminal.out << "  it is valid only with the values of its axes; give them to `run` with --set\n";
     // Variants have most of it in common.
-    if (!loaded[i].empty()) tell_memory(*loaded[i].front(), terminal.out);
+    if (!variants.empty()) tell_memory(*variants.front(), terminal.out);
   }
   return failed ? exit_code::usage : exit_code::holds;
 }

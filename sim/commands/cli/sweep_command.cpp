@@ -145,13 +145,12 @@ int sweep_command(const SweepOptions& options, const Terminal& terminal) {
                        options.seeds,
                        options.boundary,
                        options.precision};
-  bool failed = false;
-  std::vector<std::string> texts;
-  auto files = load_files({request.file}, {request.sets, std::nullopt}, terminal, failed, &texts);
-  if (failed) return exit_code::usage;
-  keep_variants(files[0], request.variants);
-  if (request.boundary) add_expectation(options.expectation, files[0], request);
-  const std::optional<SweepGrid> grid = load_grid(request, texts[0], files[0], terminal);
+  std::vector<SweepSource> sources = load_sweep_sources({request}, terminal);
+  if (sources.empty()) return exit_code::usage;
+  SweepSource& source = sources.front();
+  keep_variants(source.variants, request.variants);
+  if (request.boundary) add_expectation(options.expectation, source.variants, request);
+  const std::optional<SweepGrid> grid = load_grid(request, source.text, source.variants, terminal);
   if (!grid) return exit_code::usage;
   const SweepDefinition& sweep = grid->definition;
   terminal.err << invalid_cells_text(sweep, terminal);

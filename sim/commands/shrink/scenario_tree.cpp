@@ -1,5 +1,6 @@
 #include "sim/commands/shrink/scenario_tree.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -30,6 +31,21 @@ Node expectations_node(const std::vector<ExpectLine>& lines) {
   return list;
 }
 
+// Removes the settings whose values redact_values() has removed. A timeline entry keeps one if it has no others,
+// because it must change something.
+void erase_redacted_settings(Node& node, bool is_config, bool in_timeline) {
+  const auto is_redacted = [&](const Field& field) {
+    return field.value.kind == Node::Kind::nothing && (is_config || is_unmodelled_key(field.key));
+  };
+  if (in_timeline && !node.fields.empty() && std::all_of(node.fields.begin(), node.fields.end(), is_redacted))
+    node.fields.resize(1);
+  else
+    std::erase_if(node.fields, is_redacted);
+  for (Field& field : node.fields)
+    erase_redacted_settings(field.value, field.key.ends_with("config"), in_timeline || field.key == "timeline");
+  for (Node& item : node.items) erase_redacted_settings(item, false, in_timeline);
+}
+
 std::string inline_yaml(const Node& node) { return yaml_text(node, YamlStyle::one_line); }
 
 }  // namespace
@@ -56,6 +72,7 @@ Node tree_of_run(const Scenario& scenario, const std::string& text, const std::v
   for (Field& field : source.fields) root.fields.push_back(std::move(field));
   if (!expectations.empty()) set_field(root, "expect", expectations_node(expectations));
   redact_values(root);
+  erase_redacted_settings(root, false, false);
   return root;
 }
 

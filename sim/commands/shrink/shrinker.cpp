@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <limits>
 #include <set>
 #include <utility>
 
@@ -19,6 +20,9 @@ namespace kafkasim::sim {
 namespace {
 
 using Removal = ShrunkScenario::Removal;
+
+// The largest value of the key `seed`. The option --seed takes larger ones.
+constexpr std::uint64_t kMaxFileSeed = std::numeric_limits<std::int64_t>::max();
 
 // A tree, and the scenario that its text gives.
 struct Candidate {
@@ -131,6 +135,9 @@ class Shrinker {
 
   // The first candidate is the original run as a file of its own, with one expectation.
   void start() {
+    if (const std::uint64_t seed = plan_.scenario->seed; seed > kMaxFileSeed)
+      throw OutputError{
+          say("shrink.large-seed", {{"seed", std::to_string(seed)}, {"limit", std::to_string(kMaxFileSeed)}})};
     std::vector<ExpectLine> expectations;
     for (const ExpectLine& line : plan_.scenario->expect)
       if (!original_.invariant.empty() || (expectations.empty() && line.text == original_.expectation))

@@ -107,14 +107,22 @@ Read<ValueTexts> value_texts(const Node& values) {
   return {texts, ""};
 }
 
-// Whether a `config` map in `node` has a key whose value is private, such as a misspelled `ssl.key.password`.
-bool has_private_setting(const Node& node, bool is_config) {
-  for (const Field& field : node.fields)
-    if ((is_config && redacted_set(field.key + "=") == field.key) ||
-        has_private_setting(field.value, field.key.ends_with("config")))
-      return true;
-  return std::any_of(node.items.begin(), node.items.end(),
-                     [](const Node& item) { return has_private_setting(item, false); });
+// Finds a key of a `config` map in `node` whose value is private, such as a misspelled `ssl.key.password`.
+std::optional<std::string> private_setting(const Node& node, bool is_config) {
+  for (const Field& field : node.fields) {
+    if (is_config && redacted_set(field.key + "=") == field.key) return field.key;
+    if (auto key = private_setting(field.value, field.key.ends_with("config"))) return key;
+  }
+  for (const Node& item : node.items)
+    if (auto key = private_setting(item, is_config)) return key;
+  return std::nullopt;
+}
+
+// Two spellings of one amount, such as 1s and 1000ms, give the same text.
+std::string canonical_text(const std::string& text) {
+  const std::optional<UnitNumber> quantity = read_unit_number(text);
+  if (!quantity) return text;
+  return quantity->amount == 0 ? "0" : decimal_text(quantity->number()) + " " + std::string{quantity->kind->name};
 }
 
 // The messages never contain a value, because the value of a setting that is not modelled may be a password.
@@ -131,8 +139,9 @@ std::string axis_problem(const std::string& path, const ValueTexts& texts) {
     Node value = parse_yaml("", text, ignored);
     unmodelled = unmodelled || redact_values(value, path.ends_with("config"));
     // The cell would only be left out, but the files of a sweep have the values of such cells too.
-    if (!unmodelled && has_private_setting(value, path.ends_with("config")))
-      return "a value of " + in_quotes(path) + " has an unknown Kafka setting; check the names of its settings";
+    if (const auto key = private_setting(value, path.ends_with("config")); key && !unmodelled)
+      return "a value of " + in_quotes(path) + " has the unknown Kafka setting " + in_quotes(*key) +
+             "; check its name in docs/kafka-settings.md";
   }
   if (!unmodelled) return "";
   return in_quotes(path) + " varies a Kafka setting that is not modelled, so it cannot change the results (see " +
@@ -171,6 +180,16 @@ SweepAxis make_axis(const std::string& path, const std::vector<std::string>& tex
   return axis;
 }
 
+void infer_kind(SweepAxis& axis, const std::vector<std::size_t>& valid_values) {
+  if (axis.is_numeric()) return;
+  std::vector<std::string> texts;
+  for (const std::size_t value : valid_values) texts.push_back(axis.values[value].text);
+  const SweepAxis valid = make_axis(axis.name, texts);
+  axis.kind = valid.kind;
+  axis.unit = valid.unit;
+  for (std::size_t i = 0; i < valid_values.size(); ++i) axis.values[valid_values[i]] = valid.values[i];
+}
+
 SweepAxis read_axis(const std::string& path, const Node& values, const Place& place, Diagnostics& diagnostics) {
   const Read<ValueTexts> texts = value_texts(values);
   std::string problem = axis_problem(path, texts.value);
@@ -178,7 +197,7 @@ SweepAxis read_axis(const std::string& path, const Node& values, const Place& pl
   const SweepAxis axis = make_axis(path, texts.value);
   std::set<std::string> seen;
   for (const SweepValue& value : axis.values)
-    if (!seen.insert(value.number ? decimal_text(*value.number) : value.text).second && problem.empty())
+    if (!seen.insert(canonical_text(value.text)).second && problem.empty())
       problem = "the value " + in_quotes(value.text) + " occurs twice; remove one";
   if (!problem.empty()) diagnostics.error(place, problem);
   return axis;

@@ -16,8 +16,9 @@ inline constexpr std::size_t kMaxCells = 10'000;
 inline constexpr std::string_view kVariantAxis = "variant";
 
 struct SweepValue {
-  std::string text;                // as for --set
-  std::optional<double> number{};  // in the unit of the axis; only on a numeric axis
+  std::string text;  // as for --set
+  std::optional<double>
+      number{};  // in the unit of the axis; only on a numeric axis, where an invalid value may lack it
 };
 
 struct SweepAxis {
@@ -33,6 +34,9 @@ struct SweepAxis {
 
 /// Makes an axis from scenario values. It is numeric if all values are quantities of one kind.
 SweepAxis make_axis(const std::string& path, const std::vector<std::string>& texts);
+
+/// Makes the axis numeric if the values with these indexes are quantities of one kind. No valid cell has another value.
+void infer_kind(SweepAxis& axis, const std::vector<std::size_t>& valid_values);
 
 /// Reads a YAML list of values, or a text with values and ranges that are separated by commas. It reports errors at
 /// `place`. They include a path that cannot be varied and a Kafka setting that is not modelled.

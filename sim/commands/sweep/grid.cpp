@@ -4,15 +4,13 @@
 #include <ostream>
 #include <set>
 
+#include "sim/commands/sweep/sweep_inputs.hpp"
 #include "sim/commands/sweep/sweep_runs.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/util/files.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/scenario/reader/saved_scenario.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
-#include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -24,29 +22,51 @@ Node tree_of(const std::string& file, const std::string& text) {
   return parse_yaml(file, text, ignored);
 }
 
-// Copies the scenario and its files, and computes their hash. The hash leaves out comments and `sweep:`, so that a
-// sweep can be resumed with more values.
-void add_inputs(const SweepRequest& request, const std::string& text, SweepGrid& grid) {
-  SweepDefinition& sweep = grid.definition;
-  sweep.sets = request.sets;
-  files_to_save(request.file, text, sweep.sets);
-  std::vector<std::string> written = request.sets;
-  std::erase_if(written, [](const std::string& set) { return is_unmodelled_key(set.substr(0, set.find('='))); });
-  for (const SweepAxis& axis : sweep.axes)
-    for (const SweepValue& value : axis.values) written.push_back(axis.name + "=" + value.text);
-  std::vector<std::string> adapted = written;
-  for (const SavedFile& file : files_to_save(request.file, text, adapted))
-    grid.inputs.push_back({"scenario/" + file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of)});
-  sweep.file = grid.inputs.front().name;
+Loaded load_checked(const std::string& file, const std::string& text, const std::vector<std::string>& sets) {
+  if (run_limits.requested != StopReason::none) throw RunStopped{run_limits.requested, ""};
+  Loaded loaded = load_scenario(file, text, {sets, std::nullopt});
+  for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
+  return loaded;
+}
 
-  Node root = tree_of("", grid.inputs.front().text);
-  std::erase_if(root.fields, [](const Field& field) { return field.key == "sweep" || field.key == "about"; });
-  std::string content = yaml_text(root);
-  for (const std::string& set : sweep.sets) content += "\n" + set;
-  for (std::size_t i = 1; i < grid.inputs.size(); ++i) content += "\n" + content_hash(grid.inputs[i].text);
-  for (std::size_t i = sweep.sets.size(); i < adapted.size(); ++i)
-    if (adapted[i] != written[i]) content += "\n" + adapted[i];  // the value names a properties file
-  sweep.hash = content_hash(content);
+void print_findings(const std::vector<Diagnostic>& findings, const Terminal& terminal) {
+  if (!findings.empty())
+    terminal.err << render_within(findings, terminal.err_colours, static_cast<std::size_t>(terminal.err_columns));
+}
+
+// The variants with the first axis values that make the file valid. The result is empty if there are no such values.
+std::vector<ScenarioPtr> variants_of_first_valid_cell(const SweepRequest& request, const std::string& text) {
+  Diagnostics problems;
+  const Node root = parse_yaml(request.file, text, problems);
+  if (problems.has_errors() || !root.is_map()) return {};
+  SweepDefinition sweep;
+  read_request(request, root, sweep, problems);  // load_grid() reports its errors
+  std::vector<ScenarioPtr> variants;
+  if (sweep.axes.empty() || sweep.cells() > kMaxCells) return variants;
+  for (std::size_t cell = 0; cell < sweep.cells() && variants.empty(); ++cell) {
+    std::vector<std::string> sets = request.sets;
+    for (const std::string& assignment : sweep.assignments(cell)) sets.push_back(assignment);
+    const Loaded loaded = load_checked(request.file, text, sets);
+    if (has_errors(loaded.diagnostics)) continue;
+    for (const Scenario& scenario : loaded.scenarios) variants.push_back(std::make_shared<const Scenario>(scenario));
+  }
+  return variants;
+}
+
+// The kind of each axis and the default baseline depend only on the values that some valid cell has.
+void classify_axes(SweepDefinition& sweep) {
+  std::vector<std::set<std::size_t>> valid_values(sweep.axes.size());
+  for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
+    if (!sweep.is_valid(cell)) continue;
+    const std::vector<std::size_t> indexes = sweep.coordinates(cell);
+    for (std::size_t i = 0; i < indexes.size(); ++i) valid_values[i].insert(indexes[i]);
+  }
+  for (std::size_t i = 0; i < sweep.axes.size(); ++i) {
+    const std::vector<std::size_t> values(valid_values[i].begin(), valid_values[i].end());
+    infer_kind(sweep.axes[i], values);
+    if (!sweep.boundary && sweep.baseline.empty() && !sweep.axes[i].is_numeric() && values.size() > 1)
+      sweep.baseline[i] = values.front();
+  }
 }
 
 class CellLoader {
@@ -70,7 +90,6 @@ class CellLoader {
     const std::size_t combinations = sweep_.cells() / variants;
     grid_.scenarios.resize(sweep_.cells());
     for (std::size_t combination = 0; combination < combinations; ++combination) {
-      if (run_limits.requested != StopReason::none) throw RunStopped{run_limits.requested, ""};
       std::vector<std::string> sets = request_.sets;
       const std::vector<std::string> assignments = sweep_.assignments(combination);
       sets.insert(sets.end(), assignments.begin() + (has_variants ? 1 : 0), assignments.end());
@@ -93,9 +112,7 @@ class CellLoader {
   };
 
   Loaded load(const std::string& text, const std::vector<std::string>& sets) const {
-    Loaded loaded = load_scenario(request_.file, text, {sets, std::nullopt});
-    for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
-    return loaded;
+    return load_checked(request_.file, text, sets);
   }
 
   // An error in one variant makes the reader reject all of them. In this text every variant has the settings of the
@@ -170,6 +187,24 @@ void add_metrics(SweepGrid& grid, Diagnostics& diagnostics) {
 
 }  // namespace
 
+std::vector<SweepSource> load_sweep_sources(const std::vector<SweepRequest>& requests, const Terminal& terminal) {
+  std::vector<SweepSource> sources;
+  std::vector<Diagnostic> findings;
+  for (const SweepRequest& request : requests) {
+    LoadedFiles loaded = read_files({request.file}, {request.sets, std::nullopt});
+    SweepSource source{std::move(loaded.texts.front()), {}, has_errors(loaded.findings)};
+    source.variants = source.needs_axes ? variants_of_first_valid_cell(request, source.text) : loaded.scenarios.front();
+    for (const Diagnostic& finding : loaded.findings)
+      if ((source.variants.empty() || finding.severity != Diagnostic::Severity::error) &&
+          std::find(findings.begin(), findings.end(), finding) == findings.end())
+        findings.push_back(finding);
+    sources.push_back(std::move(source));
+  }
+  print_findings(findings, terminal);
+  if (has_errors(findings)) sources.clear();
+  return sources;
+}
+
 bool has_sweep_key(const std::string& text) { return tree_of("", text).find("sweep") != nullptr; }
 
 std::optional<SweepGrid> load_grid(const SweepRequest& request, const std::string& text,
@@ -189,10 +224,10 @@ std::optional<SweepGrid> load_grid(const SweepRequest& request, const std::strin
   if (!diagnostics.has_errors()) add_metrics(grid, diagnostics);
   std::vector<Diagnostic> findings = diagnostics.sorted();
   make_printable(findings);
-  if (!findings.empty())
-    terminal.err << render_within(findings, terminal.err_colours, static_cast<std::size_t>(terminal.err_columns));
+  print_findings(findings, terminal);
   if (has_errors(findings)) return std::nullopt;
-  add_inputs(request, text, grid);
+  classify_axes(sweep);
+  grid.inputs = collect_inputs(request, text, sweep);
   return grid;
 }
 

@@ -156,8 +156,6 @@ class RequestReader {
       const std::string problem = add_baseline(field.key, field.value.text);
       if (!problem.empty() && !overridden) diagnostics_.error(field.place, problem);
     }
-    for (std::size_t i = 0; i < sweep_.axes.size() && sweep_.baseline.empty(); ++i)
-      if (!sweep_.axes[i].is_numeric() && sweep_.axes[i].values.size() > 1) sweep_.baseline[i] = 0;
   }
 
   const SweepRequest& request_;

@@ -23,8 +23,8 @@ struct SweepRequest {
   std::string expectation{};              // the text of the boundary's expectation; empty: all
 };
 
-/// Fills in the axes, the seeds and the baseline of `sweep`, which may already have the axis of the variants. `root` is
-/// the tree of the file. The command line overrides the file. Returns the place where each axis was written.
+/// Fills in the axes, the seeds and any requested baseline of `sweep`, which may already have the axis of the variants.
+/// `root` is the tree of the file. The command line overrides the file. Returns the place where each axis was written.
 std::vector<Place> read_request(const SweepRequest& request, const Node& root, SweepDefinition& sweep,
                                 Diagnostics& diagnostics);
 

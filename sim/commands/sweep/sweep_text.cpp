@@ -42,7 +42,7 @@ TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::s
 }
 
 std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t index,
-                        const Style& style) {
+                        const Style& style, bool& shows_difference) {
   const SweepMetric& metric = sweep.metrics[index];
   const std::string heading = "\n  " + style(Colour::bold, printable_line(metric.name));
   const SampleSummary& first = summary.cells.front().metrics[index].values;
@@ -60,7 +60,10 @@ std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summar
   std::vector<TextRow> rows{axis_headings(sweep)};
   for (const char* name : {"mean", "95 % CI", "min", "max", "difference", "95 % CI", "+/=/-", ""})
     rows.front().push_back(name);
-  for (const CellSummary& cell : summary.cells) rows.push_back(metric_row(sweep, cell, index));
+  for (const CellSummary& cell : summary.cells) {
+    rows.push_back(metric_row(sweep, cell, index));
+    shows_difference = shows_difference || cell.metrics[index].differences.count > 0;
+  }
   return heading + (metric.unit.empty() ? "" : " in " + printable_line(metric.unit)) + "\n" +
          aligned_table(std::move(rows), sweep.axes.size());
 }
@@ -94,7 +97,7 @@ std::string expectations_text(const SweepDefinition& sweep, const SweepSummary& 
   return text;
 }
 
-std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& summary) {
+std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& summary, bool shows_difference) {
   std::string text = sweep.seeds() == 1
                          ? "One seed gives no confidence interval (CI) of a mean."
                          : "Each mean is over the runs of a cell, also for a percentile. A confidence interval (CI) "
@@ -103,7 +106,7 @@ std::string explanation_text(const SweepDefinition& sweep, const SweepSummary& s
   std::vector<std::string> baseline;
   for (const auto& [axis, value] : sweep.baseline)
     baseline.push_back(sweep.axes[axis].name + "=" + sweep.axes[axis].values[value].text);
-  if (!baseline.empty())
+  if (shows_difference)
     text += " A difference is from the run with " + joined(baseline) +
             " and the same seed. +/=/- counts the seeds with a higher, equal and lower value.";
   if (std::any_of(summary.cells.begin(), summary.cells.end(),
@@ -157,14 +160,15 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
                             const Terminal& terminal) {
   const Style style{terminal.out_colours};
   std::string text;
+  bool shows_difference = false;
   for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
     const std::string& name = sweep.metrics[i].name;
     if (name == kFailedMetric)
       text += expectations_text(sweep, summary, i, style);
     else if (name != kThroughputMetric && name != kNotTakenMetric)
-      text += metric_text(sweep, summary, i, style);
+      text += metric_text(sweep, summary, i, style, shows_difference);
   }
-  text += "\n" + indented_paragraph(explanation_text(sweep, summary), terminal.columns);
+  text += "\n" + indented_paragraph(explanation_text(sweep, summary, shows_difference), terminal.columns);
   if (const auto failed = summary.statuses.find(RunStatus::failed); failed != summary.statuses.end()) {
     const std::string run = scenario + sweep.run_options(failed->second.first.cell, failed->second.first.seed);
     text += "\n  Repeat, explain or reduce the first failed run:\n";

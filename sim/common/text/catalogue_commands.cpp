@@ -31,6 +31,9 @@ constexpr Template kCommandTemplates[] = {
     {"shrink.nothing-happens",
      "'{expectation}' fails because its value is 0. A scenario without faults and load fails in the same way, so a "
      "smaller scenario would explain nothing. Select another expectation with --of"},
+    {"shrink.large-seed",
+     "the random seed {seed} does not fit into a scenario file, whose 'seed' is at most {limit}. Find a smaller seed "
+     "that fails with kafkasim run --seeds"},
     {"shrink.invalid-copy", "this run cannot be written as a scenario file of its own: {error}"},
     {"shrink.not-reproduced",
      "the failure does not occur without the scenario's 'show', 'ask' and other expectations, so it cannot be shrunk"},

@@ -172,6 +172,7 @@ TEST_CASE("a shrunk scenario has no private values and needs no other files", "[
     CHECK(contains(shrunk.out, "--variant fast"));
     CHECK_FALSE(contains(shrunk.err, "swordfish"));
     for (const char* part : {"hunter2", "swordfish", "p.properties"}) CHECK_FALSE(contains(shrunk.out, part));
+    CHECK_FALSE(contains(shrunk.out.substr(shrunk.out.find("\nname:")), "~"));
     CHECK(contains(shrunk.out, "sizes.csv") == (runs == std::string{"1"}));
   }
 }
@@ -196,6 +197,15 @@ TEST_CASE("shrink selects an expectation, and prints nothing if there is no fail
     CHECK(ran.out.empty());
     CHECK_FALSE(ran.err.empty());
   }
+}
+
+TEST_CASE("shrink names the largest seed that a scenario file can have", "[shrink]") {
+  const Scratch scratch;
+  const std::string file = scratch.write(kLoad + "expect: [acked(checkout) > 999]\n"), limit = "9223372036854775807";
+  CHECK(std::to_string(checked_output(run_cli({"shrink", file, "--max-runs", "1", "--seed", limit})).seed) == limit);
+  const CliResult refused = run_cli({"shrink", file, "--seed", "9223372036854775808"});
+  CHECK(refused.code == exit_code::usage);
+  CHECK(contains(refused.err, limit));
 }
 
 TEST_CASE("shrink keeps the selected one of two checks with the same text", "[shrink]") {

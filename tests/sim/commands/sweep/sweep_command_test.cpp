@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <map>
 
+#include "sim/commands/sweep/definition.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/util/files.hpp"
 #include "tests/support/catch.hpp"
@@ -152,7 +153,9 @@ TEST_CASE("a wrong sweep is an error before the first run", "[sweep]") {
       {{"--vary", "producers.p.config.lingerms=1,2"}, "linger.ms"},
       {{"--vary", "producers.p.config.compression.type=lz4,zstd"}, "not modelled"},
       {{"--vary", "producers.p.config={compression.type: lz4},{}"}, "not modelled"},
-      {{"--vary", "producers.p.config={ssl.key.pasword: x},{}"}, "unknown Kafka setting"},
+      {{"--vary", "producers.p.config={ssl.key.pasword: x},{}"}, "'ssl.key.pasword'"},
+      {{"--vary", "producers.p.config=[[{ssl.key.pasword: x}], {}]"}, "'ssl.key.pasword'"},
+      {{"--vary", "duration=1s,1000ms,long"}, "twice"},
       {{"--vary", "topics.t.config.delete.retention.ms=1,2"}, "no effect"},
       {{"--vary", "duration=1s..2s"}, "step"},
       {{"--vary", "duration=2s..1s step 1s"}, "range"},
@@ -191,6 +194,92 @@ TEST_CASE("an invalid cell is left out, and the other variants run", "[sweep]") 
   const auto files = study.files("out");
   CHECK(JsonValue::parse(files.at("sweep.json"))["invalid_cells"].elements().size() == 2);
   CHECK(parse_csv(files.at("summary.csv")).rows.size() == 6 * 5);
+}
+
+TEST_CASE("an invalid value decides neither the kind of its axis nor the baseline", "[sweep]") {
+  const Study study;
+  const auto definition = [&](const std::string& directory, const std::string& axis) {
+    study.sweep_into(directory, {"--variant", "safe", "--seeds", "1", "--vary", axis});
+    return read_definition(JsonValue::parse(study.files(directory).at("sweep.json")), directory);
+  };
+  const SweepDefinition rates = definition("rates", "producers.p.rate=fast,100/s,200/s");
+  CHECK(rates.axes.back().kind == "rate");
+  CHECK(rates.axes.back().values.back().number == 200);
+  CHECK(rates.invalid_cells.size() == 2);
+  CHECK(rates.baseline.empty());
+  CHECK(definition("acks", "producers.p.config.acks=some,1,all").baseline.at(2) == 1);
+  CHECK(definition("sizes", "producers.p.value.size=empirical(missing.csv),1KiB").axes.back().kind == "size");
+}
+
+TEST_CASE("a scenario may be valid only with the values of its axes", "[sweep]") {
+  const std::string text = replaced(kStudy, "topic: t, ", "");
+  const Study study{replaced(text, "[0, 100]", "[0, 100], producers.p.topic: [missing, t]")};
+  CHECK(testing::run_cli({"run", study.file}).code == exit_code::usage);
+  CHECK(testing::run_cli({"check", study.file}).code == 0);
+  CHECK(study.sweep_into("out").code == exit_code::fails);
+  CHECK(Study{text}.sweep({"--vary", "producers.p.topic=t", "--json"}).out == study.files("out").at("runs.ndjson"));
+  const testing::CliResult invalid = Study{text}.sweep({});
+  CHECK(invalid.code == exit_code::usage);
+  CHECK(mentions(invalid.err, "s.yaml:4:"));
+}
+
+TEST_CASE("the saved scenario runs with the properties files that an axis names", "[sweep]") {
+  const Study study;
+  std::filesystem::create_directories(study.scratch.path("own"));
+  study.scratch.write("# hunter2\nbatch.size=100\nssl.key.password=hunter2\nown.key=hunter2\n", "own/a.properties");
+  study.scratch.write("batch.size: 200\n", "b.properties");
+  const Words axis{"--vary", "producers.p.config=own/a.properties,[b.properties]", "--seeds", "1"};
+  study.merge(study.shards(2, axis));
+  const auto files = study.files("merged");
+  CHECK(mentions(files.at("a.properties"), "batch.size=100"));
+  for (const auto& [name, content] : files) CHECK_FALSE(mentions(content, "hunter2"));
+  Words again{"sweep", study.scratch.path("merged/scenario/s.yaml"), "--json"};
+  again.insert(again.end(), axis.begin(), axis.end());
+  CHECK(testing::run_cli(again).out == files.at("runs.ndjson"));
+}
+
+TEST_CASE("the text explains differences only if a table has them", "[sweep]") {
+  const Study study;
+  CHECK(mentions(study.sweep({}).out, "difference is"));
+  CHECK_FALSE(mentions(study.sweep({"--set", "show=[lost(p)]"}).out, "difference"));
+}
+
+// The number of records of a Poisson producer has a known distribution. With five seeds, the normal distribution in
+// place of Student's would cover the mean in only 88 % of the sweeps.
+TEST_CASE("95 % of the confidence intervals contain the true value", "[sweep]") {
+  const Study study{R"(name: poisson
+duration: 250ms
+settle: 250ms
+topics: { t: {} }
+producers: { p: { topic: t } }
+show: [acked(p)]
+expect: [acked(p) <= 50]
+sweep: { vary: { producers.p.rate: [poisson(80/s), poisson(200/s)] } }
+)"};
+  double above_50 = 1, probability = std::exp(-50.0);
+  for (int records = 0; records <= 50; probability *= 50.0 / ++records) above_50 -= probability;
+  struct {
+    std::size_t row;  // each cell has four metrics
+    std::string column;
+    double truth;
+    int at_most, covered = 0;
+  } table[] = {{4, "mean", 50, 196}, {4, "difference", 30, 196}, {7, "mean", 100 * above_50, 200}};
+  for (int sweep = 0; sweep < 200; ++sweep) {
+    const std::string directory = std::to_string(sweep);
+    study.sweep_into(directory,
+                     {"--jobs", "1", "--seeds", std::to_string(5 * sweep + 1) + ".." + std::to_string(5 * sweep + 5)});
+    const Csv csv = parse_csv(read_file(study.scratch.path(directory + "/summary.csv")));
+    for (auto& interval : table)
+      if (csv.number(interval.row, csv.column(interval.column + "_low")) <= interval.truth &&
+          interval.truth <= csv.number(interval.row, csv.column(interval.column + "_high")))
+        ++interval.covered;
+  }
+  // The count has the mean 190 and the standard deviation 3. The exact binomial interval may cover more.
+  for (const auto& interval : table) {
+    INFO(interval.column << " in row " << interval.row);
+    CHECK(interval.covered >= 183);
+    CHECK(interval.covered <= interval.at_most);
+  }
 }
 
 TEST_CASE("a sweep replaces no file of the user and mixes no runs", "[sweep]") {
