@@ -109,6 +109,7 @@ add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} 
 add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
 add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release)
 add_test(NAME packages COMMAND ${here}/packages/check ${PROJECT_BINARY_DIR})
+add_test(NAME cluster_arguments COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/arguments.py ${program})
 add_test(NAME setup COMMAND ${here}/packages/setup_check)
 
 get_property(modules GLOBAL PROPERTY KAFKASIM_MODULES)
@@ -123,6 +124,9 @@ add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
 add_test(NAME mutants COMMAND ${KAFKASIM_PYTHON} ${here}/determinism mutants)
 add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
 add_test(NAME lesson_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/lessons ${program})
+add_test(NAME sweep_over_ssh COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/over_ssh.py ${program})
+add_test(NAME sweep_on_slurm COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/on_slurm.py ${program})
+set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
 set_tests_properties(page_sources lesson_commands answers mutants install_from_git PROPERTIES LABELS long)
 
 set_tests_properties(page_sources pages live_pages install_from_git PROPERTIES SKIP_RETURN_CODE 77)

@@ -8,6 +8,9 @@ set_target_properties(kafkasim PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS kafkasim RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(DIRECTORY scenarios plots DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim
         FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.txt" PATTERN "*.gp")
+install(PROGRAMS scenarios/cluster/sweep-ssh scenarios/cluster/sweep-slurm
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
+install(FILES scenarios/cluster/common.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
 install(FILES sim/commands/cli/completion/kafkasim.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions
         RENAME kafkasim)
 install(FILES sim/commands/cli/completion/_kafkasim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
