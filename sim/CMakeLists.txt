@@ -18,7 +18,7 @@ kafkasim_stage(run kernel net disk history world host queues workload check metr
 kafkasim_stage(record facts recorder result trace replay)
 kafkasim_stage(analysis causes story)
 kafkasim_stage(present terminal files page NATIVE plot)
-kafkasim_stage(commands runner whatif why search NATIVE state explore shrink sweep cli)
+kafkasim_stage(commands runner whatif why search NATIVE state explore shrink sweep sweepplot cli)
 if(EMSCRIPTEN)
   add_subdirectory(commands/web)
 endif()

@@ -15,7 +15,8 @@ def read_golden(root):
     for line in (root / "tests" / "golden" / "fingerprints.csv").read_text().splitlines():
         file, variant, seed, fingerprint = line.rsplit(",", 3)
         golden.setdefault(f"scenarios/{file}", []).append((variant, int(seed), fingerprint))
-    shipped = {str(file.relative_to(root)) for file in (root / "scenarios").rglob("*.yaml")}
+    shipped = {str(file.relative_to(root)) for file in (root / "scenarios").rglob("*.yaml")
+               if file.parent.name != "studies"}
     if shipped != set(golden):
         raise SystemExit(f"scenarios without a fingerprint on record, or the reverse: {sorted(shipped ^ set(golden))}")
     return golden

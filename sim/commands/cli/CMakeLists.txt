@@ -1,6 +1,6 @@
 # The command line: options, help texts, and one file for each command.
 kafkasim_module(cli PCH world
-  DEPENDS import page plot search why state explore shrink sweep
+  DEPENDS import page plot search why state explore shrink sweep sweepplot
   USES CLI11::CLI11
   SOURCES assign_command.cpp check_command.cpp command_help.cpp compare_command.cpp cost_meter.cpp drill_command.cpp
     explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp lessons.cpp

@@ -137,7 +137,8 @@ std::span<const CommandText> command_texts() {
        "Draws an overview for one slide, and plots of durability, latency, consumer lag, throughput, delivery, "
        "offsets, "
        "availability and rebalance pauses. It writes SVG and PNG files into the result directory, and prints their "
-       "names, the overview first. It needs gnuplot.",
+       "names, the overview first. For the directory of a sweep, it draws curves with confidence bands, latency over "
+       "throughput, heat maps and paired differences. It needs gnuplot.",
        {{"Plot the output of run --out result", "kafkasim plot result"}},
        "0 if the plots were written."},
       {"report",

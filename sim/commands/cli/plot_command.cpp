@@ -8,6 +8,7 @@
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/sweepplot/sweep_pictures.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
@@ -29,14 +30,13 @@ class Plotter {
   Plotter(const fs::path& directory, const Terminal& terminal)
       : directory_{directory}, output_{directory}, scripts_{fs::absolute(shipped("plots"))}, progress_{terminal} {}
 
-  // The pictures of some runs, in a folder of the directory. False: interrupted.
-  bool draw_all(const std::vector<RunData>& runs, const fs::path& folder) {
+  // Draws the pictures into a folder of the directory. Returns false if it was interrupted.
+  bool draw_all(const std::vector<Plot>& pictures, const fs::path& folder) {
     struct Task {
       const Plot* picture;
       std::string format;
       fs::path file;
     };
-    const std::vector<Plot> pictures = plots_of(runs);
     std::vector<Task> tasks;
     std::vector<std::string> files;
     for (const Plot& picture : pictures)
@@ -68,9 +68,10 @@ class Plotter {
 
   void show(std::size_t done, std::size_t of) { progress_.show_runs(done, of, 0); }
   // Where pictures of an earlier release went; "" = there were none.
-  std::string publish() {
+  // `replace` also removes the unchanged pictures that were not drawn again.
+  std::string publish(bool replace) {
     progress_.clear();
-    output_.add();
+    replace ? output_.publish() : output_.add();
     return output_.legacy_folder().string();
   }
   const std::vector<fs::path>& drawn() const { return drawn_; }
@@ -87,9 +88,37 @@ class Plotter {
   std::vector<std::string> kept_;
 };
 
+// Publishes and lists the pictures, and returns the exit status.
+int finish_plots(Plotter& plotter, bool whole, bool replace, const std::string& directory, const Terminal& terminal) {
+  if (!whole) {
+    terminal.err << "kafkasim: interrupted; no plot was changed\n";
+    return exit_code::interrupted;
+  }
+  if (plotter.drawn().empty()) throw OutputError{directory + ": contains no data to plot"};
+  if (const std::string aside = plotter.publish(replace); !aside.empty())
+    terminal.err << "the plots from an earlier release were moved to " << aside << "\n";
+  for (const std::string& picture : plotter.kept())
+    terminal.err << printable_line((fs::path{directory} / picture).string())
+                 << ": not replaced, because kafkasim did not write it or it was modified; move it to get a new plot\n";
+  for (const fs::path& picture : plotter.drawn()) terminal.out << printable_line(picture.string()) << "\n";
+  return exit_code::holds;
+}
+
+int plot_sweep(const std::string& directory, const Terminal& terminal) {
+  const SweepPictures pictures = pictures_of(read_estimates(directory));
+  for (const std::string& note : pictures.notes) terminal.err << "kafkasim: " << printable_line(note) << "\n";
+  std::vector<Plot> plots;
+  for (const SweepChart& chart : pictures.charts) plots.push_back(sweep_plot(chart));
+  Plotter plotter{directory, terminal};
+  const bool whole = plotter.draw_all(plots, "");
+  // The directory may have pictures of a sweep with other values, which no longer match its runs.
+  return finish_plots(plotter, whole, true, directory, terminal);
+}
+
 }  // namespace
 
 int plot_command(const std::string& directory, const Terminal& terminal) {
+  if (is_sweep_directory(directory)) return plot_sweep(directory, terminal);
   const std::vector<std::string> runs =
       fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};
   if (runs.empty())
@@ -120,24 +149,13 @@ int plot_command(const std::string& directory, const Terminal& terminal) {
   if (runs.size() > 1) {
     std::vector<RunData> all;
     for (std::size_t i = 0; i < runs.size() && !interrupted(); ++i) all.push_back(read(runs[i]));
-    whole = !interrupted() && plotter.draw_all(all, "");
+    whole = !interrupted() && plotter.draw_all(plots_of(all), "");
   }
   for (std::size_t i = 0; whole && one_result && i < runs.size(); ++i) {
-    whole = plotter.draw_all({read(runs[i])}, runs[i]);
+    whole = plotter.draw_all(plots_of({read(runs[i])}), runs[i]);
     plotter.show(i + 1, runs.size());
   }
-  if (!whole) {
-    terminal.err << "kafkasim: interrupted; no plot was changed\n";
-    return exit_code::interrupted;
-  }
-  if (plotter.drawn().empty()) throw OutputError{directory + ": contains no data to plot"};
-  if (const std::string aside = plotter.publish(); !aside.empty())
-    terminal.err << "the plots from an earlier release were moved to " << aside << "\n";
-  for (const std::string& picture : plotter.kept())
-    terminal.err << printable_line((fs::path{directory} / picture).string())
-                 << ": not replaced, because kafkasim did not write it or it was modified; move it to get a new plot\n";
-  for (const fs::path& picture : plotter.drawn()) terminal.out << printable_line(picture.string()) << "\n";
-  return exit_code::holds;
+  return finish_plots(plotter, whole, false, directory, terminal);
 }
 
 }  // namespace kafkasim::sim

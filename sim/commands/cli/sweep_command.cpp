@@ -36,7 +36,9 @@ int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOu
     terminal.out << plan_text(sweep, terminal)
                  << (sweep.boundary ? boundary_text(store, scenario, terminal)
                                     : statistics_text(sweep, summary, scenario, terminal));
-    if (directory != nullptr) terminal.out << "\n  The results are in " << printable_line(output.directory) << ".\n";
+    if (directory != nullptr)
+      terminal.out << "\n  The results are in " << printable_line(output.directory) << ". To draw them:\n"
+                   << command_lines("kafkasim plot " + shell_word(output.directory), terminal);
   }
   terminal.err << unfinished_runs_text(sweep, summary, scenario);
   return summary.exit_status();

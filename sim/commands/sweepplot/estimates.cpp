@@ -1,0 +1,106 @@
+#include "sim/commands/sweepplot/estimates.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/commands/sweep/boundary_search.hpp"
+#include "sim/commands/sweep/sweep_directory.hpp"
+#include "sim/commands/sweep/text_table.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/output_error.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+[[noreturn]] void refuse_incomplete(const std::filesystem::path& directory, const RunStore& store) {
+  const SweepDefinition& sweep = store.sweep();
+  throw OutputError{directory.string() + ": the sweep is incomplete, with " + counted(store.size(), "run") +
+                    (sweep.boundary ? "" : " of " + rounded_text(static_cast<double>(sweep.runs()))) +
+                    "; repeat its `kafkasim sweep` command to finish it"};
+}
+
+// As in the table of a search, a seed fails between two tried values if it fails at both.
+SweepQuantity failing_seeds(const std::filesystem::path& directory, const RunStore& store) {
+  const SweepDefinition& sweep = store.sweep();
+  std::vector<std::size_t> failures(sweep.cells());
+  for (std::size_t task = 0; task < sweep.run_numbers(); task += sweep.cells_per_task()) {
+    const auto stored_outcome = [&](std::size_t cell) {
+      const std::size_t run = sweep.run_number(cell, sweep.seed_of(task));
+      if (!store.has(run)) refuse_incomplete(directory, store);
+      return fails_boundary(store.get(run), sweep);
+    };
+    std::optional<std::size_t> previous;  // the last tried cell, if it fails
+    for (const auto& [cell, fails] : search_boundary(sweep, sweep.cell_of(task), stored_outcome)) {
+      for (std::size_t between = previous ? *previous + 1 : cell; fails && between <= cell; ++between)
+        ++failures[between];
+      previous = fails ? std::optional{cell} : std::nullopt;
+    }
+  }
+  SweepQuantity share{{kFailedMetric, *sweep.boundary, "%"}};
+  share.cells.resize(sweep.cells());
+  for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
+    if (!sweep.is_valid(cell)) continue;
+    const ConfidenceInterval interval = binomial_interval(failures[cell], sweep.seeds());
+    share.cells[cell] = CellEstimate{100 * static_cast<double>(failures[cell]) / static_cast<double>(sweep.seeds()),
+                                     ConfidenceInterval{100 * interval.low, 100 * interval.high}};
+  }
+  return share;
+}
+
+SweepQuantity quantity_of(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t metric,
+                          bool is_difference) {
+  SweepQuantity quantity{sweep.metrics[metric], is_difference};
+  quantity.cells.resize(sweep.cells());
+  for (const CellSummary& row : summary.cells) {
+    const SampleSummary& sample = is_difference ? row.metrics[metric].differences : row.metrics[metric].values;
+    if (sample.count > 0)
+      quantity.cells[row.cell] =
+          CellEstimate{sample.mean, sample.interval, row.saturated_runs > 0, sample.count < sweep.seeds()};
+  }
+  return quantity;
+}
+
+}  // namespace
+
+bool SweepQuantity::has_values() const {
+  return std::any_of(cells.begin(), cells.end(), [](const auto& cell) { return cell.has_value(); });
+}
+
+bool SweepQuantity::varies(const SweepDefinition& sweep) const {
+  std::set<std::optional<double>> means;
+  for (std::size_t cell = 0; cell < cells.size(); ++cell)
+    if (sweep.is_valid(cell)) means.insert(cells[cell] ? std::optional{cells[cell]->mean} : std::nullopt);
+  return means.size() > 1;
+}
+
+bool is_sweep_directory(const std::filesystem::path& directory) {
+  std::error_code error;
+  return std::filesystem::exists(directory / "sweep.json", error) &&
+         !std::filesystem::exists(directory / "result.json", error);
+}
+
+SweepEstimates read_estimates(const std::filesystem::path& directory) {
+  const std::filesystem::path manifest = directory / "sweep.json";
+  SweepEstimates estimates{read_definition(read_json(manifest), manifest.string())};
+  const SweepDefinition& sweep = estimates.sweep;
+  RunStore store{sweep};
+  SweepDirectory::visit_runs(directory, sweep, [&](const RunRecord& record) {
+    store.add(record);
+    return true;
+  });
+  if (sweep.boundary) {
+    estimates.means.push_back(failing_seeds(directory, store));
+    return estimates;
+  }
+  if (store.size() < sweep.runs()) refuse_incomplete(directory, store);
+  const SweepSummary summary = summarize_sweep(store);
+  for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric) {
+    estimates.means.push_back(quantity_of(sweep, summary, metric, false));
+    estimates.differences.push_back(quantity_of(sweep, summary, metric, true));
+    if (estimates.means.back().is_failure_share() && summary.failures.size() == 1)
+      estimates.means.back().metric.expression = summary.failures.begin()->first;
+  }
+  return estimates;
+}
+
+}  // namespace kafkasim::sim

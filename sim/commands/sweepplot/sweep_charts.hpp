@@ -1,0 +1,47 @@
+// The kinds of chart for a sweep. Each function shows one quantity, on as many slides as it needs.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/commands/sweepplot/estimates.hpp"
+#include "sim/present/plot/layout.hpp"
+
+namespace kafkasim::sim {
+
+/// The kinds of curves that plots/sweep.gp draws. `key` and `hollow_key` are for the legend.
+struct SweepStroke {
+  static constexpr int line = 1, point = 2, hollow = 3, key = 4, hollow_key = 5, zero = 6;
+};
+
+/// A cell of a heat map. Its centre is at the number of its column and row.
+struct HeatTile {
+  std::size_t column = 0, row = 0;
+  double shade = 0;  // from 0 for the lowest value to 1 for the highest; NaN without a value
+  bool invalid = false;
+};
+
+struct SweepChart {
+  Chart chart;                 // has one panel
+  std::vector<Curve> bands{};  // the outlines of the confidence bands
+  std::vector<HeatTile> tiles{};
+  std::string name{};  // of the files
+};
+
+/// The quantity over a numeric axis, with a line for each combination of the other axes.
+std::vector<SweepChart> curve_charts(const SweepDefinition& sweep, const SweepQuantity& quantity, std::size_t axis);
+
+/// A latency over the achieved throughput. Each line joins its points in the order of the offered rate on `axis`.
+std::vector<SweepChart> load_charts(const SweepDefinition& sweep, const SweepQuantity& latency,
+                                    const SweepQuantity& throughput, std::size_t axis);
+
+/// A column for each value of `axis`, and a row for each combination of the other axes.
+std::vector<SweepChart> heat_maps(const SweepDefinition& sweep, const SweepQuantity& quantity, std::size_t axis);
+
+/// A row for each cell, with its mean and interval.
+std::vector<SweepChart> interval_charts(const SweepDefinition& sweep, const SweepQuantity& quantity);
+
+/// Lays out the chart for plots/sweep.gp.
+Plot sweep_plot(const SweepChart& chart);
+
+}  // namespace kafkasim::sim

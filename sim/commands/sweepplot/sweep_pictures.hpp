@@ -1,0 +1,20 @@
+// Selects the pictures of a sweep from its axes and results, and names and orders them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/commands/sweepplot/sweep_charts.hpp"
+
+namespace kafkasim::sim {
+
+inline constexpr std::size_t kMaxSweepPictures = 60;
+
+struct SweepPictures {
+  std::vector<SweepChart> charts;  // the main result first
+  std::vector<std::string> notes;  // for the user: what has no picture, and why
+};
+
+SweepPictures pictures_of(const SweepEstimates& estimates);
+
+}  // namespace kafkasim::sim
