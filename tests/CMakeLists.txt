@@ -126,8 +126,9 @@ add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
 add_test(NAME lesson_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/lessons ${program})
 add_test(NAME sweep_over_ssh COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/over_ssh.py ${program})
 add_test(NAME sweep_on_slurm COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/on_slurm.py ${program})
+add_test(NAME studies COMMAND ${KAFKASIM_PYTHON} ${here}/docs/studies.py ${program})
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
-set_tests_properties(page_sources lesson_commands answers mutants install_from_git PROPERTIES LABELS long)
+set_tests_properties(page_sources lesson_commands answers mutants install_from_git studies PROPERTIES LABELS long)
 
 set_tests_properties(page_sources pages live_pages install_from_git PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first

@@ -15,5 +15,5 @@ show:
   - p99 produce latency: latency(checkout, p99) from 500ms to 2s
 sweep:
   vary:
-    producers.checkout.rate: [2000/s, 10000/s, 20000/s, 30000/s, 40000/s, 60000/s, 80000/s, 120000/s, 160000/s, 320000/s]
+    producers.checkout.rate: 2000/s, 10000/s..40000/s step 10000/s, 60000/s, 80000/s, 120000/s, 160000/s, 320000/s
   seeds: 1..3

@@ -240,7 +240,7 @@ TEST_CASE("scenario files are lessons: short, a question, an answer, in the inde
     const std::string below = file.path.substr(std::string{"scenarios/"}.size());
     CHECK(holds(file, "# yaml-language-server: $schema="));
     CHECK(holds(file, "name: "));
-    if (below.rfind("reality/", 0) == 0) continue;
+    if (below.starts_with("reality/") || below.starts_with("studies/")) continue;
     ++lessons;
     CHECK(holds(file, "# keywords: "));
     CHECK(holds(file, "about: "));
