@@ -44,3 +44,8 @@ ask:
     overlooked: >-
       Without a response or a TCP reset, the producer waits for request.timeout.ms before it asks another broker.
     next: What changes if the broker process is killed instead?
+show:
+  - write outage, host unreachable, acks=all: gap(patient)
+  - ... acks=1: gap(hasty)
+  - ... with a lower request.timeout.ms: gap(quick)
+  - write outage, process killed: gap(late)

@@ -42,3 +42,5 @@ ask:
       - it is accepted, and the group switches later: exceptions(billing/1, InconsistentGroupProtocolException) == 0
     overlooked: A group can use only an assignor that all its members support.
     next: How do you switch without downtime?
+show:
+  - errors of the first restarted member: exceptions(billing/1, InconsistentGroupProtocolException)

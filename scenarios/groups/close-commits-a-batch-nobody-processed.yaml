@@ -46,3 +46,8 @@ ask:
       - no records at all: committed(closed, t-0) == none
     overlooked: close() commits the position, which advanced when poll() returned.
     next: Would a crash lose these records too?
+show:
+  - committed offset, close() with auto-commit: committed(closed, t-0)
+  - ... a crash: committed(killed, t-0)
+  - ... close() without auto-commit: committed(careful, t-0)
+  - records processed by the first group: processed(closed)

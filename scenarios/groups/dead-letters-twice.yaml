@@ -41,3 +41,5 @@ ask:
       The send and the commit are separate steps. The restarted consumer resumes from the last commit and fails on the
       record again.
     next: What happens if the consumer commits first?
+show:
+  - copies in the dead letter topic: dead_lettered(billing)

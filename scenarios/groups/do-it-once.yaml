@@ -41,3 +41,5 @@ ask:
           - processed_again(billing) == duplicated(checkout)
     overlooked: A duplicate in the log has its own offset.
     next: How can the consumer recognize such a duplicate?
+show:
+  - records processed twice: processed_again(billing)

@@ -42,3 +42,6 @@ ask:
       - 0 times: rebalances(billing) == 0
     overlooked: A static member that returns within its session timeout gets its old assignment back.
     next: Which partitions pause instead?
+show:
+  - rebalances: rebalances(billing)
+  - pause, summed over all partitions: paused_partition_seconds(billing)

@@ -47,3 +47,6 @@ ask:
       - hundreds, because valid records fail too: dead_lettered(billing) > 20
     overlooked: The error does not depend on the record, so every record fails during the outage.
     next: How does an application tell a bad record from an unavailable database?
+show:
+  - valid records skipped: given_up(billing)
+  - valid records in the dead letter topic: dead_lettered(billing)

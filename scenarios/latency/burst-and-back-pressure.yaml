@@ -45,3 +45,6 @@ ask:
       - send() fails with a TimeoutException: failed(p) > 0
     overlooked: send() returns immediately only while the buffer has free space.
     next: Where do the records wait with a buffer of 64 MiB?
+show:
+  - longest time that send() blocks: blocked(p, max)
+  - max produce latency: latency(p, max)

@@ -45,3 +45,7 @@ ask:
     overlooked: >-
       A follower learns the new high watermark from its next fetch response, which arrives with the next record.
     next: What does fetching from a follower save?
+show:
+  - bytes that the consumer fetches across racks: bytes_between_racks(reader)
+  - median end-to-end latency, busy topic: end_to_end(reader, p50)
+  - median end-to-end latency, quiet topic: end_to_end(watcher, p50)

@@ -42,3 +42,8 @@ ask:
     overlooked: >-
       A batch is sent when it is full or when linger.ms has passed. The waiting application never adds a second record.
     next: What changes if fifty such threads share one producer?
+show:
+  - time until the last acknowledgement, linger.ms=5000, one thread: last(acked(five))
+  - ... linger.ms=500, one thread: last(acked(half))
+  - ... fifty threads: last(acked(fifty))
+  - ... asynchronous sends: elapsed(burst, acked(flood) == 1000)

@@ -41,3 +41,6 @@ ask:
       - once: rebalances(billing) == 1
     overlooked: Each restart is one leave and one join, and both trigger a rebalance.
     next: How can you avoid these rebalances completely?
+show:
+  - rebalances: rebalances(billing)
+  - longest pause of a partition: rebalance_pause(billing)

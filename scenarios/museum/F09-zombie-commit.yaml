@@ -37,3 +37,6 @@ ask:
       - 200, the earlier commit: committed(billing, orders-0) == 200
     overlooked: The commit carries an outdated group generation.
     next: What happens with assign() instead of subscribe()?
+show:
+  - committed offset after the late commit, with subscribe(): committed(billing, orders-0)
+  - ... with assign(): committed(loose, orders-0)

@@ -39,3 +39,6 @@ ask:
       - 6,000, at the log end: position(billing/1, orders-0) == 6000
     overlooked: A committed offset that is out of range triggers auto.offset.reset, like a missing offset.
     next: How can you detect that 4,900 records were skipped?
+show:
+  - position of the consumer at the end: position(billing/1, orders-0)
+  - exceptions from poll(): exceptions(billing, NoOffsetForPartitionException)

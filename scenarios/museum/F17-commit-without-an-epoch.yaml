@@ -49,3 +49,6 @@ ask:
       Without the leader epoch, the consumer cannot detect the truncation. The offset is out of range, so
       auto.offset.reset applies.
     next: What do auto-commit and commitSync() without arguments do differently?
+show:
+  - records redelivered after a commit with the leader epoch: redelivered(whole)
+  - ... without the leader epoch: redelivered(bare)

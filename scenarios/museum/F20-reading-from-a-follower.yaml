@@ -41,3 +41,5 @@ ask:
       - it never receives some records: skipped(billing) > 0
     overlooked: Offsets are the same on every replica.
     next: What happens if the other replica is behind the consumer's position?
+show:
+  - median end-to-end latency: end_to_end(billing, p50)

@@ -36,3 +36,6 @@ ask:
       - some, a few of them twice: duplicated(checkout) > 0
     overlooked: A timeout means that no response arrived. It does not mean that the record was not written.
     next: What can the application safely do with a record that failed this way?
+show:
+  - records reported as failed: failed(checkout)
+  - ... and stored in the log anyway: failed_in_log(checkout)

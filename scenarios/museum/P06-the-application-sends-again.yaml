@@ -32,3 +32,5 @@ ask:
       - the record twice: "values(orders-0) == [r0, r0]"
     overlooked: The restarted producer has a new producer id, so the broker cannot recognize the record as a duplicate.
     next: What does a transactional.id change?
+show:
+  - records in the log: values(orders-0)

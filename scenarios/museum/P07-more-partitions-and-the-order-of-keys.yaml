@@ -39,3 +39,5 @@ ask:
       - yes, except for a few in-flight records: "out_of_order(billing, key) between 1 and 5"
     overlooked: A key can now map to a different partition while its older records still wait in the old one.
     next: How do you add partitions safely?
+show:
+  - records delivered after a later record of the same key: out_of_order(billing, key)

@@ -44,3 +44,6 @@ ask:
       - yes, the consumer keeps it: table(slow, anna) == here
     overlooked: A tombstone is a record too, and the log cleaner removes it after delete.retention.ms.
     next: How can such a consumer repair its table?
+show:
+  - value of the deleted key for the paused consumer: table(slow, anna)
+  - ... for a new consumer: table(fresh, anna)

@@ -38,3 +38,7 @@ ask:
       - "9": log_end(t-0) == 9
     overlooked: Each commit or abort writes a marker, and each marker uses one offset.
     next: What does this mean for a check that counts records by their offsets?
+show:
+  - records in the log, without the markers: values(t-0)
+  - records that a read_committed consumer reads: read(careful)
+  - offsets of the records and the markers: offsets(t-0)

@@ -48,3 +48,6 @@ ask:
       - once, by the old owner: read(books) == [by-old]
     overlooked: The offsets carry the consumer's generation, and the group has a newer one.
     next: What happened before Kafka 2.5?
+show:
+  - input that the two consumers read: read(biller)
+  - committed output: read(books)

@@ -53,3 +53,7 @@ ask:
       The controller keeps the old process's session for 9 s after its last heartbeat. It rejects a new registration
       until then.
     next: Does the wait affect clients?
+show:
+  - time until the broker is back, after a clean shutdown: elapsed(clean_again, not fenced(broker 2))
+  - ... after a kill during shutdown: elapsed(short_again, isr(t-1) == [1, 3])
+  - ... after a restart of the controller: elapsed(first_try, not fenced(broker 2))

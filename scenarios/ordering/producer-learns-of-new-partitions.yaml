@@ -44,3 +44,5 @@ ask:
       - immediately, when the brokers notify it: elapsed(growth, sent(old, t-3) > 0) < 2s
     overlooked: The producer uses its cached partition count until metadata.max.age.ms triggers a refresh.
     next: What happens to the order of a key's records in the meantime?
+show:
+  - time until the running producer uses a new partition: elapsed(growth, sent(old, t-3) > 0)

@@ -34,6 +34,10 @@ expect:
   - open_transactions(debits-0) == 0  # the transaction coordinator has aborted it
   - retries(idempotent) == 2
 show:
+  - retries of the idempotent producer: retries(idempotent)
+  - duplicates in the log: duplicated()
+  - debits in the log: values(debits-0)
+  - credits in the log: values(credits-0)
   - visible to read_committed consumers: read(books)
 ask:
   - question: >-

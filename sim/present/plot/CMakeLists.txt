@@ -4,4 +4,4 @@ kafkasim_module(plot PCH base
   SOURCES availability.cpp axis.cpp columns.cpp glyphs.cpp gnuplot.cpp integrity_warnings.cpp layout.cpp marks.cpp
     run_data.cpp distributions.cpp plots.cpp recovery_breakdown.cpp
   SOURCES lanes.cpp quantity.cpp rate_quantities.cpp record_quantities.cpp
-  SOURCES key_metrics.cpp overview.cpp relevance.cpp)
+  SOURCES key_metrics.cpp overview.cpp relevance.cpp value_rows.cpp)

@@ -34,7 +34,7 @@ Axis percentile_axis(double highest) {
 QuantityPlot percentiles(const std::vector<RunData>& runs) {
   QuantityPlot quantity{"latency-cdf", "Latency by percentile", "latency"};
   double low = std::numeric_limits<double>::infinity(), high = 0, rank = 1;
-  Colours colours;
+  Colours colours = client_colours(runs);
   for (const RunData& run : runs) {
     Panel& panel = quantity.panels.emplace_back();
     for (const LatencyCurve& distribution : run.distributions) {
@@ -43,7 +43,7 @@ QuantityPlot percentiles(const std::vector<RunData>& runs) {
         break;
       }
       const std::string label = distribution.client + (distribution.end_to_end ? " end to end" : " acknowledged");
-      Curve curve{distribution.end_to_end ? Stroke::dashed : Stroke::thick, colours.of(label), {}};
+      Curve curve{distribution.end_to_end ? Stroke::dashed : Stroke::thick, colours.of(distribution.client), {}};
       for (const LatencyCurve::Point& point : distribution.points) {
         if (point.seconds <= 0) continue;
         curve.points.push_back({point.rank, point.seconds});

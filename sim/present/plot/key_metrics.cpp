@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdio>
 #include <limits>
 #include <set>
 
 #include "core/base/stable_order.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/axis.hpp"
+#include "sim/present/plot/relevance.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -62,6 +65,8 @@ constexpr SummaryMetric kSummaryMetrics[] = {
     {"lost", "records", "records", nullptr, "lost", true},
     {"failed", "records", "records", nullptr, "failed", true},
     {"duplicated", "records", "records", nullptr, "duplicated", true},
+    {"duplicate output", "records", "effects", nullptr, "twice", true},
+    {"missing output", "records", "effects", nullptr, "missing", true},
     {"skipped", "records", "delivery", nullptr, "skipped", true},
     {"redelivered", "records", "delivery", nullptr, "redelivered", true},
     {"longest write outage", "s", "partitions", nullptr, "unavailable_s", false},
@@ -87,6 +92,18 @@ double summary_value(const SummaryMetric& metric, const JsonValue& result) {
 }
 
 }  // namespace
+
+std::string value_text(double value, const std::string& unit) {
+  if (std::isnan(value)) return "none";
+  if (unit == "s") return value == 0 ? "0" : short_seconds(value);
+  if (unit == "B") return size_text(std::llround(value));
+  if (unit == "%") return value_text(value, "") + " %";
+  if (unit == "records/s") return value_text(value, "") + "/s";
+  if (value >= 100 || value == std::round(value)) return grouped(std::llround(value));
+  char text[32];
+  std::snprintf(text, sizeof text, "%.3g", value);
+  return text;
+}
 
 std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>& runs) {
   std::vector<std::vector<std::string>> expected, lines;
@@ -119,7 +136,15 @@ std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
     for (const RunData& run : runs)
       metrics.back().values.push_back(number_of(run.result["shown_values"][label]["value"]));
   }
-  for (const SummaryMetric& metric : kSummaryMetrics) {
+  // The produce latency comes last, unless the scenario's lines ask about it.
+  const std::vector<std::string> lines = expressions_of(runs.front());
+  std::vector<SummaryMetric> summary{std::begin(kSummaryMetrics), std::end(kSummaryMetrics)};
+  const auto is_latency = [](const SummaryMetric& metric) {
+    return metric.subsection != nullptr && std::string_view{metric.subsection} == "produce";
+  };
+  if (std::none_of(lines.begin(), lines.end(), [](const std::string& line) { return line.starts_with("latency("); }))
+    stable_order(summary, [&](const auto& a, const auto& b) { return !is_latency(a) && is_latency(b); });
+  for (const SummaryMetric& metric : summary) {
     metrics.push_back({metric.label, metric.unit, {}});
     for (const RunData& run : runs) metrics.back().values.push_back(summary_value(metric, run.result));
   }

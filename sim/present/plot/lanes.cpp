@@ -82,12 +82,39 @@ bool is_within_stall(const JsonValue& pause, const std::vector<JsonValue>& findi
   });
 }
 
+struct ClientOutage {
+  std::string client;
+  double begin = 0, end = 0, shortest = 0, longest = 0;
+  std::set<std::string> partitions;
+};
+
+// The outages of a client's partitions count as one if they begin and end at almost the same times.
+void add_outage(ClientOutage outage, std::vector<ClientOutage>& outages) {
+  const double tolerance = outage.longest / 10;
+  for (ClientOutage& other : outages) {
+    if (other.client != outage.client || std::abs(other.begin - outage.begin) > tolerance ||
+        std::abs(other.end - outage.end) > tolerance)
+      continue;
+    other.begin = std::min(other.begin, outage.begin);
+    other.end = std::max(other.end, outage.end);
+    other.shortest = std::min(other.shortest, outage.shortest);
+    other.longest = std::max(other.longest, outage.longest);
+    // An outage without partitions affects all of them.
+    if (other.partitions.empty() || outage.partitions.empty())
+      other.partitions.clear();
+    else
+      other.partitions.merge(outage.partitions);
+    return;
+  }
+  outages.push_back(std::move(outage));
+}
+
 // Returns the outages of producers, or those of consumer groups, with the lengths that the summary prints.
 std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
   const JsonValue clients = run.result[writes ? "records" : "delivery"], partitions = run.result["partitions"];
   const std::vector<std::string> names = clients.keys();
   const bool several = names.size() > (writes ? 2 : 1);  // `records` also has the member `total`
-  std::vector<LaneEvent> events;
+  std::vector<ClientOutage> outages;
   const std::vector<JsonValue> findings = run.result["findings"].elements();
   for (const JsonValue& finding : findings) {
     const std::string client = finding["of"].string(), id = finding["message"]["id"].string();
@@ -96,13 +123,19 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
     const double begin = number_of(finding["from"]), end = number_of(finding["to"]),
                  length = number_of(finding["amount"]);
     if (!(begin <= end && length > 0)) continue;
-    std::string label = (several ? client + ": " : "") + short_seconds(length);
     const std::vector<std::string> affected = finding["partitions"].strings();
-    if (!affected.empty() && affected.size() < partitions.keys().size())
-      label += " (" + partitions_text({affected.begin(), affected.end()}) + ")";
-    events.push_back({begin, end, label});
+    add_outage({client, begin, end, length, length, {affected.begin(), affected.end()}}, outages);
   }
-  if (!writes || !events.empty()) return events;
+  std::vector<LaneEvent> events;
+  for (const ClientOutage& outage : outages) {
+    const std::string length = short_seconds(outage.longest);
+    std::string label =
+        (several ? outage.client + ": " : "") + (short_seconds(outage.shortest) == length ? "" : "up to ") + length;
+    if (!outage.partitions.empty() && outage.partitions.size() < partitions.keys().size())
+      label += " (" + partitions_text(outage.partitions) + ")";
+    events.push_back({outage.begin, outage.end, label});
+  }
+  if (!writes || run.result["findings"]) return events;
   // Results of earlier releases have no findings.
   for (const std::string& partition : partitions.keys())
     for (const JsonValue& window : partitions[partition]["windows"].elements())

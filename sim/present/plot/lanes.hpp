@@ -27,7 +27,7 @@ struct EventLane {
 std::vector<EventLane> lanes_of(const RunData& run);
 
 struct PlacedEvent {
-  LaneEvent event;  // the label is empty if there is no room for it
+  LaneEvent event;  // the label is empty if it does not fit
   std::size_t row = 0;
   double label_at = 0;  // the left end of the label, in seconds
 };

@@ -86,9 +86,9 @@ std::vector<Tick> thinned(const Axis& axis, double length, bool horizontal) {
   std::vector<Tick> ticks = axis.ticks;
   const auto fits = [&](std::size_t stride) {
     for (std::size_t i = stride; i < ticks.size(); i += stride) {
-      const double room =
+      const double min_distance =
           horizontal ? (text_width(ticks[i].label) + text_width(ticks[i - stride].label)) / 2 + 0.8 : 1.15;
-      if (std::abs(position(ticks[i].at) - position(ticks[i - stride].at)) < room) return false;
+      if (std::abs(position(ticks[i].at) - position(ticks[i - stride].at)) < min_distance) return false;
     }
     return true;
   };
@@ -109,11 +109,11 @@ class Placement {
     words_.number(0).number(0).number(0).text("none").end_row();
     ticks_.number(0).number(0).number(0).text("none").end_row();
     legend_.number(1).number(1).number(-1).number(-1).text("none").end_row();
-    const double room = widths_.picture - 2 * kMargin;
-    line(TextStyle::heading, widths_.picture / 2, kHeading, elide_end(chart.heading, room / kLarge));
+    const double max_width = widths_.picture - 2 * kMargin;
+    line(TextStyle::heading, widths_.picture / 2, kHeading, elide_end(chart.heading, max_width / kLarge));
     if (!chart.subheading.empty()) {
       used_ -= 0.5;
-      line(TextStyle::axis_name, widths_.picture / 2, kTitle, elide_end(chart.subheading, room / kSmall));
+      line(TextStyle::axis_name, widths_.picture / 2, kTitle, elide_end(chart.subheading, max_width / kSmall));
     }
     const double top = used_;
     const std::span<const Panel> panels{chart.panels};
@@ -179,10 +179,10 @@ class Placement {
   // The remark goes next to the centred axis name if it fits there, and otherwise below it.
   void add_remark() {
     if (chart_.remark.empty()) return;
-    const double room = widths_.right() - widths_.left;
-    if (named_axis_ && kSmall * (text_width(chart_.remark) + text_width(chart_.x_label) / 2) + 1 <= room / 2)
+    const double max_width = widths_.right() - widths_.left;
+    if (named_axis_ && kSmall * (text_width(chart_.remark) + text_width(chart_.x_label) / 2) + 1 <= max_width / 2)
       used_ -= kAxisName;
-    line(TextStyle::remark, widths_.right(), kAxisName, elide_end(chart_.remark, room / kSmall));
+    line(TextStyle::remark, widths_.right(), kAxisName, elide_end(chart_.remark, max_width / kSmall));
   }
 
   void add_row_texts(std::span<const Panel> row) {
@@ -194,11 +194,11 @@ class Placement {
     }
     double lines = 0;
     for (std::size_t column = 0; column < row.size(); ++column) {
-      const double x = widths_.left_of(column), room = widths_.panel + kColumnGap - 0.5;
+      const double x = widths_.left_of(column), max_width = widths_.panel + kColumnGap - 0.5;
       double offset = row[column].title.empty() ? 0 : kTitle;
-      if (offset > 0) text(TextStyle::title, x, used_ + kTitle / 2, elide_middle(row[column].title, room / kBold));
+      if (offset > 0) text(TextStyle::title, x, used_ + kTitle / 2, elide_middle(row[column].title, max_width / kBold));
       for (const std::string& note : row[column].notes) {
-        text(TextStyle::note, x, used_ + offset + kNote / 2, elide_end(note, room));
+        text(TextStyle::note, x, used_ + offset + kNote / 2, elide_end(note, max_width));
         offset += kNote;
       }
       lines = std::max(lines, offset);
@@ -268,9 +268,9 @@ class Placement {
 
 int palette_colour(std::size_t i) { return static_cast<int>(i % 7) + 1; }
 
-double note_room(const Chart& chart) { return Widths{chart}.panel; }
+double note_width(const Chart& chart) { return Widths{chart}.panel; }
 
-double label_room(const Chart& chart) { return note_room(chart) / kSmall; }
+double label_width(const Chart& chart) { return note_width(chart) / kSmall; }
 
 double spare_lines(const Chart& chart) { return kHeight / chart.zoom - Placement{chart, 1, kMinPanelHeight}.used(); }
 

@@ -97,9 +97,9 @@ struct Chart {
 };
 
 /// Returns the width of each panel in ems of the font of Panel::labels.
-double label_room(const Chart& chart);
+double label_width(const Chart& chart);
 /// Returns the width of each panel in ems of the font of Panel::notes.
-double note_room(const Chart& chart);
+double note_width(const Chart& chart);
 /// Returns the lines of text that remain free on a 16:9 slide. If this is negative, the picture is higher than a slide.
 double spare_lines(const Chart& chart);
 

@@ -2,13 +2,12 @@
 // quantities and the measured values. Many runs are compared as bars.
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 
-#include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/plots.hpp"
 #include "sim/present/plot/relevance.hpp"
+#include "sim/present/plot/value_rows.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -40,7 +39,7 @@ void add_quantity_row(QuantityPlot quantity, const std::vector<RunData>& runs, C
   first.caption = quantity.title + (quantity.remark.empty() ? "" : " (" + quantity.remark + ")");
   first.y_label = quantity.unit;
   if (quantity.x) first.x_label = "percentile";
-  const double width = note_room(chart);
+  const double width = note_width(chart);
   for (std::size_t r = 0; r < runs.size(); ++r) {
     Panel& panel = quantity.panels[r];
     panel.x = quantity.x;
@@ -57,8 +56,9 @@ void add_quantity_row(QuantityPlot quantity, const std::vector<RunData>& runs, C
 
 // Adds a row without a frame that lists at most `max_lines` lines of values for each run.
 void add_values(const std::vector<std::vector<std::string>>& values, double max_lines, Chart& chart) {
-  const double width = label_room(chart);
+  const double width = label_width(chart);
   const auto columns = static_cast<std::size_t>(std::max(1.0, width / kValueColumnWidth));
+  const bool continued = !chart.panels.back().framed && chart.panels.back().x;  // it follows the drawn values
   std::size_t lines = 0;
   for (const std::vector<std::string>& of_run : values)
     lines = std::max(lines, (of_run.size() + columns - 1) / columns);
@@ -69,7 +69,7 @@ void add_values(const std::vector<std::vector<std::string>>& values, double max_
     panel.framed = false;
     panel.x = Axis{0, static_cast<double>(columns), false, {}};
     panel.height = kValueLine * static_cast<double>(lines);
-    panel.rows.push_back({kValueLine / 2, "measured"});
+    panel.rows.push_back({kValueLine / 2, continued ? "also" : "measured"});
     for (std::size_t i = 0; i < std::min(of_run.size(), lines * columns); ++i) {
       const std::size_t column = i / lines, row = i % lines;
       panel.labels.push_back({static_cast<double>(column), kValueLine * (static_cast<double>(row) + 0.5),
@@ -108,37 +108,35 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
     chart.x = time_axis(std::max(active * 1.3, chart.x.high / 20));
   }
   chart.panels = {empty_strip()};
-  chart.panels = strips_of(runs, chart.x.high, label_room(chart));
+  chart.panels = strips_of(runs, chart.x.high, label_width(chart));
   for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].title = name_of(runs, runs[r]);
-  const std::vector<std::vector<std::string>> values = measured_lines(runs);
+  const std::vector<ValueRow> drawn = value_rows(runs);
+  std::vector<std::vector<std::string>> values = measured_lines(runs);
+  for (std::vector<std::string>& of_run : values)
+    for (const ValueRow& row : drawn)
+      std::erase_if(of_run, [&](const std::string& line) { return line.starts_with(row.label + ": "); });
   std::size_t rows = 0;
   for (const QuantityPlot& quantity : quantities) {
     Chart larger = chart;
     add_quantity_row(quantity, runs, larger);
     Chart complete = larger;
+    add_value_rows(drawn, complete);
     add_values(values, kMinValueLines, complete);
     if (rows > 0 && spare_lines(complete) < 0) break;
     chart = std::move(larger);
     ++rows;
   }
-  // Without curves, the events still need their time axis.
-  if (rows == 0)
-    for (Panel& strip : chart.panels) strip.framed = true;
+  // Without curves over time, the events need their own time axis.
+  if (rows == 0 || (chart.panels[runs.size()].x && !chart.panels.front().bars.empty()))
+    for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].framed = true;
+  add_value_rows(drawn, chart);
   const double free_lines = (spare_lines(chart) - 0.5) / kValueLine;
   add_values(values,
-             rows == 0 ? free_lines : std::min({kMaxValueLines, free_lines, std::max(kMinValueLines, free_lines / 2)}),
+             rows == 0 ? free_lines
+                       : std::min({kMaxValueLines, free_lines,
+                                   std::max(kMinValueLines, free_lines / (drawn.empty() ? 2 : 4))}),
              chart);
   return chart;
-}
-
-std::string value_text(double value, const std::string& unit) {
-  if (std::isnan(value)) return "none";
-  if (unit == "s") return value == 0 ? "0" : short_seconds(value);
-  if (unit == "B") return size_text(std::llround(value));
-  if (value >= 100 || value == std::round(value)) return grouped(std::llround(value));
-  char text[32];
-  std::snprintf(text, sizeof text, "%.3g", value);
-  return text;
 }
 
 // Each metric is a column, and each run a row. With very many runs, only some rows have labels.

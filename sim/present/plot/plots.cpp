@@ -77,7 +77,7 @@ Chart time_chart(const std::vector<RunData>& runs, const std::string& title) {
 void stack_runs(std::span<const RunData> runs, std::vector<Panel> panels, Chart& chart) {
   chart.panels = panels;
   chart.panels.push_back(empty_strip());
-  const double width = label_room(chart);
+  const double width = label_width(chart);
   chart.panels.clear();
   for (std::size_t r = 0; r < runs.size(); ++r) {
     chart.panels.push_back(strips_of(runs.subspan(r, 1), chart.x.high, width).front());
@@ -104,7 +104,8 @@ std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const cha
 std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
   std::vector<Plot> plots{{"overview", lay_out(overview_chart(runs))}};
   std::vector<QuantityPlot> quantities;
-  for (const auto quantity : {durability, produce_latency, consumer_lag, throughput, delivery, log_offsets})
+  for (const auto quantity :
+       {durability, produce_latency, consumer_lag, throughput, delivery, pipeline_output, log_offsets})
     quantities.push_back(quantity(runs));
   const Axis x = time_chart(runs, "").x;
   for (std::size_t first = 0; first < runs.size(); first += kRunsPerPage) {

@@ -2,13 +2,38 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
+#include <set>
 
 namespace kafkasim::sim {
+
+namespace {
+
+// Vermilion comes last, because it also marks lost and skipped records.
+constexpr int kCurveColours[] = {Palette::blue,  Palette::green, Palette::purple,   Palette::orange,
+                                 Palette::black, Palette::sky,   Palette::vermilion};
+
+}  // namespace
 
 int Colours::of(const std::string& name) {
   const auto index = static_cast<std::size_t>(std::find(names_.begin(), names_.end(), name) - names_.begin());
   if (index == names_.size()) names_.push_back(name);
-  return palette_colour(index);
+  return kCurveColours[index % std::size(kCurveColours)];
+}
+
+Colours client_colours(const std::vector<RunData>& runs) {
+  Colours colours;
+  std::set<std::string> names;
+  for (const char* ending : {" acked", " delivered"})
+    for (const RunData& run : runs)
+      for (const Csv* series : {&run.throughput, &run.records})
+        for (const std::string& name : clients_with_column(*series, ending)) {
+          colours.of(name);
+          names.insert(name);
+          // The sum of a producer's instances has a curve of its own.
+          names.insert(name.substr(0, name.find('/')));
+        }
+  return names.size() <= std::size(kCurveColours) ? colours : Colours{};
 }
 
 std::vector<std::string> clients_with_column(const Csv& series, std::string_view ending) {

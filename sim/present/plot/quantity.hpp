@@ -19,12 +19,13 @@ struct QuantityPlot {
   Axis y{};
   std::optional<Axis> x{};  // empty for the simulated time
   std::string remark{};     // says what the panels omit
-  std::string footnote{};   // explains the curves; the overview has no room for it
+  std::string footnote{};   // explains the curves; the overview omits it
 };
 
 /// Defined in record_quantities.cpp.
 QuantityPlot durability(const std::vector<RunData>& runs);
 QuantityPlot delivery(const std::vector<RunData>& runs);
+QuantityPlot pipeline_output(const std::vector<RunData>& runs);
 QuantityPlot consumer_lag(const std::vector<RunData>& runs);
 QuantityPlot log_offsets(const std::vector<RunData>& runs);
 /// Defined in rate_quantities.cpp.
@@ -43,6 +44,9 @@ class Colours {
  private:
   std::vector<std::string> names_;
 };
+
+/// Returns colours in which a client looks the same in all quantities, if the runs have few enough clients.
+Colours client_colours(const std::vector<RunData>& runs);
 
 /// Returns the clients whose columns have this ending, such as "checkout" for "checkout p99_ms".
 std::vector<std::string> clients_with_column(const Csv& series, std::string_view ending);

@@ -25,15 +25,27 @@ void smooth(Curve& curve, std::size_t samples) {
   curve.points = std::move(merged);
 }
 
-// Returns the value that three quarters of the positive values do not exceed, or 0 if there is none.
+// Returns the value that three quarters of a panel's positive values do not exceed, or 0 if there is none. The panel
+// with the highest such value counts, so that a slow run does not clip a fast one.
 double typical_rate(const std::vector<Panel>& panels) {
-  std::vector<double> values;
-  for (const Panel& panel : panels)
+  double typical = 0;
+  for (const Panel& panel : panels) {
+    std::vector<double> values;
     for (const Curve& curve : panel.curves)
       for (const Curve::Point& point : curve.points)
         if (point.y > 0) values.push_back(point.y);
-  std::sort(values.begin(), values.end());
-  return values.empty() ? 0 : values[values.size() * 3 / 4];
+    std::sort(values.begin(), values.end());
+    if (!values.empty()) typical = std::max(typical, values[values.size() * 3 / 4]);
+  }
+  return typical;
+}
+
+// A line needs two adjacent samples. If a curve has none, its samples become squares, so that it remains visible.
+Curve visible(Curve curve) {
+  const auto joined = [](const Curve::Point& a, const Curve::Point& b) { return !std::isnan(a.y + b.y); };
+  if (std::adjacent_find(curve.points.begin(), curve.points.end(), joined) == curve.points.end())
+    curve.kind = Stroke::square;
+  return curve;
 }
 
 }  // namespace
@@ -41,7 +53,7 @@ double typical_rate(const std::vector<Panel>& panels) {
 QuantityPlot produce_latency(const std::vector<RunData>& runs) {
   QuantityPlot quantity{"latency", "Produce latency", "latency"};
   double low = std::numeric_limits<double>::infinity();
-  Colours colours;
+  Colours colours = client_colours(runs);
   for (const RunData& run : runs) {
     std::vector<std::string> producers = clients_with_column(run.latency, " p99_ms");
     if (producers.size() > kMaxProducers) quantity.remark = subset_remark(kMaxProducers, producers.size(), "producers");
@@ -60,8 +72,10 @@ QuantityPlot produce_latency(const std::vector<RunData>& runs) {
             {maximum.points[i].x, p99.points[i].y, maximum.points[i].y, single ? Palette::pale_vermilion : colour});
         if (median.points[i].y > 0) low = std::min(low, median.points[i].y);
       }
-      if (single) add_curve(panel, median, "median");
-      add_curve(panel, p99, single ? "p99" : name + " p99");
+      if (std::count_if(median.points.begin(), median.points.end(), [](const auto& point) { return point.y == 0; }) > 1)
+        panel.notes = {"a latency of 0 is below the axis"};
+      if (single) add_curve(panel, visible(median), "median");
+      add_curve(panel, visible(p99), single ? "p99" : name + " p99");
       add_curve(panel, maximum, single ? "max" : name + " max");
     }
   }
@@ -73,7 +87,7 @@ QuantityPlot produce_latency(const std::vector<RunData>& runs) {
 
 QuantityPlot throughput(const std::vector<RunData>& runs) {
   QuantityPlot quantity{"throughput", "Throughput", "records/s"};
-  Colours colours;
+  Colours colours = client_colours(runs);
   for (const RunData& run : runs) {
     const Csv& series = run.throughput;
     Panel& panel = quantity.panels.emplace_back();
@@ -83,10 +97,14 @@ QuantityPlot throughput(const std::vector<RunData>& runs) {
       add_curve(panel, curve_of(series, name + " sent", Stroke::wide, Palette::grey),
                 sent.size() == 1 ? name + " sent" : "sent");
     std::size_t total = 0;
-    for (const auto& [ending, word] : {std::pair{" acked", " acknowledged"}, std::pair{" delivered", " delivered"}})
-      for (const std::string& name : clients_with_column(series, ending))
-        if (++total <= kMaxRates)
-          add_curve(panel, curve_of(series, name + ending, Stroke::thick, colours.of(name + ending)), name + word);
+    // Rates are often equal, so later curves are thinner or dashed.
+    for (const std::string& name : clients_with_column(series, " acked"))
+      if (++total <= kMaxRates)
+        add_curve(panel, curve_of(series, name + " acked", total == 1 ? Stroke::thick : Stroke::thin, colours.of(name)),
+                  name + " acknowledged");
+    for (const std::string& name : clients_with_column(series, " delivered"))
+      if (++total <= kMaxRates)
+        add_curve(panel, curve_of(series, name + " delivered", Stroke::dashed, colours.of(name)), name + " delivered");
     if (total > kMaxRates) quantity.remark = subset_remark(kMaxRates, total, "curves");
   }
   const double typical = typical_rate(quantity.panels);

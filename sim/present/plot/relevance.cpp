@@ -11,6 +11,7 @@ namespace {
 
 // The points that a quantity gets for each sign of relevance.
 constexpr double kShown = 4, kExpected = 2, kExpectedZero = 0.5, kMaxForLines = 7, kDiffers = 2;
+constexpr double kShownWinsTies = 0.25;
 constexpr double kFindingOfRecords = 5, kFindingOfDelay = 3;
 constexpr double kMinShare = 0.3;            // of the highest score
 constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and latencies are noise
@@ -22,10 +23,13 @@ struct Topic {
   std::string_view producer_problems, group_problems;  // kinds of findings
   double finding = kFindingOfDelay;
   bool needs_traffic = false;
+  double base = 0;  // the points for having any data
 };
 
 // Equal scores keep this order.
 constexpr Topic kTopics[] = {
+    // This quantity has data only if output is duplicated or missing.
+    {pipeline_output, "effects", "", "", 0, false, kFindingOfRecords + kMaxForLines},
     {durability,
      "lost duplicated reordered reordered_by_key failed failed_in_log lost_unacked acked in_log indeterminate",
      "lost duplicated reordered failed uncertain", "", kFindingOfRecords},
@@ -80,8 +84,12 @@ double score_of_lines(const Topic& topic, const std::vector<RunData>& runs) {
     }
   }
   double score = 0;
-  for (const auto& [metric, weight] : weights) score += weight;
-  return std::min(score, kMaxForLines);
+  bool shown = false;
+  for (const auto& [metric, weight] : weights) {
+    score += weight;
+    shown = shown || weight == kShown;
+  }
+  return std::min(score, kMaxForLines) + (shown ? kShownWinsTies : 0);
 }
 
 bool has_finding(const Topic& topic, const RunData& run) {
@@ -121,12 +129,12 @@ std::vector<QuantityPlot> relevant_quantities(const std::vector<RunData>& runs) 
   std::vector<std::pair<double, std::size_t>> scores;  // with the index of the candidate
   for (const Topic& topic : kTopics) {
     QuantityPlot quantity = topic.quantity(runs);
-    if (quantity.panels.empty() || (topic.needs_traffic && !traffic)) continue;
+    const double lines = score_of_lines(topic, runs);
+    if (quantity.panels.empty() || (topic.needs_traffic && !traffic && lines < kShown)) continue;
     const bool found =
         std::any_of(runs.begin(), runs.end(), [&](const RunData& run) { return has_finding(topic, run); });
-    scores.emplace_back(
-        score_of_lines(topic, runs) + (found ? topic.finding : 0) + (runs_differ(quantity) ? kDiffers : 0),
-        candidates.size());
+    scores.emplace_back(topic.base + lines + (found ? topic.finding : 0) + (runs_differ(quantity) ? kDiffers : 0),
+                        candidates.size());
     candidates.push_back(std::move(quantity));
   }
   stable_order(scores, [](const auto& a, const auto& b) { return a.first > b.first; });

@@ -69,6 +69,7 @@ bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<Brok
 CountRecorder::CountRecorder(const World& world) {
   const View view{world};
   add_kafka_clients(view);
+  add_queue_producers(view);
   add_queue_consumers(view);
   add_offsets(view);
 }
@@ -88,12 +89,26 @@ void CountRecorder::add_kafka_clients(const View& view) {
     subject.group = group.name;
     for (const char* metric : {"delivered", "processed", "redelivered"})
       records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
-    records_.push_back(
-        {group.name + " processed_out_of_order", metric_probe(work_names(), "processed_out_of_order", subject)});
+    for (const char* metric : {"processed_out_of_order", "never_processed"})
+      records_.push_back({group.name + " " + metric, metric_probe(work_names(), metric, subject)});
     backlog_.push_back({group.name, [&group, unread = metric_probe(group_names(), "unread", subject),
                                      polled = metric_probe(work_names(), "in_hand", subject)](const View& now) {
                           return unread(now).value_or(0) + polled(now).value_or(0) + awaiting_redelivery(now, group);
                         }});
+  }
+}
+
+void CountRecorder::add_queue_producers(const View& view) {
+  const Scenario& scenario = view.scenario();
+  Subject subject;
+  for (std::size_t i = 0; i < scenario.senders.size(); ++i) {
+    subject.number = static_cast<std::int64_t>(i);
+    const SenderSpec& sender = scenario.senders[i];
+    for (const char* metric : {"acked", "failed"})
+      records_.push_back({sender.name + " " + metric, metric_probe(queue_names(), metric, subject)});
+    // The metric counts a message once for each queue that lost it, so another queue may still have it.
+    records_.push_back({sender.name + (sender.queues.size() > 1 ? " lost_copies" : " lost"),
+                        metric_probe(queue_names(), "lost", subject)});
   }
 }
 
@@ -192,6 +207,11 @@ std::vector<std::pair<std::string, std::string>> CountRecorder::finish(const Wor
     add_dated(name + " reordered", producer.all.reordered);
   }
   for (const auto& [name, group] : verdict.groups) add_dated(name + " skipped", group.all.skipped);
+  for (const auto& [name, pipeline] : verdict.pipelines) {
+    add_dated(name + " effects_once", pipeline.once);
+    add_dated(name + " effects_twice", pipeline.twice);
+    add_dated(name + " effects_missing", pipeline.missing);
+  }
   return {{"backlog.csv", csv(backlog_)},
           {"records.csv", csv(records_)},
           {"offsets.csv", csv(offsets_)},

@@ -39,6 +39,7 @@ class CountRecorder : public EventObserver {
   };
 
   void add_kafka_clients(const View& view);
+  void add_queue_producers(const View& view);
   void add_queue_consumers(const View& view);
   void add_offsets(const View& view);
   void add_dated(std::string name, const DatedCount& count);

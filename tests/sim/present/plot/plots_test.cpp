@@ -8,6 +8,7 @@
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/relevance.hpp"
+#include "sim/present/plot/value_rows.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
@@ -38,14 +39,20 @@ timeline: [{ at: 8s, slow: g, process: 100ms, for: 10s }]
 show: [max(position_lag(g))]
 )";
 
-std::vector<RunData> runs_of(const std::string& scenario) {
+// `source` is a scenario file or the name of a lesson.
+std::vector<RunData> runs_from(const std::string& source) {
   const testing::Scratch folder;
-  const testing::CliResult run = testing::run_cli({"run", folder.write(scenario), "--out", folder.path("out")});
+  const testing::CliResult run = testing::run_cli({"run", source, "--out", folder.path("out")});
   INFO(run.out << run.err);
   REQUIRE(run.code == 0);
   std::vector<RunData> runs;
   for (const std::string& name : run_folders(folder.path("out"))) runs.push_back(read_run(folder.path("out"), name));
   return runs;
+}
+
+std::vector<RunData> runs_of(const std::string& scenario) {
+  const testing::Scratch folder;
+  return runs_from(folder.write(scenario));
 }
 
 const std::vector<RunData>& crash_runs() {
@@ -155,6 +162,75 @@ TEST_CASE("the overview starts with the loss, and lists only single measured val
   const std::vector<std::string> lines = measured_lines({crash_run("acks-all")}).front();
   REQUIRE(lines.size() == 2);
   CHECK(lines.back() == "lost(p): 0");
+}
+
+TEST_CASE("the output of a pipeline leads the overview, and ends with the counts of result.json", "[plot]") {
+  const std::vector<RunData> runs = runs_from("one-crash-three-promises");
+  for (const RunData& run : runs)
+    for (const std::string effect : {"once", "twice", "missing"})
+      CHECK(final_value(run.records, "biller effects_" + effect) == number_of(run.result["effects"]["biller"][effect]));
+  CHECK(relevant_quantities(runs).front().name == "effects");
+  CHECK(pipeline_output(crash_runs()).panels.empty());
+}
+
+TEST_CASE("the producers of queues have series, and the bars of one unit are proportional", "[plot]") {
+  const std::vector<RunData> runs = runs_from("the-power-fails");
+  const JsonValue producers = runs.front().result["queues"]["producers"];
+  REQUIRE_FALSE(producers.keys().empty());
+  for (const std::string& name : producers.keys())
+    CHECK(final_value(runs.front().records, name + " acked") == number_of(producers[name]["acked"]));
+  const std::vector<ValueRow> rows = value_rows(runs);
+  REQUIRE(rows.size() == 8);
+  Chart chart;
+  add_value_rows(rows, chart);
+  const std::vector<Box>& bars = chart.panels.front().boxes;
+  std::size_t bar = 0;
+  for (const ValueRow& row : rows) {
+    if (row.numbers.front() == 0) continue;
+    const Box& box = bars.at(bar++);
+    CHECK((box.right - box.left) / (bars.front().right - bars.front().left) == Approx(row.numbers.front() / 1000));
+  }
+  CHECK(spare_lines(overview_chart(runs)) >= 0);
+}
+
+TEST_CASE("of many groups, the plot shows those that the scenario names", "[plot]") {
+  const Panel panel = delivery(runs_from("a-late-reader")).panels.front();
+  CHECK(has_entry(panel, "audit processed"));
+  CHECK(has_entry(panel, "rabbit-audit processed"));
+  CHECK(highest(std::vector<Panel>{panel}) == 1000);
+}
+
+TEST_CASE("a list of records becomes boxes, and a repeated value has another colour", "[plot]") {
+  const std::vector<ValueRow> rows = value_rows(runs_from("P06-the-application-sends-again"));
+  REQUIRE(rows.size() == 1);
+  CHECK(rows.front().lists.front() == std::vector<std::string>{"r0", "r0"});
+  Chart chart;
+  add_value_rows(rows, chart);
+  CHECK(chart.panels.front().boxes.at(0).colour != chart.panels.front().boxes.at(1).colour);
+}
+
+TEST_CASE("waiting for linger.ms is no write outage", "[plot]") {
+  const std::vector<RunData> runs = runs_of(R"(
+name: linger
+duration: 20s
+topics: { t: { partitions: 1 } }
+producers: { p: { topic: t, rate: 5/s, config: { linger.ms: 3s } } }
+)");
+  CHECK(lane_events(runs.front(), "write outages").empty());
+}
+
+TEST_CASE("a client has the same colour in all quantities", "[plot]") {
+  const std::vector<RunData> runs = runs_of(R"(
+name: two producers
+duration: 5s
+topics: { t: { partitions: 1 } }
+producers: { z: { topic: t, rate: 50/s }, a: { topic: t, rate: 50/s } }
+)");
+  for (const auto quantity : {durability, produce_latency, throughput, percentiles}) {
+    const QuantityPlot plot = quantity(runs);
+    for (const LegendEntry& entry : plot.panels.front().legend)
+      if (entry.text.starts_with("z ")) CHECK(entry.colour == client_colours(runs).of("z"));
+  }
 }
 
 TEST_CASE("any number of runs fits one overview, and the other plots get more pages", "[plot]") {

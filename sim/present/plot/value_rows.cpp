@@ -1,0 +1,172 @@
+#include "sim/present/plot/value_rows.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <optional>
+
+#include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/quantity.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxRowsOfOneRun = 8, kMaxRowsOfSeveralRuns = 4;
+constexpr double kRowLabelLine = 1.2;  // height of a label above its row
+
+// Returns the items of the line "LABEL: [a, b]", or nothing if there is no such line with a flat list.
+std::optional<std::vector<std::string>> list_items(const std::vector<std::string>& lines, const std::string& label) {
+  const std::string start = label + ": [";
+  const auto line =
+      std::find_if(lines.begin(), lines.end(), [&](const std::string& text) { return text.starts_with(start); });
+  if (line == lines.end() || line->find_first_of("[]\"", start.size()) != line->size() - 1) return std::nullopt;
+  std::vector<std::string> items;
+  for (std::size_t begin = start.size(); begin + 1 < line->size();) {
+    const std::size_t end = std::min(line->find(", ", begin), line->size() - 1);
+    items.push_back(line->substr(begin, end - begin));
+    begin = end + 2;
+  }
+  return items;
+}
+
+std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
+  const std::vector<std::vector<std::string>> lines = measured_lines(runs);
+  std::vector<ValueRow> rows;
+  for (const std::string& line : lines.front()) {
+    ValueRow row{line.substr(0, line.rfind(": ["))};
+    const bool records =
+        row.label.starts_with("values(") || row.label.starts_with("read(") || row.label.starts_with("offsets(");
+    if (!records && !runs.front().result["shown"][row.label]) continue;
+    for (const std::vector<std::string>& of_run : lines)
+      if (auto items = list_items(of_run, row.label)) row.lists.push_back(std::move(*items));
+    if (row.lists.size() == runs.size()) rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
+bool varies(const ValueRow& row) {
+  return std::any_of(row.numbers.begin(), row.numbers.end(), [&](double number) {
+    return value_text(number, row.unit) != value_text(row.numbers.front(), row.unit);
+  });
+}
+
+double longest_bar(const ValueRow& row) {
+  double longest = 0;
+  for (const double number : row.numbers) longest = std::fmax(longest, number);
+  return longest;
+}
+
+// Numbers of one unit share a scale. Between runs, a row gets its own scale if its bars would be too short to compare.
+void assign_scales(std::vector<ValueRow>& rows) {
+  constexpr double kMinShare = 0.05;  // of the longest bar
+  std::map<std::string, double> longest;
+  for (const ValueRow& row : rows) longest[row.unit] = std::max(longest[row.unit], longest_bar(row));
+  std::erase_if(rows, [&](const ValueRow& row) { return longest[row.unit] == 0; });
+  for (ValueRow& row : rows)
+    row.scale = varies(row) && longest_bar(row) < kMinShare * longest[row.unit] ? "row " + row.label : row.unit;
+}
+
+std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
+  std::vector<ValueRow> rows;
+  const JsonValue shown = runs.front().result["shown_values"];
+  for (const std::string& label : shown.keys()) {
+    ValueRow row{label};
+    for (const RunData& run : runs) {
+      const JsonValue line = run.result["shown_values"][label];
+      const double number = line["value"].string().empty() ? number_of(line["value"]) : std::nan("");
+      if (number >= 0) row.unit = line["unit"].string();
+      if (number >= 0 || run.result["shown"][label].string() == "none") row.numbers.push_back(number);
+    }
+    if (row.numbers.size() < runs.size()) continue;
+    if (row.unit.empty()) row.unit = shown[label]["unit"].string();
+    rows.push_back(std::move(row));
+  }
+  assign_scales(rows);
+  std::map<std::string, std::size_t> rows_of_scale;
+  for (const ValueRow& row : rows) ++rows_of_scale[row.scale];
+  std::erase_if(rows, [&](const ValueRow& row) { return !varies(row) && rows_of_scale[row.scale] < 2; });
+  return rows;
+}
+
+// Draws the items from left to right in `area`, and counts those that do not fit. Returns whether a value repeats.
+bool draw_items(const std::vector<std::string>& items, const Box& area, Panel& panel) {
+  constexpr double kPadding = 0.6, kGap = 0.3, kMaxItemWidth = 12, kRestWidth = 5.5;  // ems
+  const double y = (area.top + area.bottom) / 2;
+  if (items.empty()) panel.labels.push_back({area.left, y, "(empty)"});
+  bool repeats = false;
+  double x = area.left;
+  for (auto item = items.begin(); item != items.end(); ++item) {
+    const std::string text = elide_middle(*item, kMaxItemWidth);
+    const double right = x + text_width(text) + 2 * kPadding;
+    if (right > area.right - (item + 1 == items.end() ? 0 : kRestWidth)) {
+      panel.labels.push_back({x, y, std::to_string(items.end() - item) + " more"});
+      break;
+    }
+    const bool repeated = std::find(items.begin(), item, *item) != item;
+    repeats = repeats || repeated;
+    panel.boxes.push_back({x, right, area.bottom, area.top, repeated ? Palette::pale_vermilion : Palette::pale_blue});
+    panel.labels.push_back({x + kPadding, y, text});
+    x = right + kGap;
+  }
+  return repeats;
+}
+
+void draw_number(const ValueRow& row, std::size_t run, const std::vector<ValueRow>& rows, Box area, Panel& panel) {
+  double high = 0, text = 0;
+  for (const ValueRow& other : rows)
+    for (const double number : other.numbers) {
+      if (other.scale == row.scale) high = std::fmax(high, number);
+      text = std::max(text, text_width(value_text(number, other.unit)) + 1);
+    }
+  const double number = row.numbers[run];
+  area.right = area.left + (number > 0 ? (area.right - area.left - text) * number / high : 0);
+  if (number > 0) panel.boxes.push_back(area);
+  panel.bars.push_back({area.left, area.bottom, area.top, Palette::grey});
+  panel.labels.push_back({area.right + 0.4, (area.top + area.bottom) / 2, value_text(number, row.unit)});
+}
+
+}  // namespace
+
+std::vector<ValueRow> value_rows(const std::vector<RunData>& runs) {
+  std::vector<ValueRow> rows = number_rows(runs);
+  for (ValueRow& row : list_rows(runs)) rows.push_back(std::move(row));
+  rows.resize(std::min(rows.size(), runs.size() == 1 ? kMaxRowsOfOneRun : kMaxRowsOfSeveralRuns));
+  return rows;
+}
+
+// A single run has each label to the left of its row. Several runs share one label above the row.
+void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart) {
+  if (rows.empty()) return;
+  const bool single = chart.columns == 1;
+  const double width = label_width(chart), above = single ? 0 : kRowLabelLine;
+  const double pitch = above + (rows.size() <= (single ? 4U : 2U) ? 2.1 : 1.5);
+  const double max_label = single ? width * 0.55 : width * static_cast<double>(chart.columns);
+  double left = 0;
+  for (const ValueRow& row : rows) left = single ? std::max(left, std::min(text_width(row.label), max_label) + 1) : 0;
+  const std::size_t first = chart.panels.size();
+  bool repeats = false;
+  for (std::size_t run = 0; run < chart.columns; ++run) {
+    Panel& panel = chart.panels.emplace_back();
+    panel.framed = false;
+    panel.x = Axis{0, width, false, {}};
+    panel.height = pitch * static_cast<double>(rows.size());
+    panel.rows.push_back({0, ""});
+    Colours colours;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const ValueRow& row = rows[i];
+      const double top = pitch * static_cast<double>(i);
+      Box area{left, width, top + pitch - 0.2, top + above + 0.1};
+      if (run == 0) panel.labels.push_back({0, top + (single ? pitch : above) / 2, elide_middle(row.label, max_label)});
+      if (row.lists.empty()) {
+        area.colour = colours.of(row.scale);
+        draw_number(row, run, rows, area, panel);
+      } else {
+        repeats = draw_items(row.lists[run], area, panel) || repeats;
+      }
+    }
+  }
+  chart.panels[first].caption = "Measured values";
+  if (repeats) chart.panels[first].legend = {{Stroke::square, Palette::pale_vermilion, "repeated value"}};
+}
+
+}  // namespace kafkasim::sim
