@@ -7,13 +7,15 @@ set datafile commentschars ''
 points = (format eq 'svg' ? 20 : 22.5) * zoom
 font_of(size) = sprintf('DejaVu Sans,%.1f', size)
 if (format eq 'svg') {
-  set terminal svg size 1280,720 * height dynamic font font_of(points) background rgb 'white' noenhanced
+  set terminal svg size 1280,720 * height dynamic linewidth 0.7 font font_of(points) background rgb 'white' noenhanced
 } else {
   set terminal pngcairo size 1920,1080 * height font font_of(points) background rgb 'white' noenhanced
 }
 set output 'picture'
 small = font_of(points * 0.85)
-bold = sprintf('DejaVu Sans:Bold,%.1f', points)
+bold = sprintf(format eq 'svg' ? 'DejaVu Sans Bold,%.1f' : 'DejaVu Sans:Bold,%.1f', points)
+# The SVG terminal draws symbols about three times as large as the PNG terminal.
+symbol_scale = format eq 'svg' ? 0.35 : 1
 heading = font_of(points * 1.15)
 # Okabe and Ito's palette, told apart by colour-blind people too; then grey and pale colours for backgrounds.
 array palette[12] = [0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9, 0x000000, 0xF0E442, 0xBBBBBB, 0xEDB08A, \

@@ -37,8 +37,16 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
     const bool records =
         row.label.starts_with("values(") || row.label.starts_with("read(") || row.label.starts_with("offsets(");
     if (!records && !runs.front().result["shown"][row.label]) continue;
-    for (const std::vector<std::string>& of_run : lines)
-      if (auto items = list_items(of_run, row.label)) row.lists.push_back(std::move(*items));
+    for (std::size_t r = 0; r < runs.size(); ++r) {
+      std::optional<std::vector<std::string>> items = list_items(lines[r], row.label);
+      if (!items) break;
+      // Only a line of `show` has its items as JSON, in which an item can contain a comma.
+      if (const JsonValue list = runs[r].result["shown_values"][row.label]["value"]; !list.elements().empty()) {
+        items->clear();
+        for (const JsonValue& item : list.elements()) items->push_back(item.text());
+      }
+      row.lists.push_back(std::move(*items));
+    }
     if (row.lists.size() == runs.size()) rows.push_back(std::move(row));
   }
   return rows;
@@ -58,12 +66,12 @@ double longest_bar(const ValueRow& row) {
 
 // Numbers of one unit share a scale. Between runs, a row gets its own scale if its bars would be too short to compare.
 void assign_scales(std::vector<ValueRow>& rows) {
-  constexpr double kMinShare = 0.05;  // of the longest bar
+  constexpr double kMinLength = 0.05;  // of the longest bar
   std::map<std::string, double> longest;
   for (const ValueRow& row : rows) longest[row.unit] = std::max(longest[row.unit], longest_bar(row));
   std::erase_if(rows, [&](const ValueRow& row) { return longest[row.unit] == 0; });
   for (ValueRow& row : rows)
-    row.scale = varies(row) && longest_bar(row) < kMinShare * longest[row.unit] ? "row " + row.label : row.unit;
+    row.scale = varies(row) && longest_bar(row) < kMinLength * longest[row.unit] ? "row " + row.label : row.unit;
 }
 
 std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {

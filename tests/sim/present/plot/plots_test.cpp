@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/common/util/files.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
@@ -258,6 +259,8 @@ TEST_CASE("plot lists the overview first", "[plot]") {
   REQUIRE(testing::run_cli({"run", file, "--out", folder.path("out")}).code == 0);
   CHECK(testing::run_cli({"plot", folder.path("out")}).out.starts_with(folder.path("out/overview.svg")));
   CHECK(std::filesystem::exists(folder.path("out/overview.png")));
+  // An SVG viewer knows no font family with a style in its name.
+  CHECK(read_file(folder.path("out/overview.svg")).find("Sans:Bold") == std::string::npos);
 }
 
 }  // namespace kafkasim::sim
