@@ -65,7 +65,7 @@ do for [p = 1:panels] {
   if (y_log[p]) { set logscale y }
   set ytics () scale 0
   if (framed[p]) {
-    set xtics () scale 0.6 nomirror out
+    set xtics () scale 0.6 nomirror out offset 0, (format eq 'svg' ? 0.45 : 0)
     set border 3
     set grid ytics lt 1 lc rgb '#e2e2e2' lw 1.2
   } else {
