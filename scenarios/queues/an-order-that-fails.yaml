@@ -41,6 +41,7 @@ expect:
 show:
   - orders processed out of 1,000, Kafka: processed(kafka)
   - ... classic queue, one worker, prefetch 1: processed(alone-work)
+  - ... classic queue, two workers: processed(classic-work)
   - deliveries of the failing order, classic queue: deliveries(classic-work, k499)
   - ... quorum queue: deliveries(quorum-work, k499)
 ask:
