@@ -250,7 +250,7 @@ void fill_heat_map(SweepChart& result, const SweepDefinition& sweep, const Sweep
   for (const Tick& tick : chart.x.ticks) widest = std::max(widest, 1.2 * text_width(tick.label));
   if (saturated) chart.remark += "; *: saturated";
   if (invalid) chart.remark += "; hatched: invalid";
-  const auto column_width = [&] { return label_room(chart) / static_cast<double>(columns); };
+  const auto column_width = [&] { return label_width(chart) / static_cast<double>(columns); };
   while (widest + 1 > column_width() && chart.zoom > 0.55) chart.zoom -= 0.1;
   const double width = column_width();
   for (TextLabel& label : labels) label.x -= text_width(label.text) / width / 2;
