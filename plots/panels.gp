@@ -10,11 +10,13 @@
 #   ticks   panel, axis (1 for x, 2 for y), position, label
 #   texts   style (TextStyle in layout.cpp), x, y, text
 #   legend  kind, colour, x, y, text
-# The calling script defines wide(kind), dash(kind), sign(kind) and size(kind) for the curves.
+# The calling script defines wide(kind), dash(kind), sign(kind) and size(kind) for the curves. It may set
+# max_legend_size, which limits the size of the symbols in the legend.
 set datafile separator "\t"
 stats 'sizes' using (height = $1, zoom = $2, 1) nooutput
 load scripts . '/style.gp'
 
+if (!exists('max_legend_size')) { max_legend_size = 3.2 }
 next(x) = (n = n + 1)
 stats 'panels' using 1 nooutput
 panels = int(STATS_records)
@@ -95,7 +97,7 @@ do for [p = 1:panels] {
         set arrow from screen entry_x[i], entry_y[i] to screen entry_x[i] + 2.2 * em, entry_y[i] nohead lw wide(k) dt dash(k) lc rgb colour(entry_hue[i])
       }
       if (size(k) > 0) {
-        set label i + 300000 '' at screen entry_x[i] + 1.1 * em, entry_y[i] point pt sign(k) ps (size(k) < 1.6 ? 2 * size(k) : 3.2) * zoom * symbol_scale lc rgb colour(entry_hue[i])
+        set label i + 300000 '' at screen entry_x[i] + 1.1 * em, entry_y[i] point pt sign(k) ps (2 * size(k) < max_legend_size ? 2 * size(k) : max_legend_size) * zoom lc rgb colour(entry_hue[i])
       }
     }
   }
@@ -104,6 +106,6 @@ do for [p = 1:panels] {
        'boxes' index (p - 1) using 1:3:1:2:3:4:(colour($5)) with boxxyerror fc rgb variable, \
        'lines' index (p - 1) using 1:(low[p]):(0):(high[p] - low[p]) with vectors nohead lc rgb '#555555' lw 1.2 dt 3, \
        'bars' index (p - 1) using 1:2:(0):($3 - $2):(colour($4)) with vectors nohead lw 3 lc rgb variable, \
-       for [c = first[p]:final[p]] 'points' index (c - 1) using 1:2 with linespoints lw wide(kind[c]) dt dash(kind[c]) pt sign(kind[c]) ps size(kind[c]) * symbol_scale lc rgb colour(hue[c])
+       for [c = first[p]:final[p]] 'points' index (c - 1) using 1:2 with linespoints lw wide(kind[c]) dt dash(kind[c]) pt sign(kind[c]) ps size(kind[c]) lc rgb colour(hue[c])
 }
 unset multiplot

@@ -10,5 +10,8 @@ set dashtype 11 (10, 6)
 set dashtype 12 (3, 4)
 dash(k) = k == 4 ? 11 : k == 7 ? 12 : 1
 sign(k) = signs[int(k)]
-size(k) = sizes[int(k)]
+# The SVG terminal draws symbols about three times as large as the PNG terminal.
+symbol_scale = format eq 'svg' ? 0.35 : 1
+size(k) = sizes[int(k)] * symbol_scale
+max_legend_size = 3.2 * symbol_scale
 load scripts . '/panels.gp'

@@ -14,8 +14,6 @@ if (format eq 'svg') {
 set output 'picture'
 small = font_of(points * 0.85)
 bold = sprintf(format eq 'svg' ? 'DejaVu Sans Bold,%.1f' : 'DejaVu Sans:Bold,%.1f', points)
-# The SVG terminal draws symbols about three times as large as the PNG terminal.
-symbol_scale = format eq 'svg' ? 0.35 : 1
 heading = font_of(points * 1.15)
 # Okabe and Ito's palette, told apart by colour-blind people too; then grey and pale colours for backgrounds.
 array palette[12] = [0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9, 0x000000, 0xF0E442, 0xBBBBBB, 0xEDB08A, \
