@@ -1,6 +1,7 @@
 #include "sim/commands/sweepplot/estimates.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include "sim/commands/sweep/boundary_search.hpp"
@@ -61,6 +62,19 @@ SweepQuantity quantity_of(const SweepDefinition& sweep, const SweepSummary& summ
 }
 
 }  // namespace
+
+bool SweepQuantity::is_latency() const {
+  return metric.unit == "ms" &&
+         (metric.expression.starts_with("latency(") || metric.expression.starts_with("end_to_end("));
+}
+
+double SweepQuantity::relative_range() const {
+  std::set<double> means;
+  for (const std::optional<CellEstimate>& cell : cells)
+    if (cell) means.insert(cell->mean);
+  if (means.size() < 2) return 0;
+  return (*means.rbegin() - *means.begin()) / std::max(std::abs(*means.begin()), std::abs(*means.rbegin()));
+}
 
 bool SweepQuantity::has_values() const {
   return std::any_of(cells.begin(), cells.end(), [](const auto& cell) { return cell.has_value(); });

@@ -24,7 +24,10 @@ struct SweepQuantity {
   std::vector<std::optional<CellEstimate>> cells{};  // nullopt for a cell that is invalid or has no value
 
   bool is_failure_share() const { return metric.name == kFailedMetric; }
+  bool is_latency() const;
   bool has_values() const;
+  /// The range of the means, as a share of the largest absolute mean.
+  double relative_range() const;
   /// Whether the valid cells differ in their means, or in having a value.
   bool varies(const SweepDefinition& sweep) const;
 };

@@ -74,7 +74,8 @@ Scale quantity_scale(const SweepQuantity& quantity, bool logarithmic) {
   }
   const auto& [name, expression, unit] = quantity.metric;
   if (quantity.is_difference) return linear_scale(low, high, "Difference", unit);
-  if (unit == "ms" && highest_mean > 0 && (logarithmic || (lowest_mean > 0 && highest_mean > 100 * lowest_mean))) {
+  if (quantity.is_latency() && highest_mean > 0 &&
+      (logarithmic || (lowest_mean > 0 && highest_mean > 100 * lowest_mean))) {
     Scale scale{latency_axis(lowest_positive / 1100, high / 1000), with_unit(name, "") + ", logarithmic"};
     scale.axis.low *= 1000;
     scale.axis.high *= 1000;

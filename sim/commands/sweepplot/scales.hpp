@@ -17,7 +17,7 @@ struct Scale {
 /// The scale of a numeric axis of the sweep. It is logarithmic if the values grow by factors.
 Scale setting_scale(const SweepDefinition& sweep, std::size_t axis);
 
-/// A scale that covers all means and intervals. A linear one includes 0. A scale of durations is logarithmic if they
+/// A scale that covers all means and intervals. A linear one includes 0. A scale of latencies is logarithmic if they
 /// are far apart, or if `logarithmic` is set and one of them is above 0.
 Scale quantity_scale(const SweepQuantity& quantity, bool logarithmic = false);
 

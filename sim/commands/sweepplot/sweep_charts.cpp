@@ -16,6 +16,7 @@ constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
 constexpr std::size_t kLinesPerSlide = 7;  // the number of colours
 constexpr std::size_t kRowsPerSlide = 16, kColumnsPerSlide = 12;
 constexpr std::size_t kMaxMarkedPoints = 40;  // a longer line marks only its isolated and saturated points
+constexpr double kMaxLineLabelWidth = 26;     // ems; longer labels in the legend omit the names of the axes
 constexpr std::size_t kNoAxis = std::numeric_limits<std::size_t>::max();
 
 // The cells that differ only in one axis, in the ascending order of a numeric axis.
@@ -165,12 +166,20 @@ std::vector<SweepChart> line_charts(const SweepDefinition& sweep, const SweepQua
            (!blank.chart.y.logarithmic || quantity.cells[cell]->mean > 0);
   };
   std::vector<CellLine> lines = lines_along(sweep, axis);
+  // If all lines fit one slide, a line has the same colour in every picture.
+  const std::vector<CellLine> all_lines = lines;
   std::erase_if(lines, [&](const CellLine& line) { return std::none_of(line.begin(), line.end(), is_drawn); });
   std::vector<SweepChart> charts;
   for (const std::span<const CellLine> slide : slides_of(lines, kLinesPerSlide)) {
     SweepChart& result = charts.emplace_back(blank);
+    const bool values_only = std::any_of(slide.begin(), slide.end(), [&](const CellLine& line) {
+      return text_width(varying_text(sweep, setting_texts(sweep, line[0]), axis)) > kMaxLineLabelWidth;
+    });
+    if (values_only)
+      append_part(result.chart.remark, "; ", "lines: " + varying_text(sweep, axis_headings(sweep), axis));
     for (std::size_t i = 0; i < slide.size(); ++i) {
-      const int colour = palette_colour(i);
+      const auto number = std::find(all_lines.begin(), all_lines.end(), slide[i]) - all_lines.begin();
+      const int colour = palette_colour(all_lines.size() <= kLinesPerSlide ? static_cast<std::size_t>(number) : i);
       std::vector<LinePoint> points;
       for (const std::size_t cell : slide[i]) {
         if (is_drawn(cell)) {
@@ -181,7 +190,8 @@ std::vector<SweepChart> line_charts(const SweepDefinition& sweep, const SweepQua
         }
       }
       add_segment(result, points, colour, as_band);
-      if (const std::string label = varying_text(sweep, setting_texts(sweep, slide[i][0]), axis); !label.empty())
+      const TextRow texts = values_only ? axis_labels(sweep, slide[i][0]) : setting_texts(sweep, slide[i][0]);
+      if (const std::string label = varying_text(sweep, texts, axis); !label.empty())
         result.chart.legend.push_back({SweepStroke::key, colour, label});
     }
     explain_hollow_points(result.chart);
@@ -254,6 +264,15 @@ void fill_heat_map(SweepChart& result, const SweepDefinition& sweep, const Sweep
   while (widest + 1 > column_width() && chart.zoom > 0.55) chart.zoom -= 0.1;
   const double width = column_width();
   for (TextLabel& label : labels) label.x -= text_width(label.text) / width / 2;
+}
+
+// Places a text to the right of a horizontal interval, or to its left if there is more room.
+TextLabel label_beside(const Chart& chart, const ConfidenceInterval& range, double y, const std::string& text) {
+  const auto scaled = [&](double x) { return chart.x.logarithmic ? std::log(x) : x; };
+  const double low = scaled(chart.x.low), high = scaled(chart.x.high), em = (high - low) / label_room(chart);
+  const double right = scaled(range.high) + em, left = scaled(range.low) - (text_width(text) + 1) * em;
+  const double last = high - text_width(text) * em, x = right <= last ? right : left >= low ? left : last;
+  return {chart.x.logarithmic ? std::exp(x) : x, y, text};
 }
 
 }  // namespace
@@ -329,6 +348,8 @@ std::vector<SweepChart> interval_charts(const SweepDefinition& sweep, const Swee
       const ConfidenceInterval range = visible_interval(*estimate, chart.x);
       panel.curves.push_back({SweepStroke::line, Palette::blue, {{range.low, y}, {range.high, y}}});
       add_marker(chart, {estimate->mean, y}, Palette::blue, estimate->saturated);
+      const std::string sign = quantity.is_difference && estimate->mean > 0 ? "+" : "";
+      panel.labels.push_back(label_beside(chart, range, y, sign + estimate_text(estimate->mean, quantity.metric.unit)));
     }
     explain_hollow_points(chart);
   }

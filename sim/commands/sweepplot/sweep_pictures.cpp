@@ -24,11 +24,6 @@ std::string file_stem(const SweepMetric& metric) {
   return stem.empty() ? "metric" : stem;
 }
 
-bool is_latency(const SweepMetric& metric) {
-  return metric.unit == "ms" &&
-         (metric.expression.starts_with("latency(") || metric.expression.starts_with("end_to_end("));
-}
-
 class PictureSelection {
  public:
   explicit PictureSelection(const SweepEstimates& estimates) : estimates_{estimates}, sweep_{estimates.sweep} {
@@ -77,6 +72,9 @@ class PictureSelection {
       }
     }
     if (varying.empty()) return constant;
+    // A metric that changes by only a few percent is not the main result.
+    std::stable_partition(varying.begin(), varying.end(),
+                          [&](std::size_t i) { return estimates_.means[i].relative_range() > 0.1; });
     std::string names;
     for (const std::size_t i : constant) names += (names.empty() ? "" : ", ") + sweep_.metrics[i].name;
     if (!names.empty()) pictures_.notes.push_back("no picture of the metrics that are equal in all cells: " + names);
@@ -84,7 +82,7 @@ class PictureSelection {
   }
 
   void add_load_charts(const SweepQuantity& quantity) {
-    if (!rate_axis_ || !is_latency(quantity.metric)) return;
+    if (!rate_axis_ || !quantity.is_latency()) return;
     for (const SweepQuantity& throughput : estimates_.means)
       if (throughput.metric.name == kThroughputMetric)
         add(file_stem(quantity.metric) + "-over-throughput", load_charts(sweep_, quantity, throughput, *rate_axis_));
