@@ -52,4 +52,5 @@ do for [i = 2:tiles] {
     set object i rectangle fc rgb (shade[i] < 0 ? 0xEEEEEE : heat(shade[i])) fs solid 1 border rgb '#ffffff'
   }
 }
+set xtics offset 0, (format eq 'svg' ? 0.45 : 0.2)  # keeps the labels clear of the name of the axis
 load scripts . '/panels.gp'
