@@ -2,12 +2,12 @@
 #   outlines  the corners (x, y) of the confidence bands; the last corner of a band has its colour, the others have 0
 #   tiles     the cells of a heat map: column, row, and a shade from 0 to 1; -1 means no value, and -2 an invalid cell
 # The kinds of curves are those of SweepStroke in sim/commands/sweepplot/sweep_charts.hpp:
-# 1 line, 2 point, 3 hollow point, 4 and 5 their samples in the legend, 6 the line at zero.
+# 1 line, 2 point, 3 hollow point, 4 and 5 their samples in the legend, 6 the line at zero, 7 to 9 larger points.
 format = ARG1
 scripts = ARG2
-array widths[6] = [4, 1, 3.5, 4, 0, 2]
-array signs[6] = [0, 7, 6, 0, 6, 0]
-array sizes[6] = [0, 2.2, 3.2, 0, 1.6, 0]
+array widths[9] = [4, 1, 3.5, 4, 0, 2, 1, 1, 1]
+array signs[9] = [0, 7, 6, 0, 6, 0, 7, 7, 7]
+array sizes[9] = [0, 2.2, 3.2, 0, 1.6, 0, 3.4, 4.6, 5.8]
 wide(k) = widths[int(k)]
 dash(k) = 1
 sign(k) = signs[int(k)]

@@ -11,6 +11,6 @@ show:
   - Records per batch: batch_records(checkout, mean) from 500ms to 3s
 sweep:
   vary:
-    producers.checkout.config.linger.ms: [0, 5, 10, 20, 50, 100]
+    producers.checkout.config.linger.ms: [0, 1, 2, 5, 10, 20, 50, 100]
     producers.checkout.config.batch.size: [4096, 16384, 65536, 262144]
   seeds: 1..5

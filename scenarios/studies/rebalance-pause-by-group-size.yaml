@@ -20,5 +20,5 @@ show:
   - Rebalances: rebalances(billing) after newcomer
 sweep:
   vary:
-    consumers.billing.members: [1, 2, 4, 8, 16, 32]
+    consumers.billing.members: [1, 2, 4, 7, 8, 16, 32]
   seeds: 1..20

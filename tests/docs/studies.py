@@ -62,6 +62,7 @@ def check_batching(study: Study) -> None:
         assert near(study.value(latency, linger, 16384), 17.5)
         assert study.value(records, linger, 16384) == 78
     assert study.value(latency, 10, 16384) == study.value(latency, 10, 262144)
+    assert study.value(latency, 0, 16384) > study.value(latency, 2, 16384) > study.value(latency, 1, 16384)
     assert 3.5 < study.value(records, 0, 16384) < 4
 
 
@@ -86,6 +87,11 @@ def check_rebalance(study: Study) -> None:
     assert eager == sorted(eager)
     cooperative = [study.value(total, "cooperative", size) for size in (1, 2, 4, 16, 32)]
     assert cooperative == sorted(cooperative, reverse=True)
+    heartbeats = study.varied("--variant", "cooperative", "--vary", "consumers.billing.members=8",
+                              "--set", "consumers.billing.config.heartbeat.interval.ms=500")
+    rise = study.value(total, "cooperative", 8) - study.value(total, "cooperative", 7)
+    assert heartbeats.value(total, "cooperative", 8) - study.value(total, "cooperative", 7) < rise / 2
+    assert rise > 0
     for size, moved in ((1, 32), (32, 1)):
         assert near(study.value(total, "cooperative", size), moved * study.value(longest, "cooperative", size))
     for size in sizes:

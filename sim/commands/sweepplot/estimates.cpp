@@ -24,11 +24,14 @@ namespace {
 SweepQuantity failing_seeds(const std::filesystem::path& directory, const RunStore& store) {
   const SweepDefinition& sweep = store.sweep();
   std::vector<std::size_t> failures(sweep.cells());
+  std::set<std::string> expectations;
   for (std::size_t task = 0; task < sweep.run_numbers(); task += sweep.cells_per_task()) {
     const auto stored_outcome = [&](std::size_t cell) {
       const std::size_t run = sweep.run_number(cell, sweep.seed_of(task));
       if (!store.has(run)) refuse_incomplete(directory, store);
-      return fails_boundary(store.get(run), sweep);
+      const RunRecord record = store.get(run);
+      for (const auto& [text, holds] : record.expectations) expectations.insert(text);
+      return fails_boundary(record, sweep);
     };
     std::optional<std::size_t> previous;  // the last tried cell, if it fails
     for (const auto& [cell, fails] : search_boundary(sweep, sweep.cell_of(task), stored_outcome)) {
@@ -37,7 +40,9 @@ SweepQuantity failing_seeds(const std::filesystem::path& directory, const RunSto
       previous = fails ? std::optional{cell} : std::nullopt;
     }
   }
-  SweepQuantity share{{kFailedMetric, *sweep.boundary, "%"}};
+  SweepQuantity share{{kFailedMetric,
+                       expectations.size() == 1 && sweep.boundary->empty() ? *expectations.begin() : *sweep.boundary,
+                       "%"}};
   share.cells.resize(sweep.cells());
   for (std::size_t cell = 0; cell < sweep.cells(); ++cell) {
     if (!sweep.is_valid(cell)) continue;

@@ -12,7 +12,7 @@ namespace {
 constexpr double kMaxNameWidth = 20;  // ems; the name of the vertical axis must fit the height of a slide
 
 std::string with_unit(const std::string& name, const std::string& unit) {
-  return elide_middle(name, kMaxNameWidth) + (unit.empty() ? "" : " (" + unit + ")");
+  return elide_middle(name, kMaxNameWidth) + (unit.empty() || name.ends_with("." + unit) ? "" : " (" + unit + ")");
 }
 
 Scale linear_scale(double low, double high, const std::string& name, const std::string& unit, bool whole = false) {
@@ -43,7 +43,8 @@ std::string setting_unit(const SweepAxis& axis) {
 Scale setting_scale(const SweepDefinition& sweep, std::size_t axis) {
   const SweepAxis& setting = sweep.axes[axis];
   std::vector<Tick> ticks;
-  for (const SweepValue& value : setting.values) ticks.push_back({value.number.value_or(0), value.text});
+  for (const SweepValue& value : setting.values)
+    if (value.number) ticks.push_back({*value.number, value.text});
   std::stable_sort(ticks.begin(), ticks.end(), [](const Tick& a, const Tick& b) { return a.at < b.at; });
   const double low = ticks.front().at, high = ticks.back().at;
   const std::string name = axis_headings(sweep)[axis];
@@ -51,7 +52,7 @@ Scale setting_scale(const SweepDefinition& sweep, std::size_t axis) {
     const double margin = std::pow(high / low, 0.03);
     const std::size_t stride = ticks.size() / 20 + 1;
     Scale scale{{low / margin, high * margin, true, {}},
-                with_unit(name, setting.unit.empty() ? setting_unit(setting) : "") + ", logarithmic"};
+                with_unit(name, setting.unit.empty() ? setting_unit(setting) : "") + ", log scale"};
     for (std::size_t i = 0; i < ticks.size(); i += stride) scale.axis.ticks.push_back(ticks[i]);
     return scale;
   }
@@ -76,7 +77,7 @@ Scale quantity_scale(const SweepQuantity& quantity, bool logarithmic) {
   if (quantity.is_difference) return linear_scale(low, high, "Difference", unit);
   if (quantity.is_latency() && highest_mean > 0 &&
       (logarithmic || (lowest_mean > 0 && highest_mean > 100 * lowest_mean))) {
-    Scale scale{latency_axis(lowest_positive / 1100, high / 1000), with_unit(name, "") + ", logarithmic"};
+    Scale scale{latency_axis(lowest_positive / 1100, high / 1000), with_unit(name, "") + ", log scale"};
     scale.axis.low *= 1000;
     scale.axis.high *= 1000;
     for (Tick& tick : scale.axis.ticks) tick.at *= 1000;

@@ -116,6 +116,24 @@ void add_marker(Chart& chart, Curve::Point point, int colour, bool saturated) {
   chart.panels[0].curves.push_back({saturated ? SweepStroke::hollow : SweepStroke::point, colour, {point}});
 }
 
+// Markers are drawn in their order, so a marker grows by one size for each later marker that covers it.
+void enlarge_covered_markers(Chart& chart) {
+  const auto distance = [](const Axis& axis, double a, double b) {
+    return std::abs(axis.logarithmic ? std::log(a / b) / std::log(axis.high / axis.low)
+                                     : (a - b) / (axis.high - axis.low));
+  };
+  std::vector<Curve>& curves = chart.panels[0].curves;
+  for (auto marker = curves.begin(); marker != curves.end(); ++marker) {
+    if (marker->kind != SweepStroke::point) continue;
+    const auto covers = std::count_if(marker + 1, curves.end(), [&](const Curve& other) {
+      return other.kind == SweepStroke::point && other.colour != marker->colour &&
+             distance(chart.x, other.points[0].x, marker->points[0].x) < 0.004 &&
+             distance(chart.y, other.points[0].y, marker->points[0].y) < 0.008;
+    });
+    if (covers > 0) marker->kind = SweepStroke::large_point + std::min(static_cast<int>(covers), 3) - 1;
+  }
+}
+
 void explain_hollow_points(Chart& chart) {
   const std::vector<Curve>& curves = chart.panels[0].curves;
   if (std::any_of(curves.begin(), curves.end(), [](const Curve& curve) { return curve.kind == SweepStroke::hollow; }))
@@ -194,6 +212,7 @@ std::vector<SweepChart> line_charts(const SweepDefinition& sweep, const SweepQua
       if (const std::string label = varying_text(sweep, texts, axis); !label.empty())
         result.chart.legend.push_back({SweepStroke::key, colour, label});
     }
+    enlarge_covered_markers(result.chart);
     explain_hollow_points(result.chart);
   }
   return charts;
@@ -266,10 +285,10 @@ void fill_heat_map(SweepChart& result, const SweepDefinition& sweep, const Sweep
   for (TextLabel& label : labels) label.x -= text_width(label.text) / width / 2;
 }
 
-// Places a text to the right of a horizontal interval, or to its left if there is more room.
+// Places a text to the right of a horizontal interval, or to its left if there is more space.
 TextLabel label_beside(const Chart& chart, const ConfidenceInterval& range, double y, const std::string& text) {
   const auto scaled = [&](double x) { return chart.x.logarithmic ? std::log(x) : x; };
-  const double low = scaled(chart.x.low), high = scaled(chart.x.high), em = (high - low) / label_room(chart);
+  const double low = scaled(chart.x.low), high = scaled(chart.x.high), em = (high - low) / label_width(chart);
   const double right = scaled(range.high) + em, left = scaled(range.low) - (text_width(text) + 1) * em;
   const double last = high - text_width(text) * em, x = right <= last ? right : left >= low ? left : last;
   return {chart.x.logarithmic ? std::exp(x) : x, y, text};
@@ -293,7 +312,7 @@ std::vector<SweepChart> curve_charts(const SweepDefinition& sweep, const SweepQu
 std::vector<SweepChart> load_charts(const SweepDefinition& sweep, const SweepQuantity& latency,
                                     const SweepQuantity& throughput, std::size_t axis) {
   SweepChart blank = blank_chart(sweep, latency, "bars");
-  blank.chart.heading += " over achieved throughput";
+  blank.chart.heading += " versus achieved throughput";
   set_scales(blank.chart, quantity_scale(throughput), quantity_scale(latency, true));
   std::vector<double> positions;
   for (const std::optional<CellEstimate>& cell : throughput.cells) positions.push_back(cell ? cell->mean : kNoValue);

@@ -12,6 +12,7 @@ namespace kafkasim::sim {
 /// The kinds of curves that plots/sweep.gp draws. `key` and `hollow_key` are for the legend.
 struct SweepStroke {
   static constexpr int line = 1, point = 2, hollow = 3, key = 4, hollow_key = 5, zero = 6;
+  static constexpr int large_point = 7;  // the first of three sizes
 };
 
 /// A cell of a heat map. Its centre is at the number of its column and row.

@@ -77,6 +77,14 @@ TEST_CASE("latency over throughput follows the offered rate and marks saturation
   CHECK(chart.chart.legend.at(0).kind == SweepStroke::hollow_key);
 }
 
+TEST_CASE("a point stays visible under an equal point of another line", "[sweep-pictures]") {
+  SweepEstimates estimates = made_estimates({make_axis("variant", {"a", "b"}), make_axis("n", {"1", "2", "3"})});
+  estimates.means[0].cells[3] = estimates.means[0].cells[0];
+  const SweepChart chart = pictures_of(estimates).charts.at(0);
+  CHECK(curves_of_kind(chart, SweepStroke::large_point).size() == 1);
+  CHECK(curves_of_kind(chart, SweepStroke::point).size() == 5);
+}
+
 TEST_CASE("an invalid cell is a gap in a curve and hatched in a heat map", "[sweep-pictures]") {
   SweepEstimates estimates = made_estimates({make_axis("variant", {"a", "b"}), make_axis("n", {"1", "2", "3"})});
   estimates.sweep.invalid_cells[1] = "reason";
