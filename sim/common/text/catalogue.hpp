@@ -4,6 +4,7 @@
 //   {name:record}  a count with its noun: "1 record", "2,000 records"
 //   {name#topic}   up to 3 names, else their number with the noun: "12 topics"
 //   {name?is|are}  the first word for a count of 1 or one name, else the second
+//   {name*}        a count as a whole: "both", "all 3"
 //   {name;}        messages, joined with semicolons
 //   [...]          left out if an argument in it is absent. Every other argument must be present.
 //

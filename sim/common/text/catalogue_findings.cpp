@@ -103,7 +103,7 @@ std::span<const Template> finding_templates() {
       {"loss.acks-0", "with acks=0, the records counted as sent once they were written to the connection"},
       {"loss.acks-1", "{broker} acknowledged the records with acks=1"},
       {"loss.only-in-sync", "{broker} acknowledged the records as the only in-sync replica ({minimum})"},
-      {"loss.acks-all", "all {isr} in-sync replicas had the records"},
+      {"loss.acks-all", "{isr*} in-sync replicas had the records"},
       {"loss.sent-to-former-leader", "they went to {broker}, which was not the leader any more"},
       {"loss.never-appended", "{broker} never appended them"},
       {"loss.last-in-sync", "the ISR had shrunk to {broker}"},
@@ -199,7 +199,7 @@ std::span<const Template> finding_templates() {
        "{partitions?the only partition|every partition} already had its own consumer[, and {idle} more {idle?member "
        "was|members were} idle]"},
       {"reason.uneven",
-       "it owned {owned} of {partitions} partitions, and all {members} members together received {total}"},
+       "it owned {owned} of {partitions} partitions, and {members*} members together received {total}"},
       {"reason.between-commits", "the group had consumed most of these records and not yet committed them"},
       {"reason.markers",
        "{offsets} of these offsets {offsets?holds|hold} a transaction marker or an aborted record, which poll() never "

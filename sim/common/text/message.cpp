@@ -12,7 +12,7 @@ namespace {
 
 using ArgumentType = MessageArgument::Type;
 
-constexpr std::string_view kFormatCharacters = ":#?;}";
+constexpr std::string_view kFormatCharacters = ":#?;*}";
 
 bool template_uses(std::string_view text, std::string_view name) {
   for (std::size_t brace = text.find('{'); brace != std::string_view::npos; brace = text.find('{', brace + 1))
@@ -57,6 +57,7 @@ std::string formatted(const MessageArgument& argument, std::string_view format) 
                                  : std::ssize(argument.names) + std::ssize(argument.messages);
   const std::string word{format.substr(1)};
   if (format[0] == '?') return count == 1 ? word.substr(0, word.find('|')) : word.substr(word.find('|') + 1);
+  if (format[0] == '*') return count == 2 ? "both" : "all " + grouped(count);
   if (format[0] == ';') {
     std::string text;
     for (const std::string& part : texts_of(argument)) text += (text.empty() ? "" : "; ") + part;

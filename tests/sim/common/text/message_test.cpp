@@ -27,6 +27,8 @@ TEST_CASE("a template formats its arguments", "[text]") {
   const Message first{"name.topic", {{"name", "a"}}}, second{"name.topic", {{"name", "b"}}};
   const Row rows[] = {
       {"a duration", {"amount.time", {{"time", Duration{1500ms}}}}, "1.5 s"},
+      {"all of two", {"loss.acks-all", {{"isr", 2}}}, "both in-sync"},
+      {"all of three", {"loss.acks-all", {{"isr", 3}}}, "all 3 in-sync"},
       {"a time, in tenths of a second", crashed("broker 1", 18'949ms), " 18.9 s"},
       {"a list", {"name.topic", {{"name", Names{"a", "b", "c"}}}}, "a, b and c"},
       {"a count of one with its noun", skipped(1, {"t-0"}), " 1 record "},
