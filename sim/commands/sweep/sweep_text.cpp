@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -12,6 +13,26 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxListedItems = 10;
+
+// Names the cells by the axis values that they share, if no other cell has those values. Otherwise it lists them.
+std::string cell_set_text(const SweepDefinition& sweep, const std::vector<std::size_t>& cells) {
+  if (cells.size() == 1) return sweep.cell_text(cells.front());
+  const std::vector<std::size_t> first = sweep.coordinates(cells.front());
+  std::string shared;
+  std::size_t matching = sweep.cells();
+  for (std::size_t axis = 0; axis < first.size(); ++axis) {
+    const auto differs = [&](std::size_t cell) { return sweep.coordinates(cell)[axis] != first[axis]; };
+    if (sweep.axes[axis].values.size() == 1 || std::any_of(cells.begin(), cells.end(), differs)) continue;
+    shared += (shared.empty() ? "" : ", ") + sweep.assignments(cells.front())[axis];
+    matching /= sweep.axes[axis].values.size();
+  }
+  if (matching == cells.size()) return "the " + counted(cells.size(), "cell") + " with " + shared;
+  std::string list;
+  for (std::size_t i = 0; i < std::min(cells.size(), kMaxListedItems); ++i)
+    list += (i == 0 ? "" : "; ") + sweep.cell_text(cells[i]);
+  if (cells.size() > kMaxListedItems) list += "; and " + std::to_string(cells.size() - kMaxListedItems) + " more";
+  return counted(cells.size(), "cell") + " (" + list + ")";
+}
 
 std::string margin_text(const SampleSummary& sample) {
   if (sample.interval) return "± " + rounded_text(sample.interval->high - sample.mean);
@@ -147,12 +168,21 @@ std::string plan_text(const SweepDefinition& sweep, const Terminal& terminal) {
 }
 
 std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& terminal) {
+  std::vector<std::string> reasons;  // in the order of their first cells
+  std::map<std::string, std::vector<std::size_t>> cells;
+  for (const auto& [cell, reason] : sweep.invalid_cells) {
+    if (!cells.contains(reason)) reasons.push_back(reason);
+    cells[reason].push_back(cell);
+  }
   std::string text;
-  std::size_t listed = 0;
-  for (const auto& [cell, reason] : sweep.invalid_cells)
-    if (listed++ < kMaxListedItems)
-      text += indented_paragraph("Left out " + sweep.cell_text(cell) + ": " + reason, terminal.columns);
-  if (listed > kMaxListedItems) text += "  Left out " + counted(listed - kMaxListedItems, "more invalid cell") + ".\n";
+  std::size_t unlisted = 0;
+  for (std::size_t i = 0; i < reasons.size(); ++i)
+    if (i < kMaxListedItems)
+      text += indented_paragraph("Left out " + cell_set_text(sweep, cells[reasons[i]]) + ": " + reasons[i],
+                                 terminal.columns);
+    else
+      unlisted += cells[reasons[i]].size();
+  if (unlisted > 0) text += "  Left out " + counted(unlisted, "more invalid cell") + ".\n";
   return text;
 }
 

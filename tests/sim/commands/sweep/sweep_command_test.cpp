@@ -196,6 +196,12 @@ TEST_CASE("an invalid cell is left out, and the other variants run", "[sweep]") 
   CHECK(parse_csv(files.at("summary.csv")).rows.size() == 6 * 5);
 }
 
+TEST_CASE("the reason for an invalid value is printed once, with its cells", "[sweep]") {
+  const std::string err = Study{}.sweep({"--seeds", "1", "--vary", "producers.p.rate=fast,100/s"}).err;
+  CHECK(mentions(err, "4 cells with producers.p.rate=fast"));
+  CHECK(err.find("Left out") == err.rfind("Left out"));
+}
+
 TEST_CASE("an invalid value decides neither the kind of its axis nor the baseline", "[sweep]") {
   const Study study;
   const auto definition = [&](const std::string& directory, const std::string& axis) {
