@@ -82,10 +82,9 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
 }
 
-void write_series(const View& view, const SeriesRecorder& series, const std::filesystem::path& folder) {
+void write_series(const SeriesRecorder& series, const std::filesystem::path& folder) {
   std::filesystem::create_directory(folder / "series");
   for (const auto& [name, text] : series.files()) write_file(folder / "series" / name, text);
-  write_file(folder / "series" / "faults.csv", faults_csv(view));
 }
 
 }  // namespace
@@ -156,7 +155,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   }
   if (watch.folder) {
     trace->close();
-    write_series(view, *series, *watch.folder);
+    write_series(*series, *watch.folder);
     for (const auto& [name, text] : counts->finish(simulation.world(), verdict))
       write_file(*watch.folder / "series" / name, text);
     write_latencies(view, *watch.folder);

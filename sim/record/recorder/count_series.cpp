@@ -1,6 +1,8 @@
 #include "sim/record/recorder/count_series.hpp"
 
 #include <algorithm>
+#include <limits>
+#include <map>
 
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
@@ -10,6 +12,7 @@
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -42,20 +45,74 @@ Subject partition_subject(const View& view, TopicPartition tp) {
   return subject;
 }
 
-// Counts the uncommitted records of the partitions without an owner. The next owner will receive them again.
-std::int64_t awaiting_redelivery(const View& view, const GroupSpec& group) {
+using OffsetRanges = std::vector<std::pair<std::int64_t, std::int64_t>>;  // each is [first, end)
+
+// Returns the offsets that the group's members have polled and not processed. The ranges can overlap.
+std::map<TopicPartition, OffsetRanges> polled_offsets(const View& view, const GroupSpec& group) {
+  std::map<TopicPartition, OffsetRanges> polled;
+  const std::string prefix = group.name + "/";
+  for (const Host& host : view.hosts()) {
+    if (host.role != Role::consumer || !host.name.starts_with(prefix)) continue;
+    const ConsumerDriver* driver = view.consumer_driver(host.index);
+    if (driver == nullptr) continue;
+    std::int64_t processed = driver->done_of_front + done_before(host, *driver, view.now(), std::nullopt);
+    for (const PolledRecords& range : driver->to_process) {
+      const std::int64_t skipped = std::min<std::int64_t>(processed, range.count);
+      processed -= skipped;
+      polled[range.partition].emplace_back(range.first.value() + skipped, range.first.value() + range.count);
+    }
+    for (const auto& [tp, open] : driver->work.open) {
+      OffsetRanges& ranges = polled[tp];
+      for (const std::int64_t offset : open.offsets)
+        if (!ranges.empty() && ranges.back().second == offset)
+          ++ranges.back().second;
+        else
+          ranges.emplace_back(offset, offset + 1);
+    }
+  }
+  return polled;
+}
+
+std::int64_t distinct_offsets_below(OffsetRanges ranges, std::int64_t limit) {
+  std::sort(ranges.begin(), ranges.end());
+  std::int64_t count = 0, counted_end = 0;
+  for (const auto& [first, end] : ranges) {
+    count += std::max<std::int64_t>(0, std::min(end, limit) - std::max(first, counted_end));
+    counted_end = std::max(counted_end, end);
+  }
+  return count;
+}
+
+// Counts the records that the group will receive, and those that its members have polled and not processed. A record
+// counts once, even if several members hold it, or if a member holds it and the group will receive it again.
+std::int64_t backlog_of(const View& view, const GroupSpec& group) {
+  std::map<TopicPartition, OffsetRanges> polled = polled_offsets(view, group);
   std::int64_t records = 0;
   for (const TopicPartition tp : partitions_read(view, group)) {
-    const core::Log* log = authoritative_log(view, tp);
-    if (log == nullptr || owner_of(view, group.name, tp) != nullptr) continue;
-    Subject subject = partition_subject(view, tp);
-    subject.group = group.name;
-    const std::optional<std::int64_t> commit = metric_probe(group_names(), "committed", subject)(view);
-    if (!commit) continue;
-    const Offset from = std::max(Offset{*commit}, log->log_start());
-    const Offset to = std::min(position_of(view, group.name, tp), log->log_end());
-    if (from < to) records += records_in(*log, from.value(), to.value(), group.prototype.config.read_committed);
+    std::int64_t next_offset = std::numeric_limits<std::int64_t>::max();  // the first that the group will receive
+    if (const core::Log* log = authoritative_log(view, tp)) {
+      const Offset position = position_of(view, group.name, tp);
+      const std::int64_t unread = unread_of(view, group.name, tp);
+      records += unread;
+      if (unread > 0) next_offset = std::max(position, log->log_start()).value();
+      Subject subject = partition_subject(view, tp);
+      subject.group = group.name;
+      // The next owner of a partition will receive its uncommitted records again.
+      const std::optional<std::int64_t> commit = owner_of(view, group.name, tp) == nullptr
+                                                     ? metric_probe(group_names(), "committed", subject)(view)
+                                                     : std::nullopt;
+      const Offset to = std::min(position, log->log_end());
+      if (const Offset from = commit ? std::max(Offset{*commit}, log->log_start()) : to; from < to) {
+        records += records_in(*log, from.value(), to.value(), group.prototype.config.read_committed);
+        next_offset = from.value();
+      }
+    }
+    records += distinct_offsets_below(std::move(polled[tp]), next_offset);
+    polled.erase(tp);
   }
+  // The timeline can assign other partitions than those of the group's definition.
+  for (auto& [tp, ranges] : polled)
+    records += distinct_offsets_below(std::move(ranges), std::numeric_limits<std::int64_t>::max());
   return records;
 }
 
@@ -66,7 +123,7 @@ bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<Brok
 
 }  // namespace
 
-CountRecorder::CountRecorder(const World& world) {
+CountRecorder::CountRecorder(const World& world) : faults_{world} {
   const View view{world};
   add_kafka_clients(view);
   add_queue_producers(view);
@@ -91,10 +148,7 @@ void CountRecorder::add_kafka_clients(const View& view) {
       records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
     for (const char* metric : {"processed_out_of_order", "never_processed"})
       records_.push_back({group.name + " " + metric, metric_probe(work_names(), metric, subject)});
-    backlog_.push_back({group.name, [&group, unread = metric_probe(group_names(), "unread", subject),
-                                     polled = metric_probe(work_names(), "in_hand", subject)](const View& now) {
-                          return unread(now).value_or(0) + polled(now).value_or(0) + awaiting_redelivery(now, group);
-                        }});
+    backlog_.push_back({group.name, [&group](const View& now) { return backlog_of(now, group); }});
   }
 }
 
@@ -144,6 +198,7 @@ void CountRecorder::add_offsets(const View& view) {
 bool CountRecorder::watches(std::size_t note_kind) const { return note_kind == kNoteKind<PartitionChanged>; }
 
 void CountRecorder::executing(const World& world, std::uint64_t, const Event& event) {
+  faults_.observe(world, event.at);
   for (; next_ < event.at; next_ += interval_after(world.scenario(), next_)) sample(world, next_);
 }
 
@@ -200,6 +255,7 @@ std::string CountRecorder::csv(const std::vector<Column>& columns) const {
 
 std::vector<std::pair<std::string, std::string>> CountRecorder::finish(const World& world, const Verdict& verdict) {
   sample(world, world.now());
+  faults_.observe(world, world.now());
   for (const auto& [host, producer] : verdict.producers) {
     const std::string& name = View{world}.host(host).name;
     add_dated(name + " lost", producer.all.lost);
@@ -215,7 +271,8 @@ std::vector<std::pair<std::string, std::string>> CountRecorder::finish(const Wor
   return {{"backlog.csv", csv(backlog_)},
           {"records.csv", csv(records_)},
           {"offsets.csv", csv(offsets_)},
-          {"changes.csv", changes_}};
+          {"changes.csv", changes_},
+          {"faults.csv", faults_.csv(View{world})}};
 }
 
 }  // namespace kafkasim::sim

@@ -1,5 +1,5 @@
-// Records the series that only `kafkasim plot` reads: each group's backlog, cumulative record counts, log offsets, and
-// the changes of leaders and ISRs. The series of the HTML report are in series.hpp.
+// Records the series that only `kafkasim plot` reads: each group's backlog, cumulative record counts, log offsets,
+// the changes of leaders and ISRs, and the faults. The series of the HTML report are in series.hpp.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/record/recorder/fault_series.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
@@ -26,7 +27,7 @@ class CountRecorder : public EventObserver {
   bool watches(std::size_t note_kind) const override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World& world, HostIndex who, const Note& note) override;
-  /// Takes the last sample. Returns the names and contents of backlog.csv, records.csv, offsets.csv and changes.csv.
+  /// Takes the last sample. Returns the name and the content of each CSV file.
   std::vector<std::pair<std::string, std::string>> finish(const World& world, const Verdict& verdict);
 
  private:
@@ -46,6 +47,7 @@ class CountRecorder : public EventObserver {
   void sample(const World& world, Instant at);
   std::string csv(const std::vector<Column>& columns) const;
 
+  FaultSeries faults_;
   Instant next_ = kStart;
   std::vector<Instant> times_;
   std::vector<Column> backlog_, records_, offsets_;

@@ -6,11 +6,8 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
-#include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/model/control_verbs.hpp"
-#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -223,29 +220,6 @@ std::vector<std::pair<std::string, std::string>> SeriesRecorder::files() const {
           {"throughput.csv", throughput()},
           {"latency.csv", latency_},
           {"availability.csv", availability_}};
-}
-
-std::string faults_csv(const View& view) {
-  std::string text = "id,verb,struck,start_s,end_s,fault,label\n";
-  const auto& entries = view.scenario().timeline;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    const Entry& entry = entries[i];
-    const EntryState& state = view.timeline().entries[i];
-    if (state.applied_at == kNever || entry.is<verbs::Wait, verbs::Expect>()) continue;
-    std::string hosts;
-    for (const HostIndex host : state.hosts) hosts += (hosts.empty() ? "" : " + ") + view.host(host).name;
-    std::string label = entry.is<verbs::Note>()
-                            ? entry.get<verbs::Note>().text
-                            : hosts_text(view, state.hosts) + " " + verb_word(entry, state.hosts.size() != 1);
-    if (state.hosts.size() > 3) label = std::to_string(state.hosts.size()) + " machines " + verb_word(entry, true);
-    if (const auto* isolate = entry.get_if<verbs::Isolate>(); isolate != nullptr && isolate->except_clients)
-      label += ", but not from clients";
-    text += csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(hosts) + "," +
-            seconds_text(state.applied_at - kStart) + "," +
-            (state.ended == kNever ? "" : seconds_text(state.ended - kStart)) + "," + (entry.verb().fault ? "1" : "0") +
-            "," + csv_field(label) + "\n";
-  }
-  return text;
 }
 
 }  // namespace kafkasim::sim

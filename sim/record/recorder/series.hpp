@@ -68,8 +68,4 @@ class SeriesRecorder : public EventObserver {
   std::vector<Traffic> traffic_;
 };
 
-/// The timeline's entries as plots mark them: id, verb, struck, start_s, end_s (empty: to the end), fault (1: a band),
-/// label.
-std::string faults_csv(const View& view);
-
 }  // namespace kafkasim::sim

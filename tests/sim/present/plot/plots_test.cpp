@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <tuple>
 
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/run_folders.hpp"
@@ -129,6 +130,37 @@ timeline: [{ at: 14s, crash: g/1 }]
     return std::find_if(curve.points.begin(), curve.points.end(), [](const auto& point) { return point.x >= 17; })->y;
   };
   CHECK(at_17_s(runs.front().backlog) == Approx(at_17_s(runs.front().lag)).margin(1));
+}
+
+TEST_CASE("a record that two members hold counts once in the backlog", "[plot]") {
+  for (const auto& [lesson, group, records] : {std::tuple{"F09-zombie-commit", "billing", 200},
+                                               {"F09-zombie-commit", "loose", 200},
+                                               {"T09-zombie-consumer", "biller", 1},
+                                               {"seven-minute-message", "g", 1}})
+    for (const RunData& run : runs_from(lesson)) {
+      INFO(lesson << ", group " << group);
+      CHECK(highest(curve_of(run.backlog, group, 1, 1)) == records);
+    }
+}
+
+TEST_CASE("the lanes mark each application of a repeated entry", "[plot]") {
+  const std::vector<RunData> runs = runs_of(R"(
+name: repeated
+duration: 12s
+topics: { t: {} }
+producers: { p: { topic: t } }
+timeline:
+  - { every: 3s from 1s until 8s, freeze: broker 3, for: 2s }
+  - { every: 2s from 2s until 8s, send: p, records: 1 }
+)");
+  using Periods = std::vector<std::pair<double, double>>;
+  const auto periods = [&](const std::string& lane) {
+    Periods found;
+    for (const LaneEvent& event : lane_events(runs.front(), lane)) found.emplace_back(event.begin, event.end);
+    return found;
+  };
+  CHECK(periods("faults") == Periods{{1, 3}, {4, 6}, {7, 9}});
+  CHECK(periods("actions") == Periods{{2, 2}, {4, 4}, {6, 6}, {8, 8}});
 }
 
 TEST_CASE("the lanes show the election, the ISR change and the outage of the result", "[plot]") {

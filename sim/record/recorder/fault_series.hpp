@@ -1,0 +1,42 @@
+// Records series/faults.csv: each application of a timeline entry, which the plots mark.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "sim/run/net/topology.hpp"
+
+namespace kafkasim::sim {
+
+class View;
+struct World;
+
+/// The timeline's state has only the first application of an entry with `every`, so this class tracks the others.
+class FaultSeries {
+ public:
+  explicit FaultSeries(const World& world);
+
+  /// Call it before each event, with the time of that event, and once at the end of the run.
+  void observe(const World& world, Instant next_event);
+  std::string csv(const View& view) const;
+
+ private:
+  struct Application {
+    Instant start = kNever, end = kNever;
+    std::vector<HostIndex> hosts;
+    bool per_host = false;  // it ends when its machines recover, even if a later application is still active
+  };
+  struct Repetitions {
+    Instant next = kNever;
+    std::vector<Application> applications;
+    std::size_t first_open = 0;  // all earlier applications have ended
+  };
+
+  std::map<std::size_t, Repetitions> repeated_;  // by entry
+  Instant last_event_ = kStart;
+};
+
+}  // namespace kafkasim::sim
