@@ -1,5 +1,6 @@
 #include "tests/support/simulation_state.hpp"
 
+#include "tests/support/boxed_state.hpp"
 #include "tests/support/state_hash.hpp"
 #include "tests/support/state_print.hpp"
 

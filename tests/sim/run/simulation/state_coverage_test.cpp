@@ -4,6 +4,7 @@
 #include <set>
 #include <typeinfo>
 
+#include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 #include "tests/support/simulation_state.hpp"

@@ -1,0 +1,4 @@
+// The classes that the state holds in a Boxed. Include this header to hash, print or compare a class that holds one.
+#pragma once
+
+#include "core/base/boxed.hpp"
