@@ -193,6 +193,19 @@ struct ProducerConfig {
 
 enum class OffsetReset : std::uint8_t { earliest, latest, none, by_duration };
 
+/// The consumer settings that only librdkafka has. The Java consumer ignores them.
+struct LibrdkafkaConsumerConfig {
+  bool enable_auto_offset_store = true;             // enable.auto.offset.store
+  std::int32_t queued_min_messages = 100'000;       // queued.min.messages
+  std::int32_t queued_max_messages_kbytes = 65536;  // queued.max.messages.kbytes
+  Duration fetch_queue_backoff = 1s;                // fetch.queue.backoff.ms
+  Duration fetch_error_backoff = 500ms;             // fetch.error.backoff.ms
+
+  friend bool operator==(const LibrdkafkaConsumerConfig&, const LibrdkafkaConsumerConfig&) = default;
+  FIELDS(enable_auto_offset_store, queued_min_messages, queued_max_messages_kbytes, fetch_queue_backoff,
+         fetch_error_backoff)
+};
+
 struct ConsumerConfig {
   ClientConfig client;
   Duration session_timeout = 45s;       // session.timeout.ms
@@ -213,12 +226,13 @@ struct ConsumerConfig {
   std::string group_instance_id;                        // group.instance.id; "" = a dynamic member
   std::string client_rack;                              // client.rack
   bool exclude_internal_topics = true;                  // exclude.internal.topics: from a pattern's
+  LibrdkafkaConsumerConfig librdkafka;
 
   friend bool operator==(const ConsumerConfig&, const ConsumerConfig&) = default;
   FIELDS(client, session_timeout, heartbeat_interval, max_poll_interval, max_poll_records,
          partition_assignment_strategy, enable_auto_commit, auto_commit_interval, auto_offset_reset,
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
-         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics)
+         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, librdkafka)
 };
 
 }  // namespace kafkasim
