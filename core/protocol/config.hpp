@@ -146,7 +146,11 @@ struct TopicConfig {
 
 enum class Acks : std::int8_t { none = 0, leader = 1, all = -1 };
 
-/// Settings every client has.
+/// The client library. librdkafka is the library behind the clients for Python, Go, .NET and Node.js.
+enum class ClientKind : std::uint8_t { java, librdkafka };
+
+/// Settings every client has. The names and defaults are Java's. In librdkafka, `request_timeout` is socket.timeout.ms,
+/// `metadata_max_age` is topic.metadata.refresh.interval.ms and `send_buffer` is socket.send.buffer.bytes.
 struct ClientConfig {
   Duration request_timeout = 30s;                      // request.timeout.ms
   Duration retry_backoff = 100ms;                      // retry.backoff.ms
@@ -160,13 +164,45 @@ struct ClientConfig {
   std::int32_t send_buffer = 131072;                   // send.buffer.bytes; -1: the system's
   bool rebootstrap = true;                             // metadata.recovery.strategy is rebootstrap
   Duration rebootstrap_trigger = 300s;                 // metadata.recovery.rebootstrap.trigger.ms
+  ClientKind kind = ClientKind::java;
 
+  bool is_librdkafka() const { return kind == ClientKind::librdkafka; }
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
   FIELDS(request_timeout, retry_backoff, retry_backoff_max, reconnect_backoff, reconnect_backoff_max,
          socket_connection_setup_timeout, socket_connection_setup_timeout_max, connections_max_idle, metadata_max_age,
-         send_buffer, rebootstrap, rebootstrap_trigger)
+         send_buffer, rebootstrap, rebootstrap_trigger, kind)
 };
 
+/// The values of librdkafka's setting `partitioner` (L-21, L-22).
+enum class Partitioner : std::uint8_t {
+  consistent_random,
+  consistent,
+  murmur2_random,
+  murmur2,
+  fnv1a_random,
+  fnv1a,
+  random,
+};
+
+/// The producer settings that only librdkafka has. The Java producer ignores them.
+struct LibrdkafkaProducerConfig {
+  Duration ack_timeout = 30s;                                // request.timeout.ms: only the broker enforces it
+  std::int32_t queue_max_messages = 100'000;                 // queue.buffering.max.messages; 0: no limit
+  std::int32_t queue_max_kbytes = 1 << 20;                   // queue.buffering.max.kbytes
+  std::int32_t backpressure_threshold = 1;                   // queue.buffering.backpressure.threshold
+  std::int32_t batch_num_messages = 10'000;                  // batch.num.messages
+  Partitioner partitioner = Partitioner::consistent_random;  // partitioner
+  Duration sticky_linger = 10ms;                             // sticky.partitioning.linger.ms
+  Duration metadata_propagation_max = 30s;                   // topic.metadata.propagation.max.ms
+  bool gapless_guarantee = false;                            // enable.gapless.guarantee
+
+  friend bool operator==(const LibrdkafkaProducerConfig&, const LibrdkafkaProducerConfig&) = default;
+  FIELDS(ack_timeout, queue_max_messages, queue_max_kbytes, backpressure_threshold, batch_num_messages, partitioner,
+         sticky_linger, metadata_propagation_max, gapless_guarantee)
+};
+
+/// In librdkafka, `delivery_timeout` is message.timeout.ms and `max_request_size` is message.max.bytes. It has no
+/// `buffer_memory`, and `max_block` is how long its application waits for room in the queue or for a call.
 struct ProducerConfig {
   ClientConfig client;
   Acks acks = Acks::all;                                            // acks
@@ -184,11 +220,12 @@ struct ProducerConfig {
   bool partitioner_ignore_keys = false;                             // partitioner.ignore.keys
   TransactionalId transactional_id;                                 // transactional.id; unknown: none
   Duration transaction_timeout = 60s;                               // transaction.timeout.ms
+  LibrdkafkaProducerConfig librdkafka;
 
   friend bool operator==(const ProducerConfig&, const ProducerConfig&) = default;
   FIELDS(client, acks, enable_idempotence, retries, delivery_timeout, linger, batch_size, max_request_size,
          buffer_memory, max_block, max_in_flight, partitioner_adaptive, partitioner_ignore_keys, transactional_id,
-         transaction_timeout, partitioner_availability_timeout)
+         transaction_timeout, partitioner_availability_timeout, librdkafka)
 };
 
 enum class OffsetReset : std::uint8_t { earliest, latest, none, by_duration };
@@ -234,5 +271,9 @@ struct ConsumerConfig {
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
          default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, librdkafka)
 };
+
+/// The default settings of a client library (L-1).
+ProducerConfig default_producer_config(ClientKind kind);
+ConsumerConfig default_consumer_config(ClientKind kind);
 
 }  // namespace kafkasim

@@ -1,0 +1,43 @@
+// The defaults in which librdkafka differs from the Java client (L-1).
+#include "core/protocol/config.hpp"
+
+namespace kafkasim {
+namespace {
+
+ClientConfig librdkafka_defaults() {
+  ClientConfig config;
+  config.kind = ClientKind::librdkafka;
+  config.request_timeout = 60s;
+  config.reconnect_backoff = 100ms;
+  config.reconnect_backoff_max = 10s;
+  config.socket_connection_setup_timeout = config.socket_connection_setup_timeout_max = 30s;
+  config.connections_max_idle = kNever.time_since_epoch();
+  config.send_buffer = -1;
+  return config;
+}
+
+}  // namespace
+
+ProducerConfig default_producer_config(ClientKind kind) {
+  ProducerConfig config;
+  if (kind == ClientKind::java) return config;
+  config.client = librdkafka_defaults();
+  config.enable_idempotence = false;
+  config.delivery_timeout = 300s;
+  config.batch_size = 1'000'000;
+  config.max_request_size = 1'000'000;
+  config.max_in_flight = 1'000'000;
+  config.max_block = kNever.time_since_epoch();
+  return config;
+}
+
+ConsumerConfig default_consumer_config(ClientKind kind) {
+  ConsumerConfig config;
+  if (kind == ClientKind::java) return config;
+  config.client = librdkafka_defaults();
+  config.partition_assignment_strategy = {"range", "roundrobin"};
+  config.read_committed = true;
+  return config;
+}
+
+}  // namespace kafkasim
