@@ -1,34 +1,12 @@
-// Decides which records an application fails to process, where it forwards them, and which it skips as duplicates.
+// Decides how long an attempt takes, which records fail, where they are forwarded, and which are skipped as duplicates.
 #include <algorithm>
 
+#include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-// Whether the record is in the random share that fails. The result is the same for every member and every copy.
-bool in_failing_share(const World& world, const ConsumerDriver& driver, const RecordOrigin& record) {
-  const Ratio& share = driver.member.failure.share;
-  const std::string& group = world.scenario().consumers[driver.group].name;
-  const std::string source_name = record.source.preloaded.topic.known()
-                                      ? world.plan->names->name(record.source.preloaded)
-                                      : world.hosts[record.source.producer].name;
-  const std::uint64_t seed = stream(world.scenario().seed, "consumer/" + group + "/failures/" + source_name).word();
-  return index_word(seed, record.number) % static_cast<std::uint64_t>(share.denominator) <
-         static_cast<std::uint64_t>(share.numerator);
-}
-
-bool is_named(const World& world, const FailureSpec& failure, const RecordOrigin& record) {
-  const std::string& topic = world.plan->names->topic(record.partition.topic);
-  const bool place = std::any_of(failure.places.begin(), failure.places.end(), [&](const RecordPosition& listed) {
-    return listed.topic == topic && listed.partition == record.partition.partition &&
-           listed.offset == record.offset.value();
-  });
-  if (place || failure.keys.empty()) return place;
-  const std::optional<std::string> key = key_of(world, record);
-  return key && std::find(failure.keys.begin(), failure.keys.end(), *key) != failure.keys.end();
-}
 
 // A pipeline's output has the id of its input, so a repeated output has the same id.
 std::pair<RecordSource, std::int64_t> id_of(const World& world, const RecordOrigin& record) {
@@ -53,13 +31,17 @@ std::pair<RecordSource, std::int64_t> deduplication_key(const World& world, cons
 
 bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin& record) {
   const FailureSpec& failure = driver.member.failure;
-  if (!failure.given || (failure.times > 0 && record.failures >= failure.times)) return false;
-  if (failure.during) {
-    const Duration now = world.now() - kStart;
-    if (now < failure.during->low || now >= failure.during->high) return false;
-  }
-  if (failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty()) return true;
-  return is_named(world, failure, record) || (failure.share.numerator > 0 && in_failing_share(world, driver, record));
+  if (!failure.given || (failure.records.times > 0 && record.failures >= failure.records.times)) return false;
+  const std::string& group = world.scenario().consumers[driver.group].name;
+  return selects(world, failure.records, identity_of(world, record), "consumer/" + group + "/failures");
+}
+
+Duration begin_attempt(World& world, ConsumerDriver& driver, const RecordOrigin& record) {
+  // The usual time is always sampled, so a slow record does not change the times of the other records.
+  const Duration usual = drawn_time(driver, driver.process);
+  if (!driver.member.slow.given) return usual;
+  const std::string& group = world.scenario().consumers[driver.group].name;
+  return begin_slow_attempt(world, driver.member.slow, group, driver.host, identity_of(world, record)).value_or(usual);
 }
 
 Duration retry_backoff(const FailureSpec& failure, std::int32_t failures) {

@@ -69,6 +69,12 @@ std::optional<std::string> key_of(const World& world, const RecordOrigin& record
   return keys.keyed() ? std::optional{keys.text(record.number)} : std::nullopt;
 }
 
+RecordIdentity identity_of(const World& world, const RecordOrigin& record) {
+  const std::string source = is_preloaded(record) ? world.plan->names->name(record.source.preloaded)
+                                                  : world.hosts[record.source.producer].name;
+  return {source, record.number, key_of(world, record), record.partition, record.offset};
+}
+
 void forward_record(World& world, ProducerDriver& sender, const RecordOrigin& record, TopicId topic) {
   const std::int64_t number = sender.next_index++;
   sender.given[number] = copy_of(world, record);

@@ -49,11 +49,16 @@ void on_forward_result(World& world, const ProducerDriver& sender, std::int64_t 
 std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range);
 /// Returns nullopt for a null key.
 std::optional<std::string> key_of(const World& world, const RecordOrigin& record);
+/// The properties by which `on.failure` and `slow.records` select the record.
+RecordIdentity identity_of(const World& world, const RecordOrigin& record);
 /// Sends a copy of the record to `topic`, as the next record of `sender`.
 void forward_record(World& world, ProducerDriver& sender, const RecordOrigin& record, TopicId topic);
 
 // --- failures and deduplication (record_failures.cpp) ---------------------------------------------------------------
 
+/// Call this once for each attempt to process a record. Returns its processing time: that of `slow.records` if the
+/// record is slow, or else a sample of `driver.process`.
+Duration begin_attempt(World& world, ConsumerDriver& driver, const RecordOrigin& record);
 /// Whether an attempt to process this record fails now.
 bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin& record);
 /// The backoff before the same thread tries a record again, after `failures` failed attempts.

@@ -82,7 +82,8 @@ class ThreadRunner {
   void attempt(WorkerThread& thread) {
     if (thread.queue.front().origin.failures > 0) record_action(WorkAct::retried, thread.queue.front());
     thread.state = ThreadState::processing;
-    thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + drawn_time(driver_, driver_.process);
+    const Duration time = begin_attempt(world_, driver_, thread.queue.front().origin);
+    thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + time;
   }
 
   void finish_record(WorkerThread& thread) {

@@ -16,6 +16,7 @@ const History& View::history() const { return world_->history; }
 const LatencySplits& View::splits() const { return world_->splits; }
 const Timeline& View::timeline() const { return world_->timeline; }
 const MetricHistory& View::metric_history() const { return world_->metric_history; }
+const SlowRecords& View::slow_records() const { return world_->slow_records; }
 const QueueSystems& View::queues() const { return world_->queues; }
 Domains View::touched() const { return world_->touched; }
 const std::vector<Host>& View::hosts() const { return world_->hosts; }

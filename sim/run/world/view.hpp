@@ -31,6 +31,7 @@ namespace kafkasim::sim {
 struct World;
 struct Host;
 struct Scenario;
+struct SlowRecords;
 struct Timeline;
 struct ProducerDriver;
 struct ConsumerDriver;
@@ -53,6 +54,7 @@ class View {
   const LatencySplits& splits() const;
   const Timeline& timeline() const;
   const MetricHistory& metric_history() const;
+  const SlowRecords& slow_records() const;
   const QueueSystems& queues() const;
   /// Parts of the world touched by the event just executed.
   Domains touched() const;

@@ -26,6 +26,7 @@
 #include "sim/run/world/metric_history.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/queue_state.hpp"
+#include "sim/run/world/slow_records.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -81,6 +82,7 @@ struct World {
   MetadataImage last_metadata;                                 // the committed truth when no controller runs
   std::map<PayloadId, BatchContents> contents;                 // for applications that look at each one, and keys
   std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
+  SlowRecords slow_records;
   Phase phase = Phase::traffic;
   Domains touched = domain::all;
   Domains awaited = domain::all;  // by the timeline, as of its last look; all: an entry has moved on since
@@ -94,7 +96,8 @@ struct World {
   Instant now() const { return scheduler.now(); }
 
   FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, invariants, splits,
-         metric_history, last_metadata, contents, processed, phase, touched, next_incarnation, next_client_node)
+         metric_history, last_metadata, contents, processed, slow_records, phase, touched, next_incarnation,
+         next_client_node)
   NOT_STATE(plan, awaited, outbox, observer)
 };
 

@@ -1,4 +1,5 @@
-// How a consumer application processes single records: failure handling, worker threads, pipelines and deduplication.
+// How a consumer application processes single records: failing and slow records, worker threads, pipelines and
+// deduplication.
 #pragma once
 
 #include <cstdint>
@@ -31,16 +32,33 @@ struct RetryTopic {
   FIELDS(topic, delay)
 };
 
-/// The key `on.failure`: the records whose processing fails, and the application's reaction. If none of `share`, `keys`
-/// and `places` selects records, every record fails.
+/// The records that fail or that are slow. If none of `share`, `keys` and `places` names records, it has every record.
+struct RecordSelection {
+  Ratio share{0, 1};                    // this fraction of all records
+  std::vector<std::string> keys;        // the records with these keys
+  std::vector<RecordPosition> places;   // the records at these offsets
+  std::optional<DurationRange> during;  // only attempts in this interval
+  std::int64_t times = 0;               // only this many attempts of each record; 0 means all
+  bool names_records() const { return share.numerator > 0 || !keys.empty() || !places.empty(); }
+  friend bool operator==(const RecordSelection&, const RecordSelection&) = default;
+  FIELDS(share, keys, places, during, times)
+};
+
+/// The key `slow.records`: the records that take another processing time than the rest.
+struct SlowRecordSpec {
+  /// Whether the scenario has `slow.records`.
+  bool given = false;
+  RecordSelection records;
+  DistributionSpec process;
+  friend bool operator==(const SlowRecordSpec&, const SlowRecordSpec&) = default;
+  FIELDS(given, records, process)
+};
+
+/// The key `on.failure`: the records whose processing fails, and the application's reaction.
 struct FailureSpec {
   /// Whether the scenario has `on.failure`.
   bool given = false;
-  Ratio share{0, 1};                    // this fraction of all records fails
-  std::vector<std::string> keys;        // records with these keys fail
-  std::vector<RecordPosition> places;   // records at these offsets fail
-  std::optional<DurationRange> during;  // records fail only in this interval
-  std::int64_t times = 0;               // a record succeeds after this many failures; 0 means never
+  RecordSelection records;
   OnRecordFailure then = OnRecordFailure::retry;
   std::int64_t retries = 0;    // blocking retries before `then` applies
   Duration backoff = 1s;       // the wait between blocking retries
@@ -50,8 +68,7 @@ struct FailureSpec {
   std::string dead_letter;          // the dead letter topic; if empty, a record is skipped after the last retry topic
   std::optional<Duration> restart;  // the delay of the restart after `crash` or `close`; nullopt means never
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
-  FIELDS(given, share, keys, places, during, times, then, retries, backoff, backoff_max, keeps_polling, retry_topics,
-         dead_letter, restart)
+  FIELDS(given, records, then, retries, backoff, backoff_max, keeps_polling, retry_topics, dead_letter, restart)
 };
 
 /// The key `workers`: a thread pool to which the polling thread passes its records.

@@ -11,6 +11,7 @@
 #include "core/queue/rabbit_queue.hpp"
 #include "core/queue/redis_server.hpp"
 #include "core/queue/sqs_queue.hpp"
+#include "sim/scenario/model/processing_spec.hpp"
 #include "sim/scenario/model/traffic_spec.hpp"
 #include "sim/scenario/model/values.hpp"
 
@@ -63,6 +64,7 @@ struct QueueGroupSpec {
   bool from_start = true;                 // Redis: the group is created at 0, not at $
   std::optional<Duration> claim;          // Redis: claims entries that have been pending for this long
   std::vector<std::string> failing_keys;  // the keys of the messages whose processing fails
+  SlowRecordSpec slow;
   OnMessageFailure on_failure = OnMessageFailure::reject;
   DurationRange start{};
   bool manual_start = false;

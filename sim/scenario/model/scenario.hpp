@@ -104,6 +104,7 @@ struct MemberSpec {
   bool is_static = false;           // static: its name is its group.instance.id
   std::vector<std::string> topics;  // that it subscribes to
   FailureSpec failure;
+  SlowRecordSpec slow;
   WorkerSpec workers;
   Deduplicate deduplicate = Deduplicate::none;
   std::string pattern;      // "" = by name; else `topics` are those that it matches, there or not yet
@@ -113,11 +114,11 @@ struct MemberSpec {
   ConsumerConfig config;
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
-    return failure.given || workers.threads > 0 || deduplicate != Deduplicate::none || pipeline.on();
+    return failure.given || slow.given || workers.threads > 0 || deduplicate != Deduplicate::none || pipeline.on();
   }
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
   FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, commit, config,
-         polls_after_errors, is_static, topics, failure, workers, deduplicate, pattern, on_revoked, on_assigned,
+         polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked, on_assigned,
          pipeline)
 };
 

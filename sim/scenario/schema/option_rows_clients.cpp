@@ -11,6 +11,23 @@ constexpr std::string_view kCommits = "auto sync async sync.record before none";
 constexpr std::int64_t kMillion = 1'000'000;
 
 // Descriptions that several rows share.
+constexpr std::string_view kSlowRecords =
+    "Makes some records take longer to process, without failing. A record is slow if `share`, `keys` or `offsets` "
+    "selects it. With only `during`, every record in that interval is slow.";
+constexpr std::string_view kSlowTime =
+    "The processing time of a slow record. It replaces the usual `process` and is required. With a distribution, each "
+    "record gets one value, which applies to all of its attempts.";
+constexpr std::string_view kSlowShare = "The share of records that are slow. The same records are slow on every member.";
+constexpr std::string_view kSlowKeys = "Records with these keys are slow.";
+constexpr std::string_view kSlowOffsets =
+    "Records at these offsets are slow: a map from partition to an offset or a list of offsets. It is not allowed with "
+    "`queue`.";
+constexpr std::string_view kSlowInterval =
+    "A record is slow only if its processing begins between these two times of the run. This range is an interval, not "
+    "a random value.";
+constexpr std::string_view kSlowAttempts =
+    "A record is slow only this many times, counted over all members and deliveries. Without this key, it is slow at "
+    "every attempt.";
 constexpr std::string_view kRetryTopic =
     "The name of the retry topic. It is required, and the topic must be listed under `topics`.";
 constexpr std::string_view kRetryDelay = "How long a record waits in this retry topic before the next attempt.";
@@ -101,8 +118,8 @@ constexpr Option kClientsRows[] = {
      "[orders-0, orders-1]"},
     {"consumers/*/queue", K::name, "",
      "Consumes from a queue in `queues`, or runs the instances of a service in `direct`, instead of using Kafka. The "
-     "only other keys of such a group are `members`, `process`, `start`, `stop`, `on.failure`, `prefetch`, "
-     "`confirm`, `from` and `claim`.", "jobs"},
+     "only other keys of such a group are `members`, `process`, `start`, `stop`, `on.failure`, `slow.records`, "
+     "`prefetch`, `confirm`, `from` and `claim`.", "jobs"},
     {"consumers/*/prefetch", K::count, "",
      "Only with `queue`. For RabbitMQ, the most unacknowledged messages per consumer. The default is no limit for a "
      "classic queue and 2000 for a quorum queue. For SQS and Redis, the most messages per receive call. The default "
@@ -185,6 +202,13 @@ constexpr Option kClientsRows[] = {
      "An alias of `on.failure.retry_topics`. The group still needs `on.failure`."},
     {"consumers/*/retry_topics/*/topic", K::name, "", kRetryTopic, "orders-retry"},
     {"consumers/*/retry_topics/*/delay", K::duration, "0s", kRetryDelay, "10s"},
+    {"consumers/*/slow.records", K::section, "", kSlowRecords},
+    {"consumers/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"},
+    {"consumers/*/slow.records/share", K::share, "", kSlowShare, "1%"},
+    {"consumers/*/slow.records/keys", K::names, "", kSlowKeys, "[k3, k7]"},
+    {"consumers/*/slow.records/offsets", K::free_form, "", kSlowOffsets, "{ orders-0: [37, 40] }", "{ orders-0: 37 }"},
+    {"consumers/*/slow.records/during", K::draw, "", kSlowInterval, "10s..40s"},
+    {"consumers/*/slow.records/times", K::count, "", kSlowAttempts, "1", "", 1},
     {"consumers/*/workers", K::free_form, "",
      "Processes records on worker threads while the poll loop keeps polling. Write the number of threads, or a map "
      "with the keys below. `commit: sync` and `async` then commit only up to the first unfinished record. `commit: "
@@ -285,6 +309,13 @@ constexpr Option kClientsRows[] = {
      "id", "none id offset"},
     {"pipelines/*/process", K::duration_distribution, "0s",
      "The time that the application needs to process one record.", "2ms"},
+    {"pipelines/*/slow.records", K::section, "", kSlowRecords},
+    {"pipelines/*/slow.records/process", K::duration_distribution, "", kSlowTime, "30s"},
+    {"pipelines/*/slow.records/share", K::share, "", kSlowShare, "1%"},
+    {"pipelines/*/slow.records/keys", K::names, "", kSlowKeys, "[k3, k7]"},
+    {"pipelines/*/slow.records/offsets", K::free_form, "", kSlowOffsets, "{ orders-0: [37, 40] }", "{ orders-0: 37 }"},
+    {"pipelines/*/slow.records/during", K::draw, "", kSlowInterval, "10s..40s"},
+    {"pipelines/*/slow.records/times", K::count, "", kSlowAttempts, "1", "", 1},
     {"pipelines/*/start", K::free_form, "",
      "When the instances start: a time, a range of times, or `manual`. The default is the same as for consumers.",
      "10s", "10s, 5s..10s or manual"},

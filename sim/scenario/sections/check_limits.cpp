@@ -30,14 +30,19 @@ std::int64_t estimated_bytes(const std::vector<std::string>& texts) {
 // Fixed sizes instead of sizeof, so that every platform accepts the same files.
 constexpr std::int64_t kClientSpecBytes = 1'500, kEntrySpecBytes = 4'000, kListItemBytes = 64;
 
+std::int64_t estimated_bytes(const RecordSelection& selection) {
+  return estimated_bytes(selection.keys) + kListItemBytes * std::ssize(selection.places);
+}
+
 std::int64_t estimated_bytes(const MemberSpec& member) {
   const FailureSpec& failure = member.failure;
   const std::int64_t samples = std::ssize(member.process.samples) + std::ssize(member.process_poll.samples) +
                                std::ssize(member.on_revoked.takes.samples) +
-                               std::ssize(member.on_assigned.takes.samples);
-  return kClientSpecBytes + estimated_bytes(member.topics) + estimated_bytes(failure.keys) + 8 * samples +
-         kListItemBytes * (std::ssize(failure.places) + std::ssize(failure.retry_topics)) + std::ssize(member.rack) +
-         std::ssize(member.pattern) + std::ssize(member.pipeline.name) + std::ssize(failure.dead_letter);
+                               std::ssize(member.on_assigned.takes.samples) + std::ssize(member.slow.process.samples);
+  return kClientSpecBytes + estimated_bytes(member.topics) + estimated_bytes(failure.records) +
+         estimated_bytes(member.slow.records) + 8 * samples + kListItemBytes * std::ssize(failure.retry_topics) +
+         std::ssize(member.rack) + std::ssize(member.pattern) + std::ssize(member.pipeline.name) +
+         std::ssize(failure.dead_letter);
 }
 
 std::int64_t estimated_bytes(const ProducerSpec& producer) {

@@ -1,4 +1,4 @@
-// Reads the consumer keys `on.failure`, `workers` and `deduplicate`.
+// Reads the consumer keys `on.failure`, `slow.records`, `workers` and `deduplicate`.
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
@@ -60,9 +60,8 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
   read_sink_topic(context, topic, member, failure.dead_letter);
 }
 
-/// Reads `fail.offsets`, such as `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
-void read_failing_offsets(Context& context, const SectionReader& section, FailureSpec& failure) {
-  const Node* partitions = section.map("fail.offsets");
+/// Reads a map of offsets, such as `{ orders-0: 37 }` or `{ orders-0: [37, 40] }`.
+void read_selected_offsets(Context& context, const Node* partitions, RecordSelection& selection) {
   if (partitions == nullptr) return;
   for (const Field& field : partitions->fields) {
     RecordPosition place;
@@ -72,11 +71,27 @@ void read_failing_offsets(Context& context, const SectionReader& section, Failur
     for (const Node* offset : offsets) {
       const auto value = read_integer(offset->is_text() ? offset->text : "");
       if (value.ok() && value.value >= 0)
-        failure.places.push_back({place.topic, place.partition, value.value});
+        selection.places.push_back({place.topic, place.partition, value.value});
       else
         context.error(offset->place, "an offset must be a whole number, such as { " + field.key + ": 37 }");
     }
   }
+}
+
+/// Reads `keys`, `offsets`, `during` and `times`, each with `prefix` before its name.
+void read_selection(Context& context, const SectionReader& section, const std::string& prefix,
+                    RecordSelection& selection) {
+  std::vector<const Node*> keys;
+  if (section.read(prefix + "keys", keys))
+    for (const Node* key : keys) selection.keys.push_back(key->text);
+  read_selected_offsets(context, section.map(prefix + "offsets"), selection);
+  DurationRange during;
+  if (section.read(prefix + "during", during)) {
+    selection.during = during;
+    if (during.low == during.high)
+      section.error(prefix + "during", "'" + prefix + "during' must be a time interval, such as 10s..40s");
+  }
+  section.read(prefix + "times", selection.times);
 }
 
 void read_retry_topics(Context& context, const Node& list, const MemberSpec& member, FailureSpec& failure) {
@@ -154,18 +169,8 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   }
   failure.given = true;
   const SectionReader section(context, *node, "consumers/*/on.failure", consumer.shown() + ".on.failure");
-  const bool has_share = section.read("fail", failure.share);
-  std::vector<const Node*> keys;
-  if (section.read("fail.keys", keys))
-    for (const Node* key : keys) failure.keys.push_back(key->text);
-  read_failing_offsets(context, section, failure);
-  DurationRange during;
-  if (section.read("fail.during", during)) {
-    failure.during = during;
-    if (during.low == during.high)
-      section.error("fail.during", "'fail.during' must be a time interval, such as 10s..40s");
-  }
-  section.read("fail.times", failure.times);
+  const bool has_share = section.read("fail", failure.records.share);
+  read_selection(context, section, "fail.", failure.records);
   section.read("retries", failure.retries);
   section.read("backoff", failure.backoff);
   section.read("backoff.max", failure.backoff_max);
@@ -179,7 +184,7 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   read_then(context, section, member, failure);
   if (failure.then == OnRecordFailure::crash && !failure.restart) failure.restart = 5s;
   check_failure(context, section, failure);
-  if (has_share && failure.share.numerator == 0 && failure.keys.empty() && failure.places.empty())
+  if (has_share && !failure.records.names_records())
     section.error("fail", "with 'fail: 0%' no record fails; remove 'on.failure'");
 }
 
@@ -228,6 +233,27 @@ bool forwards_failed_records(const MemberSpec& member) {
 
 }  // namespace
 
+void read_slow_records(Context& context, const SectionReader& consumer, bool has_offsets, SlowRecordSpec& slow) {
+  const Node* node = consumer.map("slow.records");
+  if (node == nullptr) return;
+  slow.given = true;
+  const SectionReader section(context, *node, "consumers/*/slow.records", consumer.shown() + ".slow.records");
+  const bool has_share = section.read("share", slow.records.share);
+  if (!has_offsets && section.has("offsets"))
+    return section.error("offsets", "the messages of a queue have no offsets; select them with 'keys' or 'share'");
+  read_selection(context, section, "", slow.records);
+  section.read("process", slow.process);
+  if (!section.wrote("process"))
+    section.error("process", "'slow.records' needs the processing time of a slow record, such as process: 30s");
+  if (slow.records.names_records()) return;
+  const Node* offsets = node->find("offsets");
+  const bool has_offset = offsets != nullptr && !(offsets->is_map() && offsets->fields.empty());  // it may be invalid
+  if (has_share)
+    section.error("share", "with 'share: 0%' no record is slow; remove 'slow.records'");
+  else if (!section.wrote("share") && !has_offset && !section.wrote("during"))
+    section.error("keys", "'slow.records' must select records with 'share', 'keys', 'offsets' or 'during'");
+}
+
 void subscribe_to_retries(MemberSpec& member) {
   for (const RetryTopic& retry : member.failure.retry_topics)
     if (std::find(member.topics.begin(), member.topics.end(), retry.topic) == member.topics.end())
@@ -241,7 +267,8 @@ void check_record_work(const SectionReader& section, const MemberSpec& member) {
                   "commit: sync, which commits up to the first unfinished record");
   if (member.manual && member.one_by_one())
     section.error("process",
-                  "'on.failure', 'workers' and 'deduplicate' need a poll loop, which 'process: manual' disables; write "
+                  "'on.failure', 'slow.records', 'workers' and 'deduplicate' need a poll loop, which 'process: manual' "
+                  "disables; write "
                   "a processing time instead");
   if (!member.pattern.empty() && !member.failure.retry_topics.empty())
     section.error("pattern", "retry topics need a subscription by name; write 'topics' instead of 'pattern'");
@@ -250,6 +277,7 @@ void check_record_work(const SectionReader& section, const MemberSpec& member) {
 void read_record_work(Context& context, const SectionReader& consumer, GroupSpec& group) {
   MemberSpec& member = group.prototype;
   read_failure(context, consumer, member);
+  read_slow_records(context, consumer, true, member.slow);
   read_workers(context, consumer, member);
   std::string method;
   if (consumer.read("deduplicate", method))

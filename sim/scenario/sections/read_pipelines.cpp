@@ -126,6 +126,7 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
                                                                 : CommitMode::sync;
   const CommitMode commit = member.commit;
   read_member(context, SectionReader{context, node, "consumers/*/members/*", section.shown()}, member);
+  read_slow_records(context, section, true, member.slow);
   if (member.commit != commit)
     section.error("delivery",
                   "enable.auto.commit: true conflicts with 'delivery', which decides when offsets are committed; "

@@ -15,8 +15,9 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::array<std::string_view, 7> kSenderKeys{"queue", "rate", "burst", "count", "key", "start", "stop"};
-constexpr std::array<std::string_view, 10> kReceiverKeys{"queue",      "members",  "process", "start", "stop",
-                                                         "on.failure", "prefetch", "confirm", "from",  "claim"};
+constexpr std::array<std::string_view, 11> kReceiverKeys{"queue", "members",    "process",     "start",
+                                                         "stop",  "on.failure", "prefetch",    "confirm",
+                                                         "from",  "claim",      "slow.records"};
 /// Keys that a consumer may have only together with `queue`.
 constexpr std::array<std::string_view, 4> kQueueOnlyKeys{"prefetch", "confirm", "from", "claim"};
 
@@ -132,6 +133,7 @@ void read_receiver(Context& context, const Field& field, std::vector<QueueGroupS
   }
   read_number_of_members(context, section, group);
   section.read("process", group.process);
+  read_slow_records(context, section, false, group.slow);
   if (section.read("prefetch", group.prefetch) && kind == QueueKind::sqs &&
       *group.prefetch > queue::SqsQueue::kMaxMessagesPerCall)
     section.error("prefetch", "an SQS queue returns at most 10 messages per call");

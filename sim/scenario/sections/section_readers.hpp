@@ -58,7 +58,10 @@ void read_transaction_end(Context& context, const SectionReader& section, Transa
 /// What members may have of their own: shared by groups, members and `join`.
 void read_member(Context& context, const SectionReader& section, MemberSpec& member);
 
-/// on.failure, workers, deduplicate: the same for all members.
+/// Reads `slow.records` of a consumer or a pipeline. `has_offsets` is false for the consumers of a queue.
+void read_slow_records(Context& context, const SectionReader& consumer, bool has_offsets, SlowRecordSpec& slow);
+
+/// on.failure, slow.records, workers, deduplicate: the same for all members.
 void read_record_work(Context& context, const SectionReader& consumer, GroupSpec& group);
 
 /// What a member's own settings do not allow then.

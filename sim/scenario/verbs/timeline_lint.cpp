@@ -95,12 +95,16 @@ bool intersects(const Names& a, const Names& b) {
                      [&b](const auto& name) { return std::find(b.begin(), b.end(), name) != b.end(); });
 }
 
-void warn_of_unwritten(Context& context, const std::vector<std::string>& failing, const WrittenKeys& written,
-                       const Place& place) {
+void warn_of_unwritten(Context& context, const std::vector<std::string>& failing, const SlowRecordSpec& slow,
+                       const WrittenKeys& written, const Place& place) {
   for (const std::string& key : failing)
     if (!written.contains(key))
       context.warning(place,
                       "no record has the key " + in_quotes(key) + ", so this key causes no failure" + written.text());
+  for (const std::string& key : slow.records.keys)
+    if (!written.contains(key))
+      context.warning(
+          place, "no record has the key " + in_quotes(key) + ", so this key makes no record slow" + written.text());
 }
 
 }  // namespace
@@ -109,7 +113,8 @@ void warn_of_failing_keys(Context& context, const Scenario& scenario) {
   // A `send` entry with batches can write any key. A pipeline writes the keys of its input.
   const bool any_key = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
   for (const GroupSpec& group : scenario.consumers) {
-    if (group.prototype.failure.keys.empty() || any_key) continue;
+    const MemberSpec& member = group.prototype;
+    if ((member.failure.records.keys.empty() && member.slow.records.keys.empty()) || any_key) continue;
     WrittenKeys written;
     bool from_pipeline = false;
     for (const ProducerSpec& producer : scenario.producers) {
@@ -119,13 +124,13 @@ void warn_of_failing_keys(Context& context, const Scenario& scenario) {
     }
     for (const TopicSpec& topic : scenario.topics)
       if (topic.preload && intersects(std::vector{topic.name}, group.topics)) written.add(topic.preload->key);
-    if (!from_pipeline) warn_of_unwritten(context, group.prototype.failure.keys, written, group.place);
+    if (!from_pipeline) warn_of_unwritten(context, member.failure.records.keys, member.slow, written, group.place);
   }
   for (const QueueGroupSpec& group : scenario.receivers) {
     WrittenKeys written;
     for (const SenderSpec& sender : scenario.senders)
       if (intersects(sender.queues, std::vector{group.queue})) written.add(sender.key);
-    warn_of_unwritten(context, group.failing_keys, written, group.place);
+    warn_of_unwritten(context, group.failing_keys, group.slow, written, group.place);
   }
 }
 

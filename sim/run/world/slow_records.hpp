@@ -1,0 +1,63 @@
+// Decides which records are slow to process (the key `slow.records`), and keeps each slow attempt for the analysis.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/base/ids.hpp"
+#include "core/base/time.hpp"
+#include "sim/run/kernel/distribution.hpp"
+#include "sim/run/net/topology.hpp"
+#include "sim/scenario/model/processing_spec.hpp"
+
+namespace kafkasim::sim {
+
+struct World;
+
+/// The properties by which a scenario selects a record or a message. They are the same for all of its copies.
+struct RecordIdentity {
+  std::string source;       // the name of its producer, or of the partition in which it was preloaded
+  std::int64_t number = 0;  // its index at that source
+  std::optional<std::string> key;
+  TopicPartition partition{};  // where it was first consumed; unknown for the message of a queue
+  Offset offset{};
+  friend bool operator==(const RecordIdentity&, const RecordIdentity&) = default;
+  FIELDS(source, number, key, partition, offset)
+};
+
+/// One attempt to process a slow record.
+struct SlowAttempt {
+  RecordIdentity record;
+  Instant begin{};
+  Duration time{};          // the processing time; a crash can end the attempt earlier
+  std::uint64_t event = 0;  // the event in which it began
+  Instant end() const { return begin + time; }
+  friend bool operator==(const SlowAttempt&, const SlowAttempt&) = default;
+  FIELDS(record, begin, time, event)
+};
+
+struct SlowRecords {
+  std::map<HostIndex, std::vector<SlowAttempt>> attempts;  // of each consumer, in the order of `begin`
+  std::map<std::string, Distribution> times;               // by group: its `slow.records.process`
+  /// The slow attempts so far by group, source and number. It is kept only for a group with `slow.records.times`.
+  std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> counts;
+  friend bool operator==(const SlowRecords&, const SlowRecords&) = default;
+  FIELDS(attempts, times, counts)
+};
+
+/// Whether `selection` contains the record now. It ignores `times`, which the caller counts. `stream_name` names the
+/// random stream that selects the share.
+bool selects(const World& world, const RecordSelection& selection, const RecordIdentity& record,
+             const std::string& stream_name);
+
+/// Call this once when `consumer`, a member of `group`, begins an attempt to process a record. If the record is slow,
+/// this records the attempt and returns its processing time, which replaces the usual time.
+std::optional<Duration> begin_slow_attempt(World& world, const SlowRecordSpec& slow, const std::string& group,
+                                           HostIndex consumer, RecordIdentity record);
+
+}  // namespace kafkasim::sim
