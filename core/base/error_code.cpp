@@ -107,6 +107,12 @@ constexpr Row kRows[] = {
     {ErrorCode::INELIGIBLE_REPLICA, "INELIGIBLE_REPLICA", "IneligibleReplicaException", Retry::no},
     {ErrorCode::NEW_LEADER_ELECTED, "NEW_LEADER_ELECTED", "NewLeaderElectedException", Retry::no},
     {ErrorCode::TRANSACTION_ABORTABLE, "TRANSACTION_ABORTABLE", "TransactionAbortableException", Retry::no},
+    {ErrorCode::INVALID_RECORD_STATE, "INVALID_RECORD_STATE", "InvalidRecordStateException", Retry::no},
+    {ErrorCode::SHARE_SESSION_NOT_FOUND, "SHARE_SESSION_NOT_FOUND", "ShareSessionNotFoundException", Retry::yes},
+    {ErrorCode::INVALID_SHARE_SESSION_EPOCH, "INVALID_SHARE_SESSION_EPOCH", "InvalidShareSessionEpochException",
+     Retry::yes},
+    {ErrorCode::SHARE_SESSION_LIMIT_REACHED, "SHARE_SESSION_LIMIT_REACHED", "ShareSessionLimitReachedException",
+     Retry::yes},
 };
 
 const Row& row(ErrorCode code) {

@@ -45,6 +45,9 @@ class Broker {
   /// How long the scan of the logs takes that an unclean stop left (R1.36).
   void set_recovery_time(Duration time) { recovery_time_ = time; }
 
+  /// The settings of a share group. Call it before on_start(), and only if the catalogue has `__share_group_state`.
+  void set_share_group_config(GroupId group, const ShareGroupConfig& config);
+
   void on_start(Turn& turn);
   void on_request(RequestToken from, Request&& request, Turn& turn);
   void on_connection_closed(std::uint32_t connection, Turn& turn);

@@ -24,8 +24,8 @@ void GroupCoordinator::load(std::int32_t partition, LeaderEpoch epoch, const std
   for (const RecordContentsPtr& contents : log) {
     if (const auto* marker = std::get_if<TransactionMarker>(&*contents))
       shard.replay(*marker);
-    else
-      shard.replay(std::get<GroupRecords>(*contents));
+    else if (const auto* records = std::get_if<GroupRecords>(&*contents))  // the others belong to share groups
+      shard.replay(*records);
   }
   shard.loading = false;
   for (auto& [id, group] : shard.groups) {

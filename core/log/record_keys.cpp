@@ -23,6 +23,13 @@ struct CoordinatorKey {
   RecordKey operator()(const GroupTombstone& record) const { return {hash_of("group", record.group.value()), 0, true}; }
   RecordKey operator()(const TransactionRecord& record) const { return {id(record.transactional_id), 0, false}; }
   RecordKey operator()(const TransactionTombstone& record) const { return {id(record.transactional_id), 0, true}; }
+  RecordKey operator()(const ShareGroupRecord& record) const {
+    return {hash_of("share", record.group.value()), 0, false};
+  }
+  RecordKey operator()(const ShareMemberRecord& record) const {
+    return {hash_of(("share " + record.member_id).c_str(), record.group.value()), 0, !record.member};
+  }
+  RecordKey operator()(const ShareStateRecord&) const { return {}; }  // its topic is not compacted
 
  private:
   static KeyHash hash_of(const char* kind, std::int32_t number) {
@@ -42,6 +49,9 @@ struct CoordinatorKeys {
   }
   void operator()(const TransactionRecords& records) const {
     for (const auto& record : records) keys.push_back(std::visit(CoordinatorKey{}, record));
+  }
+  void operator()(const ShareRecords& records) const {
+    for (const ShareRecord& record : records) keys.push_back(std::visit(CoordinatorKey{}, record));
   }
   void operator()(const TransactionMarker&) const { keys.emplace_back(); }
 };

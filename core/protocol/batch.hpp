@@ -17,6 +17,7 @@
 #include "core/base/time.hpp"
 #include "core/protocol/group_records.hpp"
 #include "core/protocol/record_key.hpp"
+#include "core/protocol/share_records.hpp"
 #include "core/protocol/transaction_records.hpp"
 
 namespace kafkasim {
@@ -36,7 +37,7 @@ struct PayloadId {
 };
 
 /// What brokers write for themselves and read back: an alternative for each kind of log that they keep.
-using RecordContents = std::variant<GroupRecords, TransactionRecords, TransactionMarker>;
+using RecordContents = std::variant<GroupRecords, TransactionRecords, TransactionMarker, ShareRecords>;
 using RecordContentsPtr = SharedValue<RecordContents>;
 
 /// Records at `count` offsets in a row, the first one `first` above the base offset of their batch.

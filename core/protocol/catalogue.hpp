@@ -18,7 +18,12 @@ struct Catalogue {
   std::vector<std::string> transactional_ids{};
   /// `__transaction_state`; unknown id when no scenario part needs it.
   TopicId transactions_topic{};
+  /// `__share_group_state`; unknown id unless the scenario has a share group. Only then do brokers serve share groups.
+  TopicId share_state_topic{};
 
+  bool is_internal(TopicId id) const {
+    return id == offsets_topic || id == transactions_topic || id == share_state_topic;
+  }
   const std::string& topic(TopicId id) const { return topics.at(static_cast<std::size_t>(id.value())); }
   const std::string& group(GroupId id) const { return groups.at(static_cast<std::size_t>(id.value())); }
   const std::string& transactional_id(TransactionalId id) const {

@@ -10,6 +10,7 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "core/protocol/share_config.hpp"
 
 namespace kafkasim {
 
@@ -79,6 +80,7 @@ struct BrokerConfig {
   Duration transactional_id_expiration = 168h;            // transactional.id.expiration.ms
   Duration transactional_id_expiry_interval = 1h;         // transaction.remove.expired.transaction.cleanup.interval.ms
   bool transaction_partition_verification_enable = true;  // transaction.partition.verification.enable
+  ShareBrokerConfig share{};                              // group.share.* and share.coordinator.*
   bool rack_aware_selector = false;                    // replica.selector.class is RackAwareReplicaSelector (KIP-392)
   bool log_deletes = true;                             // log.cleanup.policy holds delete
   bool log_compacts = false;                           // log.cleanup.policy holds compact
@@ -107,7 +109,7 @@ struct BrokerConfig {
          transaction_state_log_num_partitions, transaction_state_log_replication_factor, transaction_state_log_min_isr,
          transaction_max_timeout, transaction_abort_interval, transactional_id_expiration,
          transactional_id_expiry_interval, transaction_partition_verification_enable, log_flush_interval,
-         log_flush_check, log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval,
+         log_flush_check, log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share,
          rack_aware_selector, log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes,
          log_cleaner_min_cleanable_ratio, log_cleaner_delete_retention, log_cleaner_min_compaction_lag,
          log_cleaner_max_compaction_lag, log_deletes, log_compacts)
@@ -264,12 +266,14 @@ struct ConsumerConfig {
   std::string client_rack;                              // client.rack
   bool exclude_internal_topics = true;                  // exclude.internal.topics: from a pattern's
   LibrdkafkaConsumerConfig librdkafka;
+  ShareConsumerConfig share{};  // only a share consumer reads these
 
   friend bool operator==(const ConsumerConfig&, const ConsumerConfig&) = default;
   FIELDS(client, session_timeout, heartbeat_interval, max_poll_interval, max_poll_records,
          partition_assignment_strategy, enable_auto_commit, auto_commit_interval, auto_offset_reset,
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
-         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, librdkafka)
+         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, librdkafka,
+         share)
 };
 
 /// The default settings of a client library (L-1).

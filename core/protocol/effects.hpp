@@ -63,6 +63,7 @@ enum class TimerKind : std::uint8_t {
   log_retention,
   transaction,
   delete_purgatory,
+  share,  // of a broker or a share consumer
   count
 };
 
@@ -140,10 +141,11 @@ struct PolledRecords {
   TopicPartition partition;
   Offset first;  // offset of the first record handed out
   std::int32_t count = 0;
-  std::int32_t skip = 0;  // offsets of `batch` before `first`
-  SharedBatch batch;      // whose records these are
+  std::int32_t skip = 0;            // offsets of `batch` before `first`
+  SharedBatch batch;                // whose records these are
+  std::int32_t delivery_count = 0;  // only a share consumer sets it
   friend bool operator==(const PolledRecords&, const PolledRecords&) = default;
-  FIELDS(partition, first, count, skip, batch)
+  FIELDS(partition, first, count, skip, batch, delivery_count)
 };
 struct PollReturned {
   using Records = SmallVector<PolledRecords, 3>;

@@ -26,7 +26,7 @@ std::int64_t size_of(const T& message) {
     bytes += kPerPartition * static_cast<std::int64_t>(message.partitions.size());
   if constexpr (std::is_same_v<T, ProduceRequest>)
     for (const auto& part : message.partitions) bytes += part.batch.size_bytes;
-  if constexpr (std::is_same_v<T, FetchResponse>)
+  if constexpr (std::is_same_v<T, FetchResponse> || std::is_same_v<T, ShareFetchResponse>)
     for (const auto& part : message.partitions) bytes += part.records.size_bytes();
   if constexpr (std::is_same_v<T, AddPartitionsToTxnRequest> || std::is_same_v<T, AddPartitionsToTxnResponse>)
     for (const auto& one : message.transactions)

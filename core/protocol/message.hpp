@@ -12,6 +12,7 @@
 #include "core/protocol/controller_messages.hpp"
 #include "core/protocol/data_messages.hpp"
 #include "core/protocol/group_messages.hpp"
+#include "core/protocol/share_messages.hpp"
 #include "core/protocol/transaction_messages.hpp"
 
 namespace kafkasim {
@@ -22,6 +23,7 @@ enum class ApiHandler : std::uint8_t {
   coordinator,  // CoordinatorHost::on_request, on the broker that is the group or transaction coordinator
   controller,   // Controller::on_request; brokers send the request there
   forwarded,    // Controller::on_request; a client sends the request to any broker, which forwards it (KIP-590)
+  share,        // ShareHost::on_request
 };
 
 struct ApiInfo {

@@ -16,6 +16,7 @@
 #include "core/protocol/decision.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/record_run.hpp"
+#include "core/protocol/share_notes.hpp"
 
 namespace kafkasim {
 
@@ -313,12 +314,14 @@ struct PartitionChanged {
   FIELDS(partition, before, after, unclean)
 };
 
-struct Note : std::variant<BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError, RecordsRejected,
-                           ProducerIdentity, ConnectionLost, LeaderLearned, PartitionsAssigned, PartitionsRevoked,
-                           PositionSet, OffsetsCommitted, ClientError, ConsumerException, BecameLeader, BecameFollower,
-                           LogAppended, LogTruncated, HighWatermarkMoved, BrokerStateChanged, GroupStateChanged,
-                           BrokerFencing, BrokerRegistered, PartitionChanged, SegmentsDeleted, LogDirFailed,
-                           TransactionStateChanged, ReplicaDeleted, LogCompacted, BatchKnown, Decided> {
+struct Note
+    : std::variant<BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError, RecordsRejected, ProducerIdentity,
+                   ConnectionLost, LeaderLearned, PartitionsAssigned, PartitionsRevoked, PositionSet, OffsetsCommitted,
+                   ClientError, ConsumerException, BecameLeader, BecameFollower, LogAppended, LogTruncated,
+                   HighWatermarkMoved, BrokerStateChanged, GroupStateChanged, BrokerFencing, BrokerRegistered,
+                   PartitionChanged, SegmentsDeleted, LogDirFailed, TransactionStateChanged, ReplicaDeleted,
+                   LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
+                   ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted> {
   CLOSED_VARIANT(Note);
 };
 

@@ -157,6 +157,45 @@ struct NoteWriter {
     number("partitions", n.partitions);
     json.key("timed_out").boolean(n.timed_out);
   }
+  void share_partition(SharePartitionKey key) { json.key("group").string(names.group(key.group)), at(key.partition); }
+  void share_records(const ShareStateBatch& records) {
+    number("first", records.first.value()), number("last", records.last.value());
+    json.key("state").string(name(records.state)), number("delivery_count", records.delivery_count);
+  }
+  void share_state(const ShareState& state) {
+    share_partition(state.key), number("start_offset", state.start_offset.value());
+    json.key("batches").begin_array(true);
+    for (const ShareStateBatch& records : state.batches)
+      json.begin_object(true), share_records(records), json.end_object();
+    json.end_array();
+  }
+  void operator()(const ShareRecordsChanged& n) {
+    kind("ShareRecordsChanged"), share_partition(n.key), share_records(n.records);
+    json.key("cause").string(name(n.cause));
+    if (!n.member.empty()) json.key("member").string(n.member);
+  }
+  void operator()(const ShareStateLoaded& n) {
+    kind("ShareStateLoaded"), share_state(n.state), json.key("reset").boolean(n.reset);
+  }
+  void operator()(const ShareStateStored& n) { kind("ShareStateStored"), share_state(n.change); }
+  void operator()(const ShareGroupChanged& n) {
+    kind("ShareGroupChanged"), json.key("group").string(names.group(n.group)), number("epoch", n.epoch);
+    json.key("reason").string(name(n.reason)), number("members", n.members);
+    if (!n.member.empty()) json.key("member").string(n.member);
+  }
+  void operator()(const ShareAssignmentChanged& n) {
+    kind("ShareAssignmentChanged"), number("member_epoch", n.member_epoch), list("partitions", n.partitions);
+    json.key("reason").string(name(n.reason));
+  }
+  void operator()(const ShareAcknowledgementsCompleted& n) {
+    kind("ShareAcknowledgementsCompleted"), at(n.partition), error(n.error);
+    json.key("batches").begin_array(true);
+    for (const AcknowledgementBatch& records : n.batches) {
+      json.begin_object(true), number("first", records.first.value()), number("last", records.last.value());
+      json.key("type").string(name(records.type)), json.end_object();
+    }
+    json.end_array();
+  }
   void operator()(const BrokerFencing& n) {
     kind("BrokerFencing"), number("broker", n.broker.value()), json.key("fenced").boolean(n.fenced);
   }
