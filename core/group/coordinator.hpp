@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/coordinator/shards.hpp"
 #include "core/group/classic/classic_group.hpp"
 #include "core/group/deadlines.hpp"
+#include "core/group/group_description.hpp"
 #include "core/group/group_shard.hpp"
 #include "core/group/offsets.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -93,7 +95,13 @@ class GroupCoordinator {
 
   // --- views -------------------------------------------------------------------------------------------------------
 
-  /// Null when this broker does not know the group.
+  /// A classic group or a consumer group. These return nothing if this broker does not know the group or the member.
+  std::optional<GroupSummary> summary(GroupId id) const;
+  std::optional<GroupDescription> describe(GroupId id) const;
+  std::optional<MemberDescription> describe(GroupId id, const MemberId& member) const;
+  /// The member of a consumer group that has `partition` assigned or pending revocation. Null if there is none.
+  const MemberId* owner(GroupId id, TopicPartition partition) const;
+  /// Null unless this broker knows the group as a classic group.
   const ClassicGroup* group(GroupId id) const;
   /// Committed (not pending) offsets of a group; empty when unknown here.
   const CommittedOffsets& committed(GroupId id) const;

@@ -57,6 +57,62 @@ std::size_t size_of(const GroupMetadataRecord& record, const Catalogue& catalogu
   return kRecord + key + value;
 }
 
+// The records of consumer groups use flexible versions: a length takes one byte, and each struct ends with one byte.
+constexpr std::size_t kTopicId = 16;
+constexpr std::size_t kClientHost = 10;
+
+std::size_t names_size(const std::vector<TopicId>& topics, const Catalogue& catalogue) {
+  std::size_t bytes = 1;
+  for (const TopicId topic : topics) bytes += 1 + catalogue.topic(topic).size();
+  return bytes;
+}
+
+std::size_t value_size(const ConsumerGroupEpoch&, const Catalogue&) { return 4 + 10; }
+
+std::size_t value_size(const TargetAssignmentEpoch&, const Catalogue&) { return 4 + 10; }
+
+std::size_t value_size(const ConsumerMemberMetadata& member, const Catalogue& catalogue) {
+  std::size_t bytes = 6 + member.instance_id.size() + member.rack.size() + member.client.size() + kClientHost +
+                      member.pattern.text.size() + member.server_assignor.size() + 4 +
+                      names_size(member.topics, catalogue);
+  if (!member.classic) return bytes;
+  const std::size_t subscription =
+      topics_size(member.topics, catalogue) + assignment_size(member.classic->details.owned, catalogue);
+  for (const std::string& protocol : member.classic->protocols) bytes += 3 + protocol.size() + subscription;
+  return bytes + 9;
+}
+
+std::size_t value_size(const Assignment& target, const Catalogue&) {
+  std::size_t bytes = 1 + 4 * target.size();
+  for (std::size_t i = 0; i < target.size(); ++i)
+    if (i == 0 || target[i].topic != target[i - 1].topic) bytes += kTopicId + 2;
+  return bytes;
+}
+
+std::size_t value_size(const AssignedPartitions& list, const Catalogue&) {
+  std::size_t bytes = 1 + 8 * list.size();  // a number and an epoch for each
+  for (std::size_t i = 0; i < list.size(); ++i)
+    if (i == 0 || list[i].partition.topic != list[i - 1].partition.topic) bytes += kTopicId + 5;
+  return bytes;
+}
+
+std::size_t value_size(const CurrentAssignment& current, const Catalogue& catalogue) {
+  return 4 + 4 + 1 + value_size(current.assigned, catalogue) + value_size(current.pending_revocation, catalogue);
+}
+
+std::size_t value_size(const ResolvedPattern& pattern, const Catalogue& catalogue) {
+  return names_size(pattern.topics, catalogue) + 8 + 8;
+}
+
+std::size_t size_of(const ConsumerGroupRecord& record, const Catalogue& catalogue) {
+  const std::size_t name = record.name.empty() ? 0 : kString + record.name.size();
+  const std::size_t key = 2 + kString + catalogue.group(record.group).size() + name;
+  const auto of_value = [&catalogue](const auto& value) -> std::size_t {
+    return value ? 2 + value_size(*value, catalogue) + 1 : 0;
+  };
+  return kRecord + key + std::visit(of_value, record.value);
+}
+
 }  // namespace
 
 std::int32_t batch_size(const GroupRecords& records, const Catalogue& catalogue) {

@@ -21,6 +21,11 @@ struct CoordinatorKey {
     return {hash_of("group", record.group.value()), 0, false};
   }
   RecordKey operator()(const GroupTombstone& record) const { return {hash_of("group", record.group.value()), 0, true}; }
+  RecordKey operator()(const ConsumerGroupRecord& record) const {
+    return {key_hash("consumer " + std::to_string(record.group.value()) + ' ' + std::to_string(record.value.index()) +
+                     ' ' + record.name),
+            0, record.is_tombstone()};
+  }
   RecordKey operator()(const TransactionRecord& record) const { return {id(record.transactional_id), 0, false}; }
   RecordKey operator()(const TransactionTombstone& record) const { return {id(record.transactional_id), 0, true}; }
   RecordKey operator()(const ShareGroupRecord& record) const {

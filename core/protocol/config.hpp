@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,18 @@
 namespace kafkasim {
 
 inline constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
+
+/// The settings of one consumer group at its coordinator. A negative value leaves the broker's setting in effect.
+struct ConsumerGroupConfig {
+  Duration session_timeout = -1ms;      // consumer.session.timeout.ms
+  Duration heartbeat_interval = -1ms;   // consumer.heartbeat.interval.ms
+  Duration assignment_interval = -1ms;  // consumer.assignment.interval.ms
+  friend bool operator==(const ConsumerGroupConfig&, const ConsumerGroupConfig&) = default;
+  FIELDS(session_timeout, heartbeat_interval, assignment_interval)
+};
+
+/// The directions in which a group that has members may change its type.
+enum class MigrationPolicy : std::uint8_t { bidirectional, upgrade, downgrade, disabled };
 
 /// Broker and controller settings.
 struct BrokerConfig {
@@ -92,6 +105,23 @@ struct BrokerConfig {
   Duration log_cleaner_min_compaction_lag{};                            // log.cleaner.min.compaction.lag.ms
   Duration log_cleaner_max_compaction_lag = kNever.time_since_epoch();  // log.cleaner.max.compaction.lag.ms
 
+  // The consumer protocol. The minimums and maximums limit the values of ConsumerGroupConfig.
+  bool group_consumer_enable = true;                       // group.coordinator.rebalance.protocols holds consumer
+  Duration group_consumer_session_timeout = 45s;           // group.consumer.session.timeout.ms
+  Duration group_consumer_min_session_timeout = 45s;       // group.consumer.min.session.timeout.ms
+  Duration group_consumer_max_session_timeout = 60s;       // group.consumer.max.session.timeout.ms
+  Duration group_consumer_heartbeat_interval = 5s;         // group.consumer.heartbeat.interval.ms
+  Duration group_consumer_min_heartbeat_interval = 5s;     // group.consumer.min.heartbeat.interval.ms
+  Duration group_consumer_max_heartbeat_interval = 15s;    // group.consumer.max.heartbeat.interval.ms
+  Duration group_consumer_assignment_interval = 1s;        // group.consumer.assignment.interval.ms
+  Duration group_consumer_min_assignment_interval{};       // group.consumer.min.assignment.interval.ms
+  Duration group_consumer_max_assignment_interval = 15s;   // group.consumer.max.assignment.interval.ms
+  Duration group_consumer_regex_refresh_interval = 10min;  // group.consumer.regex.refresh.interval.ms
+  std::int32_t group_consumer_max_size = std::numeric_limits<std::int32_t>::max();   // group.consumer.max.size
+  std::vector<std::string> group_consumer_assignors{"uniform", "range"};             // group.consumer.assignors
+  MigrationPolicy group_consumer_migration_policy = MigrationPolicy::bidirectional;  // group.consumer.migration.policy
+  std::map<GroupId, ConsumerGroupConfig> consumer_groups{};  // the groups that have settings of their own
+
   friend bool operator==(const BrokerConfig&, const BrokerConfig&) = default;
   FIELDS(replica_lag_time_max, replica_fetch_wait_max, replica_fetch_min_bytes, replica_fetch_max_bytes,
          replica_fetch_response_max_bytes, replica_fetch_backoff, replica_socket_timeout, num_replica_fetchers,
@@ -112,7 +142,13 @@ struct BrokerConfig {
          log_flush_check, log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share,
          rack_aware_selector, log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes,
          log_cleaner_min_cleanable_ratio, log_cleaner_delete_retention, log_cleaner_min_compaction_lag,
-         log_cleaner_max_compaction_lag, log_deletes, log_compacts)
+         log_cleaner_max_compaction_lag, log_deletes, log_compacts, group_consumer_enable,
+         group_consumer_session_timeout, group_consumer_min_session_timeout, group_consumer_max_session_timeout,
+         group_consumer_heartbeat_interval, group_consumer_min_heartbeat_interval,
+         group_consumer_max_heartbeat_interval, group_consumer_assignment_interval,
+         group_consumer_min_assignment_interval, group_consumer_max_assignment_interval,
+         group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,
+         group_consumer_migration_policy, consumer_groups)
 };
 
 /// Per topic: set values override the broker's.

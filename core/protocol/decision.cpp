@@ -84,6 +84,16 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::transaction_timeout_too_large, "transaction_timeout_too_large", "transaction.max.timeout.ms"},
     {Decision::transactional_id_expired, "transactional_id_expired", "transactional.id.expiration.ms"},
     {Decision::producer_replaced, "producer_replaced"},
+    {Decision::member_revocation_timed_out, "member_revocation_timed_out", "max.poll.interval.ms"},
+    {Decision::member_subscription_changed, "member_subscription_changed"},
+    {Decision::member_fenced, "member_fenced"},
+    {Decision::static_member_left, "static_member_left"},
+    {Decision::instance_id_unreleased, "instance_id_unreleased"},
+    {Decision::topic_metadata_changed, "topic_metadata_changed"},
+    {Decision::pattern_resolved, "pattern_resolved"},
+    {Decision::group_upgraded, "group_upgraded"},
+    {Decision::group_downgraded, "group_downgraded"},
+    {Decision::migration_refused, "migration_refused", "group.consumer.migration.policy"},
 };
 
 constexpr bool rows_follow_decisions() {
@@ -98,6 +108,13 @@ static_assert(rows_follow_decisions(), "each decision has a row, in the order of
 std::string_view name(Decision decision) { return kDecisionRows[static_cast<std::size_t>(decision)].name; }
 
 std::string_view setting_of(Decision decision) { return kDecisionRows[static_cast<std::size_t>(decision)].setting; }
+
+std::string_view setting_of(const Decided& decided) {
+  if (decided.consumer_protocol && decided.decision == Decision::member_session_expired)
+    return "group.consumer.session.timeout.ms";
+  if (decided.consumer_protocol && decided.decision == Decision::member_rejected) return "group.consumer.max.size";
+  return setting_of(decided.decision);
+}
 
 bool is_frequent(Decision decision) {
   return kDecisionRows[static_cast<std::size_t>(decision)].frequency == Frequency::frequent;

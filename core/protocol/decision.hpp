@@ -97,6 +97,20 @@ enum class Decision : std::uint8_t {
   transactional_id_expired,       // limit
   producer_replaced,              // InitProducerId of another client fences the producer that has the id
 
+  // The coordinator of a consumer group (KIP-848). All set `group`. It also reports member_joined, member_left,
+  // member_session_expired, member_rejoin_timed_out, member_sync_timed_out, member_replaced and member_rejected.
+  // The decision that raises the group epoch directly precedes the GroupStateChanged with the new epoch.
+  member_revocation_timed_out,  // member, limit: it did not revoke partitions within the rebalance timeout
+  member_subscription_changed,  // member
+  member_fenced,                // member, limit: its epoch, observed: the epoch that it sent; it must rejoin
+  static_member_left,           // member: it keeps its partitions until its session ends
+  instance_id_unreleased,       // member: the rejected client, other: the client that holds the instance id
+  topic_metadata_changed,       // a subscribed topic was created, or its partitions or their racks changed
+  pattern_resolved,             // the topics that match a subscribed regular expression changed
+  group_upgraded,               // member, observed: the number of classic members; it is a consumer group now
+  group_downgraded,             // observed: the number of members; it is a classic group now
+  migration_refused,            // member: its protocol differs from the group's type
+
   count,  // not a decision: the number of enumerators above
 };
 
@@ -127,10 +141,14 @@ struct Decided {
   ErrorCode error = ErrorCode::NONE;
   std::string member{}, other{}, member_id{};
   std::int64_t limit = 0, observed = 0;
+  bool consumer_protocol = false;  // `limit` is a setting of the consumer protocol; see setting_of(const Decided&)
   friend bool operator==(const Decided&, const Decided&) = default;
   FIELDS(decision, partition, group, transactional_id, broker, payload, error, member, other, member_id, limit,
-         observed)
+         observed, consumer_protocol)
 };
+
+/// Like setting_of(Decision), but it names the settings of the consumer protocol where they apply.
+std::string_view setting_of(const Decided& decided);
 
 /// The note for a decision about a partition, and about the batch `payload` if it is given.
 inline Decided decided_on(TopicPartition partition, const LocalDecision& ruling, PayloadId payload = {}) {

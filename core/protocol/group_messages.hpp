@@ -1,7 +1,8 @@
-// Classic group protocol and committed offsets: Kafka's field names.
+// The classic protocol, the consumer protocol and committed offsets, with Kafka's field names.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,7 +51,8 @@ struct JoinGroupRequest {
   bool may_skip_assignment = true;
   friend bool operator==(const JoinGroupRequest&, const JoinGroupRequest&) = default;
   FIELDS(group, member_id, client_id, session_timeout, rebalance_timeout, protocols, subscription, reason,
-         known_member_id_required, subscription_generation, protocol_type, group_instance_id, details, may_skip_assignment)
+         known_member_id_required, subscription_generation, protocol_type, group_instance_id, details,
+         may_skip_assignment)
 };
 
 struct JoinGroupResponse {
@@ -130,6 +132,35 @@ struct LeaveGroupResponse {
   FIELDS(error, members)
 };
 
+/// The only request of the consumer protocol (KIP-848). A field without a value has not changed since the last request.
+/// A join needs `rebalance_timeout`, `topics` or `pattern`, and an empty list in `owned`.
+struct ConsumerGroupHeartbeatRequest {
+  GroupId group;
+  MemberId member_id;             // the member generates it (KIP-1082)
+  std::int32_t member_epoch = 0;  // or kJoinEpoch, kLeaveEpoch, kStaticLeaveEpoch
+  std::string client_id{};
+  std::string instance_id{};  // "" = dynamic; a static member sends it in every request
+  std::optional<std::string> rack{};
+  std::optional<Duration> rebalance_timeout{};
+  std::optional<std::vector<TopicId>> topics{};
+  std::optional<TopicPattern> pattern{};  // an empty text ends a subscription by pattern
+  std::optional<std::string> server_assignor{};
+  std::optional<Assignment> owned{};
+  friend bool operator==(const ConsumerGroupHeartbeatRequest&, const ConsumerGroupHeartbeatRequest&) = default;
+  FIELDS(group, member_id, member_epoch, client_id, instance_id, rack, rebalance_timeout, topics, pattern,
+         server_assignor, owned)
+};
+
+struct ConsumerGroupHeartbeatResponse {
+  ErrorCode error = ErrorCode::NONE;
+  MemberId member_id{};
+  std::int32_t member_epoch = 0;
+  Duration heartbeat_interval{};
+  std::optional<Assignment> assignment{};  // sorted; set after a change, a join, or a request with all fields
+  friend bool operator==(const ConsumerGroupHeartbeatResponse&, const ConsumerGroupHeartbeatResponse&) = default;
+  FIELDS(error, member_id, member_epoch, heartbeat_interval, assignment)
+};
+
 struct OffsetCommitRequest {
   struct Partition {
     TopicPartition partition;
@@ -139,7 +170,7 @@ struct OffsetCommitRequest {
     FIELDS(partition, offset, leader_epoch)
   };
   GroupId group;
-  Generation generation;  // unknown = no membership
+  Generation generation;  // or the member epoch; unknown = no membership
   MemberId member_id;
   std::vector<Partition> partitions;
   std::string group_instance_id{};
@@ -156,8 +187,10 @@ struct OffsetCommitResponse {
 struct OffsetFetchRequest {
   GroupId group;
   std::vector<TopicPartition> partitions;
+  MemberId member_id{};  // only a member of the consumer protocol sends its id and epoch
+  std::int32_t member_epoch = -1;
   friend bool operator==(const OffsetFetchRequest&, const OffsetFetchRequest&) = default;
-  FIELDS(group, partitions)
+  FIELDS(group, partitions, member_id, member_epoch)
 };
 
 struct OffsetFetchResponse {

@@ -9,11 +9,9 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "core/protocol/consumer_group_records.hpp"
 
 namespace kafkasim {
-
-using MemberId = std::string;
-using Assignment = std::vector<TopicPartition>;
 
 struct OffsetCommitRecord {
   GroupId group;
@@ -32,16 +30,6 @@ struct OffsetTombstone {
   TopicPartition partition;
   friend bool operator==(const OffsetTombstone&, const OffsetTombstone&) = default;
   FIELDS(group, partition)
-};
-
-/// What a subscription tells assignors beside its topics (ConsumerProtocolSubscription and the user data in it).
-struct SubscriptionDetails {
-  Assignment owned{};                // of a member that keeps its partitions while it joins (KIP-429)
-  Assignment previous{};             // of the sticky assignor: what it gave this member last ...
-  Generation previous_generation{};  // ... and when
-  std::string rack{};                // client.rack
-  friend bool operator==(const SubscriptionDetails&, const SubscriptionDetails&) = default;
-  FIELDS(owned, previous, previous_generation, rack)
 };
 
 struct GroupMemberRecord {
@@ -80,7 +68,7 @@ struct GroupTombstone {
 };
 
 struct GroupRecord {
-  std::variant<OffsetCommitRecord, GroupMetadataRecord, OffsetTombstone, GroupTombstone> value;
+  std::variant<OffsetCommitRecord, GroupMetadataRecord, OffsetTombstone, GroupTombstone, ConsumerGroupRecord> value;
   friend bool operator==(const GroupRecord&, const GroupRecord&) = default;
   FIELDS(value)
 };

@@ -10,6 +10,7 @@ namespace {
 // Framing and request header: length, api key, version, correlation id, client id (about 40 bytes on the wire).
 constexpr std::int64_t kHeader = 40;
 constexpr std::int64_t kPerPartition = 40;
+constexpr std::int64_t kPerPartitionNumber = 4;
 constexpr std::int64_t kPerTransaction = 40;
 
 template <class T>
@@ -34,6 +35,11 @@ std::int64_t size_of(const T& message) {
   if constexpr (std::is_same_v<T, WriteTxnMarkersRequest> || std::is_same_v<T, WriteTxnMarkersResponse>)
     for (const auto& one : message.markers)
       bytes += kPerTransaction + kPerPartition * static_cast<std::int64_t>(one.partitions.size());
+  if constexpr (std::is_same_v<T, ConsumerGroupHeartbeatRequest>)
+    bytes += kPerPartition * (message.topics ? std::ssize(*message.topics) : 0) +
+             kPerPartitionNumber * (message.owned ? std::ssize(*message.owned) : 0);
+  if constexpr (std::is_same_v<T, ConsumerGroupHeartbeatResponse>)
+    bytes += kPerPartitionNumber * (message.assignment ? std::ssize(*message.assignment) : 0);
   if constexpr (std::is_same_v<T, MetadataFetchResponse>)
     bytes += 100 * static_cast<std::int64_t>(message.records.size());
   return bytes;

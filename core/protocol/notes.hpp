@@ -13,6 +13,7 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/batch.hpp"
+#include "core/protocol/consumer_group_records.hpp"
 #include "core/protocol/decision.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/record_run.hpp"
@@ -251,16 +252,21 @@ struct BrokerStateChanged {
   friend bool operator==(const BrokerStateChanged&, const BrokerStateChanged&) = default;
   FIELDS(state)
 };
-/// The coordinator began or ended a rebalance (state names as Kafka prints them).
+/// The type of a group, or the protocol of a member. A consumer group can have members of the classic protocol.
+enum class GroupType : std::uint8_t { classic, consumer };
+/// The coordinator began or ended a rebalance (state names as Kafka prints them). A consumer group also reports each
+/// new group epoch. One heartbeat can take it through Assigning, Reconciling and Stable, with one note for each.
 struct GroupStateChanged {
   GroupId group;
-  Generation generation;
+  Generation generation;  // or the group epoch
   enum class State : std::uint8_t {
     empty,
     preparing_rebalance,
     completing_rebalance,
     stable,
-    dead
+    dead,
+    assigning,    // consumer group: the target assignment is older than the group epoch
+    reconciling,  // consumer group: a member has not reached its target assignment
   } state = State::empty;
   enum class Reason : std::uint8_t {
     none,
@@ -273,9 +279,33 @@ struct GroupStateChanged {
     pending_sync
   } reason = Reason::none;
   std::int32_t members = 0;
-  std::string protocol;
+  std::string protocol;  // or the server-side assignor
+  GroupType type = GroupType::classic;
   friend bool operator==(const GroupStateChanged&, const GroupStateChanged&) = default;
-  FIELDS(group, generation, state, reason, members, protocol)
+  FIELDS(group, generation, state, reason, members, protocol, type)
+};
+/// The coordinator ran the server-side assignor of a consumer group.
+struct TargetAssignmentComputed {
+  GroupId group;
+  std::int32_t epoch = 0;
+  std::string assignor;
+  std::int32_t members = 0;
+  std::int32_t partitions = 0;
+  std::int32_t moved = 0;  // partitions that were not in the previous target of their member
+  friend bool operator==(const TargetAssignmentComputed&, const TargetAssignmentComputed&) = default;
+  FIELDS(group, epoch, assignor, members, partitions, moved)
+};
+/// The coordinator changed the epoch, the state or the partitions of a member of a consumer group.
+struct MemberReconciled {
+  GroupId group;
+  std::string member;  // the client id
+  std::int32_t epoch = 0;
+  MemberState state = MemberState::stable;
+  Assignment added;     // the member gets these partitions
+  Assignment revoking;  // the member must revoke these
+  Assignment released;  // the member has revoked these, so other members can get them
+  friend bool operator==(const MemberReconciled&, const MemberReconciled&) = default;
+  FIELDS(group, member, epoch, state, added, revoking, released)
 };
 
 /// A transaction coordinator has logged a step of a transactional id (R4.9).
@@ -321,7 +351,8 @@ struct Note
                    HighWatermarkMoved, BrokerStateChanged, GroupStateChanged, BrokerFencing, BrokerRegistered,
                    PartitionChanged, SegmentsDeleted, LogDirFailed, TransactionStateChanged, ReplicaDeleted,
                    LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
-                   ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted> {
+                   ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
+                   MemberReconciled> {
   CLOSED_VARIANT(Note);
 };
 

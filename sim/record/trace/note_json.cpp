@@ -7,7 +7,9 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr const char* kBrokerStates[] = {"starting", "recovery", "running", "pending_shutdown", "stopped"};
-constexpr const char* kGroupStates[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"};
+constexpr const char* kGroupStates[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable",
+                                        "Dead",  "Assigning",          "Reconciling"};
+constexpr const char* kMemberStates[] = {"stable", "unrevoked_partitions", "unreleased_partitions"};
 constexpr const char* kReasons[] = {"none",   "join",         "leave",    "expired",
                                     "rejoin", "subscription", "metadata", "pending_sync"};
 constexpr const char* kWhy[] = {"committed", "reset_earliest", "reset_latest",
@@ -150,6 +152,16 @@ struct NoteWriter {
     json.key("reason").string(word(kReasons, n.reason));
     number("members", n.members);
   }
+  void operator()(const TargetAssignmentComputed& n) {
+    kind("TargetAssignmentComputed"), json.key("group").string(names.group(n.group)), number("epoch", n.epoch);
+    json.key("assignor").string(n.assignor);
+    number("members", n.members), number("partition_count", n.partitions), number("moved", n.moved);
+  }
+  void operator()(const MemberReconciled& n) {
+    kind("MemberReconciled"), json.key("group").string(names.group(n.group)), json.key("member").string(n.member);
+    number("epoch", n.epoch), json.key("state").string(word(kMemberStates, n.state));
+    list("added", n.added), list("revoking", n.revoking), list("released", n.released);
+  }
   void operator()(const TransactionStateChanged& n) {
     kind("TransactionStateChanged"), json.key("transactional_id").string(names.transactional_id(n.transactional_id));
     number("producer_id", n.producer_id.value()), number("epoch", n.producer_epoch.value());
@@ -217,7 +229,7 @@ struct NoteWriter {
     if (!n.member.empty()) json.key("member").string(n.member);
     if (!n.other.empty()) json.key("other").string(n.other);
     if (!n.member_id.empty()) json.key("member_id").string(n.member_id);
-    const std::string_view setting = setting_of(n.decision);
+    const std::string_view setting = setting_of(n);
     if (!setting.empty()) json.key("setting").string(setting);
     if (n.limit != 0 || !setting.empty()) number("limit", n.limit);
     if (n.observed != 0) number("observed", n.observed);
