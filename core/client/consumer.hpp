@@ -1,4 +1,4 @@
-// A classic KafkaConsumer: poll loop, fetching, positions, commits, and its place in a group.
+// A KafkaConsumer: poll loop, fetching, positions, commits, and its membership in a group of either protocol.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/special_members.hpp"
 #include "core/client/client_metadata.hpp"
@@ -14,6 +15,7 @@
 #include "core/client/consumer/join_step.hpp"
 #include "core/client/consumer/listener.hpp"
 #include "core/client/consumer/membership.hpp"
+#include "core/client/consumer/membership_status.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/client/consumer/transport.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -24,14 +26,19 @@ namespace kafkasim::core {
 
 /// One process: an application thread that calls poll and commit, and Kafka's heartbeat thread. The world is the
 /// application: it makes one call at a time and waits for the effect that ends it.
+/// With group.protocol=consumer, a NetworkThread replaces the heartbeat thread and the classic membership. The calls,
+/// effects and notes are the same.
 class Consumer {
  public:
+  class NetworkThread;  // consumer/network_thread.hpp
+
   SPECIAL_MEMBERS(Consumer);
 
   /// subscribe(): `group` must be known. `client_id` is "billing/1". `by_pattern`: to those of the topics that are
-  /// there, now and later.
+  /// there, now and later. Only the consumer protocol uses `pattern`, the regular expression itself.
   Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,
-           std::vector<TopicId> topics, std::vector<NodeId> bootstrap, bool by_pattern = false);
+           std::vector<TopicId> topics, std::vector<NodeId> bootstrap, bool by_pattern = false,
+           std::string pattern = {});
   /// assign(): fixed partitions. With a group, committed offsets are read and (auto-)commits are made without
   /// membership; without one (unknown id) there are neither.
   Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,
@@ -96,12 +103,25 @@ class Consumer {
   bool awaits_position(TopicPartition tp) const;
   /// Batches fetched and not handed out to the end.
   std::vector<PayloadId> fetched() const;
-  const MemberId& member_id() const { return member_.identity().member_id; }
-  Generation generation() const { return member_.identity().generation; }
+  GroupProtocol protocol() const { return config_.group_protocol; }
+  const MemberId& member_id() const { return identity().member_id; }
+  /// The generation, or the member epoch of the consumer protocol. Unknown while it is not a member.
+  Generation generation() const { return identity().generation; }
   /// groupMetadata(): what sendOffsetsToTransaction() names it by.
-  const consumer::MemberIdentity& group_metadata() const { return member_.group_metadata(); }
+  const consumer::MemberIdentity& group_metadata() const;
+  /// It is a member and knows of no change to its assignment.
+  bool membership_settled() const;
+  /// Only for the consumer protocol.
+  consumer::MembershipStatus membership_status() const;
+  /// Only for the consumer protocol: the latest assignment from the coordinator, sorted. It may not be applied yet.
+  const std::vector<TopicPartition>& received_assignment() const;
+  /// Only for the classic protocol.
   consumer::MemberState member_state() const { return member_.state(); }
-  consumer::JoinStep join_step() const { return listener_ ? consumer::JoinStep::listener : member_.step(); }
+  /// In the consumer protocol, `join` lasts until the first response, and `sync` while an assignment waits for poll().
+  consumer::JoinStep join_step() const {
+    if (listener_) return consumer::JoinStep::listener;
+    return network_thread_ ? reconciliation_step() : member_.step();
+  }
   BrokerId coordinator() const { return lookup_.coordinator; }
   /// The metric records-lag: as of the last hand-out (C-71); none before the first.
   std::optional<std::int64_t> records_lag(TopicPartition tp) const;
@@ -118,14 +138,16 @@ class Consumer {
   const NetworkClient& network(consumer::Link link) const { return transport_.network(link); }
   const consumer::SubscriptionState& subscriptions() const { return subscriptions_; }
   const consumer::Fetcher& fetcher() const { return fetcher_; }
+  /// Only for the classic protocol.
   const consumer::ClassicMembership& membership() const { return member_; }
   /// The application's current call; its kind is `none` between calls.
   const consumer::ApplicationCall& call() const { return call_; }
 
-  friend bool operator==(const Consumer&, const Consumer&) = default;
+  friend bool operator==(const Consumer&, const Consumer&);
   FIELDS(self_, client_id_, group_, config_, topics_, closed_, transport_, metadata_, subscriptions_, fetcher_, member_,
          lookup_, committed_, committed_id_, call_, waiting_commits_, commits_in_flight_, next_auto_commit_,
-         pending_throw_, commit_fenced_, seen_metadata_, armed_call_, armed_heartbeat_, matching_, listens_, listener_)
+         pending_throw_, commit_fenced_, seen_metadata_, armed_call_, armed_heartbeat_, matching_, listens_, listener_,
+         network_thread_)
   NOT_STATE(catalogue_)
 
  private:
@@ -133,6 +155,9 @@ class Consumer {
   using Stage = consumer::ApplicationCall::Stage;
   enum class Wait : std::uint8_t { ready, blocked, timed_out };
   class ForMembership;  // consumer/membership_host.hpp
+
+  const consumer::MemberIdentity& identity() const;
+  consumer::JoinStep reconciliation_step() const;
 
   // The application thread (consumer/poll_loop.cpp, consumer/application.cpp).
   void run(Turn& turn);
@@ -249,6 +274,7 @@ class Consumer {
   Instant armed_heartbeat_ = kNever;
   consumer::ListenerCallbacks listens_;
   std::optional<consumer::RunningListener> listener_;
+  Boxed<NetworkThread> network_thread_;  // only with group.protocol=consumer
 };
 
 }  // namespace kafkasim::core

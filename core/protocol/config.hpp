@@ -281,6 +281,9 @@ struct LibrdkafkaConsumerConfig {
          fetch_error_backoff)
 };
 
+/// group.protocol. In the consumer protocol (KIP-848), the coordinator computes the assignment and sets the timeouts.
+enum class GroupProtocol : std::uint8_t { classic, consumer };
+
 struct ConsumerConfig {
   ClientConfig client;
   Duration session_timeout = 45s;       // session.timeout.ms
@@ -288,19 +291,21 @@ struct ConsumerConfig {
   Duration max_poll_interval = 300s;    // max.poll.interval.ms
   std::int32_t max_poll_records = 500;  // max.poll.records
   std::vector<std::string> partition_assignment_strategy{"range", "cooperative-sticky"};
-  bool enable_auto_commit = true;                       // enable.auto.commit
-  Duration auto_commit_interval = 5s;                   // auto.commit.interval.ms
-  OffsetReset auto_offset_reset = OffsetReset::latest;  // auto.offset.reset
-  Duration auto_offset_reset_duration{};                // of by_duration: back from the moment of the look-up
-  std::int32_t fetch_min_bytes = 1;                     // fetch.min.bytes
-  Duration fetch_max_wait = 500ms;                      // fetch.max.wait.ms
-  std::int32_t fetch_max_bytes = 50 << 20;              // fetch.max.bytes
-  std::int32_t max_partition_fetch_bytes = 1 << 20;     // max.partition.fetch.bytes
-  Duration default_api_timeout = 60s;                   // default.api.timeout.ms
-  bool read_committed = false;                          // isolation.level is read_committed
-  std::string group_instance_id;                        // group.instance.id; "" = a dynamic member
-  std::string client_rack;                              // client.rack
-  bool exclude_internal_topics = true;                  // exclude.internal.topics: from a pattern's
+  bool enable_auto_commit = true;                         // enable.auto.commit
+  Duration auto_commit_interval = 5s;                     // auto.commit.interval.ms
+  OffsetReset auto_offset_reset = OffsetReset::latest;    // auto.offset.reset
+  Duration auto_offset_reset_duration{};                  // of by_duration: back from the moment of the look-up
+  std::int32_t fetch_min_bytes = 1;                       // fetch.min.bytes
+  Duration fetch_max_wait = 500ms;                        // fetch.max.wait.ms
+  std::int32_t fetch_max_bytes = 50 << 20;                // fetch.max.bytes
+  std::int32_t max_partition_fetch_bytes = 1 << 20;       // max.partition.fetch.bytes
+  Duration default_api_timeout = 60s;                     // default.api.timeout.ms
+  bool read_committed = false;                            // isolation.level is read_committed
+  std::string group_instance_id;                          // group.instance.id; "" = a dynamic member
+  std::string client_rack;                                // client.rack
+  bool exclude_internal_topics = true;                    // exclude.internal.topics: from a pattern's
+  GroupProtocol group_protocol = GroupProtocol::classic;  // group.protocol
+  std::string group_remote_assignor;                      // group.remote.assignor; "" = the coordinator chooses
   LibrdkafkaConsumerConfig librdkafka;
   ShareConsumerConfig share{};  // only a share consumer reads these
 
@@ -308,8 +313,8 @@ struct ConsumerConfig {
   FIELDS(client, session_timeout, heartbeat_interval, max_poll_interval, max_poll_records,
          partition_assignment_strategy, enable_auto_commit, auto_commit_interval, auto_offset_reset,
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
-         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, librdkafka,
-         share)
+         default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, group_protocol,
+         group_remote_assignor, librdkafka, share)
 };
 
 /// The default settings of a client library (L-1).
