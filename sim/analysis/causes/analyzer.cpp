@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/run/world/slow_records.hpp"
+
 namespace kafkasim::sim {
 
 Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
@@ -24,6 +26,8 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
   for (const GroupFacts& group : facts.groups)
     for (const LeaderTerm& term : index.partition_facts(group.offsets_partition).terms)
       phases_.push_back(term.stamp.at);
+  for (const auto& [host, consumer] : index.view.slow_records().consumers)
+    for (const SlowAttempt& attempt : consumer.attempts) phases_.insert(phases_.end(), {attempt.begin, attempt.end()});
   std::sort(phases_.begin(), phases_.end());
 }
 

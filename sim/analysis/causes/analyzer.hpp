@@ -50,8 +50,9 @@ class Analyzer {
   /// The decisions about one member, producer or broker, as indices into Facts::decisions.
   const std::vector<std::size_t>& decisions_about(HostIndex subject) const { return decisions_[subject]; }
 
-  /// Returns the number of the phase at a time. A new phase begins when an impairment starts or ends, a member is
-  /// removed, or a group's coordinator changes. A chain of waits has the same explanation throughout one phase.
+  /// Returns the number of the phase at a time. A new phase begins when an impairment or a slow record starts or ends,
+  /// a member is removed, or a group's coordinator changes. A chain of waits has the same explanation throughout one
+  /// phase.
   std::size_t phase_at(Instant at) const;
 
  private:

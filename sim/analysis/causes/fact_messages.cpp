@@ -6,6 +6,7 @@
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -86,6 +87,9 @@ Message FactIndex::describe_decision(DecisionId decision) const {
   set_values(message, decided.limit, decided.observed);
   if (decided.decision == Decision::not_enough_replicas)
     message.set({"minimum", describe_min_isr(decided.partition, decided.limit)});
+  if (fact.activity && fact.activity->kind == WaitKind::processing)
+    if (const Message slow = slow_activity(*this, fact.activity->host, fact.activity_since, fact.stamp.at))
+      return clauses({message, slow});
   if (fact.impairment) return clauses({message, describe(fact.impairment)});
   if (!fact.activity) return message;
   return clauses(

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -69,10 +70,14 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
   if (lag.max > 4 * records)
     finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
+  Duration slowest{};
+  if (lag.max > 2 * records)
+    slowest = explain_blocked_commits(analyzer, group, lag.max, kStart, analyzer.facts.end.at, finding.explanation);
   const Cause cause = finding.explanation.cause;
   const bool expected = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
                         cause == Cause::worked_through_first || cause == Cause::not_yet_committed;
-  finding.weight = expected || finding.amount < 10 || std::max(age, finding.to - finding.from) < kNotable ? 0 : 86;
+  finding.weight =
+      expected || finding.amount < 10 || std::max({age, slowest, finding.to - finding.from}) < kNotable ? 0 : 86;
   analyzer.add(std::move(finding));
 }
 
@@ -131,6 +136,7 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
   Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
   if (sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
     finding.explanation = explain_uncommitted(analyzer, group, sum, at);
+  if (sum.unread * 2 < lag) explain_blocked_commits(analyzer, group, lag, at, at, finding.explanation);
   finding.scope = scope;
   finding.to = at;
   finding.amount = std::max(lag, sum.unread);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/run/world/queue_state.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -88,6 +89,23 @@ class QueueAnalysis {
     Analyzer::cite(explanation, {served ? "queue.attempts-failed" : "queue.no-consumer", {{"queue", queue.name}}});
   }
 
+  // The slow messages of the group's consumer that spent the most time on them, if that is at least half of the period.
+  SlowWork slow_messages(const std::string& group, Instant from, Instant to) const {
+    SlowWork most;
+    for (const HostIndex consumer : slow_consumers(analyzer_.index, group))
+      if (const SlowWork work = slow_work(analyzer_.index, {consumer}, from, to); work.excess > most.excess)
+        most = work;
+    return 2 * most.excess >= to - from ? most : SlowWork{};
+  }
+
+  Explanation explain_backlog(const std::string& group) const {
+    const SlowWork slow = slow_messages(group, kStart, analyzer_.facts.end.at);
+    if (slow.attempts == 0) return {};
+    Explanation explanation{.cause = Cause::slow_message, .host = slow.consumer};
+    cite_slow_work(analyzer_.index, slow, explanation);
+    return explanation;
+  }
+
   // The story already shows the messages that are requeued or stay hidden, so these findings have no weight.
   void find_consumer_problems(const std::string& name, const QueueGroup& group) {
     const QueueSpec& queue = scenario_.queues[group.server];
@@ -101,6 +119,9 @@ class QueueAnalysis {
       redelivery.cause = Cause::hidden_for_too_short;
       Analyzer::cite(redelivery,
                      {"queue.visibility-timeout", {{"queue", queue.name}, {"time", queue.sqs.visibility_timeout}}});
+      if (const SlowWork slow = slow_messages(name, late->at - queue.sqs.visibility_timeout, late->at);
+          slow.attempts > 0)
+        cite_slow_work(analyzer_.index, slow, redelivery);
     } else if (left != nullptr) {
       redelivery.cause = Cause::unconfirmed_in_hand;
       Analyzer::cite(redelivery, {"queue.unacknowledged",
@@ -123,7 +144,7 @@ class QueueAnalysis {
         group.overtaken > group.redelivered || event == nullptr ? parallel : redelivery);
     const bool pending = left != nullptr && queue.kind == QueueKind::redis;
     if (pending) redelivery.cause = Cause::pending_until_claimed;
-    add(SymptomKind::lag, "finding.messages-unread", pending ? redelivery : Explanation{});
+    add(SymptomKind::lag, "finding.messages-unread", pending ? redelivery : explain_backlog(name));
   }
 
   Analyzer& analyzer_;

@@ -5,6 +5,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -84,6 +85,8 @@ class ChainAnalysis {
       const Wait& wait = analyzer_.wait(id);
       if (wait.kind == WaitKind::impaired)
         analyzer_.cite(explanation_, static_cast<std::size_t>(wait.impairment));
+      else if (const SlowWork slow = slow_record_of(wait); slow.attempts > 0)
+        cite_slow_work(analyzer_.index, slow, explanation_);
       else if (is_worth_citing(wait))
         Analyzer::cite(explanation_, describe(wait));
     }
@@ -115,6 +118,11 @@ class ChainAnalysis {
     for (const WaitId id : chain_)
       if (analyzer_.wait(id).kind == kind) return &analyzer_.wait(id);
     return nullptr;
+  }
+
+  // The slow record that a member in the state `processing` has at this time.
+  SlowWork slow_record_of(const Wait& wait) const {
+    return wait.kind == WaitKind::processing ? slow_work(analyzer_.index, {wait.host}, at_, at_) : SlowWork{};
   }
 
   Message describe(Wait wait) const {
@@ -274,6 +282,7 @@ class ChainAnalysis {
     if (wait.kind == WaitKind::between_polls && (wait.limit == 0 || fault_ != nullptr))
       explanation_.cause = Cause::not_polling;
     if (wait.kind == WaitKind::processing && fault_ != nullptr) explanation_.cause = Cause::member_slowed;
+    if (slow_record_of(wait).attempts > 0) explanation_.cause = Cause::slow_record;
     if (wait.kind == WaitKind::retrying_record) cite_failed_send(wait);
     if (find(WaitKind::rebalance)) explanation_.cause = Cause::busy_member_holds_the_rebalance;
     for (const std::size_t id : analyzer_.decisions_about(wait.host)) {

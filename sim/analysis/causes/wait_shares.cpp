@@ -4,6 +4,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/slow_records.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -174,6 +175,7 @@ Explanation explain_waits(const Analyzer& analyzer, const std::vector<WaitWindow
     to = std::max(to, window.to);
   }
   explain_throughput(analyzer, explanation, from, to);
+  explain_by_slow_records(analyzer, windows, explanation);
   return explanation;
 }
 

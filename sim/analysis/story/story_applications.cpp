@@ -1,7 +1,8 @@
-// Lines about the handling of failing records by applications, and about the messages of queues.
+// Lines about the handling of failing and slow records by applications, and about the messages of queues.
 #include <map>
 #include <set>
 
+#include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -70,6 +71,26 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
   if (act == WorkAct::known)
     add(84, "story.ignores-duplicates", total.distinct,
         {member.deduplicate == Deduplicate::id ? "story.stores-ids" : "story.stores-offsets"});
+}
+
+void narrate_slow_records(Narration& story, const std::string& group) {
+  const FactIndex& index = story.index;
+  const SlowWork work = slow_work(index, slow_consumers(index, group), kStart, index.facts.end.at);
+  if (work.attempts == 0) return;
+  const bool is_message = !work.first->record.partition.topic.known();
+  const std::string_view one = is_message ? "story.slow-message" : "story.slow-record";
+  const std::string_view several = is_message ? "story.slow-messages" : "story.slow-records";
+  story.add({work.first->begin, work.first->event}, StoryKind::bad, 89,
+            {work.records == 1 ? one : several,
+             {{"group", group},
+              {"member", index.name(work.consumer)},
+              {"record", describe_record(index, work.first->record)},
+              {"records", work.records},
+              {"key", work.key},
+              {"time", work.longest->time},
+              present_if(work.attempts > 1, {"times", work.attempts}),
+              until_argument(work.first->begin, work.last)}},
+            {});
 }
 
 void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueEvent& event) {
@@ -143,6 +164,7 @@ void narrate_applications(Narration& story) {
   const View& view = story.index.view;
   for (const auto& [name, group] : view.history().groups())
     for (const auto& [act, total] : work_totals(group)) narrate_work(story, group, act, total);
+  for (const auto& [name, group] : view.slow_records().groups) narrate_slow_records(story, name);
   for (std::size_t server = 0; server < view.queues().servers.size(); ++server) narrate_queue(story, server);
 }
 

@@ -89,6 +89,7 @@ class Placeholders {
     if (group_ == nullptr) return "";
     if (placeholder == "g") return group_->name;
     if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
+    if (placeholder == "s/4") return shorter_slow_time();
     if (placeholder == "w/4") return shorter_processing_time();
     return "";
   }
@@ -137,6 +138,11 @@ class Placeholders {
     if (work <= 0) return "";
     const std::int64_t half = group_->members.front().config.max_poll_interval.count() / 2;
     return std::to_string(std::max<std::int64_t>(1, half / work));
+  }
+  std::string shorter_slow_time() const {
+    const DistributionSpec& process = group_->prototype.slow.process;
+    if (process.kind != DistributionSpec::Kind::constant || process.first == 0) return "";
+    return std::to_string(std::max<std::int64_t>(1, process.first / 4 / 1000)) + "us";
   }
   std::string shorter_processing_time() const {
     // A change of the group's processing time does not reach members that set their own.

@@ -18,6 +18,7 @@ namespace kafkasim::sim {
 ///   {its id} {own id}           the first producer's transactional.id, and an unused id
 ///   {2p} {2m} {all}             twice the partitions, twice the members, one member for each partition
 ///   {fit} {w/4}                 the records of half a max.poll.interval.ms, a quarter of the processing time
+///   {s/4}                       a quarter of the processing time of a slow record
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election

@@ -113,6 +113,8 @@ constexpr Template kCommandTemplates[] = {
     {"drill.setup.consumers", "{count:consumer}[ of {sources}]"},
     {"drill.setup.static", "static membership (group.instance.id)"},
     {"drill.setup.threads", "{count} worker {count?thread|threads}"},
+    {"drill.setup.slow-record-time", "{time} for a slow record"},
+    {"drill.setup.slow-message-time", "{time} for a slow message"},
     {"drill.setup.record-time", "{time} processing time per record"},
     {"drill.setup.message-time", "{time} processing time per message"},
     {"drill.setup.prefetch", "prefetch of {count:message}"},

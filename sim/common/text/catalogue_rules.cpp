@@ -282,6 +282,11 @@ std::span<const Template> rule_templates() {
       {"rule.hot-key",
        "all records with one key go to one partition, and one consumer reads it. More consumers do not help that "
        "partition"},
+      {"rule.slow-record",
+       "a consumer processes its records one after another, so a slow record delays all partitions of that consumer"},
+      {"rule.slow-record-blocks-commit",
+       "a group commits one offset for each partition, so the commit cannot pass an unfinished record"},
+      {"rule.slow-message", "a consumer processes one message at a time. The messages that it has prefetched wait"},
       {"rule.member-slowed", "a slow consumer keeps its partitions as long as it polls within max.poll.interval.ms"},
       {"rule.few-records-per-poll", "poll() returns at most max.poll.records, so the poll rate limits the throughput"},
       {"rule.not-polling", "consumers pull. A record waits in the log until the application calls poll()"},

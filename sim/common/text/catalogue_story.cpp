@@ -237,6 +237,16 @@ std::span<const Template> story_templates() {
       {"story.retries-in-place",
        "group {group} fails to process {records:record} and retries in place[: {times} failed attempts][, until "
        "{until}]"},
+      {"story.slow-record",
+       "{member} begins to process the slow record at {record}, which takes {time}[; the group has {times} such "
+       "attempts][, until {until}]"},
+      {"story.slow-message",
+       "{member} begins to process the slow {record}, which takes {time}[; the group has {times} such attempts][, "
+       "until {until}]"},
+      {"story.slow-records",
+       "group {group} has {records:slow record}[ with key {key}] (up to {time} each)[, until {until}]"},
+      {"story.slow-messages",
+       "group {group} has {records:slow message}[ with key {key}] (up to {time} each)[, until {until}]"},
       {"story.later-records-wait", "later records of the partition wait"},
       {"story.first-failure", "processing {single?failed|first failed} at {record}"},
       {"story.crashes-on-record",

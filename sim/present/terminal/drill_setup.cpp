@@ -87,6 +87,7 @@ SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::str
   facts.push_back({"drill.setup.pipeline-topics", {{"input", member.topics}, {"output", member.pipeline.to}}});
   if (group.members.size() > 1) facts.push_back({"drill.setup.instances", {{"count", group.members.size()}}});
   add_processing_time(member.process, "drill.setup.record-time", facts);
+  add_processing_time(member.slow.process, "drill.setup.slow-record-time", facts);
   facts.emplace_back(kModes[static_cast<std::size_t>(member.pipeline.mode)]);
   add_settings(member.config, source, facts);
   std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
@@ -111,6 +112,7 @@ SetupItem group_of(const GroupSpec& spec, std::string_view source) {
   if (member.is_static) facts.emplace_back("drill.setup.static");
   if (member.workers.threads > 0) facts.push_back({"drill.setup.threads", {{"count", member.workers.threads}}});
   add_processing_time(member.process, "drill.setup.record-time", facts);
+  add_processing_time(member.slow.process, "drill.setup.slow-record-time", facts);
   const char* const commits = kCommits[static_cast<std::size_t>(member.commit)];
   if (commits != nullptr) facts.emplace_back(commits);
   add_settings(member.config, source, facts);
@@ -134,6 +136,7 @@ SetupItem receiver_of(const QueueGroupSpec& spec) {
   SetupItem consumer{"drill.setup.queue-consumer", spec.name};
   consumer.facts.push_back({"drill.setup.consumers", {{"count", spec.members}, {"sources", spec.queue}}});
   add_processing_time(spec.process, "drill.setup.message-time", consumer.facts);
+  add_processing_time(spec.slow.process, "drill.setup.slow-message-time", consumer.facts);
   if (spec.prefetch) consumer.facts.push_back({"drill.setup.prefetch", {{"count", *spec.prefetch}}});
   return consumer;
 }

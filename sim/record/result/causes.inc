@@ -164,3 +164,8 @@ KAFKASIM_CAUSE(taken_by_whoever_is_free, cites_rebalances)
 
 // Found by rerunning the scenario with a default value.
 KAFKASIM_CAUSE(setting_of_its_own, cites_rebalances)
+
+// Slow records.
+KAFKASIM_CAUSE(slow_record, cites_rebalances, consumer_busy)
+KAFKASIM_CAUSE(slow_record_blocks_commit, none)
+KAFKASIM_CAUSE(slow_message, none)

@@ -22,22 +22,22 @@ void send_to_server(World& world, const QueueWorker& worker, Kind kind, const qu
   transmit(world, server.host, {kind, worker.host, delivery});
 }
 
-std::optional<Duration> slow_time(World& world, const QueueWorker& worker, const queue::Message& message) {
+Duration processing_time(World& world, QueueWorker& worker, const queue::Message& message) {
+  const Duration usual = worker.process.draw_duration(worker.stream.word());
   const QueueGroupSpec& spec = spec_of(world, worker);
-  if (!spec.slow.given) return std::nullopt;
+  if (!spec.slow.given) return usual;
   const auto sender = static_cast<std::size_t>(message.sender);
   const KeyModel& keys = world.queues.senders[sender].keys;
-  return begin_slow_attempt(world, spec.slow, spec.name, worker.host,
-                            {world.scenario().senders[sender].name, message.number,
-                             keys.keyed() ? std::optional{keys.text(message.number)} : std::nullopt});
+  RecordIdentity identity{world.scenario().senders[sender].name, message.number,
+                          keys.keyed() ? std::optional{keys.text(message.number)} : std::nullopt};
+  return attempt_time(world, spec.slow, spec.name, worker.host, std::move(identity), usual);
 }
 
 void begin_next(World& world, QueueWorker& worker) {
   if (worker.processing || worker.unprocessed.empty() || world.hosts[worker.host].state != ProcessState::running)
     return;
   worker.processing = true;
-  const Duration usual = worker.process.draw_duration(worker.stream.word());
-  const Duration time = slow_time(world, worker, worker.unprocessed.front().message).value_or(usual);
+  const Duration time = processing_time(world, worker, worker.unprocessed.front().message);
   schedule(world, worker.host, world.now() + time, Step::processed);
 }
 

@@ -41,7 +41,7 @@ Duration begin_attempt(World& world, ConsumerDriver& driver, const RecordOrigin&
   const Duration usual = drawn_time(driver, driver.process);
   if (!driver.member.slow.given) return usual;
   const std::string& group = world.scenario().consumers[driver.group].name;
-  return begin_slow_attempt(world, driver.member.slow, group, driver.host, identity_of(world, record)).value_or(usual);
+  return attempt_time(world, driver.member.slow, group, driver.host, identity_of(world, record), usual);
 }
 
 Duration retry_backoff(const FailureSpec& failure, std::int32_t failures) {

@@ -35,16 +35,19 @@ bool selects(const World& world, const RecordSelection& selection, const RecordI
                                     static_cast<std::uint64_t>(share.numerator);
 }
 
-std::optional<Duration> begin_slow_attempt(World& world, const SlowRecordSpec& slow, const std::string& group,
-                                           HostIndex consumer, RecordIdentity record) {
-  if (!slow.given || !selects(world, slow.records, record, "consumer/" + group + "/slow")) return std::nullopt;
-  SlowRecords& state = world.slow_records;
-  if (slow.records.times > 0 && ++state.counts[{group, record.source, record.number}] > slow.records.times)
-    return std::nullopt;
-  const auto [entry, first] = state.times.try_emplace(group);
-  if (first) entry->second = distribution_of(slow.process);
-  const Duration time = entry->second.draw_duration(word_of(world, record, "consumer/" + group + "/slow-time"));
-  state.attempts[consumer].push_back({std::move(record), world.now(), time, world.scheduler.executing()});
+Duration attempt_time(World& world, const SlowRecordSpec& slow, const std::string& group, HostIndex consumer,
+                      RecordIdentity record, Duration usual) {
+  if (!slow.given || !selects(world, slow.records, record, "consumer/" + group + "/slow")) return usual;
+  const auto [entry, is_new] = world.slow_records.groups.try_emplace(group);
+  SlowRecords::Group& state = entry->second;
+  if (is_new) state.process = distribution_of(slow.process);
+  if (slow.records.times > 0 && ++state.attempts[{record.source, record.number}] > slow.records.times) return usual;
+  const Duration time = state.process.draw_duration(word_of(world, record, "consumer/" + group + "/slow-time"));
+  if (time <= usual) return time;
+  SlowRecords::Consumer& member = world.slow_records.consumers[consumer];
+  if (member.attempts.empty()) state.consumers.push_back(consumer);
+  member.attempts.push_back({std::move(record), world.now(), time, usual, world.scheduler.executing()});
+  member.longest = std::max(member.longest, time);
   return time;
 }
 

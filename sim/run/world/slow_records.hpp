@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
@@ -35,19 +35,32 @@ struct SlowAttempt {
   RecordIdentity record;
   Instant begin{};
   Duration time{};          // the processing time; a crash can end the attempt earlier
+  Duration usual{};         // the time that the record would have taken otherwise
   std::uint64_t event = 0;  // the event in which it began
   Instant end() const { return begin + time; }
   friend bool operator==(const SlowAttempt&, const SlowAttempt&) = default;
-  FIELDS(record, begin, time, event)
+  FIELDS(record, begin, time, usual, event)
 };
 
 struct SlowRecords {
-  std::map<HostIndex, std::vector<SlowAttempt>> attempts;  // of each consumer, in the order of `begin`
-  std::map<std::string, Distribution> times;               // by group: its `slow.records.process`
-  /// The slow attempts so far by group, source and number. It is kept only for a group with `slow.records.times`.
-  std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> counts;
+  struct Consumer {
+    std::vector<SlowAttempt> attempts;  // in the order of `begin`
+    Duration longest{};                 // the longest `time` of these attempts
+    friend bool operator==(const Consumer&, const Consumer&) = default;
+    FIELDS(attempts, longest)
+  };
+  struct Group {
+    Distribution process;              // its `slow.records.process`
+    std::vector<HostIndex> consumers;  // the members that have an attempt
+    /// The attempts so far, by the source and number of the record. They are counted only for `slow.records.times`.
+    std::map<std::pair<std::string, std::int64_t>, std::int64_t> attempts;
+    friend bool operator==(const Group&, const Group&) = default;
+    FIELDS(process, consumers, attempts)
+  };
+  std::map<HostIndex, Consumer> consumers;
+  std::map<std::string, Group> groups;
   friend bool operator==(const SlowRecords&, const SlowRecords&) = default;
-  FIELDS(attempts, times, counts)
+  FIELDS(consumers, groups)
 };
 
 /// Whether `selection` contains the record now. It ignores `times`, which the caller counts. `stream_name` names the
@@ -55,9 +68,9 @@ struct SlowRecords {
 bool selects(const World& world, const RecordSelection& selection, const RecordIdentity& record,
              const std::string& stream_name);
 
-/// Call this once when `consumer`, a member of `group`, begins an attempt to process a record. If the record is slow,
-/// this records the attempt and returns its processing time, which replaces the usual time.
-std::optional<Duration> begin_slow_attempt(World& world, const SlowRecordSpec& slow, const std::string& group,
-                                           HostIndex consumer, RecordIdentity record);
+/// Call this once when `consumer`, a member of `group`, begins an attempt to process a record. Returns the processing
+/// time, which is `usual` unless `slow` selects the record. Keeps the attempt if it takes longer than `usual`.
+Duration attempt_time(World& world, const SlowRecordSpec& slow, const std::string& group, HostIndex consumer,
+                      RecordIdentity record, Duration usual);
 
 }  // namespace kafkasim::sim
