@@ -21,7 +21,7 @@ enum class Choice : std::uint8_t {
   metadata_delay,
   expired_session,  // which of several ended sessions is fenced first (R3.15)
   placement,        // where in racks and brokers new replicas begin (R3.32)
-  group_leader,     // R5.10: Kafka takes the first in hash order of random member ids
+  group_leader,     // random member ids; in a classic group, only the leader that they lead to (R5.10)
   retention_phase,  // when the retention task of a broker that has run for long comes next
   disk_stall,
   network_thread,  // of a server, for a new connection: in Kafka the next in turn after all that came before

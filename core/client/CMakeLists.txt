@@ -8,4 +8,6 @@ kafkasim_module(client HOT PCH effects
     consumer/validation.cpp producer.cpp producer/accumulator.cpp producer/accumulator_drain.cpp
     producer/accumulator_load.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp
-    producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp)
+    producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp
+  SOURCES consumer/consumer_heartbeats.cpp consumer/consumer_membership.cpp consumer/network_thread.cpp
+    consumer/network_thread_commits.cpp)

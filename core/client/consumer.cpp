@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
 
@@ -19,7 +20,7 @@ constexpr consumer::Thrown kFenced{ErrorCode::FENCED_INSTANCE_ID, "FencedInstanc
 }  // namespace
 
 Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,
-                   std::vector<TopicId> topics, std::vector<NodeId> bootstrap, bool by_pattern)
+                   std::vector<TopicId> topics, std::vector<NodeId> bootstrap, bool by_pattern, std::string pattern)
     : self_{self},
       client_id_{std::move(client_id)},
       group_{group},
@@ -37,6 +38,7 @@ Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerCo
   }
   for (const TopicId topic : topics_) metadata_.add_topic(topic);
   if (!config_.client_rack.empty()) metadata_.want_racks();
+  if (protocol() == GroupProtocol::consumer) network_thread_.emplace(std::move(pattern));
 }
 
 Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,
@@ -52,12 +54,14 @@ Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerCo
   for (const TopicPartition tp : assign) metadata_.add_topic(tp.topic);
   if (!config_.client_rack.empty()) metadata_.want_racks();
   subscriptions_.assign(assign);
+  if (protocol() == GroupProtocol::consumer) network_thread_.emplace(std::string{});
 }
 
 // --- process --------------------------------------------------------------------------------------------------------
 
 void Consumer::on_start(Turn& turn) {
   if (config_.enable_auto_commit && has_group()) next_auto_commit_ = later(turn.now, config_.auto_commit_interval);
+  if (network_thread_) arrived(turn);
 }
 
 void Consumer::on_connected(ChannelId channel, Turn& turn) {
@@ -232,13 +236,49 @@ std::optional<std::int64_t> Consumer::current_lag(TopicPartition tp) const {
   return partition->high_watermark - partition->position.offset;
 }
 
+const consumer::MemberIdentity& Consumer::identity() const {
+  return network_thread_ ? network_thread_->membership().identity() : member_.identity();
+}
+
+const consumer::MemberIdentity& Consumer::group_metadata() const {
+  return network_thread_ ? network_thread_->membership().group_metadata() : member_.group_metadata();
+}
+
+bool Consumer::membership_settled() const {
+  if (!network_thread_) return member_.settled();
+  return network_thread_->membership().state() == consumer::MembershipState::stable;
+}
+
+consumer::MembershipStatus Consumer::membership_status() const {
+  INVARIANT(network_thread_, "only the consumer protocol has this status");
+  consumer::MembershipStatus status = network_thread_->membership().status();
+  if (listener_) status.wait = consumer::MembershipWait::listener;
+  if (!lookup_.coordinator.known()) status.next_heartbeat = kNever;
+  return status;
+}
+
+const std::vector<TopicPartition>& Consumer::received_assignment() const {
+  INVARIANT(network_thread_, "only the consumer protocol keeps a received assignment");
+  return network_thread_->membership().received_assignment();
+}
+
+consumer::JoinStep Consumer::reconciliation_step() const {
+  const consumer::ConsumerMembership& membership = network_thread_->membership();
+  if (membership.state() == consumer::MembershipState::joining) return consumer::JoinStep::join;
+  if (membership.state() != consumer::MembershipState::reconciling) return consumer::JoinStep::none;
+  return membership.awaits_commit() ? consumer::JoinStep::commit : consumer::JoinStep::sync;
+}
+
 bool Consumer::idle() const {
   if (fetcher_.buffered() || transport_.has_arrivals() || !subscriptions_.has_all_positions()) return false;
-  if (listener_ || (subscribed() && !member_.settled())) return false;
+  const bool failed = network_thread_ && membership_status().state == consumer::MembershipState::fatal;
+  if (listener_ || (subscribed() && !membership_settled() && !failed)) return false;
   const std::vector<TopicPartition>& all = subscriptions_.order();
   return std::all_of(all.begin(), all.end(),
                      [this](TopicPartition tp) { return fetcher_.pending(subscriptions_.find(tp)->reads_from()); });
 }
+
+bool operator==(const Consumer&, const Consumer&) = default;
 
 DEFINE_SPECIAL_MEMBERS(Consumer)
 

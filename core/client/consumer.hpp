@@ -45,7 +45,7 @@ class Consumer {
            std::vector<TopicPartition> assign, std::vector<NodeId> bootstrap);
 
   // --- process ------------------------------------------------------------------------------------------------------
-  /// Nothing happens before the first call: a new KafkaConsumer connects to nobody.
+  /// Nothing happens before the first call: a new classic consumer opens no connection. A NetworkThread starts at once.
   void on_start(Turn& turn);
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);

@@ -2,3 +2,4 @@
 #pragma once
 
 #include "core/base/boxed.hpp"
+#include "core/client/consumer/network_thread.hpp"

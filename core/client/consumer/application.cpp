@@ -5,6 +5,7 @@
 #include "core/base/invariant.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/membership_host.hpp"
+#include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
 
@@ -32,6 +33,8 @@ void Consumer::enter(ApplicationCall::Kind kind, Stage stage, Duration limit, Tu
 
 /// Each turn of this loop is one return of ConsumerNetworkClient.poll to the thread that called it.
 void Consumer::run(Turn& turn) {
+  // After the process was frozen, the network thread does its overdue work first.
+  if (network_thread_ && armed_heartbeat_ < turn.now) run_heartbeat_thread(turn);
   while (in_call() && turn.now >= call_.sleep_until) {
     if (step(turn)) continue;
     if (!pump(turn)) break;
@@ -58,6 +61,7 @@ bool Consumer::step(Turn& turn) {
 void Consumer::arrived(Turn& turn) {
   // It stood still past its timer, which comes at this instant: then all that lies in the sockets is read at once.
   if (armed_call_ < turn.now) return;
+  if (network_thread_) run_heartbeat_thread(turn);
   if (in_call() && turn.now >= call_.sleep_until) return run(turn);
   arm(turn);
 }
@@ -67,6 +71,7 @@ bool Consumer::pump(Turn& turn) {
   transport_.take_outcomes([&](consumer::Outcome& outcome) { on_outcome(std::move(outcome), turn); });
   ForMembership host{*this, turn};
   member_.after_network(host);
+  if (network_thread_) network_thread_->send_requests(*this, turn);
   if (happened) call_.woken = true;
   return happened;
 }
@@ -140,10 +145,13 @@ void Consumer::end_call(Thrown thrown, Turn& turn) {
 bool Consumer::step_close(Turn& turn) {
   if (call_.stage == Stage::commit || call_.stage == Stage::commit_reply) return step_commit(turn);
   if (call_.stage == Stage::begin) {
-    if (!waiting_commits_.empty() && ensure_coordinator(turn) == Wait::blocked) return false;
+    if (!network_thread_ && !waiting_commits_.empty() && ensure_coordinator(turn) == Wait::blocked) return false;
     member_.stop_heartbeats();
     call_.stage = Stage::leave;
-    if (subscribed()) give_up_partitions(turn);
+    if (subscribed())
+      give_up_partitions(turn);
+    else if (network_thread_)
+      network_thread_->prepare_leaving(*this, turn);
     return true;
   }
   if (call_.stage == Stage::leave) {
@@ -169,13 +177,15 @@ bool Consumer::step_close(Turn& turn) {
 /// ConsumerCoordinator.onLeavePrepare. Leaving in the middle of a rebalance loses the partitions instead of revoking
 /// them (S-20).
 bool Consumer::give_up_partitions(Turn& turn) {
-  if (subscriptions_.order().empty()) return true;
   const consumer::MemberIdentity& who = member_.identity();
-  const bool lost = !who.generation.known() || who.member_id.empty() || member_.rebalancing();
+  const bool lost = network_thread_ ? network_thread_->prepare_leaving(*this, turn)
+                                    : !who.generation.known() || who.member_id.empty() || member_.rebalancing();
+  if (subscriptions_.order().empty()) return true;
   return take_over({subscriptions_.sorted(), lost, std::nullopt, {}}, turn);
 }
 
 void Consumer::leave_group(Turn& turn) {
+  if (network_thread_) return network_thread_->leave(*this, turn);
   ForMembership host{*this, turn};
   member_.leave(host);
 }

@@ -31,7 +31,7 @@ struct CoordinatorLookup {
 
 /// An asynchronous or automatic commit that waits for a lookup (ConsumerCoordinator.commitOffsetsAsync).
 struct WaitingCommit {
-  std::int64_t lookup = 0;  // the id of the lookup that it waits for
+  std::int64_t lookup = 0;  // the id of the lookup that it waits for; 0: the network thread sends it
   CommitPurpose purpose = CommitPurpose::none;
   std::int32_t call = -1;  // the application's id for its commitAsync(); -1 for an automatic commit
   std::vector<OffsetCommitRequest::Partition> offsets;

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "core/client/consumer.hpp"
+#include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
 
@@ -30,6 +31,10 @@ bool Consumer::commit_without_waiting(CommitPurpose purpose, std::int32_t call, 
     commit_done(purpose, call, {}, turn);
     return true;
   }
+  if (network_thread_) {  // it sends the commit when it knows the coordinator
+    waiting_commits_.push_back({0, purpose, call, std::move(offsets)});
+    return true;
+  }
   if (coordinator_unknown(turn)) {
     if (lookup_.current_result) clear_lookup();
     const std::int64_t lookup = lookup_coordinator(turn);
@@ -52,7 +57,11 @@ Thrown Consumer::send_commit(CommitPurpose purpose, std::int32_t call, Offsets o
     return {unknown, exception_name(unknown)};
   }
   OffsetCommitRequest request{group_, Generation{}, {}, std::move(offsets)};
-  if (subscribed()) {
+  if (network_thread_) {
+    request.generation = generation();
+    request.member_id = member_id();
+    request.group_instance_id = config_.group_instance_id;
+  } else if (subscribed()) {
     if (member_.state() == MemberState::unjoined) return {ErrorCode::UNKNOWN_MEMBER_ID, kCommitFailed};
     if (member_.state() != MemberState::stable) return kRebalanceInProgress;
     request.generation = member_.identity().generation;
@@ -68,6 +77,8 @@ Thrown Consumer::send_commit(CommitPurpose purpose, std::int32_t call, Offsets o
 
 /// The error decides: commit again, find the coordinator again, rejoin or throw (C-33).
 void Consumer::on_commit_reply(const consumer::PendingRequest& request, ErrorCode error, Turn& turn) {
+  if (network_thread_ && error != ErrorCode::NONE)
+    return network_thread_->on_commit_failure(*this, request, error, turn);
   Thrown thrown{error, error == ErrorCode::NONE ? std::string_view{} : exception_name(error)};
   switch (error) {
     case ErrorCode::NONE: {
@@ -126,6 +137,7 @@ void Consumer::commit_done(CommitPurpose purpose, std::int32_t call, Thrown thro
     turn.out.add(CallReturned{call, thrown.error, thrown.exception});
     return;
   }
+  if (network_thread_) return network_thread_->on_auto_commit_done(*this, purpose, call, thrown.error, turn);
   if (purpose == CommitPurpose::join_prepare) member_.on_commit_before_join(thrown.error);
   if (may_retry) next_auto_commit_ = later(turn.now, config_.client.retry_backoff);
 }

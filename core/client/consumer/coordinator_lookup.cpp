@@ -10,9 +10,10 @@ using consumer::Link;
 using consumer::RequestContext;
 using LookupStep = consumer::ApplicationCall::LookupStep;
 
-/// A coordinator whose connection just failed counts as unknown.
+/// A coordinator whose connection just failed counts as unknown. A network thread waits for a request to fail.
 bool Consumer::coordinator_unknown(Turn& turn) {
-  if (lookup_.coordinator.known() && transport_.unavailable(Link::coordinator, lookup_.coordinator, turn.now))
+  if (!network_thread_ && lookup_.coordinator.known() &&
+      transport_.unavailable(Link::coordinator, lookup_.coordinator, turn.now))
     mark_coordinator_unknown(true, turn);
   return !lookup_.coordinator.known();
 }
@@ -21,7 +22,7 @@ bool Consumer::coordinator_unknown(Turn& turn) {
 void Consumer::mark_coordinator_unknown(bool disconnected, Turn& turn) {
   if (!lookup_.coordinator.known()) return;
   const BrokerId old = std::exchange(lookup_.coordinator, BrokerId{});
-  if (!disconnected) transport_.disconnect(Link::coordinator, old, metadata_, turn);
+  if (!disconnected && !network_thread_) transport_.disconnect(Link::coordinator, old, metadata_, turn);
 }
 
 void Consumer::doubt_coordinator(ErrorCode error, Turn& turn) {
@@ -77,6 +78,8 @@ void Consumer::end_lookup(std::int64_t id, ErrorCode error, Turn& turn) {
 
 /// Blocks the application until the coordinator is known or its call's time is up; may be called again and again.
 Consumer::Wait Consumer::ensure_coordinator(Turn& turn) {
+  if (network_thread_ && lookup_.coordinator.known()) return Wait::ready;
+  if (network_thread_) return turn.now < call_.deadline ? Wait::blocked : Wait::timed_out;
   for (;;) {
     switch (call_.lookup_step) {
       case LookupStep::start:

@@ -7,6 +7,7 @@
 #include "core/base/invariant.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/membership_host.hpp"
+#include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
 
@@ -34,7 +35,7 @@ bool Consumer::step_poll(Turn& turn) {
       match_topics();
       return true;
     case Stage::membership: {
-      const Stage next = group_upkeep(turn);
+      const Stage next = network_thread_ ? network_thread_->run_callbacks(*this, turn) : group_upkeep(turn);
       if (call_.kind == ApplicationCall::Kind::poll) call_.stage = next;
       return true;
     }
@@ -64,6 +65,10 @@ bool Consumer::step_poll(Turn& turn) {
 /// ConsumerCoordinator.poll up to the search for the coordinator.
 Consumer::Stage Consumer::begin_iteration(Turn& turn) {
   match_topics();
+  if (network_thread_) {
+    network_thread_->begin_poll(*this, turn);
+    return Stage::membership;
+  }
   if (subscribed()) {
     if (member_.on_poll(turn.now, config_)) run_heartbeat_thread(turn);
     return Stage::coordinator;
@@ -155,6 +160,11 @@ void Consumer::listener_returned(Turn& turn) {
 }
 
 void Consumer::run_heartbeat_thread(Turn& turn) {
+  if (network_thread_) {
+    do pump(turn);
+    while (transport_.has_arrivals());
+    return;
+  }
   // ensureCoordinatorReady holds the lock while it waits.
   const bool held = in_call() && call_.lookup_step != ApplicationCall::LookupStep::start;
   ForMembership host{*this, turn};
@@ -163,6 +173,7 @@ void Consumer::run_heartbeat_thread(Turn& turn) {
 
 /// The first tick at which the thread finds something to do.
 Instant Consumer::heartbeat_wake(Instant now) const {
+  if (network_thread_) return closed_ ? kNever : network_thread_->next_wake(*this, now);
   Instant due = member_.next_deadline();
   if (due == kNever || closed_) return kNever;
   const bool reading = in_call() && now >= call_.sleep_until;
@@ -181,7 +192,7 @@ Thrown Consumer::take_failure() {
 /// When poll must leave its wait: next heartbeat or auto-commit. One that is overdue already waits for an event
 /// (Kafka's loop spins there).
 Instant Consumer::time_to_next_poll(Instant now) const {
-  Instant next = member_.next_heartbeat(now);
+  Instant next = network_thread_ ? network_thread_->next_iteration(now) : member_.next_heartbeat(now);
   if (next_auto_commit_ > now) next = std::min(next, next_auto_commit_);
   return next;
 }

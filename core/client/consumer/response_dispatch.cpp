@@ -5,6 +5,7 @@
 
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/membership_host.hpp"
+#include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
 namespace {
@@ -58,6 +59,8 @@ void Consumer::on_other_outcome(consumer::Outcome&& outcome, Turn& turn) {
     ForMembership host{*this, turn};
     return member_.on_reply(request, error, reply, host);
   }
+  if (std::holds_alternative<ConsumerGroupHeartbeatRequest>(request.request))
+    return network_thread_->on_heartbeat_response(*this, request, error, reply, turn);
   if (std::holds_alternative<OffsetCommitRequest>(request.request)) return on_commit_reply(request, error, turn);
   if (std::holds_alternative<OffsetFetchRequest>(request.request))
     return on_committed(request, error, as(OffsetFetchResponse{}), turn);

@@ -35,8 +35,8 @@ Program make_consumer(World& world, Host& host) {
   std::vector<TopicId> topics;
   for (const std::string& name : driver.member.topics) topics.push_back(view.topic(name));
   const MemberSpec& member = driver.member;
-  core::Consumer consumer{host.node, host.name, view.group(group.name), config, world.plan->names,
-                          topics,    bootstrap, !member.pattern.empty()};
+  core::Consumer consumer{host.node, host.name, view.group(group.name),  config,        world.plan->names,
+                          topics,    bootstrap, !member.pattern.empty(), member.pattern};
   consumer.listen(listens(member));
   return consumer;
 }
