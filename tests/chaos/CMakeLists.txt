@@ -1,10 +1,12 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_executable(kafkasim_chaos)
-kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp SOURCES scenario.cpp)
+kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp SOURCES clients.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)
 add_test(NAME chaos_long COMMAND kafkasim_chaos --seeds 101..1000)
-set_tests_properties(chaos_long PROPERTIES LABELS long)
+add_test(NAME chaos_clients COMMAND kafkasim_chaos --clients all --seeds 1..60)
+add_test(NAME chaos_clients_long COMMAND kafkasim_chaos --clients all --seeds 61..500)
+set_tests_properties(chaos_long chaos_clients_long PROPERTIES LABELS long)
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 add_test(NAME chaos_explanations COMMAND kafkasim_chaos --explanations --seeds 1..20)
 # What failed once, reduced to what the failure needed.

@@ -14,7 +14,8 @@ struct Cast {
   std::vector<std::string> partitions;  // "a-0"
   std::vector<std::string> producers;
   std::vector<std::string> groups;
-  std::vector<std::string> members;  // "g/1"
+  std::vector<std::string> members;           // "g/1"
+  std::vector<std::string> migrating_groups;  // members of both group protocols may join these groups
   /// A broker, by number or by role.
   std::string broker(Draws& draws) const;
   /// Any machine: a broker, the controller, a client.

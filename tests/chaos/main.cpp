@@ -3,6 +3,7 @@
 //   kafkasim_chaos --seeds 1..10000          ten thousand (a quarter of an hour on one core)
 //   kafkasim_chaos --print N > chaos.yaml    one of them, for kafkasim run
 //   kafkasim_chaos --reduce N                the same without every line that its failure does not need
+//   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
 #include <CLI/CLI.hpp>
@@ -97,10 +98,10 @@ std::set<std::string> kinds_of(const Outcome& outcome) {
   return kinds;
 }
 
-// The scenario of that seed without every line that its failure does not need.
-int reduce(std::uint64_t seed) {
+// The scenario without every line that its failure does not need.
+int reduce(const std::string& scenario) {
   std::vector<std::string> lines;
-  std::istringstream in{scenario_text(seed)};
+  std::istringstream in{scenario};
   for (std::string line; std::getline(in, line);) lines.push_back(line + "\n");
   const auto joined = [&] { return std::accumulate(lines.begin(), lines.end(), std::string{}); };
   const std::set<std::string> wanted = kinds_of(run(joined()));
@@ -140,11 +141,11 @@ int run_files(const std::vector<std::string>& files) {
   return code;
 }
 
-int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs) {
+int run_all(Clients clients, std::uint64_t first, std::uint64_t last, std::size_t jobs) {
   std::vector<Outcome> outcomes(last - first + 1);
   std::uint64_t events = 0, failed = 0, excused = 0;
   sim::OrderedWork pieces;
-  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i)); };
+  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i, clients)); };
   pieces.done = [&](std::size_t i) {
     if (sim::interrupted()) return false;
     const Outcome outcome = std::exchange(outcomes[i], {});
@@ -165,13 +166,14 @@ int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs) {
 }
 
 // Checks the files, or the seeds if there are none.
-int run_explanations(const std::vector<std::string>& files, std::uint64_t first, std::uint64_t last, std::size_t jobs) {
+int run_explanations(const std::vector<std::string>& files, Clients clients, std::uint64_t first, std::uint64_t last,
+                     std::size_t jobs) {
   std::vector<ExplanationCheck> checks(files.empty() ? last - first + 1 : files.size());
   std::map<std::string, std::size_t> comparisons;
   std::size_t failed = 0;
   sim::OrderedWork pieces;
   pieces.work = [&](std::size_t i) {
-    checks[i] = check_explanations(files.empty() ? scenario_text(first + i) : file_text(files[i]));
+    checks[i] = check_explanations(files.empty() ? scenario_text(first + i, clients) : file_text(files[i]));
   };
   pieces.done = [&](std::size_t i) {
     const ExplanationCheck check = std::exchange(checks[i], {});
@@ -203,18 +205,22 @@ int main(int argc, char** argv) {
   CLI::Option* shown = app.add_option("--print", print, "The scenario of that seed, for kafkasim run");
   CLI::Option* shorter =
       app.add_option("--reduce", reduced, "The scenario of that seed without the lines its failure does not need");
+  std::string kinds = "classic";
+  app.add_option("--clients", kinds, "classic, or all: also the consumer protocol, share groups and librdkafka")
+      ->check(CLI::IsMember({"classic", "all"}));
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);
+  const chaos::Clients clients = kinds == "all" ? chaos::Clients::all : chaos::Clients::classic;
   if (*shown) {
-    std::cout << chaos::scenario_text(print);
+    std::cout << chaos::scenario_text(print, clients);
     return 0;
   }
   if (*shorter) {
     sim::watch_interrupts();
-    return chaos::reduce(reduced);
+    return chaos::reduce(chaos::scenario_text(reduced, clients));
   }
   if (!files.empty() && !explanations) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;
@@ -224,5 +230,6 @@ int main(int argc, char** argv) {
     return sim::exit_code::usage;
   }
   sim::watch_interrupts();
-  return explanations ? chaos::run_explanations(files, first, last, jobs) : chaos::run_all(first, last, jobs);
+  return explanations ? chaos::run_explanations(files, clients, first, last, jobs)
+                      : chaos::run_all(clients, first, last, jobs);
 }

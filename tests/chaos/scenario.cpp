@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "tests/chaos/clients.hpp"
 #include "tests/chaos/faults.hpp"
 
 namespace kafkasim::chaos {
@@ -10,17 +11,13 @@ namespace {
 
 std::string number(int value) { return std::to_string(value); }
 
-struct Producer {
-  std::string name, acks;
-  bool idempotent = false;
-};
-
 class Writer {
  public:
-  explicit Writer(std::uint64_t seed) : seed_{seed}, draws_{seed} {
+  Writer(std::uint64_t seed, Clients clients) : seed_{seed}, all_clients_{clients == Clients::all}, draws_{seed} {
     cast_.brokers = draws_.of(std::vector<int>{1, 2, 3, 3, 3, 3, 4, 5});
     unclean_ = draws_.one_in(10);
-    duration_ = draws_.between(8, 45);
+    duration_ =
+        draws_.between(8, 45) + (all_clients_ ? 10 : 0);  // the newer protocols take longer to assign partitions
   }
 
   std::string write() {
@@ -40,6 +37,8 @@ class Writer {
     maybe("log.segment.bytes: " + draws_.word({"1048576", "2000000"}));
     maybe("num.io.threads: 1");
     maybe("queued.max.requests: 2");
+    if (all_clients_)
+      config += ", group.consumer.min.session.timeout.ms: 6000, group.consumer.min.heartbeat.interval.ms: 1000";
     std::string world;
     if (draws_.one_in(4)) world += ", racks: [a, b]";
     if (draws_.one_in(4))
@@ -64,7 +63,29 @@ class Writer {
                ", replication.factor: " + number(replicas) + ", config: { min.insync.replicas: " + number(min_isr) +
                " } }\n";
     }
+    if (all_clients_)
+      lines += "  out: { partitions: 2, replication.factor: " + number(std::min(3, cast_.brokers)) +
+               ", config: { min.insync.replicas: " + number(std::min(2, cast_.brokers)) + " } }\n";
     return lines;
+  }
+
+  std::string java_producer(Producer& made) {
+    made.acks = draws_.word({"all", "all", "all", "1", "0"});
+    made.idempotent = made.acks == "all" && !draws_.one_in(3);
+    std::string config = "acks: " + made.acks + ", enable.idempotence: " + (made.idempotent ? "true" : "false");
+    const auto maybe = [&](const std::string& setting) {
+      if (draws_.one_in(3)) config += ", " + setting;
+    };
+    maybe("linger.ms: " + draws_.word({"0", "20", "100"}));
+    maybe("batch.size: " + draws_.word({"1000", "16384"}));
+    maybe(text({"request.timeout.ms: ", draws_.word({"1000", "5000"}),
+                ", delivery.timeout.ms: ", draws_.word({"6000", "20000"})}));
+    maybe("max.in.flight.requests.per.connection: " + draws_.word({"1", "3"}));
+    maybe("retries: " + draws_.word({"1", "5"}));
+    maybe("buffer.memory: 40000, max.block.ms: 500");
+    return text({"  ", made.name, ": { topic: ", draws_.of(topics_),
+                 ", rate: ", draws_.word({"20/s", "100/s", "400/s", "poisson(100/s)"}),
+                 draws_.word({"", "", ", key: uniform(20)"}), ", config: { ", config, " } }\n"});
   }
 
   std::string producers() {
@@ -72,22 +93,10 @@ class Writer {
     for (int i = 1, count = draws_.between(1, 2); i <= count; ++i) {
       Producer made;
       made.name = "p" + number(i);
-      made.acks = draws_.word({"all", "all", "all", "1", "0"});
-      made.idempotent = made.acks == "all" && !draws_.one_in(3);
-      std::string config = "acks: " + made.acks + ", enable.idempotence: " + (made.idempotent ? "true" : "false");
-      const auto maybe = [&](const std::string& setting) {
-        if (draws_.one_in(3)) config += ", " + setting;
-      };
-      maybe("linger.ms: " + draws_.word({"0", "20", "100"}));
-      maybe("batch.size: " + draws_.word({"1000", "16384"}));
-      maybe(text({"request.timeout.ms: ", draws_.word({"1000", "5000"}),
-                  ", delivery.timeout.ms: ", draws_.word({"6000", "20000"})}));
-      maybe("max.in.flight.requests.per.connection: " + draws_.word({"1", "3"}));
-      maybe("retries: " + draws_.word({"1", "5"}));
-      maybe("buffer.memory: 40000, max.block.ms: 500");
-      lines += text({"  ", made.name, ": { topic: ", draws_.of(topics_),
-                     ", rate: ", draws_.word({"20/s", "100/s", "400/s", "poisson(100/s)"}),
-                     draws_.word({"", "", ", key: uniform(20)"}), ", config: { ", config, " } }\n"});
+      if (all_clients_ && draws_.one_in(2))
+        lines += librdkafka_producer(made, draws_.of(topics_), draws_);
+      else
+        lines += java_producer(made);
       cast_.producers.push_back(made.name);
       producers_.push_back(made);
     }
@@ -95,6 +104,11 @@ class Writer {
   }
 
   std::string consumers() {
+    if (all_clients_) {
+      const Consumers generated = generate_consumers(topics_, cast_, draws_);
+      delivery_expectations_ = generated.expectations;
+      return generated.sections;
+    }
     std::string lines;
     for (int i = 1, groups = draws_.between(0, 2); i <= groups; ++i) {
       const std::string name = "g" + number(i);
@@ -113,7 +127,7 @@ class Writer {
                      ", process: ", draws_.word({"0ms", "1ms", "exp(2ms)"}), ", commit: ", commit, ", config: { ",
                      config, " } }\n"});
       cast_.groups.push_back(name);
-      if (commit != "before") at_least_once_.push_back(name);
+      if (commit != "before") delivery_expectations_.push_back("skipped(" + name + ") == 0");
       for (int m = 1; m <= members; ++m) cast_.members.push_back(name + "/" + number(m));
     }
     return lines.empty() ? "" : "consumers:\n" + lines;
@@ -124,6 +138,8 @@ class Writer {
     std::vector<const FaultKind*> on;
     for (const FaultKind& kind : fault_kinds())
       if (draws_.one_in(2)) on.push_back(&kind);
+    for (const FaultKind& kind : client_fault_kinds())
+      if (all_clients_ && !draws_.one_in(4)) on.insert(on.end(), 2, &kind);
     if (on.empty()) return "";
     std::vector<std::pair<int, std::string>> entries;
     for (int left = draws_.between(0, 8); left > 0; --left) {
@@ -150,6 +166,7 @@ class Writer {
   // - idempotent producers that live neither duplicate nor reorder what is not lost, until they raise their epoch by
   //   themselves: batches in flight then carry new sequences, and what the broker had stored of them is stored again
   //   (P-40, P-42; KAFKA-14034, KAFKA-14397, open);
+  // - an idempotent librdkafka producer can report a record as delivered that no broker has written (L-20);
   // - a group that commits what it has worked through skips nothing that stays.
   std::string promises() const {
     const bool durable =
@@ -159,17 +176,18 @@ class Writer {
     for (const Producer& one : producers_) {
       all_durable = all_durable && one.acks == "all";
       if (!durable || one.acks != "all") continue;
-      lines += "  - lost(" + one.name + ") == 0\n";
+      if (!one.librdkafka || !one.idempotent) lines += "  - lost(" + one.name + ") == 0\n";
       if (one.idempotent && !producer_crashed_)
         for (const char* count : {"duplicated", "reordered"})
           lines += text({"  - any: [", count, "(", one.name, ") == 0, producer_epoch(", one.name, ") > 0]\n"});
     }
-    for (const std::string& group : at_least_once_)
-      if (all_durable) lines += "  - skipped(" + group + ") == 0\n";
+    for (const std::string& expectation : delivery_expectations_)
+      if (all_durable) lines += "  - " + expectation + "\n";
     return lines.empty() ? "" : "expect:\n" + lines;
   }
 
   std::uint64_t seed_;
+  bool all_clients_;
   Draws draws_;
   Cast cast_;
   bool unclean_ = false;
@@ -178,12 +196,12 @@ class Writer {
   int power_losses_ = 0;
   int brokers_ended_ = 0;
   bool producer_crashed_ = false;
-  std::vector<std::string> topics_, at_least_once_;
+  std::vector<std::string> topics_, delivery_expectations_;
   std::vector<Producer> producers_;
 };
 
 }  // namespace
 
-std::string scenario_text(std::uint64_t seed) { return Writer{seed}.write(); }
+std::string scenario_text(std::uint64_t seed, Clients clients) { return Writer{seed, clients}.write(); }
 
 }  // namespace kafkasim::chaos

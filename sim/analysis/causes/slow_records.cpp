@@ -90,9 +90,9 @@ Message describe_record(const FactIndex& index, const RecordIdentity& record) {
 
 Message describe_slow_work(const FactIndex& index, const SlowWork& work) {
   const bool is_message = !work.longest->record.partition.topic.known();
-  const std::string_view one = is_message ? "slow.one-message" : "slow.one-record";
-  const std::string_view several = is_message ? "slow.messages" : "slow.records";
-  return {work.records == 1 ? one : several,
+  const std::string_view singular = is_message ? "slow.one-message" : "slow.one-record";
+  const std::string_view plural = is_message ? "slow.messages" : "slow.records";
+  return {work.records == 1 ? singular : plural,
           {{"host", index.name(work.consumer)},
            {"record", describe_record(index, work.longest->record)},
            {"records", work.records},

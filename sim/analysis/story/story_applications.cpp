@@ -78,10 +78,10 @@ void narrate_slow_records(Narration& story, const std::string& group) {
   const SlowWork work = slow_work(index, slow_consumers(index, group), kStart, index.facts.end.at);
   if (work.attempts == 0) return;
   const bool is_message = !work.first->record.partition.topic.known();
-  const std::string_view one = is_message ? "story.slow-message" : "story.slow-record";
-  const std::string_view several = is_message ? "story.slow-messages" : "story.slow-records";
+  const std::string_view singular = is_message ? "story.slow-message" : "story.slow-record";
+  const std::string_view plural = is_message ? "story.slow-messages" : "story.slow-records";
   story.add({work.first->begin, work.first->event}, StoryKind::bad, 89,
-            {work.records == 1 ? one : several,
+            {work.records == 1 ? singular : plural,
              {{"group", group},
               {"member", index.name(work.consumer)},
               {"record", describe_record(index, work.first->record)},
