@@ -56,6 +56,7 @@ constexpr DynamicRow kDynamicRows[] = {
      "cleanup.policy"},
     {"transaction.partition.verification.enable",
      copy_broker_setting<&BrokerConfig::transaction_partition_verification_enable>},
+    {"group.consumer.assignment.interval.ms", copy_broker_setting<&BrokerConfig::group_consumer_assignment_interval>},
 };
 static_assert(std::size(kDynamicRows) <= 32, "DynamicSettings::own has a bit for each row");
 

@@ -306,6 +306,7 @@ struct ConsumerConfig {
   bool exclude_internal_topics = true;                    // exclude.internal.topics: from a pattern's
   GroupProtocol group_protocol = GroupProtocol::classic;  // group.protocol
   std::string group_remote_assignor;                      // group.remote.assignor; "" = the coordinator chooses
+  ConsumerGroupConfig group{};  // written beside the client's settings, but only the coordinator uses them
   LibrdkafkaConsumerConfig librdkafka;
   ShareConsumerConfig share{};  // only a share consumer reads these
 
@@ -314,7 +315,7 @@ struct ConsumerConfig {
          partition_assignment_strategy, enable_auto_commit, auto_commit_interval, auto_offset_reset,
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
          default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, group_protocol,
-         group_remote_assignor, librdkafka, share)
+         group_remote_assignor, group, librdkafka, share)
 };
 
 /// The default settings of a client library (L-1).

@@ -44,7 +44,7 @@ Program make_consumer(World& world, Host& host) {
 }  // namespace
 
 core::consumer::ListenerCallbacks listens(const MemberSpec& member) {
-  return {member.on_revoked.acts() || member.pipeline.transactional(),
+  return {member.on_revoked.acts() || (member.on_lost && member.on_lost->acts()) || member.pipeline.transactional(),
           member.on_assigned.acts() || keeps_own_offsets(member)};
 }
 

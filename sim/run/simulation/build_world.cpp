@@ -443,7 +443,11 @@ struct Builder {
                                    [](const MemberSpec& one) { return one.start.has_value(); });
     if (member.start) return drawn(world.hosts[driver.host], *member.start);
     if (member.manual || !group.assign.empty() || dated || draws_instants(scenario.timeline)) return {};
-    const Duration interval = member.config.heartbeat_interval;
+    Duration interval = member.config.heartbeat_interval;
+    if (member.config.group_protocol == GroupProtocol::consumer) {
+      interval = group.prototype.config.group.heartbeat_interval;
+      if (interval < Duration{}) interval = scenario.cluster.config.group_consumer_heartbeat_interval;
+    }
     return drawn(world.hosts[driver.host], Choice::start_time, std::min(interval, member.stop.value_or(interval)));
   }
 

@@ -21,6 +21,11 @@ void in_listener(World& world, const ConsumerDriver& driver, Call&& call) {
   });
 }
 
+const ListenerSpec& callback_for(const MemberSpec& member, ListenerCalled::Event event) {
+  if (event == ListenerCalled::Event::assigned) return member.on_assigned;
+  return event == ListenerCalled::Event::lost && member.on_lost ? *member.on_lost : member.on_revoked;
+}
+
 }  // namespace
 
 void on_listener_called(World& world, Host& host, const ListenerCalled& called) {
@@ -34,9 +39,7 @@ void on_listener_called(World& world, Host& host, const ListenerCalled& called) 
 
 void listen(World& world, ConsumerDriver& driver) {
   if (waits_before_rebalance(world, driver)) return;
-  const MemberSpec& member = driver.member;
-  const ListenerSpec& spec =
-      driver.listener.event == ListenerCalled::Event::assigned ? member.on_assigned : member.on_revoked;
+  const ListenerSpec& spec = callback_for(driver.member, driver.listener.event);
   if (!std::exchange(driver.listener.begun, true)) {
     if (driver.listener.event == ListenerCalled::Event::assigned) seek_own_offsets(world, driver);
     if (!spec.commits) {

@@ -145,6 +145,8 @@ struct Join final : Action {
        "The pattern that the new members subscribe to, instead of the group's subscription.", "orders.*"},
       {"timeline/*/join/on.revoked", ValueKind::free_form, "",
        "Overrides the group's `on.revoked` for the new members.", "commit", "commit or 200ms"},
+      {"timeline/*/join/on.lost", ValueKind::free_form, "", "Overrides the group's `on.lost` for the new members.",
+       "0s", "commit or 200ms"},
       {"timeline/*/join/on.assigned", ValueKind::free_form, "",
        "Overrides the group's `on.assigned` for the new members.", "200ms", "commit or 200ms"},
       {"timeline/*/join/static", ValueKind::boolean, "", "Overrides the group's `static` for the new members.", "true"},

@@ -107,8 +107,9 @@ struct MemberSpec {
   SlowRecordSpec slow;
   WorkerSpec workers;
   Deduplicate deduplicate = Deduplicate::none;
-  std::string pattern;      // "" = by name; else `topics` are those that it matches, there or not yet
-  ListenerSpec on_revoked;  // also of onPartitionsLost
+  std::string pattern;  // "" = by name; else `topics` are those that it matches, there or not yet
+  ListenerSpec on_revoked;
+  std::optional<ListenerSpec> on_lost;  // none: onPartitionsLost calls onPartitionsRevoked, as in Java
   ListenerSpec on_assigned;
   PipelineSpec pipeline;
   ConsumerConfig config;
@@ -118,8 +119,8 @@ struct MemberSpec {
   }
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
   FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, commit, config,
-         polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked, on_assigned,
-         pipeline)
+         polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked, on_lost,
+         on_assigned, pipeline)
 };
 
 struct AssignedPartition {

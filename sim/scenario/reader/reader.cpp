@@ -17,6 +17,7 @@
 #include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -92,6 +93,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_changed_settings(context, scenario);
   add_joining_instances(scenario);
   note_used_groups(scenario);
+  add_group_settings(scenario);
   check_queue_entries(context, scenario.timeline);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)

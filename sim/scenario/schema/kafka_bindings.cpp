@@ -183,6 +183,57 @@ std::string apply_strategy(ConsumerConfig& config, std::string_view text) {
   return {};
 }
 
+std::string lower_case(std::string_view text) {
+  std::string result{text};
+  for (char& letter : result)
+    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+  return result;
+}
+
+/// In the order of MigrationPolicy.
+constexpr std::string_view kMigrationPolicies[] = {"bidirectional", "upgrade", "downgrade", "disabled"};
+
+std::string apply_server_assignors(BrokerConfig& config, std::string_view text) {
+  std::vector<std::string> names = split(text);
+  if (names.empty()) return "needs at least one assignor";
+  for (std::string& name : names) {
+    if (name == "org.apache.kafka.coordinator.group.assignor.UniformAssignor") name = "uniform";
+    if (name == "org.apache.kafka.coordinator.group.assignor.RangeAssignor") name = "range";
+    if (name != "uniform" && name != "range")
+      return not_modelled("the assignor '" + name + "'") + "; the server-side assignors are uniform and range";
+  }
+  config.group_consumer_assignors = names;
+  return {};
+}
+
+/// The broker settings of the consumer protocol that are not numbers.
+std::string apply_group_protocol_setting(BrokerConfig& config, std::string_view name, std::string_view text) {
+  if (name == "group.consumer.assignors") return apply_server_assignors(config, text);
+  if (name == "group.consumer.migration.policy")
+    for (std::size_t i = 0; i < std::size(kMigrationPolicies); ++i)
+      if (lower_case(text) == kMigrationPolicies[i])
+        config.group_consumer_migration_policy = static_cast<MigrationPolicy>(i);
+  if (name != "group.coordinator.rebalance.protocols") return {};
+  const std::vector<std::string> protocols = split(text);
+  if (std::find(protocols.begin(), protocols.end(), "classic") == protocols.end())
+    return "the list must contain classic: brokers refuse to start without it";
+  config.group_consumer_enable = std::find(protocols.begin(), protocols.end(), "consumer") != protocols.end();
+  return {};
+}
+
+/// Replaces the settings of the classic protocol by those of the consumer protocol.
+void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& config) {
+  std::erase_if(values, [](const auto& value) {
+    return value.first == "session.timeout.ms" || value.first == "heartbeat.interval.ms" ||
+           value.first == "partition.assignment.strategy";
+  });
+  values.emplace_back("group.protocol", "consumer");
+  if (!config.group_remote_assignor.empty()) values.emplace_back("group.remote.assignor", config.group_remote_assignor);
+  for (const Binding<ConsumerGroupConfig>& binding : kConsumerGroup)
+    if (config.group.*std::get<Duration ConsumerGroupConfig::*>(binding.member) >= Duration{})
+      values.emplace_back(binding.name, value_text(config.group, binding));
+}
+
 }  // namespace
 
 bool is_modelled(Section section, std::string_view name) { return !setting_doc(section, name).empty(); }
@@ -193,7 +244,7 @@ std::string_view setting_doc(Section section, std::string_view name) {
   const auto doc = [](const auto* binding) { return binding == nullptr ? std::string_view{} : binding->doc; };
   if (section == Section::broker) return doc(find_binding(kBroker, name));
   if (section == Section::topic) return doc(find_binding(kTopic, name));
-  if (section == Section::group) return {};
+  if (section == Section::group) return doc(find_binding(kConsumerGroup, name));
   if (const auto* shared = find_binding(kClient, name)) return shared->doc;
   return section == Section::producer ? doc(find_binding(kProducer, name)) : doc(find_binding(kConsumer, name));
 }
@@ -224,6 +275,7 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
     const double most = read_java_double(text).value_or(kAll);
     config.log_cleaner_io_max_bytes = most < kAll ? static_cast<std::int64_t>(std::max(most, 0.0)) : kUnlimited;
   }
+  if (std::string problem = apply_group_protocol_setting(config, name, text); !problem.empty()) return problem;
   store_if_bound(config, kBroker, Section::broker, name, text);
   if (name == "num.replica.fetchers" && config.num_replica_fetchers > core::kMaxFetchers)
     return not_modelled("more than " + std::to_string(core::kMaxFetchers) + " fetcher threads");
@@ -276,8 +328,10 @@ std::string apply_setting(ConsumerConfig& config, std::string_view name, std::st
   if (name == "isolation.level") config.read_committed = text == "read_committed";
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "partition.assignment.strategy") return apply_strategy(config, text);
-  if (name == "group.protocol" && text != "classic" && text != "CLASSIC")
-    return not_modelled("group.protocol '" + std::string(text) + "'") + "; only classic is supported";
+  if (name == "group.protocol")
+    config.group_protocol = lower_case(text) == "consumer" ? GroupProtocol::consumer : GroupProtocol::classic;
+  if (name == "group.remote.assignor") config.group_remote_assignor = text == "null" ? "" : text;
+  if (store_if_bound(config.group, kConsumerGroup, Section::group, name, text)) return {};
   if (name == "group.instance.id" && text.empty()) return "the value must not be empty: the client refuses to start";
   if (name == "group.instance.id") config.group_instance_id = text == "null" ? "" : text;
   if (name == "client.rack") config.client_rack = text == "null" ? "" : text;
@@ -290,6 +344,9 @@ SettingValues setting_values(const BrokerConfig& config) {
   SettingValues values;
   if (config.rack_aware_selector) values.emplace_back("replica.selector.class", kRackAwareSelector);
   add_values(values, config, kBroker);
+  if (config.group_consumer_migration_policy != MigrationPolicy::bidirectional)
+    values.emplace_back("group.consumer.migration.policy",
+                        kMigrationPolicies[static_cast<std::size_t>(config.group_consumer_migration_policy)]);
   return values;
 }
 
@@ -322,6 +379,7 @@ SettingValues setting_values(const ConsumerConfig& config) {
   if (!config.client_rack.empty()) values.emplace_back("client.rack", config.client_rack);
   add_values(values, config, kConsumer);
   add_values(values, config.client, kClient);
+  if (config.group_protocol == GroupProtocol::consumer) use_consumer_protocol_values(values, config);
   return values;
 }
 

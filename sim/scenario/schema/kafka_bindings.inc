@@ -151,7 +151,33 @@ constexpr Binding<BrokerConfig> kBroker[] = {
      "The smallest session.timeout.ms with which a consumer may join a group."},
     {"group.max.session.timeout.ms", &BrokerConfig::group_max_session_timeout,
      "The largest session.timeout.ms with which a consumer may join a group."},
-    {"group.max.size", &BrokerConfig::group_max_size, "The maximum number of members of a consumer group."},
+    {"group.max.size", &BrokerConfig::group_max_size, "The maximum number of members of a classic group."},
+    {"group.consumer.session.timeout.ms", &BrokerConfig::group_consumer_session_timeout,
+     "The time without a heartbeat after which the coordinator removes a member of the consumer protocol. A group "
+     "can override it with consumer.session.timeout.ms."},
+    {"group.consumer.heartbeat.interval.ms", &BrokerConfig::group_consumer_heartbeat_interval,
+     "The heartbeat interval that the coordinator gives to members of the consumer protocol. A group can override it "
+     "with consumer.heartbeat.interval.ms."},
+    {"group.consumer.assignment.interval.ms", &BrokerConfig::group_consumer_assignment_interval,
+     "The minimum time between two computations of the target assignment of a group (KIP-1263). A group can override "
+     "it with consumer.assignment.interval.ms."},
+    {"group.consumer.min.session.timeout.ms", &BrokerConfig::group_consumer_min_session_timeout,
+     "The smallest consumer.session.timeout.ms that a group may have."},
+    {"group.consumer.max.session.timeout.ms", &BrokerConfig::group_consumer_max_session_timeout,
+     "The largest consumer.session.timeout.ms that a group may have."},
+    {"group.consumer.min.heartbeat.interval.ms", &BrokerConfig::group_consumer_min_heartbeat_interval,
+     "The smallest consumer.heartbeat.interval.ms that a group may have."},
+    {"group.consumer.max.heartbeat.interval.ms", &BrokerConfig::group_consumer_max_heartbeat_interval,
+     "The largest consumer.heartbeat.interval.ms that a group may have."},
+    {"group.consumer.min.assignment.interval.ms", &BrokerConfig::group_consumer_min_assignment_interval,
+     "The smallest consumer.assignment.interval.ms that a group may have."},
+    {"group.consumer.max.assignment.interval.ms", &BrokerConfig::group_consumer_max_assignment_interval,
+     "The largest consumer.assignment.interval.ms that a group may have."},
+    {"group.consumer.regex.refresh.interval.ms", &BrokerConfig::group_consumer_regex_refresh_interval,
+     "The interval at which the coordinator matches the patterns of a group against all topics again. It also does "
+     "so when a topic is created."},
+    {"group.consumer.max.size", &BrokerConfig::group_consumer_max_size,
+     "The maximum number of members of a group that uses the consumer protocol."},
     {"log.cleaner.enable", &BrokerConfig::log_cleaner_enable,
      "Whether a broker runs the log cleaner. Without it, no log is compacted."},
     {"log.cleaner.backoff.ms", &BrokerConfig::log_cleaner_backoff,
@@ -278,14 +304,26 @@ constexpr Binding<ProducerConfig> kProducer[] = {
      "The time for which a transaction may stay open before the transaction coordinator aborts it."},
 };
 
+constexpr Binding<ConsumerGroupConfig> kConsumerGroup[] = {
+    {"consumer.session.timeout.ms", &ConsumerGroupConfig::session_timeout,
+     "The session timeout of this group's members with group.protocol=consumer. It overrides the broker's "
+     "group.consumer.session.timeout.ms."},
+    {"consumer.heartbeat.interval.ms", &ConsumerGroupConfig::heartbeat_interval,
+     "The heartbeat interval of this group's members with group.protocol=consumer. It overrides the broker's "
+     "group.consumer.heartbeat.interval.ms."},
+    {"consumer.assignment.interval.ms", &ConsumerGroupConfig::assignment_interval,
+     "The minimum time between two computations of this group's target assignment. It overrides the broker's "
+     "group.consumer.assignment.interval.ms."},
+};
+
 constexpr Binding<ConsumerConfig> kConsumer[] = {
     {"session.timeout.ms", &ConsumerConfig::session_timeout,
      "The time without a heartbeat after which the group coordinator removes the member and starts a rebalance."},
     {"heartbeat.interval.ms", &ConsumerConfig::heartbeat_interval,
      "The interval between the member's heartbeats to the group coordinator. It must be below session.timeout.ms."},
     {"max.poll.interval.ms", &ConsumerConfig::max_poll_interval,
-     "The maximum time between two calls of poll(). After it, the member leaves the group; a static member only "
-     "stops its heartbeats. It is also the member's rebalance timeout."},
+     "The maximum time between two calls of poll(). After it, the member leaves the group; a static member keeps its "
+     "partitions until its session ends. It is also the member's rebalance timeout."},
     {"max.poll.records", &ConsumerConfig::max_poll_records,
      "The maximum number of records that one poll() returns. It does not change how much the consumer fetches."},
     {"enable.auto.commit", &ConsumerConfig::enable_auto_commit,
@@ -361,7 +399,20 @@ constexpr Special kSpecial[] = {
      "earliest, latest, or by_duration with an ISO 8601 duration, as in by_duration:PT1H. With none, poll() throws "
      "an exception."},
     {Section::consumer, "group.protocol",
-     "The group protocol. Only classic is modelled; consumer (KIP-848) is an error."},
+     "The rebalance protocol: classic, or consumer (KIP-848). With consumer, the coordinator computes the "
+     "assignment, and session.timeout.ms, heartbeat.interval.ms and partition.assignment.strategy cannot be set."},
+    {Section::consumer, "group.remote.assignor",
+     "The server-side assignor that a member with group.protocol=consumer prefers: uniform or range. If no member "
+     "sets it, the coordinator uses the first of group.consumer.assignors."},
+    {Section::broker, "group.consumer.assignors",
+     "The server-side assignors of the consumer protocol. The first is the default. Only uniform and range are "
+     "modelled."},
+    {Section::broker, "group.consumer.migration.policy",
+     "The directions in which a group with members may change between the classic and the consumer protocol: "
+     "bidirectional, upgrade, downgrade or disabled."},
+    {Section::broker, "group.coordinator.rebalance.protocols",
+     "The rebalance protocols that the coordinator accepts. Without consumer, poll() of a member with "
+     "group.protocol=consumer throws UnsupportedVersionException. The other entries have no effect."},
     {Section::consumer, "partition.assignment.strategy",
      "The assignors that the member supports, in order of preference. Use Kafka's class names or the short names "
      "range, roundrobin, sticky and cooperative-sticky. Rebalancing is cooperative only if cooperative-sticky is "

@@ -232,6 +232,9 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/on.revoked", K::free_form, "",
      "What the rebalance listener does when partitions are revoked or lost. `commit` calls `commitSync()`. A "
      "duration or a distribution blocks the consumer for that time.", "commit", "commit or 200ms"},
+    {"consumers/*/on.lost", K::free_form, "",
+     "What the rebalance listener does when partitions are lost, if that differs from `on.revoked`. It takes the same "
+     "values.", "0s", "commit or 200ms"},
     {"consumers/*/on.assigned", K::free_form, "",
      "What the rebalance listener does when partitions are assigned. It takes the same values as `on.revoked`.",
      "200ms", "commit or 200ms"},
@@ -259,6 +262,8 @@ constexpr Option kClientsRows[] = {
      "The pattern that this member subscribes to, instead of the group's subscription.", "orders.*"},
     {"consumers/*/members/*/on.revoked", K::free_form, "",
      "Overrides the group's `on.revoked` for this member.", "commit", "commit or 200ms"},
+    {"consumers/*/members/*/on.lost", K::free_form, "",
+     "Overrides the group's `on.lost` for this member.", "0s", "commit or 200ms"},
     {"consumers/*/members/*/on.assigned", K::free_form, "",
      "Overrides the group's `on.assigned` for this member.", "200ms", "commit or 200ms"},
     {"consumers/*/members/*/static", K::boolean, "", "Overrides the group's `static` for this member.", "true"},

@@ -69,7 +69,7 @@ bool is_deployment_setting(std::string_view name) {
 }
 
 bool needs_another_protocol(std::string_view name) {
-  return name == "group.remote.assignor" || name == "share.acknowledgement.mode" || name == "share.acquire.mode";
+  return name == "share.acknowledgement.mode" || name == "share.acquire.mode";
 }
 
 bool was_removed(std::string_view name) {

@@ -38,6 +38,7 @@ std::int64_t estimated_bytes(const MemberSpec& member) {
   const FailureSpec& failure = member.failure;
   const std::int64_t samples = std::ssize(member.process.samples) + std::ssize(member.process_poll.samples) +
                                std::ssize(member.on_revoked.takes.samples) +
+                               (member.on_lost ? std::ssize(member.on_lost->takes.samples) : 0) +
                                std::ssize(member.on_assigned.takes.samples) + std::ssize(member.slow.process.samples);
   return kClientSpecBytes + estimated_bytes(member.topics) + estimated_bytes(failure.records) +
          estimated_bytes(member.slow.records) + 8 * samples + kListItemBytes * std::ssize(failure.retry_topics) +

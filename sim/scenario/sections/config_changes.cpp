@@ -12,6 +12,7 @@
 
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/group_protocol.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -95,7 +96,9 @@ class SettingChanges {
 
   void change_client(ConsumerConfig& config, const UserSettings& user) {
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
-    if (config.heartbeat_interval >= config.session_timeout)
+    check_group_protocol(context_, user, config);
+    reject_group_settings(context_, user);
+    if (config.group_protocol == GroupProtocol::classic && config.heartbeat_interval >= config.session_timeout)
       reject(user, {"session.timeout.ms", "heartbeat.interval.ms"},
              "heartbeat.interval.ms must be below session.timeout.ms");
   }

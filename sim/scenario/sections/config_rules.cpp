@@ -146,7 +146,6 @@ constexpr std::string_view kUnmodelledDynamic[] = {"allow.everyone.if.no.acl.fou
                                                    "cordoned.log.dirs",
                                                    "follower.fetch.last.tiered.offset.enable",
                                                    "follower.replication.throttled.rate",
-                                                   "group.consumer.assignment.interval.ms",
                                                    "group.coordinator.cached.buffer.max.bytes",
                                                    "group.share.assignment.interval.ms",
                                                    "group.streams.assignment.interval.ms",

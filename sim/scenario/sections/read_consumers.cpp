@@ -7,6 +7,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -151,7 +152,7 @@ void read_members(Context& context, const SectionReader& section, GroupSpec& gro
     if (own != nullptr) {
       const SectionReader differs(context, *own, "consumers/*/members/*",
                                   section.shown() + ".members." + std::to_string(number));
-      for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.assigned"})
+      for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.lost", "on.assigned"})
         if (!group.assign.empty() && differs.wrote(key))
           differs.error(key, "a member cannot subscribe to topics if its group uses 'assign'");
       read_member(context, differs, member);
@@ -196,13 +197,20 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
     section.error("stop", section.shown() + " stops before it starts");
   if (section.read("rack", member.rack)) check_rack(context, section, member.rack);
   const UserSettings user = read_config(context, section.map("config"), Section::consumer, member.config);
+  check_group_protocol(context, user, member.config);
+  if (context.in_pipeline || section.option("members") != nullptr)
+    check_group_settings(context, user, member.config);
+  else
+    reject_group_settings(context, user);
   settle_commit(context, section, user, member);
   match_topics(context, section, member);
   read_listener(section, "on.revoked", member.on_revoked);
+  if (section.has("on.lost")) read_listener(section, "on.lost", member.on_lost.emplace());
   read_listener(section, "on.assigned", member.on_assigned);
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     member.config.client.reconnect_backoff_max = member.config.client.reconnect_backoff;
-  if (member.config.heartbeat_interval >= member.config.session_timeout)
+  if (member.config.group_protocol == GroupProtocol::classic &&
+      member.config.heartbeat_interval >= member.config.session_timeout)
     context.error(
         user.place(user.has("session.timeout.ms") ? "session.timeout.ms" : "heartbeat.interval.ms", section.place()),
         "heartbeat.interval.ms must be below session.timeout.ms: the client refuses to start");

@@ -78,8 +78,8 @@ void verbs::Join::read(ActionReader& in) {
     if (entry.targets.empty()) member = found->prototype;
     entry.targets.push_back(std::move(target));
   }
-  for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.assigned", "static", "config", "process",
-                                     "process.poll", "poll.every", "commit", "rack"})
+  for (const std::string_view key : {"topics", "pattern", "on.revoked", "on.lost", "on.assigned", "static", "config",
+                                     "process", "process.poll", "poll.every", "commit", "rack"})
     if (entry.targets.size() > 1 && section.has(key))
       section.error(key, "'join' allows overrides only with a single group");
   read_member(in.context, section, member);

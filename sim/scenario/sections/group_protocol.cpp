@@ -1,0 +1,110 @@
+#include "sim/scenario/sections/group_protocol.hpp"
+
+#include <string>
+#include <string_view>
+
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+/// A setting of a group, with the broker's default and limits for it.
+struct ConsumerGroupSetting {
+  std::string_view name;  // after "consumer."
+  Duration ConsumerGroupConfig::*value;
+  Duration BrokerConfig::*minimum;
+  Duration BrokerConfig::*maximum;
+};
+
+constexpr ConsumerGroupSetting kConsumerGroupSettings[] = {
+    {"session.timeout.ms", &ConsumerGroupConfig::session_timeout, &BrokerConfig::group_consumer_min_session_timeout,
+     &BrokerConfig::group_consumer_max_session_timeout},
+    {"heartbeat.interval.ms", &ConsumerGroupConfig::heartbeat_interval,
+     &BrokerConfig::group_consumer_min_heartbeat_interval, &BrokerConfig::group_consumer_max_heartbeat_interval},
+    {"assignment.interval.ms", &ConsumerGroupConfig::assignment_interval,
+     &BrokerConfig::group_consumer_min_assignment_interval, &BrokerConfig::group_consumer_max_assignment_interval},
+};
+
+std::string full_name(const ConsumerGroupSetting& setting) { return "consumer." + std::string{setting.name}; }
+
+void check_group_limits(Context& context, const UserSettings& user, const ConsumerGroupConfig& group,
+                        const BrokerConfig& broker) {
+  for (const ConsumerGroupSetting& setting : kConsumerGroupSettings) {
+    const std::string name = full_name(setting);
+    const Duration value = group.*setting.value;
+    const bool too_small = value < broker.*setting.minimum;
+    if (!user.has(name) || (!too_small && value <= broker.*setting.maximum)) continue;
+    const Duration limit = too_small ? broker.*setting.minimum : broker.*setting.maximum;
+    const std::string limit_name =
+        (too_small ? "group.consumer.min." : "group.consumer.max.") + std::string{setting.name};
+    context.error(user.place(name, {}),
+                  in_quotes(name) + " must be at " + (too_small ? "least " : "most ") + std::to_string(limit / 1ms) +
+                      ", or the brokers reject it; to allow it, set " + limit_name + " in cluster.config");
+  }
+}
+
+}  // namespace
+
+void check_group_protocol(Context& context, const UserSettings& user, const ConsumerConfig& config) {
+  const auto reject = [&](std::string_view name, std::string_view protocol, std::string_view fix) {
+    if (user.has(name))
+      context.error(user.place(name, {}), in_quotes(name) +
+                                              " cannot be set with group.protocol: " + std::string{protocol} +
+                                              ": the client refuses to start; " + std::string{fix});
+  };
+  const std::string& assignor = config.group_remote_assignor;
+  if (config.group_protocol == GroupProtocol::classic) {
+    if (!assignor.empty())
+      reject("group.remote.assignor", "classic", "write partition.assignment.strategy, or group.protocol: consumer");
+    return;
+  }
+  reject("session.timeout.ms", "consumer", "write the group setting consumer.session.timeout.ms");
+  reject("heartbeat.interval.ms", "consumer", "write the group setting consumer.heartbeat.interval.ms");
+  reject("partition.assignment.strategy", "consumer", "write group.remote.assignor: uniform or range");
+  if (user.has("group.remote.assignor") && !assignor.empty() && assignor != "uniform" && assignor != "range")
+    context.warning(user.place("group.remote.assignor", {}),
+                    "the coordinator has only the assignors uniform and range, so poll() throws "
+                    "UnsupportedAssignorException");
+}
+
+void check_group_settings(Context& context, const UserSettings& user, const ConsumerConfig& config) {
+  const ConsumerGroupConfig& group = config.group;
+  if (group == ConsumerGroupConfig{}) return;
+  BrokerConfig broker;
+  for (const auto& [name, text] : context.cluster_settings.texts)
+    if (name.starts_with("group.consumer.")) apply_setting(broker, name, text);
+  check_group_limits(context, user, group, broker);
+  const bool has_session = user.has("consumer.session.timeout.ms");
+  const bool has_interval = user.has("consumer.heartbeat.interval.ms");
+  const Duration session = has_session ? group.session_timeout : broker.group_consumer_session_timeout;
+  const Duration interval = has_interval ? group.heartbeat_interval : broker.group_consumer_heartbeat_interval;
+  if ((has_session || has_interval) && interval >= session)
+    context.error(user.place(has_session ? "consumer.session.timeout.ms" : "consumer.heartbeat.interval.ms", {}),
+                  "consumer.heartbeat.interval.ms (" + std::to_string(interval / 1ms) +
+                      ") must be below consumer.session.timeout.ms (" + std::to_string(session / 1ms) +
+                      "), or the brokers reject the setting");
+}
+
+void reject_group_settings(Context& context, const UserSettings& user) {
+  for (const ConsumerGroupSetting& setting : kConsumerGroupSettings)
+    if (const std::string name = full_name(setting); user.has(name))
+      context.error(user.place(name, {}),
+                    in_quotes(name) + " is a setting of the whole group; write it under consumers.NAME.config");
+}
+
+void add_group_settings(Scenario& scenario) {
+  for (std::size_t i = 0; i < scenario.consumers.size(); ++i) {
+    // The members differ only if a pipeline has joined the group with settings of its own.
+    ConsumerGroupConfig& group = scenario.consumers[i].prototype.config.group;
+    for (const MemberSpec& member : scenario.consumers[i].members)
+      for (const ConsumerGroupSetting& setting : kConsumerGroupSettings)
+        if (const Duration value = member.config.group.*setting.value; value >= Duration{})
+          group.*setting.value = value;
+    if (group == ConsumerGroupConfig{}) continue;
+    const GroupId id{static_cast<std::int32_t>(i)};
+    scenario.cluster.config.consumer_groups[id] = group;
+    for (auto& [broker, config] : scenario.cluster.broker_configs) config.consumer_groups[id] = group;
+  }
+}
+
+}  // namespace kafkasim::sim
