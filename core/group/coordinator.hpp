@@ -33,6 +33,8 @@ class GroupCoordinator {
   /// With this catalogue and as many partitions as the topic has; offsets.topic.num.partitions until that is told.
   std::int32_t partition_for(GroupId group) const;
   void set_partitions(std::int32_t count) { partitions_ = count; }
+  /// A new value of group.consumer.assignment.interval.ms.
+  void set_assignment_interval(Duration interval) { config_.group_consumer_assignment_interval = interval; }
 
   // --- partitions of the offsets topic -------------------------------------------------------------------------
 
