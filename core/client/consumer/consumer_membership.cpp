@@ -170,8 +170,8 @@ std::optional<AssignmentChange> ConsumerMembership::change_for(MembershipEvent e
   INVARIANT(reconciliation_, "only a reconciliation revokes and assigns partitions");
   if (event == MembershipEvent::revoked)
     return AssignmentChange{reconciliation_->revoked, false, std::nullopt, difference(owned, reconciliation_->revoked)};
-  const Assignment& all = reconciliation_->assignment.partitions;
-  return AssignmentChange{std::nullopt, false, difference(all, owned), all};
+  const Assignment& partitions = reconciliation_->assignment.partitions;
+  return AssignmentChange{std::nullopt, false, difference(partitions, owned), partitions};
 }
 
 /// A member that has lost its membership meanwhile abandons the reconciliation.
