@@ -5,14 +5,29 @@
 #include "core/base/stable_order.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/common/text/catalogue.hpp"
+#include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
+// A rule is worded for the protocol of the deciding member, or else for that of the affected group.
+std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
+  const std::optional<HostIndex> host = finding.explanation.host;
+  if (host && index.host_fact(*host).kind == HostFact::Kind::consumer) return index.variant_of(*host, finding.from);
+  const GroupHistory* group = index.view.history().group(finding.client);
+  if (group == nullptr) return {};
+  bool consumer_protocol = false;
+  for (const Rebalance& rebalance : group->rebalances)
+    if (rebalance.begin <= finding.to) consumer_protocol = rebalance.first_epoch.known();
+  return consumer_protocol ? kConsumerProtocolVariant : "";
+}
+
 // Fills in the finding's names, and the message arguments that all symptoms share.
 void fill_in_names(const FactIndex& index, Finding& finding) {
   const Explanation& explanation = finding.explanation;
+  finding.variant = rule_variant(index, finding);
   finding.partition_names = index.names(finding.partitions);
   if (explanation.host) finding.deciding_host = index.host_fact(*explanation.host).name;
   if (explanation.host) finding.deciding_broker = index.host_fact(*explanation.host).broker;

@@ -50,6 +50,10 @@ class FactIndex {
   /// The names are sorted by partition and have no duplicates.
   std::vector<std::string> names(std::vector<TopicPartition> partitions) const;
 
+  /// The variant of messages about the process that ran on the host at that time (see variant_id()). It is empty if the
+  /// usual wording applies.
+  std::string_view variant_of(HostIndex host, Instant at) const;
+
   /// A clause in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.
   Message describe(ImpairmentId impairment) const;
   /// A clause in the past tense with the setting that decided, followed by the decision's impairment or activity: "the

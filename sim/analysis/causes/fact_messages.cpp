@@ -8,6 +8,7 @@
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
+#include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -53,6 +54,14 @@ Message FactIndex::describe_min_isr(TopicPartition tp, std::int64_t effective) c
   return {"setting.min-isr", {{"value", effective}}};
 }
 
+std::string_view FactIndex::variant_of(HostIndex host, Instant at) const {
+  if (host_fact(host).kind != HostFact::Kind::consumer) return {};
+  const GroupHistory* group = view.history().group(group_spec(host_fact(host).spec).name);
+  if (group == nullptr) return {};
+  const auto member = group->members.find(host);
+  return member != group->members.end() && member->second.uses_consumer_protocol(at) ? kConsumerProtocolVariant : "";
+}
+
 Message FactIndex::describe(ImpairmentId impairment) const {
   if (!impairment) return {};
   const Impairment& fault = facts.impairments[*impairment];
@@ -77,7 +86,9 @@ Message FactIndex::describe_decision(DecisionId decision) const {
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
   if (subject.empty()) subject = say("name.member");
-  Message message{"decision." + std::string{kafkasim::name(decided.decision)},
+  const std::string_view variant =
+      decided.consumer_protocol ? kConsumerProtocolVariant : variant_of(fact.host, fact.stamp.at);
+  Message message{variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant),
                   {{"host", name(fact.host)},
                    {"subject", subject},
                    {"other", fact.other ? name(*fact.other) : ""},
@@ -103,7 +114,7 @@ Message FactIndex::describe(const Wait& wait) const {
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
   if (find_template(id) == nullptr) return {};
-  Message message{id,
+  Message message{variant_id(id, wait.consumer_protocol ? kConsumerProtocolVariant : ""),
                   {{"host", name(wait.host)},
                    {"peer", name(wait.peer)},
                    {"partition", name(wait.partition)},

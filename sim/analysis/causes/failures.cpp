@@ -100,6 +100,14 @@ class FailureAnalysis {
       explanation_.cause = Cause::no_common_assignor;
       Analyzer::cite(explanation_, {"reason.no-common-assignor"});
     }
+    if (has_error(ErrorCode::UNSUPPORTED_ASSIGNOR)) {
+      explanation_.cause = Cause::assignor_not_supported;
+      Analyzer::cite(explanation_, {"reason.assignor-not-supported"});
+    }
+    if (has_error(ErrorCode::STALE_MEMBER_EPOCH) || has_error(ErrorCode::FENCED_MEMBER_EPOCH)) {
+      explanation_.cause = Cause::member_epoch_outdated;
+      Analyzer::cite(explanation_, {"reason.member-epoch-outdated"});
+    }
     if (has_error(ErrorCode::COORDINATOR_NOT_AVAILABLE) || has_error(ErrorCode::NOT_COORDINATOR) ||
         failure_.exception == "RetriableCommitFailedException")
       explain_coordinator();

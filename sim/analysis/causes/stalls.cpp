@@ -32,6 +32,8 @@ void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32
   if (group < 0 || !has_property(explanation.cause, CauseProperty::cites_rebalances)) return;
   bool triggered = explanation.cause != Cause::busy_member_holds_the_rebalance &&
                    explanation.cause != Cause::heard_with_the_next_heartbeat &&
+                   explanation.cause != Cause::assigned_with_the_next_heartbeat &&
+                   explanation.cause != Cause::busy_member_delays_reconciliation &&
                    explanation.cause != Cause::listener_takes_long;
   for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances) {
     if (rebalance.begin.at > to || rebalance.end.at < from) continue;
@@ -129,7 +131,9 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
     for (const Rebalance::Pause& pause : pauses)
       if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
     const Instant end = std::min(rebalance.end, analyzer.facts.end.at);
-    const bool long_rebalance = end - rebalance.begin >= kLongStall && end - rebalance.begin > longest.length() + 1s;
+    // In the consumer protocol, only the partitions that move wait for a rebalance, however long it takes.
+    const bool long_rebalance = !rebalance.first_epoch.known() && end - rebalance.begin >= kLongStall &&
+                                end - rebalance.begin > longest.length() + 1s;
     if (longest.length() > Duration{}) {
       Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
       finding.symptom = {"finding.pause", {{"group", name}}};

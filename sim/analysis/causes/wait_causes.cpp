@@ -29,6 +29,8 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::session, Cause::dead_member_until_session_ends},
     {WaitKind::static_session, Cause::static_member_away},
     {WaitKind::heartbeat, Cause::heard_with_the_next_heartbeat},
+    {WaitKind::target_assignment, Cause::assigned_with_the_next_heartbeat},
+    {WaitKind::member_heartbeat, Cause::assigned_with_the_next_heartbeat},
     {WaitKind::initial_delay, Cause::initial_rebalance_delay},
     {WaitKind::listener, Cause::listener_takes_long},
     {WaitKind::processing, Cause::reader_too_slow},
@@ -69,7 +71,7 @@ constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::com
 bool has_host(WaitKind kind) {
   using enum WaitKind;
   return kind != topic_missing && kind != not_started && kind != no_members && kind != partition_unknown &&
-         kind != initial_delay && kind != pending_offsets && kind != no_leader;
+         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader;
 }
 
 class ChainAnalysis {
@@ -196,6 +198,14 @@ class ChainAnalysis {
         return refine_session(wait);
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
+      case WaitKind::listener:
+        if (const DecisionId removal = decision(wait.host, {Decision::member_revocation_timed_out}, at_, kNever);
+            removal && analyzer_.facts.decisions[*removal].activity &&
+            analyzer_.facts.decisions[*removal].activity_since <= at_) {
+          explanation_.cause = Cause::revocation_timed_out;
+          analyzer_.cite_decision(explanation_, removal);
+        }
+        return;
       case WaitKind::heartbeat:
         return refine_heartbeat(wait);
       case WaitKind::processing:
@@ -269,6 +279,7 @@ class ChainAnalysis {
   }
 
   void refine_heartbeat(const Wait& wait) {
+    if (wait.consumer_protocol) explanation_.cause = Cause::assigned_with_the_next_heartbeat;
     for (const RebalanceFact& rebalance : analyzer_.facts.groups[static_cast<std::size_t>(wait.group)].rebalances)
       if (rebalance.begin.at <= at_ && at_ <= rebalance.end.at && rebalance.member_reason &&
           analyzer_.facts.decisions[*rebalance.member_reason].decided.decision == Decision::rejoin_after_revoking) {
@@ -284,13 +295,17 @@ class ChainAnalysis {
     if (wait.kind == WaitKind::processing && fault_ != nullptr) explanation_.cause = Cause::member_slowed;
     if (slow_record_of(wait).attempts > 0) explanation_.cause = Cause::slow_record;
     if (wait.kind == WaitKind::retrying_record) cite_failed_send(wait);
-    if (find(WaitKind::rebalance)) explanation_.cause = Cause::busy_member_holds_the_rebalance;
+    const bool reconciles = find(WaitKind::revocation) || find(WaitKind::reconciliation);
+    const bool awaited = reconciles || find(WaitKind::rebalance);
+    if (awaited)
+      explanation_.cause =
+          reconciles ? Cause::busy_member_delays_reconciliation : Cause::busy_member_holds_the_rebalance;
     for (const std::size_t id : analyzer_.decisions_about(wait.host)) {
       const DecisionFact& fact = analyzer_.facts.decisions[id];
       const Cause cause = cause_of(analyzer_.facts, id);
       if (!fact.activity || fact.activity_since > at_ || cause == Cause::unknown) continue;
       if (fact.stamp.at < at_ && !has_not_rejoined(wait.host, fact.stamp.at)) continue;
-      if (fact.stamp.at >= at_ && !find(WaitKind::rebalance) && cause != Cause::poll_interval_exceeded) continue;
+      if (fact.stamp.at >= at_ && !awaited && cause != Cause::poll_interval_exceeded) continue;
       explanation_.cause = cause;
       explanation_.evidence.insert(fact.stamp.event);
       const Message described = analyzer_.index.describe_decision(id);
@@ -369,8 +384,10 @@ class ChainAnalysis {
     explanation_.host = fault_->host;
     for (auto failure = analyzer_.facts.failures.rbegin(); failure != analyzer_.facts.failures.rend(); ++failure) {
       if (failure->host != fault_->host || !failure->fatal || failure->stamp.at > fault_->begin.at) continue;
-      const bool full = cause_of(analyzer_.facts, failure->rejection) == Cause::group_is_full;
-      explanation_.cause = full ? Cause::group_is_full : Cause::reader_ended;
+      const Cause rejection = cause_of(analyzer_.facts, failure->rejection);
+      const bool not_admitted = rejection == Cause::group_is_full || rejection == Cause::instance_id_not_released ||
+                                rejection == Cause::migration_not_allowed;
+      explanation_.cause = not_admitted ? rejection : Cause::reader_ended;
       Analyzer::cite(explanation_, {"reason.uncaught", {{"exception", failure->exception}}}, failure->stamp);
       return analyzer_.cite_decision(explanation_, failure->rejection ? failure->rejection : failure->decision);
     }

@@ -121,7 +121,8 @@ class WaitProfile {
 
   std::size_t share_of(const Explanation& explanation) {
     const bool healed = !explanation.reasons.empty() && explanation.reasons.back().id() == "reason.healed";
-    const bool rebalance = explanation.cause == Cause::busy_member_holds_the_rebalance;
+    const bool rebalance = explanation.cause == Cause::busy_member_holds_the_rebalance ||
+                           explanation.cause == Cause::busy_member_delays_reconciliation;
     const std::optional<HostIndex> member = rebalance ? explanation.host : std::nullopt;
     for (std::size_t i = 0; i < shares_.size(); ++i)
       if (shares_[i].cause == explanation.cause && shares_[i].member == member && shares_[i].healed == healed) return i;

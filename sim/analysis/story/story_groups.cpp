@@ -17,7 +17,7 @@ constexpr Duration kLongPause = 5s;
 bool evicts_member(Decision decision) {
   return decision == Decision::member_session_expired || decision == Decision::member_rejoin_timed_out ||
          decision == Decision::member_join_timed_out || decision == Decision::member_sync_timed_out ||
-         decision == Decision::poll_interval_exceeded;
+         decision == Decision::member_revocation_timed_out || decision == Decision::poll_interval_exceeded;
 }
 
 // 1,140 becomes 1,100.
@@ -30,11 +30,15 @@ std::int64_t two_significant_digits(std::int64_t count) {
 // Describes the parts of a recovery that take at least a twentieth of its time.
 Message recovery_parts(const PauseSplit& split) {
   static constexpr const char* kIds[kPauseParts] = {
-      "story.recovery.notice", "story.recovery.commit",      "story.recovery.listeners", "story.recovery.join",
-      "story.recovery.sync",   "story.recovery.first-fetch", "story.recovery.catch-up"};
+      "story.recovery.notice",   "story.recovery.commit", "story.recovery.listeners",
+      "story.recovery.join",     "story.recovery.sync",   "story.recovery.first-fetch",
+      "story.recovery.catch-up", "story.recovery.target", "story.recovery.heartbeat"};
   std::vector<Message> parts;
-  for (std::size_t i = 0; i < kPauseParts; ++i)
-    if (split.parts[i] * 20 >= split.end - split.begin) parts.push_back({kIds[i], {{"span", split.parts[i]}}});
+  for (const PausePart step : kPauseOrder) {
+    const auto i = static_cast<std::size_t>(step);
+    const char* id = split.consumer_protocol && step == PausePart::notice ? "story.recovery.detection" : kIds[i];
+    if (split.parts[i] * 20 >= split.end - split.begin) parts.push_back({id, {{"span", split.parts[i]}}});
+  }
   return clauses(std::move(parts));
 }
 
@@ -144,12 +148,16 @@ class GroupNarrator {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     if (rebalance.members > 0 && rebalance.was_empty) return narrate_formation(number);
     std::vector<std::size_t> decisions = is_long(rebalance) ? std::vector<std::size_t>{} : triggers_of(rebalance);
-    decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
+    const auto later =
+        decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end()) - decisions.begin();
+    decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
+    std::sort(decisions.begin() + later, decisions.end());
     if (rebalance.members == 0)
       return explain(add(rebalance.end, StoryKind::group, 55, {"story.group-empty"}), decisions);
     const Duration span = rebalance.end.at - rebalance.begin.at;
-    Message message{"story.rebalanced",
+    Message message{rebalance.consumer_protocol ? "story.reconciled" : "story.rebalanced",
                     {{"cooperative", rebalance.cooperative},
+                     {"epoch", rebalance.generation.value()},
                      {"members", rebalance.members},
                      present_if(span >= 1s, {"span", span})}};
     for (std::size_t i = 0; history_ != nullptr && i < history_->rebalances.size(); ++i)
@@ -162,7 +170,8 @@ class GroupNarrator {
   void narrate_formation(std::size_t number) {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     const Duration delay = index_.view.scenario().cluster.config.group_initial_rebalance_delay;
-    const bool delayed = delay > Duration{} && rebalance.end.at - rebalance.begin.at >= delay;
+    const bool delayed =
+        !rebalance.consumer_protocol && delay > Duration{} && rebalance.end.at - rebalance.begin.at >= delay;
     const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
     Message message{number == 0 ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
     int weight = number == 0 ? 20 : 72;
@@ -185,6 +194,14 @@ class GroupNarrator {
         offset_changes.push_back(fact);
       else if (decision == Decision::offsets_deleted)
         add(fact.stamp, StoryKind::group, 60, {"story.offsets-deleted"});
+      else if (decision == Decision::group_upgraded && fact.subject && fact.decided.observed > 0)
+        add(fact.stamp, StoryKind::group, 84, {"story.group-upgraded", {{"classic", fact.decided.observed}}},
+            {"story.first-consumer-protocol-member", {{"member", index_.name(*fact.subject)}}});
+      else if (decision == Decision::group_downgraded)
+        add(fact.stamp, StoryKind::group, 84, {"story.group-downgraded"}, {"story.only-classic-members"});
+      else if (decision == Decision::static_member_left && fact.subject)
+        add(fact.stamp, StoryKind::group, 65, {"story.static-member-leaves", {{"member", index_.name(*fact.subject)}}},
+            {"story.static-partitions-kept"});
       else if (decision == Decision::member_replaced && fact.subject && fact.other)
         narrate_replacement(fact);
       else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject &&

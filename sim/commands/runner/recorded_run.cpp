@@ -58,14 +58,18 @@ std::string split_csv(const View& view) {
 // From the loss of a partition's reader until the next one had caught up: parts add up to the whole.
 std::string pauses_csv(const View& view) {
   std::string text = "group,partition,member,start_s,end_s";
-  for (std::size_t i = 0; i < kPauseParts; ++i) text += "," + std::string{name(static_cast<PausePart>(i))} + "_s";
+  bool consumer_protocol = false;
+  for (const auto& [group, history] : view.history().groups())
+    for (const auto& [host, member] : history.members) consumer_protocol |= !member.protocol_changes.empty();
+  const std::size_t parts = pause_part_count(consumer_protocol);
+  for (std::size_t i = 0; i < parts; ++i) text += "," + std::string{name(static_cast<PausePart>(i))} + "_s";
   text += "\n";
   for (const auto& [group, history] : view.history().groups())
     for (const PauseSplit& split : pause_splits(history, view.now())) {
       text += csv_field(group) + "," + csv_field(view.names().name(split.partition)) + "," +
               csv_field(split.member ? view.history().host_name(*split.member) : "") + "," +
               seconds_text(split.begin - kStart) + "," + seconds_text(split.end - kStart);
-      for (const Duration part : split.parts) text += "," + seconds_text(part);
+      for (std::size_t i = 0; i < parts; ++i) text += "," + seconds_text(split.parts[i]);
       text += "\n";
     }
   return text;

@@ -6,6 +6,7 @@
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/commands/state/group_beliefs.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
@@ -80,8 +81,9 @@ bool is_paused(const core::Consumer& consumer, TopicPartition tp) {
 // Whether the consumer is still a member of its group and still the partition's owner.
 bool owns(const View& view, const Host& host, const core::Consumer& consumer, TopicPartition tp) {
   const core::GroupCoordinator* coordinator = view.coordinator(consumer.group());
-  const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(consumer.group());
-  if (group != nullptr && !group->members().contains(consumer.member_id())) return false;
+  if (coordinator != nullptr && coordinator->summary(consumer.group()) &&
+      !coordinator->describe(consumer.group(), consumer.member_id()))
+    return false;
   return owner_of(view, host.name.substr(0, host.name.find('/')), tp) == &consumer;
 }
 
@@ -108,6 +110,8 @@ class BeliefObserver : public EventObserver {
     for (const TopicId topic : view.topics_of_interest())
       for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));
     for (std::size_t i = 0; i < view.queues().servers.size(); ++i) state.partitions.push_back(queue(view, i));
+    for (const GroupSpec& group : view.scenario().consumers)
+      if (auto members = consumer_group_beliefs(view, group.name)) state.groups.push_back(std::move(*members));
     beliefs_ = std::move(state);
   }
 
@@ -200,6 +204,44 @@ class BeliefObserver : public EventObserver {
   std::optional<Beliefs> beliefs_;
 };
 
+std::string group_text(const PartitionBeliefs& group, std::size_t columns) {
+  std::string text = "\n";
+  for (const std::string& line :
+       wrap(say("state.group-title", {{"name", group.partition}}) + ": " + group.truth.text(), columns - 2))
+    text += "  " + line + "\n";
+  std::size_t widest = 0;
+  for (const Belief& belief : group.beliefs) widest = std::max(widest, width(belief.label.text()));
+  for (const Belief& belief : group.beliefs) {
+    std::string label = belief.label.text();
+    const std::string description =
+        belief.description.text() + (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "");
+    for (const std::string& line : wrap(description, std::max(columns, widest + 36) - widest - 6))
+      text += "    " + pad_right(std::exchange(label, {}), widest) + "  " + line + "\n";
+  }
+  return text;
+}
+
+// `subject` is the key for the name of each element.
+void write_beliefs(JsonWriter& json, std::string_view subject, const std::vector<PartitionBeliefs>& elements) {
+  json.begin_array();
+  for (const PartitionBeliefs& element : elements) {
+    json.begin_object();
+    json.key(subject).string(element.partition);
+    json.key("truth").string(element.truth.text());
+    json.key("beliefs").begin_array();
+    for (const Belief& belief : element.beliefs) {
+      json.begin_object(true);
+      json.key("who").string(belief.name);
+      json.key("says").string(belief.description.text());
+      json.key("wrong").boolean(static_cast<bool>(belief.stale_reason));
+      json.end_object();
+    }
+    json.end_array();
+    json.end_object();
+  }
+  json.end_array();
+}
+
 }  // namespace
 
 bool is_cut_off(const View& view, const Host& host) {
@@ -238,6 +280,7 @@ std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
       text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.description.text() +
               (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "") + "\n";
   }
+  for (const PartitionBeliefs& group : beliefs.groups) text += group_text(group, columns);
   if (!beliefs.findings.empty()) text += "\n  " + say("state.findings") + "\n";
   for (const Finding& finding : beliefs.findings) text += finding_paragraph(finding, 4, columns);
   return text;
@@ -250,23 +293,8 @@ std::string beliefs_json(const Beliefs& beliefs) {
   json.key("away").begin_array(true);
   for (const Message& condition : beliefs.impaired) json.string(condition.text());
   json.end_array();
-  json.key("partitions").begin_array();
-  for (const PartitionBeliefs& partition : beliefs.partitions) {
-    json.begin_object();
-    json.key("partition").string(partition.partition);
-    json.key("truth").string(partition.truth.text());
-    json.key("beliefs").begin_array();
-    for (const Belief& belief : partition.beliefs) {
-      json.begin_object(true);
-      json.key("who").string(belief.name);
-      json.key("says").string(belief.description.text());
-      json.key("wrong").boolean(static_cast<bool>(belief.stale_reason));
-      json.end_object();
-    }
-    json.end_array();
-    json.end_object();
-  }
-  json.end_array();
+  write_beliefs(json.key("partitions"), "partition", beliefs.partitions);
+  if (!beliefs.groups.empty()) write_beliefs(json.key("groups"), "group", beliefs.groups);
   json.key("findings").begin_array();
   for (const Finding& finding : beliefs.findings) write_finding(json, finding);
   json.end_array();

@@ -9,16 +9,16 @@
 #include "sim/commands/state/beliefs.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/run/check/burrow.hpp"
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-constexpr const char* kStateNames[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"};
 
 class Describer {
  public:
@@ -33,12 +33,12 @@ class Describer {
       if (const auto status = burrow_status(view_.history(), *history, view_.now()))
         description_.burrow = std::string{name(*status)};
     const core::GroupCoordinator* coordinator = view_.coordinator(id_);
-    const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(id_);
+    const auto group = group_description(view_, description_.name);
     if (coordinator != nullptr && !coordinator_reachable_)
       description_.remark = say("state.group.unreachable", {{"broker", description_.coordinator}});
     else if (coordinator == nullptr)
       description_.remark = say("state.group.no-coordinator");
-    else if (group == nullptr || group->state() == core::GroupState::dead)
+    else if (!group || group->state == GroupStateChanged::State::dead)
       description_.remark = say("state.group.unknown", {{"group", description_.name}});
     else
       describe(*group, coordinator->committed(id_));
@@ -58,17 +58,23 @@ class Describer {
     coordinator_reachable_ = host == nullptr || (!host->frozen && !is_cut_off(view_, *host));
   }
 
-  void describe(const core::ClassicGroup& group, const core::CommittedOffsets& committed) {
-    description_.state = kStateNames[static_cast<std::size_t>(group.state())];
-    if (group.state() == core::GroupState::stable) description_.assignor = group.protocol();
-    if (group.state() == core::GroupState::empty)
+  void describe(const core::GroupDescription& group, const core::CommittedOffsets& committed) {
+    description_.state = state_name(group.state);
+    description_.consumer_protocol = group.type == GroupType::consumer;
+    description_.epoch = group.epoch;
+    description_.assignment_epoch = group.assignment_epoch;
+    if (group.state == GroupStateChanged::State::stable || description_.consumer_protocol)
+      description_.assignor = group.assignor;
+    if (group.state == GroupStateChanged::State::empty)
       description_.remark = say("state.group.empty", {{"group", description_.name}});
-    else if (group.state() != core::GroupState::stable)
+    else if (is_rebalancing(group.state))
       description_.remark = say("state.group.rebalancing", {{"group", description_.name}});
 
-    // During a rebalance, the coordinator reports the previous assignment.
-    std::vector<std::pair<const core::GroupMember*, Assignment>> members;
-    for (const auto& [member_id, member] : group.members()) members.emplace_back(&member, member.assignment);
+    // During a classic rebalance, the coordinator reports the previous assignment. A consumer group omits the
+    // partitions that are pending revocation.
+    std::vector<std::pair<const core::MemberDescription*, Assignment>> members;
+    for (const core::MemberDescription& member : group.member_descriptions)
+      members.emplace_back(&member, member.assigned);
     for (auto& [member, owned] : members) add_member(*member, owned);
     stable_order(members, [](const auto& a, const auto& b) { return a.second.size() > b.second.size(); });
     std::vector<TopicPartition> assigned;
@@ -91,15 +97,21 @@ class Describer {
     });
   }
 
-  void add_member(const core::GroupMember& member, std::vector<TopicPartition> owned) {
+  void add_member(const core::MemberDescription& member, std::vector<TopicPartition> owned) {
     DescribedMember described{member.id, member.instance_id, member.client, member.client, {}};
     sort_by_name(owned);
     for (const TopicPartition tp : owned) described.partitions.push_back(view_.names().name(tp));
+    described.epoch = member.epoch;
+    described.upgraded = member.protocol == GroupType::consumer;
+    Assignment target = member.target;
+    sort_by_name(target);
+    for (const TopicPartition tp : target) described.target.push_back(view_.names().name(tp));
     description_.members.push_back(std::move(described));
   }
 
   // `member` is null if the partition has no owner.
-  void add_partition(TopicPartition tp, const core::CommittedOffsets& committed, const core::GroupMember* member) {
+  void add_partition(TopicPartition tp, const core::CommittedOffsets& committed,
+                     const core::MemberDescription* member) {
     DescribedPartition row;
     row.topic = view_.names().topic(tp.topic);
     row.partition = tp.partition;

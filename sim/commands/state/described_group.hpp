@@ -26,6 +26,10 @@ struct DescribedPartition {
 struct DescribedMember {
   std::string id, instance, host, client;  // `instance` is empty for a dynamic member
   std::vector<std::string> partitions;
+  // The remaining fields are set only in a group of the consumer protocol.
+  std::int32_t epoch = 0;
+  bool upgraded = false;  // it uses the consumer protocol
+  std::vector<std::string> target{};
 };
 
 struct DescribedGroup {
@@ -33,9 +37,11 @@ struct DescribedGroup {
   std::string name;
   std::string remark;       // the warning or error that Kafka's tool prints, if any
   std::string state;        // empty if the coordinator is unreachable or does not know the group
-  std::string assignor;     // empty unless the group is stable
+  std::string assignor;     // in a classic group, empty unless it is stable
   std::string coordinator;  // "broker 2"
   std::string burrow;       // Burrow's status; empty if the group has committed nothing
+  bool consumer_protocol = false;
+  std::int32_t epoch = 0, assignment_epoch = 0;  // only for the consumer protocol
   std::vector<DescribedPartition> partitions;
   std::vector<DescribedMember> members;
 };

@@ -55,24 +55,56 @@ std::string offsets_table(const DescribedGroup& group) {
                     rows);
 }
 
+// "orders:0,1;payments:2" for orders-0, orders-1 and payments-2.
+std::string assignment_cell(const std::vector<std::string>& partitions) {
+  std::string text, topic;
+  for (const std::string& partition : partitions) {
+    const std::size_t dash = partition.rfind('-');
+    if (std::exchange(topic, partition.substr(0, dash)) == partition.substr(0, dash))
+      text += ",";
+    else
+      text += (text.empty() ? "" : ";") + topic + ":";
+    text += partition.substr(dash + 1);
+  }
+  return or_missing(text);
+}
+
+// A group of the consumer protocol gets the columns of the tool's option --verbose.
 std::string members_table(const DescribedGroup& group) {
   const bool any_static = std::any_of(group.members.begin(), group.members.end(),
                                       [](const DescribedMember& member) { return !member.instance.empty(); });
   std::vector<Heading> headings{{"GROUP"}, {"CONSUMER-ID"}, {"HOST"}, {"CLIENT-ID"}, {"#PARTITIONS"}};
   if (any_static) headings.insert(headings.begin() + 2, Heading{"GROUP-INSTANCE-ID", 17});
+  const auto upgraded = std::count_if(group.members.begin(), group.members.end(),
+                                      [](const DescribedMember& member) { return member.upgraded; });
+  const bool mixed = upgraded > 0 && upgraded < std::ssize(group.members);
+  if (group.consumer_protocol)
+    headings.insert(headings.end(),
+                    {{"CURRENT-EPOCH"}, {"CURRENT-ASSIGNMENT", 20}, {"TARGET-EPOCH"}, {"TARGET-ASSIGNMENT", 20}});
+  if (mixed) headings.push_back({"UPGRADED"});
   std::vector<Cells> rows;
   for (const DescribedMember& member : group.members) {
     Cells cells{group.name, member.id, member.host, member.client, std::to_string(member.partitions.size())};
     if (any_static) cells.insert(cells.begin() + 2, member.instance);
+    if (group.consumer_protocol)
+      cells.insert(cells.end(), {std::to_string(member.epoch), assignment_cell(member.partitions),
+                                 std::to_string(group.assignment_epoch), assignment_cell(member.target)});
+    if (mixed) cells.emplace_back(member.upgraded ? "true" : "false");
     rows.push_back(std::move(cells));
   }
   return tool_table(headings, rows);
 }
 
 std::string state_table(const DescribedGroup& group) {
-  return tool_table({{"GROUP"}, {"COORDINATOR (ID)", 25}, {"ASSIGNMENT-STRATEGY", 20}, {"STATE", 20}, {"#MEMBERS"}},
-                    {{group.name, or_missing(group.coordinator), or_missing(group.assignor), group.state,
-                      std::to_string(group.members.size())}});
+  std::vector<Heading> headings{
+      {"GROUP"}, {"COORDINATOR (ID)", 25}, {"ASSIGNMENT-STRATEGY", 20}, {"STATE", 20}, {"#MEMBERS"}};
+  Cells cells{group.name, or_missing(group.coordinator), or_missing(group.assignor), group.state,
+              std::to_string(group.members.size())};
+  if (group.consumer_protocol) {
+    headings.insert(headings.end() - 1, {{"GROUP-EPOCH"}, {"TARGET-ASSIGNMENT-EPOCH", 25}});
+    cells.insert(cells.end() - 1, {std::to_string(group.epoch), std::to_string(group.assignment_epoch)});
+  }
+  return tool_table(headings, {cells});
 }
 
 // "Burrow: ERR (orders-1 STALL)"
@@ -122,6 +154,11 @@ std::string described_json(const DescribedGroup& group) {
   write_word(json, "coordinator", group.coordinator);
   write_word(json, "remark", group.remark);
   write_word(json, "burrow", group.burrow);
+  if (group.consumer_protocol) {
+    json.key("type").string("consumer");
+    json.key("group_epoch").integer(group.epoch);
+    json.key("assignment_epoch").integer(group.assignment_epoch);
+  }
   json.key("partitions").begin_array();
   for (const DescribedPartition& partition : group.partitions) {
     json.begin_object(true);
@@ -147,6 +184,13 @@ std::string described_json(const DescribedGroup& group) {
     json.key("partitions").begin_array(true);
     for (const std::string& partition : member.partitions) json.string(partition);
     json.end_array();
+    if (group.consumer_protocol) {
+      json.key("protocol").string(member.upgraded ? "consumer" : "classic");
+      json.key("epoch").integer(member.epoch);
+      json.key("target").begin_array(true);
+      for (const std::string& partition : member.target) json.string(partition);
+      json.end_array();
+    }
     json.end_object();
   }
   json.end_array();

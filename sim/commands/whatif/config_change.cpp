@@ -9,6 +9,7 @@
 
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/fix_table.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -56,6 +57,7 @@ class Placeholders {
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
     deciding_broker_ = finding.deciding_broker.value();
+    consumer_protocol_ = finding.variant == kConsumerProtocolVariant;
   }
 
   std::string value(std::string_view placeholder) const {
@@ -63,6 +65,7 @@ class Placeholders {
     if (placeholder == "r") return receivers_;
     if (placeholder == "10v")
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
+    if (placeholder == "size limit") return consumer_protocol_ ? "group.consumer.max.size" : "group.max.size";
     if (placeholder == "successor") return successor();
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
@@ -87,7 +90,8 @@ class Placeholders {
   }
   std::string group_value(std::string_view placeholder) const {
     if (group_ == nullptr) return "";
-    if (placeholder == "g") return group_->name;
+    if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
+    if (placeholder == "upgradable") return !consumer_protocol_ && has_no_classic_settings() ? group_->name : "";
     if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
     if (placeholder == "s/4") return shorter_slow_time();
     if (placeholder == "w/4") return shorter_processing_time();
@@ -101,6 +105,14 @@ class Placeholders {
     if (placeholder == "10r") return std::to_string(topic_->config.retention / 1ms * 10);
     if (placeholder == "c/4" && capacity_ != 0) return retention_bytes();
     return "";
+  }
+  bool has_no_classic_settings() const {
+    const ConsumerConfig defaults;
+    return std::all_of(group_->members.begin(), group_->members.end(), [&](const MemberSpec& member) {
+      return member.config.session_timeout == defaults.session_timeout &&
+             member.config.heartbeat_interval == defaults.heartbeat_interval &&
+             member.config.partition_assignment_strategy == defaults.partition_assignment_strategy;
+    });
   }
   bool shares_topic(const ProducerSpec& producer) const {
     return std::any_of(producer.topics.begin(), producer.topics.end(), [&](const std::string& topic) {
@@ -173,11 +185,12 @@ class Placeholders {
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
   std::string queue_, receivers_;
-  std::string rolling_restart_;    // the id of the entry that restarts brokers one by one
-  std::string unclean_election_;   // the id of the entry that requests an unclean election
-  Duration visibility_timeout_{};  // of the SQS queue
-  bool stalls_ = false;            // whether disks stall at random
-  std::int64_t capacity_ = 0;      // of a log directory, in bytes
+  std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
+  std::string unclean_election_;    // the id of the entry that requests an unclean election
+  Duration visibility_timeout_{};   // of the SQS queue
+  bool consumer_protocol_ = false;  // of the deciding member, or else of the group
+  bool stalls_ = false;             // whether disks stall at random
+  std::int64_t capacity_ = 0;       // of a log directory, in bytes
   int brokers_ = 0, deciding_broker_ = 0;
 };
 
@@ -248,8 +261,13 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
     set = pipeline_path(set, scenario);
     const bool known =
         std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) { return change.set == set; });
+    std::string prerequisite{row.prerequisite};
+    if (resolve_comparison(prerequisite, scenario) != Applicability::change) prerequisite.clear();
     if (!set.empty() && !known)
-      changes.push_back({std::move(set), row.tradeoff, applicability == Applicability::already_set});
+      changes.push_back({.set = std::move(set),
+                         .tradeoff = row.tradeoff,
+                         .already_set = applicability == Applicability::already_set,
+                         .prerequisite = std::move(prerequisite)});
   }
   return changes;
 }

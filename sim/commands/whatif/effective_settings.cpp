@@ -16,6 +16,13 @@ std::string value_of(const SettingValues& values, std::string_view name) {
   return found == values.end() ? "" : found->second;
 }
 
+// A group setting such as consumer.session.timeout.ms defaults to the broker's setting with the prefix "group.".
+std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
+  const std::string own = value_of(setting_values(group.prototype.config), name);
+  if (!own.empty() || !name.starts_with("consumer.")) return own;
+  return value_of(setting_values(scenario.cluster.config), "group." + std::string{name});
+}
+
 // The value that a timeline entry gives to a setting. The path is like "timeline.harden.set.min.insync.replicas" or
 // "timeline.deploy.config.acks".
 std::string value_in(const Entry& entry, std::string_view path) {
@@ -101,7 +108,7 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
       if (matches_client(producer.name, client)) return value_of(setting_values(producer.config), name);
   if (section == "consumers")
     for (const GroupSpec& group : scenario.consumers)
-      if (group.name == client) return value_of(setting_values(group.prototype.config), name);
+      if (group.name == client) return group_value(group, name, scenario);
   return "";
 }
 

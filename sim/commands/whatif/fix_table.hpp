@@ -13,6 +13,9 @@ namespace kafkasim::sim {
 /// is left out if the scenario has nothing for one of its placeholders:
 ///
 ///   {p} {t} {g} {pipe} {q} {r}  the producer, topic, group, pipeline, queue and the queue's consumers
+///   {classic} {kip848}          the group, if the deciding member uses the classic protocol, or the consumer protocol
+///   {upgradable}                the group, if its settings are all valid with group.protocol=consumer
+///   {size limit}                the broker's setting for the size of a group with that protocol
 ///   {loop}                      the producer, if it groups its records into transactions
 ///   {successor}                 a later producer
 ///   {its id} {own id}           the first producer's transactional.id, and an unused id
@@ -26,7 +29,8 @@ namespace kafkasim::sim {
 struct FixRow {
   std::array<Cause, 10> causes;  // the row applies to these; the unused elements are Cause::unknown
   std::string_view set;
-  std::string_view tradeoff{};  // the id of the message that names the guarantee that the change weakens
+  std::string_view tradeoff{};      // the id of the message that names the guarantee that the change weakens
+  std::string_view prerequisite{};  // a limit of the broker that has to allow the value, in the form of `set`
 };
 
 std::span<const FixRow> fix_rows();

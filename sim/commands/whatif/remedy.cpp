@@ -115,7 +115,7 @@ class RemedyEvaluator {
   std::vector<Remedy> run(const std::vector<ConfigChange>& changes) {
     std::vector<RunRequest> requests;
     for (const ConfigChange& change : changes)
-      if (!change.already_set) requests.push_back({&change.set, plan_.seed});
+      if (!change.already_set) requests.push_back({&change, plan_.seed});
     std::vector<std::optional<WhatIfRun>> first;
     if (!results(requests, first)) return {};
     std::vector<Remedy> remedies;
@@ -154,7 +154,7 @@ class RemedyEvaluator {
 
   // A run with one changed setting.
   struct RunRequest {
-    const std::string* set;
+    const ConfigChange* change;
     std::uint64_t seed;
   };
 
@@ -162,12 +162,18 @@ class RemedyEvaluator {
   bool results(const std::vector<RunRequest>& requests, std::vector<std::optional<WhatIfRun>>& out) const {
     out.resize(requests.size());
     return for_each_parallel(requests.size(),
-                             [&](std::size_t i) { out[i] = result(*requests[i].set, requests[i].seed); });
+                             [&](std::size_t i) { out[i] = result(*requests[i].change, requests[i].seed); });
+  }
+
+  WhatIfPlan plan_with_prerequisite(const ConfigChange& change) const {
+    WhatIfPlan plan = plan_;
+    if (!change.prerequisite.empty()) plan.sets.push_back(change.prerequisite);
+    return plan;
   }
 
   // Returns nothing if the scenario is invalid with the change.
-  std::optional<WhatIfRun> result(const std::string& set, std::uint64_t seed) const {
-    std::optional<Scenario> scenario = load_with_change(plan_, set, seed);
+  std::optional<WhatIfRun> result(const ConfigChange& change, std::uint64_t seed) const {
+    std::optional<Scenario> scenario = load_with_change(plan_with_prerequisite(change), change.set, seed);
     if (!scenario) return std::nullopt;
     shift_timeline(*scenario, seed - plan_.seed);
     return run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom_, budget_for(before_));
@@ -185,7 +191,7 @@ class RemedyEvaluator {
     const std::int64_t affordable =
         std::max<std::int64_t>(2, kEventBudget / static_cast<std::int64_t>(before_.events + 1));
     const std::int64_t times = std::min({growth, kMaxFactor, affordable});
-    WhatIfPlan longer = plan_;
+    WhatIfPlan longer = plan_with_prerequisite(remedy.change);
     const Duration extended_duration = *original->duration * times;
     longer.sets.push_back("duration=" + std::to_string(extended_duration / 1ms) + "ms");
     std::optional<Scenario> scenario = load_with_change(longer, remedy.change.set, plan_.seed);
@@ -311,7 +317,7 @@ class RemedyEvaluator {
       const std::uint64_t next = first + tried;
       std::vector<std::optional<WhatIfRun>> batch(batch_size);
       const auto run = [&](std::size_t i) {
-        if (next + i != plan_.seed) batch[i] = result("", next + i);
+        if (next + i != plan_.seed) batch[i] = result({}, next + i);
       };
       if (!for_each_parallel(batch_size, run)) return false;
       for (std::size_t i = 0; i < batch_size; ++i)
@@ -323,7 +329,7 @@ class RemedyEvaluator {
     for (Remedy& remedy : remedies)
       for (std::size_t i = 0; helped(remedy) && i < affected_runs.size(); ++i) {
         pairs.emplace_back(&remedy, i);
-        requests.push_back({&remedy.change.set, affected_runs[i].first});
+        requests.push_back({&remedy.change, affected_runs[i].first});
       }
     std::vector<std::optional<WhatIfRun>> after;
     if (!results(requests, after)) return false;

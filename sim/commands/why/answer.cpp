@@ -51,7 +51,8 @@ std::vector<std::size_t> main_events(const std::vector<StoryLine>& story) {
 std::array<std::string, 2> Answer::cause_paragraphs() const {
   std::string reasons;
   for (const Message& reason : finding.explanation.reasons) reasons += (reasons.empty() ? "" : " ") + reason.sentence();
-  if (finding.explanation.cause != Cause::unknown) return {reasons, rule_of(finding.explanation.cause).sentence()};
+  if (finding.explanation.cause != Cause::unknown)
+    return {reasons, rule_of(finding.explanation.cause, finding.variant).sentence()};
   if (!record_events.empty() && !finding.symptom) return {};
   const Message unknown{symptom.expects_more && !finding.symptom ? "why.less-than-expected"
                         : reasons.empty()                        ? "why.unknown"

@@ -26,6 +26,7 @@ void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
 void write(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.begin_object();
   json.key("set").string(remedy.change.set);
+  if (!remedy.change.prerequisite.empty()) json.key("with").string(remedy.change.prerequisite);
   json.key("outcome").string(kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
   if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
   write_message(json, "message", outcome_message(remedy, kind));
@@ -61,7 +62,7 @@ std::string answer_json(const Answer& answer) {
   for (const std::string& paragraph : answer.cause_paragraphs()) json.string(paragraph);
   json.end_array();
   write_message(json, "headline", answer.headline);
-  write_message(json, "rule", rule_of(answer.finding.explanation.cause));
+  write_message(json, "rule", rule_of(answer.finding.explanation.cause, answer.finding.variant));
   json.key("finding");
   if (answer.finding.symptom)
     write_finding(json, answer.finding);

@@ -88,6 +88,9 @@ std::string remedies_text(const Answer& answer, std::size_t columns) {
       "\n  " + say(shown.front()->outcome <= Remedy::Outcome::sometimes ? "why.fixes" : "why.no-fix") + "\n";
   for (const Remedy* remedy : shown)
     text += "    " + remedy->change.set + "\n" +
+            (remedy->change.prerequisite.empty()
+                 ? ""
+                 : "    " + say("why.together-with", {{"set", remedy->change.prerequisite}}) + "\n") +
             paragraph(outcome_message(*remedy, answer.symptom.kind).text(), 6, columns);
   return text;
 }

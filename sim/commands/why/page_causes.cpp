@@ -57,7 +57,8 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   places("way", evidence_lines(result, finding));
   places("lines", lines_like(result, finding));
   json.key("tries").begin_array();
-  const std::vector<ConfigChange> changes = candidate_changes(finding, symptom, scenario);
+  std::vector<ConfigChange> changes = candidate_changes(finding, symptom, scenario);
+  std::erase_if(changes, [](const ConfigChange& change) { return !change.prerequisite.empty(); });  // a button sets one
   for (std::size_t i = 0; i < std::min(changes.size(), kMostTries); ++i) json.string(changes[i].set);
   json.end_array();
   json.end_object();

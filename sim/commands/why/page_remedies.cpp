@@ -29,6 +29,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
       if (remedy.outcome == Remedy::Outcome::rejected) continue;
       json.begin_object();
       json.key("set").string(remedy.change.set);
+      if (!remedy.change.prerequisite.empty()) json.key("with").string(remedy.change.prerequisite);
       json.key("helps").boolean(remedy.outcome == Remedy::Outcome::prevents);
       json.key("says").string(outcome_message(remedy, kind).text());
       json.end_object();

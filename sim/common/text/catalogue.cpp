@@ -23,6 +23,11 @@ const std::vector<Template>& templates() {
   return kSorted;
 }
 
+std::string variant_id(std::string id, std::string_view variant) {
+  std::string special = id + "." + std::string{variant};
+  return find_template(special) == nullptr ? id : special;
+}
+
 const Template* find_template(std::string_view id) {
   const std::vector<Template>& sorted = templates();
   const auto found = std::lower_bound(sorted.begin(), sorted.end(), id,

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -24,6 +25,12 @@ struct Template {
 
 /// Returns null if the catalogue has no such id.
 const Template* find_template(std::string_view id);
+
+/// A template "ID.VARIANT" replaces the template ID where a protocol or client needs other words. Returns the id of
+/// that template if it exists, and otherwise `id`.
+std::string variant_id(std::string id, std::string_view variant);
+/// The variant for members with group.protocol=consumer, and for their groups.
+inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
 
 /// All templates, sorted by id.
 const std::vector<Template>& templates();

@@ -267,6 +267,40 @@ std::span<const Template> rule_templates() {
       {"rule.static-member-away",
        "a static member keeps its partitions until its session expires. That avoids a rebalance, and no other member "
        "reads them meanwhile"},
+      {"rule.assigned-with-the-next-heartbeat",
+       "in the consumer protocol, a member learns of its assignment only from a heartbeat response. A partition that "
+       "moves therefore waits for heartbeats, and all other partitions are consumed without a pause"},
+      {"rule.busy-member-delays-reconciliation",
+       "a member revokes and takes over partitions only inside poll(). Only the partitions that move wait for it"},
+      {"rule.revocation-timed-out",
+       "the coordinator removes a member that does not revoke its partitions within max.poll.interval.ms. The next "
+       "owner starts at the last commit"},
+      {"rule.instance-id-not-released",
+       "in the consumer protocol, a group.instance.id stays with its member until that member closes or its session "
+       "expires. The coordinator rejects any other process with this id"},
+      {"rule.member-epoch-outdated",
+       "the coordinator accepts a request only with a valid member epoch. A fenced member loses its partitions and "
+       "joins again"},
+      {"rule.assignor-not-supported", "group.remote.assignor must name one of the broker's group.consumer.assignors"},
+      {"rule.migration-not-allowed",
+       "group.consumer.migration.policy decides whether a group with members can change between the classic and the "
+       "consumer protocol"},
+      {"rule.group-is-full.consumer-protocol", "the coordinator rejects members above group.consumer.max.size"},
+      {"rule.partition-not-seen.consumer-protocol",
+       "the coordinator adds new partitions to the target assignment at a heartbeat. It resolves regular expressions "
+       "in the background"},
+      {"rule.dead-member-until-session-ends.consumer-protocol",
+       "a consumer that ends without leaving its group keeps its partitions until its session expires. The other "
+       "members then receive them with their heartbeats"},
+      {"rule.two-members-with-one-instance-id.consumer-protocol",
+       "a process that has the group.instance.id of a closed static member takes over its partitions without a "
+       "rebalance"},
+      {"rule.listener-takes-long.consumer-protocol",
+       "a rebalance listener runs inside poll(). A partition moves to its new owner only after onPartitionsRevoked() "
+       "has returned"},
+      {"rule.uneven-assignment.consumer-protocol",
+       "an assignor ignores the load of partitions and never divides one. The range assignor also assigns each topic "
+       "separately, so its first members can get more partitions"},
       {"rule.paused-by-the-application", "a partition stays paused until resume() or until it is revoked"},
       {"rule.rebalance-in-progress",
        "a commit fails while the member waits for its new assignment. The member stays in the group and can commit "

@@ -87,6 +87,9 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.pause.listeners", "rebalance listeners"},
     {"summary.row.pause.join", "JoinGroup (waiting for all members)"},
     {"summary.row.pause.sync", "SyncGroup (waiting for the assignment)"},
+    {"summary.row.pause.detection", "until the group reacts"},
+    {"summary.row.pause.target", "until the new target assignment"},
+    {"summary.row.pause.heartbeat", "new owner's next heartbeat and poll()"},
     {"summary.row.pause.first-fetch", "first fetch"},
     {"summary.row.pause.catch-up", "catch-up"},
 

@@ -62,6 +62,7 @@ std::span<const Template> why_templates() {
       {"why.progress", "testing fixes"},
       {"why.bad-number", "a number from 1 must follow the colon, as in {subject}:2"},
       {"why.no-number", "give the number of the expectation, as in expectation:1"},
+      {"why.together-with", "together with {set}"},
       {"why.not-numbered", "only outages and pauses are numbered"},
       {"why.bad-subject", "unknown subject '{subject}'[{hint}] A record is written as orders-0@42 or checkout#4711"},
       {"why.no-checks", "the scenario has no expectations"},

@@ -225,6 +225,7 @@ void span(JsonWriter& json, const Span& of) {
 void group(JsonWriter& json, const GroupFigures& of) {
   json.begin_object();
   text(json, "state", of.state);
+  if (of.consumer_protocol) text(json, "type", "consumer");
   count(json, "generation", of.generation);
   json.key("assignment").begin_object();
   for (const auto& [member, partitions] : of.assignment) names(json, member, partitions);
@@ -247,7 +248,7 @@ void group(JsonWriter& json, const GroupFigures& of) {
       text_or_null(json, "member", pause.member);
       span(json, pause.span);
       json.key("caught_up").boolean(pause.level);
-      for (std::size_t i = 0; i < kPauseParts; ++i)
+      for (std::size_t i = 0; i < pause_part_count(pause.consumer_protocol); ++i)
         seconds(json, std::string{name(static_cast<PausePart>(i))} + "_s", pause.parts[i]);
       json.end_object();
     });

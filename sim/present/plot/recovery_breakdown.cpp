@@ -12,9 +12,12 @@ namespace {
 
 constexpr std::size_t kMaxRecoveries = 12;  // for each run
 // The phases of a recovery, in the order of the columns of latency/pauses.csv.
-constexpr std::size_t kRecoveryPhases = 7;
-constexpr const char* kPhaseLabels[kRecoveryPhases] = {
-    "detection", "offset commit", "rebalance listeners", "JoinGroup", "SyncGroup", "first fetch", "catch-up"};
+constexpr std::size_t kRecoveryPhases = 9;
+constexpr const char* kPhaseLabels[kRecoveryPhases] = {"detection", "offset commit",     "rebalance listeners",
+                                                       "JoinGroup", "SyncGroup",         "first fetch",
+                                                       "catch-up",  "target assignment", "heartbeat and poll()"};
+// The same phases in their order in time. Only a run with the consumer protocol has the last two columns.
+constexpr std::size_t kPhaseOrder[kRecoveryPhases] = {0, 1, 2, 3, 4, 7, 8, 5, 6};
 
 // Returns the row indices of the longest pauses, longest first.
 std::vector<std::size_t> longest_recoveries(const Csv& pauses) {
@@ -32,7 +35,8 @@ std::vector<std::size_t> longest_recoveries(const Csv& pauses) {
 double add_recovery_bar(Panel& panel, const Csv& pauses, std::size_t row, double top) {
   const std::size_t first = pauses.column("end_s") + 1;
   double sum = 0;
-  for (std::size_t phase = 0; phase < kRecoveryPhases; ++phase) {
+  for (const std::size_t phase : kPhaseOrder) {
+    if (first + phase >= pauses.rows[row].size()) continue;
     const double length = pauses.number(row, first + phase);
     if (!(length > 0)) continue;
     panel.boxes.push_back({sum, sum + length, top + 1.7, top + 0.3, static_cast<int>(phase) + 1});

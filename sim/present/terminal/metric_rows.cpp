@@ -430,10 +430,10 @@ class RowBuilder {
 
   // The longest time from a partition losing its owner until the new owner caught up, and its significant parts.
   void recovery_breakdown(const Client& client) {
-    static constexpr const char* kLabels[kPauseParts] = {"summary.row.pause.notice",    "summary.row.pause.commit",
-                                                         "summary.row.pause.listeners", "summary.row.pause.join",
-                                                         "summary.row.pause.sync",      "summary.row.pause.first-fetch",
-                                                         "summary.row.pause.catch-up"};
+    static constexpr const char* kLabels[kPauseParts] = {
+        "summary.row.pause.notice",   "summary.row.pause.commit", "summary.row.pause.listeners",
+        "summary.row.pause.join",     "summary.row.pause.sync",   "summary.row.pause.first-fetch",
+        "summary.row.pause.catch-up", "summary.row.pause.target", "summary.row.pause.heartbeat"};
     std::vector<const PauseFigures*> longest;
     MetricRow total{subject_, {"summary.row.recovery"}, {}, 20};
     for (const Result& result : variants_) {
@@ -444,8 +444,13 @@ class RowBuilder {
     }
     if (std::all_of(longest.begin(), longest.end(), [](const PauseFigures* pause) { return pause == nullptr; })) return;
     rows_.push_back(std::move(total));
-    for (std::size_t i = 0; i < kPauseParts; ++i) {
-      MetricRow row{.subject = subject_, .label = {kLabels[i]}, .weight = 18, .part = true};
+    const bool consumer_protocol = std::any_of(longest.begin(), longest.end(), [](const PauseFigures* pause) {
+      return pause != nullptr && pause->consumer_protocol;
+    });
+    for (const PausePart step : kPauseOrder) {
+      const auto i = static_cast<std::size_t>(step);
+      const char* label = consumer_protocol && step == PausePart::notice ? "summary.row.pause.detection" : kLabels[i];
+      MetricRow row{.subject = subject_, .label = {label}, .weight = 18, .part = true};
       bool significant = false;
       for (const PauseFigures* const pause : longest) {
         const Duration part = pause == nullptr ? Duration{} : pause->parts[i];

@@ -302,7 +302,7 @@ struct DisconnectFact {
 
 // --- Consumer groups -------------------------------------------------------------------------------------------------
 
-/// A rebalance, from PreparingRebalance until the group is stable or empty.
+/// A rebalance, from PreparingRebalance or a new group epoch until the group is stable or empty.
 struct RebalanceFact {
   Stamp begin{}, end{};  // end is unknown if the run ended first
   Generation generation{};
@@ -312,7 +312,9 @@ struct RebalanceFact {
   DecisionId trigger{};      // the coordinator's decision
   /// The member's own decision behind `trigger`: poll_interval_exceeded, or one of rejoin_*.
   DecisionId member_reason{};
-  std::vector<std::size_t> removed{};  // decisions that removed members during it
+  std::vector<std::size_t> removed{};         // decisions that removed members during it
+  bool consumer_protocol = false;             // `generation` is the last group epoch
+  std::vector<std::size_t> later_triggers{};  // decisions that raised the group epoch again, apart from removals
 };
 
 /// The reason why the member that last consumed a partition stopped doing so.

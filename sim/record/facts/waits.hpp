@@ -55,6 +55,12 @@ enum class WaitKind : std::uint8_t {
   rejoin,             // group, host: it has to join, or to take its assignment -> heartbeat, processing,
                       // retrying_record, between_polls, listener, committing, coordinator
   heartbeat,          // group, host, limit: heartbeat.interval.ms. It polls and has not heard of the rebalance.
+  // The consumer protocol has the next four states in place of `rejoin`, `heartbeat` and `initial_delay`.
+  target_assignment,  // group, limit: the heartbeat interval. The group epoch is ahead of the target assignment
+                      // -> coordinator
+  member_heartbeat,   // group, host, limit: the heartbeat interval. Its next heartbeat will change its assignment.
+  revocation,         // group, host: it has to revoke partitions and acknowledge that -> as for `rejoin`
+  reconciliation,     // group, host: it has to take over an assignment that it has received -> as for `rejoin`
   initial_delay,      // group, limit: group.initial.rebalance.delay.ms
   listener,           // host: inside its rebalance listener -> coordinator, call of its producer
   processing,         // host, limit: the mean time for a record, observed: the mean of process.poll
@@ -140,6 +146,7 @@ struct Wait {
   std::int64_t limit = 0, observed = 0;  // durations are nanoseconds
   std::int32_t impairment = -1;          // in Facts::impairments
   std::int32_t channel = -1;             // the connection of `host`, for a request and for the states that lead to one
+  bool consumer_protocol = false;        // of `host` in a session, else of the group; it selects the wording
   friend auto operator<=>(const Wait&, const Wait&) = default;
 };
 

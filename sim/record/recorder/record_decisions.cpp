@@ -3,31 +3,21 @@
 
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/history/group_terms.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 constexpr Duration kDecisionSeriesGap = 10s;
 
-// An application that ignores the exception repeats member_rejected and transaction_timeout_too_large at once.
+// An application that ignores the exception repeats a rejected join and transaction_timeout_too_large at once.
 bool forms_series(Decision decision) {
-  return is_frequent(decision) || decision == Decision::member_rejected ||
+  return is_frequent(decision) || (rejects_member(decision) && decision != Decision::member_fenced) ||
          decision == Decision::transaction_timeout_too_large;
 }
 
 bool has_activity(Decision decision) {
-  switch (decision) {
-    case Decision::poll_interval_exceeded:
-    case Decision::member_left:
-    case Decision::member_session_expired:
-    case Decision::member_rejoin_timed_out:
-    case Decision::member_join_timed_out:
-    case Decision::member_sync_timed_out:
-    case Decision::member_replaced:
-      return true;
-    default:
-      return false;
-  }
+  return decision == Decision::poll_interval_exceeded || removes_member(decision);
 }
 
 }  // namespace
@@ -119,6 +109,7 @@ std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
 bool Recording::concerns_running_process(const DecisionFact& fact) const {
   const core::Consumer* consumer = host(*fact.subject).consumer();
   if (consumer == nullptr) return false;
+  if (fact.decided.decision == Decision::instance_id_unreleased) return true;  // `other` can be its predecessor
   if (fact.subject == fact.host || fact.subject == requester()) return fact.other != fact.subject;
   // A consumer forgets its member id when it misses its poll interval.
   return consumer->member_id() == fact.decided.member_id ||
@@ -132,6 +123,7 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
     case Decision::member_session_expired:
     case Decision::member_rejoin_timed_out:
     case Decision::member_sync_timed_out:
+    case Decision::member_revocation_timed_out:
       if (!concerns_running_process(fact)) return impairments_.process_outage(subject, kStart);
       [[fallthrough]];
     case Decision::follower_lagged:
@@ -140,7 +132,10 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       return impairments_.between(subject, fact.host, since());
     case Decision::member_replaced:
       return impairments_.process_outage(subject, concerns_running_process(fact) ? now_.at : kStart);
+    case Decision::instance_id_unreleased:
+      return fact.other == subject ? impairments_.process_outage(subject, kStart) : std::nullopt;
     case Decision::member_left:
+    case Decision::static_member_left:
     case Decision::broker_shutting_down:
       return impairments_.process_outage(subject, now_.at);
     case Decision::broker_restarted:

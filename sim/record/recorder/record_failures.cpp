@@ -26,7 +26,9 @@ ErrorCode transaction_broker_error(const core::Producer& producer) {
 
 bool concerns_membership(ErrorCode error) {
   return error == ErrorCode::UNKNOWN_MEMBER_ID || error == ErrorCode::ILLEGAL_GENERATION ||
-         error == ErrorCode::FENCED_INSTANCE_ID || error == ErrorCode::GROUP_MAX_SIZE_REACHED;
+         error == ErrorCode::FENCED_INSTANCE_ID || error == ErrorCode::GROUP_MAX_SIZE_REACHED ||
+         error == ErrorCode::FENCED_MEMBER_EPOCH || error == ErrorCode::STALE_MEMBER_EPOCH ||
+         error == ErrorCode::UNRELEASED_INSTANCE_ID;
 }
 
 bool concerns_transactional_id(ErrorCode error) {
@@ -237,7 +239,8 @@ void Recording::record_failed_call(HostIndex origin, FailureFact failure) {
 DecisionId Recording::rejection_of(const FailureFact& failure) const {
   const ErrorCode error = failure.broker_error == ErrorCode::NONE ? failure.error : failure.broker_error;
   DecisionId decision;
-  if (concerns_membership(error)) decision = hosts_[facts_.hosts[failure.host].process].process.removal;
+  const DecisionId removal = hosts_[facts_.hosts[failure.host].process].process.removal;
+  if (concerns_membership(error) || decision_of(removal) == Decision::migration_refused) decision = removal;
   if (concerns_transactional_id(error)) decision = hosts_[failure.host].process.coordinator_decision;
   return decision ? decision : failure.rejection;
 }

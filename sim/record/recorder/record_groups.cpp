@@ -3,27 +3,14 @@
 
 #include "core/group/assignor/assignor.hpp"
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/history/group_terms.hpp"
+#include "sim/run/world/group_view.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 RebalanceFact* open_rebalance(GroupFacts& group) {
   return group.rebalances.empty() || group.rebalances.back().end.known() ? nullptr : &group.rebalances.back();
-}
-
-bool removes_member(Decision decision) {
-  switch (decision) {
-    case Decision::member_left:
-    case Decision::member_session_expired:
-    case Decision::member_rejoin_timed_out:
-    case Decision::member_join_timed_out:
-    case Decision::member_sync_timed_out:
-    case Decision::member_replaced:
-    case Decision::member_rejected:
-      return true;
-    default:
-      return false;
-  }
 }
 
 }  // namespace
@@ -72,9 +59,9 @@ void Recording::follow_group_decision(std::size_t id) {
   if (decided.decision == Decision::offsets_expired) group.partitions[decided.partition].erased = id;
   if (decided.decision == Decision::offsets_deleted)
     for (auto& [tp, consumption] : group.partitions) consumption.erased = id;
-  if (!removes_member(decided.decision)) return;
+  if (!removes_member(decided.decision) && !rejects_member(decided.decision)) return;
   RebalanceFact* rebalance = open_rebalance(facts_.groups[index]);
-  if (rebalance != nullptr && decided.decision != Decision::member_rejected) rebalance->removed.push_back(id);
+  if (rebalance != nullptr && removes_member(decided.decision)) rebalance->removed.push_back(id);
   if (facts_.decisions[id].subject && concerns_running_process(facts_.decisions[id])) follow_removal(id);
 }
 
@@ -96,8 +83,16 @@ void Recording::on(HostIndex origin, const GroupStateChanged& note) {
   const auto index = group_of(note.group);
   if (!index || partition(facts_.groups[*index].offsets_partition)->leader != host(origin).node) return;
   GroupFacts& group = facts_.groups[*index];
-  if (note.state == State::preparing_rebalance && open_rebalance(group) == nullptr) {
-    RebalanceFact fact{.begin = now_, .trigger = groups_[*index].last_decision};
+  GroupState& known = groups_[*index];
+  const bool consumer_protocol = note.type == GroupType::consumer;
+  const bool starts =
+      consumer_protocol ? starts_rebalance(note, known.epoch, known.members) : note.state == State::preparing_rebalance;
+  if (RebalanceFact* open = open_rebalance(group)) {
+    if (consumer_protocol && note.generation > known.epoch && known.last_decision &&
+        known.last_decision != open->trigger && !removes_member(decision_of(known.last_decision)))
+      open->later_triggers.push_back(*known.last_decision);
+  } else if (starts) {
+    RebalanceFact fact{.begin = now_, .trigger = known.last_decision};
     const Decision trigger = decision_of(fact.trigger);
     fact.was_empty = trigger == Decision::member_joined && note.members == 1;
     if (const auto member = fact.trigger ? facts_.decisions[*fact.trigger].subject : std::nullopt) {
@@ -107,13 +102,16 @@ void Recording::on(HostIndex origin, const GroupStateChanged& note) {
     }
     group.rebalances.push_back(std::move(fact));
   }
+  known.epoch = note.generation;
+  known.members = note.members;
   RebalanceFact* rebalance = open_rebalance(group);
   if (rebalance == nullptr) return;
+  rebalance->consumer_protocol = consumer_protocol;
   const core::Assignor* assignor = core::find_assignor(note.protocol);
   rebalance->cooperative = assignor != nullptr && assignor->cooperative;
   rebalance->generation = note.generation;
   rebalance->members = note.members;
-  if (note.state != State::preparing_rebalance && note.state != State::completing_rebalance) rebalance->end = now_;
+  if (!is_rebalancing(note.state)) rebalance->end = now_;
 }
 
 Handover Recording::handover_of(HostIndex member, bool ended) const {
@@ -149,10 +147,10 @@ void Recording::on(HostIndex origin, const PartitionsAssigned& note) {
   });
   if (!unpaused.partitions.empty()) group.unpaused.push_back(std::move(unpaused));
   // A new coordinator loads the last stable generation. That ends a rebalance without a note.
-  const core::GroupCoordinator* coordinator = view().coordinator(groups_[index].id);
-  const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(groups_[index].id);
   RebalanceFact* rebalance = open_rebalance(group);
-  if (rebalance != nullptr && state != nullptr && state->state() == core::GroupState::stable) rebalance->end = now_;
+  if (rebalance == nullptr) return;
+  const auto summary = group_summary(view(), world().scenario().consumers[index].name);
+  if (summary && summary->state == GroupStateChanged::State::stable) rebalance->end = now_;
 }
 
 }  // namespace kafkasim::sim

@@ -166,6 +166,8 @@ class Recording {
     GroupId id{};
     std::size_t place = 0;  // in History::groups()
     DecisionId last_decision{};
+    Generation epoch{};  // with `members`: as of the last change of its state
+    std::int32_t members = 0;
     PartitionMap<Consumption> partitions{};
     const GroupHistory* history(const World& world) const { return &world.history.groups().nth(place)->second; }
   };

@@ -36,14 +36,17 @@ void WaitReader::read_group(std::int32_t number) {
   Group& group = groups_[static_cast<std::size_t>(number)];
   const GroupHistory& history =
       *world_->history.group(world_->scenario().consumers[static_cast<std::size_t>(number)].name);
-  if (group.rebalancing_since != kNever) {
-    // A coordinator that has loaded the group knows nothing of the rebalance that its predecessor began.
-    const core::ClassicGroup* state = coordinator_group(group);
-    if (state != nullptr && (state->state() == core::GroupState::stable || state->state() == core::GroupState::empty))
-      group.rebalancing_since = kNever;
-    else
-      roots_.push_back({{.kind = WaitKind::rebalance, .group = number}, group.rebalancing_since});
-  }
+  const core::GroupCoordinator* coordinator = running_coordinator(group);
+  const auto summary = coordinator == nullptr ? std::nullopt : coordinator->summary(group.id);
+  group.consumer_protocol = summary && summary->type == GroupType::consumer;
+  group.consumer_group.reset();
+  // A coordinator that has loaded the group knows nothing of the rebalance that its predecessor began.
+  if (summary &&
+      (summary->state == GroupStateChanged::State::stable || summary->state == GroupStateChanged::State::empty))
+    group.rebalancing_since = kNever;
+  // In the consumer protocol, only single partitions wait for a rebalance.
+  if (group.rebalancing_since != kNever && !group.consumer_protocol)
+    roots_.push_back({{.kind = WaitKind::rebalance, .group = number}, group.rebalancing_since});
   read_owners(group);
   for (auto& [tp, consumption] : group.partitions) {
     ++work_;
@@ -164,9 +167,13 @@ void WaitReader::expand_consume(const Wait& wait) {
   const ConsumerDriver& owner = *consumption.owner;
   const auto& state = *host_at(owner.host).consumer()->subscriptions().find(wait.partition);
   if (is_revoking(owner, state)) {
-    if (group.rebalancing_since != kNever) return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
+    if (group.rebalancing_since != kNever && !group.consumer_protocol)
+      return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
     if (owner.step == ConsumerDriver::Step::closing) return static_cast<void>(blame_process(host_at(owner.host)));
-    return add(Wait{.kind = WaitKind::rejoin, .host = owner.host, .group = wait.group});
+    const bool revokes =
+        group.consumer_protocol || host_at(owner.host).consumer()->protocol() == GroupProtocol::consumer;
+    return add(
+        Wait{.kind = revokes ? WaitKind::revocation : WaitKind::rejoin, .host = owner.host, .group = wait.group});
   }
   if (consumption.working && consumption.pending != nullptr)
     return add(Wait{.kind = WaitKind::produce, .host = consumption.pending->host, .partition = wait.partition});
@@ -267,8 +274,10 @@ void WaitReader::expand_positioning(const Wait& wait) {
   const core::Consumer& consumer = *host_at(wait.host).consumer();
   // poll() updates positions only while the member knows its coordinator and is not joining.
   const auto group = static_cast<std::int32_t>(member_at(wait.host).group);
-  const bool joins = consumer.join_step() != core::consumer::JoinStep::none;
-  if (joins && groups_[member_at(wait.host).group].rebalancing_since != kNever)
+  const bool joins =
+      consumer.protocol() == GroupProtocol::classic && consumer.join_step() != core::consumer::JoinStep::none;
+  if (const Group& state = groups_[member_at(wait.host).group];
+      joins && state.rebalancing_since != kNever && !state.consumer_protocol)
     return add(Wait{.kind = WaitKind::rebalance, .group = group});
   if (joins || (consumer.subscribed() && !consumer.coordinator().known())) return add(coordinator_of(wait.host));
   if (consumer.subscriptions().find(wait.partition)->state == core::consumer::FetchState::initializing) {

@@ -76,7 +76,7 @@ void WaitReader::expand_coordinator(const Wait& wait) {
 void WaitReader::expand_coordinator_log(const Wait& wait, const Host& leader) {
   if (const core::Consumer* consumer = host_at(wait.host).consumer()) {
     const bool writes = consumer->call().kind == core::consumer::ApplicationCall::Kind::commit_sync ||
-                        (consumer->subscribed() && !consumer->membership().settled());
+                        (consumer->subscribed() && !consumer->membership_settled());
     if (writes && (wait.error != ErrorCode::NONE || leading(leader, wait.partition)->under_min_isr()))
       add(replication(leader, wait.partition));
     return;

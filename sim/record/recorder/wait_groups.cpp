@@ -14,15 +14,21 @@ bool is_open(const Host& host, const ConsumerDriver& driver) {
 bool is_same_process(const core::Consumer& consumer, const core::GroupMember& member) {
   if (consumer.member_id() == member.id || consumer.group_metadata().member_id == member.id) return true;
   // A static member learns its id only from the JoinGroup response.
-  return member.is_static() && consumer.member_state() == core::consumer::MemberState::preparing_rebalance;
+  return member.is_static() && consumer.protocol() == GroupProtocol::classic &&
+         consumer.member_state() == core::consumer::MemberState::preparing_rebalance;
 }
 
 }  // namespace
 
-// The group as its coordinator has it; null if no running broker has it.
-const core::ClassicGroup* WaitReader::coordinator_group(const Group& group) const {
+const core::GroupCoordinator* WaitReader::running_coordinator(const Group& group) const {
   const Host* leader = group.id.known() ? leader_of(group.offsets_partition) : nullptr;
-  return leader == nullptr || !runs(*leader) ? nullptr : leader->broker()->coordinator().group(group.id);
+  return leader == nullptr || !runs(*leader) ? nullptr : &leader->broker()->coordinator();
+}
+
+// Null unless a running coordinator has the group as a classic group.
+const core::ClassicGroup* WaitReader::classic_group(const Group& group) const {
+  const core::GroupCoordinator* coordinator = running_coordinator(group);
+  return coordinator == nullptr ? nullptr : coordinator->group(group.id);
 }
 
 void WaitReader::expand_unowned(const Wait& wait) {
@@ -40,11 +46,15 @@ void WaitReader::expand_unowned(const Wait& wait) {
   }
   // The session of a frozen member matters only if another member could take its partitions over.
   if (!running) return add(Wait{.kind = started ? WaitKind::no_members : WaitKind::not_started, .group = wait.group});
+  if (group.consumer_protocol) return expand_moving_partition(wait);
   if (group.rebalancing_since != kNever) return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
-  const core::ClassicGroup* state = coordinator_group(group);
+  const core::ClassicGroup* state = classic_group(group);
   if (state != nullptr && state->state() == core::GroupState::stable && expand_stable_group(wait, *state)) return;
   if (const std::optional<HostIndex> member = joining_member(group))
-    add(Wait{.kind = WaitKind::rejoin, .host = *member, .group = wait.group});
+    add(Wait{.kind = WaitKind::rejoin,
+             .host = *member,
+             .group = wait.group,
+             .consumer_protocol = host_at(*member).consumer()->protocol() == GroupProtocol::consumer});
   else if (state == nullptr && group.id.known())
     add(coordinator_of(*running));
 }
@@ -56,7 +66,7 @@ std::optional<HostIndex> WaitReader::joining_member(const Group& group) const {
     const ConsumerDriver& driver = world_->consumers[index];
     const Host& host = host_at(driver.host);
     if (!is_open(host, driver) || host.frozen || !host.consumer()->subscribed()) continue;
-    if (host.consumer()->membership().settled() && host.consumer()->join_step() == core::consumer::JoinStep::none)
+    if (host.consumer()->membership_settled() && host.consumer()->join_step() == core::consumer::JoinStep::none)
       continue;
     if (driver.step == ConsumerDriver::Step::polling) return host.index;
     if (!found) found = host.index;
@@ -99,7 +109,7 @@ void WaitReader::expand_no_members(const Wait& wait) {
 
 void WaitReader::expand_rebalance(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
-  const core::ClassicGroup* state = coordinator_group(group);
+  const core::ClassicGroup* state = classic_group(group);
   if (state == nullptr) {
     for (const std::size_t index : group.members)
       if (const Host& host = host_at(world_->consumers[index].host); runs(host)) return add(coordinator_of(host.index));
@@ -151,8 +161,9 @@ void WaitReader::expand_session(const Wait& wait) {
 void WaitReader::expand_rejoin(const Wait& wait) {
   const ConsumerDriver& driver = member_at(wait.host);
   const core::Consumer& consumer = *host_at(wait.host).consumer();
+  if (consumer.protocol() == GroupProtocol::consumer) return expand_membership(wait);
   const Duration interval = consumer.config().heartbeat_interval;
-  const bool uninformed = consumer.membership().settled() && consumer.join_step() == core::consumer::JoinStep::none;
+  const bool uninformed = consumer.membership_settled() && consumer.join_step() == core::consumer::JoinStep::none;
   if (const auto busy = activity(driver)) {
     // Work that ends before the next heartbeat does not delay a member that has not heard of the rebalance.
     const bool ends_late = !driver.finish.empty() && driver.finish.back().second - now_ > interval;
@@ -163,8 +174,12 @@ void WaitReader::expand_rejoin(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
   const Host* coordinator = leader_of(group.offsets_partition);
   if (uninformed && coordinator != nullptr && consumer.coordinator() == coordinator->node) {
-    if (group.rebalancing_since != kNever)
-      add(Wait{.kind = WaitKind::heartbeat, .host = wait.host, .group = wait.group, .limit = interval.count()});
+    if (group.rebalancing_since != kNever || group.consumer_protocol)
+      add(Wait{.kind = WaitKind::heartbeat,
+               .host = wait.host,
+               .group = wait.group,
+               .limit = interval.count(),
+               .consumer_protocol = group.consumer_protocol});
     return;
   }
   add(coordinator_of(wait.host));

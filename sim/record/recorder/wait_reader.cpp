@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -42,11 +43,10 @@ void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
     client.error = error->error;
     client.error_at = world.now();
   } else if (const auto* change = std::get_if<GroupStateChanged>(&note)) {
-    const bool rebalances = change->state == core::GroupState::preparing_rebalance ||
-                            change->state == core::GroupState::completing_rebalance;
     for (Group& group : groups_)
       if (group.id == change->group)
-        group.rebalancing_since = rebalances ? std::min(group.rebalancing_since, world.now()) : kNever;
+        group.rebalancing_since =
+            is_rebalancing(change->state) ? std::min(group.rebalancing_since, world.now()) : kNever;
   } else if (const auto* identity = std::get_if<ProducerIdentity>(&note)) {
     producer_ids_[identity->producer_id] = origin;
     client.error = ErrorCode::NONE;
@@ -119,7 +119,11 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
     case rebalance:
       return expand_rebalance(wait);
     case rejoin:
+    case revocation:
+    case reconciliation:
       return expand_rejoin(wait);
+    case member_heartbeat:
+      return expand_member_heartbeat(wait);
     case listener:
     case WaitKind::processing:
     case between_polls:

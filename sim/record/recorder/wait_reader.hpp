@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/group/group_description.hpp"
 #include "sim/record/facts/waits.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/run/world/world.hpp"
@@ -56,12 +57,20 @@ class WaitReader {
     const Pending* pending = nullptr;     // without such a record: the producer of the next one
     std::optional<std::size_t> progress;  // in WaitFacts::progress
   };
+  /// A group of the consumer protocol at its coordinator, with the indices of its members by partition.
+  struct ConsumerGroup {
+    core::GroupDescription description;
+    std::map<TopicPartition, std::size_t> holders{};  // assigned, or pending revocation
+    std::map<TopicPartition, std::size_t> targets{};
+  };
   struct Group {
     GroupId id;
     std::vector<std::size_t> members;  // in World::consumers
     TopicPartition offsets_partition;
     PartitionMap<Consumption> partitions;
     Instant rebalancing_since = kNever;
+    bool consumer_protocol = false;               // a running coordinator has it as a consumer group in this sample
+    std::optional<ConsumerGroup> consumer_group;  // read at most once in a sample
   };
   struct Client {
     std::size_t driver = 0;             // in World::producers or World::consumers
@@ -121,7 +130,8 @@ class WaitReader {
   void expand_application(const Wait& wait);
 
   // wait_groups.cpp
-  const core::ClassicGroup* coordinator_group(const Group& group) const;
+  const core::GroupCoordinator* running_coordinator(const Group& group) const;
+  const core::ClassicGroup* classic_group(const Group& group) const;
   void expand_unowned(const Wait& wait);
   std::optional<HostIndex> joining_member(const Group& group) const;
   bool expand_stable_group(const Wait& wait, const core::ClassicGroup& state);
@@ -130,6 +140,14 @@ class WaitReader {
   void expand_session(const Wait& wait);
   void expand_rejoin(const Wait& wait);
   void expand_no_members(const Wait& wait);
+
+  // wait_reconciliation.cpp
+  const ConsumerGroup& consumer_group(Group& group);
+  Duration heartbeat_interval(const Group& group) const;
+  void expand_moving_partition(const Wait& wait);
+  void add_reconciling_member(std::int32_t group, const core::MemberDescription& member);
+  void expand_member_heartbeat(const Wait& wait);
+  void expand_membership(const Wait& wait);
 
   // wait_coordinators.cpp
   TopicPartition offsets_partition(GroupId group) const;

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kMaxGroupChanges = 2000;  // limit of the states, the assignments and the joins of one group
 
-constexpr const char* kStates[] = {"empty", "joining", "sharing out", "working", "dead"};
+constexpr const char* kStates[] = {"empty", "joining", "sharing out", "working", "dead", "assigning", "reconciling"};
 
 // Writes the longest pauses. A pause lasts from a partition losing its owner until the new owner has caught up.
 void write_pauses(JsonWriter& json, const World& world, const std::string& group) {
@@ -33,7 +33,8 @@ void write_pauses(JsonWriter& json, const World& world, const std::string& group
     else
       json.null();
     json.begin_array();
-    for (const Duration part : split.parts) write_time(json, kStart + part);
+    for (std::size_t i = 0; i < pause_part_count(split.consumer_protocol); ++i)
+      write_time(json, kStart + split.parts[i]);
     json.end_array();
     json.end_array();
   }
@@ -84,7 +85,7 @@ void GroupTracker::on(const World& world, const GroupStateChanged& note) {
   const std::string& name = world.plan->names->group(note.group);
   for (Group& group : groups_)
     if (group.name == name && group.states.size() < kMaxGroupChanges)
-      group.states.push_back({world.now(), note.state, note.generation.value(), note.members});
+      group.states.push_back({world.now(), note.state, note.generation.value(), note.members, note.type});
 }
 
 void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssigned& note) {
@@ -137,6 +138,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const Group& grou
     json.string(kStates[static_cast<std::size_t>(state.state)]);
     json.integer(state.generation);
     json.integer(state.members);
+    if (state.type == GroupType::consumer) json.string("consumer");
     json.end_array();
   }
   json.end_array();

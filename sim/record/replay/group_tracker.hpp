@@ -47,6 +47,7 @@ class GroupTracker {
     Instant at{};
     GroupStateChanged::State state = GroupStateChanged::State::empty;
     std::int32_t generation = 0, members = 0;
+    GroupType type = GroupType::classic;
   };
   /// The partitions that a member owns from `at` on.
   struct Assignment {

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "sim/record/replay/json_helpers.hpp"
+#include "sim/run/host/settings.hpp"
+#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim::page {
@@ -64,6 +66,18 @@ HostTracker::HostTracker(const World& world)
   update(world, kStart);
 }
 
+// A restart can change the protocol of a member. The coordinator sets the session of the consumer protocol.
+void HostTracker::follow_protocol(const World& world, const Host& host) {
+  HostRecord& record = hosts_[host.index];
+  const core::Consumer* consumer = host.consumer();
+  if (consumer == nullptr || record.session_timeout == Duration{}) return;
+  const bool consumer_protocol = consumer->protocol() == GroupProtocol::consumer;
+  if (std::exchange(record.consumer_protocol, consumer_protocol) == consumer_protocol) return;
+  const auto group = consumer_group_settings(broker_settings(world, world.hosts.front()), consumer->group());
+  record.session_timeout = consumer_protocol ? group.session_timeout : consumer->config().session_timeout;
+  record.max_interval = (consumer_protocol ? group.heartbeat_interval : consumer->config().heartbeat_interval) * 4 / 3;
+}
+
 void HostTracker::on_heartbeat(HostIndex host, Instant at) {
   HostRecord& record = hosts_[host];
   if (record.last_heartbeat != kNever && record.max_interval > Duration{} &&
@@ -83,6 +97,7 @@ void HostTracker::update(const World& world, Instant at) {
     if (state.applied_at != kNever && world.scenario().timeline[i].verb().fault) fault_free_ = false;
   }
   for (const Host& host : world.hosts) {
+    follow_protocol(world, host);
     auto& states = hosts_[host.index].states;
     std::string_view state = state_of_process(host, states.empty() ? "" : states.back().second);
     if (state == "running") state = any_cut && is_isolated(world, host) ? "cut off" : impairment_of(world, host);
@@ -137,6 +152,13 @@ void HostTracker::write(JsonWriter& json, const World& world, Instant end) const
     if (hosts_[host.index].session_timeout > Duration{})
       json.key(host.name).raw(seconds(hosts_[host.index].session_timeout));
   json.end_object();
+
+  if (std::any_of(hosts_.begin(), hosts_.end(), [](const HostRecord& record) { return record.consumer_protocol; })) {
+    json.key("consumer_protocol").begin_array();
+    for (const Host& host : world.hosts)
+      if (hosts_[host.index].consumer_protocol) json.string(host.name);
+    json.end_array();
+  }
 
   json.key("fenced").begin_array();
   for (const Fencing& fencing : fencings_) {

@@ -25,6 +25,8 @@ class HostTracker {
   void update(const World& world, Instant at);
   /// Records that the controller has handled a heartbeat of this broker, or a coordinator a request of this member.
   void on_heartbeat(HostIndex host, Instant at);
+  /// Only the heartbeats of such a member keep its session alive, and not its commits.
+  bool uses_consumer_protocol(HostIndex host) const { return hosts_[host].consumer_protocol; }
   void on_fencing(BrokerId broker, bool fenced, Instant at) { fencings_.push_back({at, broker, fenced}); }
   /// True until the timeline injects the first fault.
   bool fault_free() const { return fault_free_; }
@@ -40,10 +42,12 @@ class HostTracker {
   void write(JsonWriter& json, const World& world, Instant end) const;
 
  private:
+  void follow_protocol(const World& world, const Host& host);
   struct HostRecord {
     std::vector<std::pair<Instant, std::string_view>> states;
-    Duration session_timeout{};  // 0 if the host has no session
-    Duration max_interval{};     // the longest time between two heartbeats in normal operation
+    bool consumer_protocol = false;  // the latest process has group.protocol=consumer
+    Duration session_timeout{};      // 0 if the host has no session
+    Duration max_interval{};         // the longest time between two heartbeats in normal operation
     Instant last_heartbeat = kNever;
     std::vector<std::pair<Instant, Instant>> heartbeat_gaps;
   };

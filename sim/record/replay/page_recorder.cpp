@@ -101,7 +101,8 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   if (joins) trackers.groups.joined(sender, event.at);
   if (joins || std::holds_alternative<BrokerHeartbeatRequest>(*request) ||
       std::holds_alternative<HeartbeatRequest>(*request) || std::holds_alternative<SyncGroupRequest>(*request) ||
-      std::holds_alternative<OffsetCommitRequest>(*request))
+      std::holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||
+      (std::holds_alternative<OffsetCommitRequest>(*request) && !trackers.hosts.uses_consumer_protocol(sender)))
     trackers.hosts.on_heartbeat(sender, event.at);
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "sim/common/text/catalogue.hpp"
+
 namespace kafkasim::sim {
 
 bool has_property(Cause cause, CauseProperty property) {
@@ -30,9 +32,9 @@ std::string id_of(Cause cause) {
   return id;
 }
 
-Message rule_of(Cause cause) {
+Message rule_of(Cause cause, std::string_view variant) {
   const bool has_rule = cause != Cause::unknown && cause != Cause::setting_of_its_own;
-  return has_rule ? Message{"rule." + id_of(cause)} : Message{};
+  return has_rule ? Message{variant_id("rule." + id_of(cause), variant)} : Message{};
 }
 
 }  // namespace kafkasim::sim

@@ -131,6 +131,13 @@ KAFKASIM_CAUSE(paused_by_the_application, cites_rebalances)
 KAFKASIM_CAUSE(rebalance_in_progress, cites_rebalances)
 KAFKASIM_CAUSE(no_common_assignor, cites_rebalances)
 KAFKASIM_CAUSE(assigned_twice, cites_rebalances)
+KAFKASIM_CAUSE(assigned_with_the_next_heartbeat, cites_rebalances)
+KAFKASIM_CAUSE(busy_member_delays_reconciliation, cites_rebalances)
+KAFKASIM_CAUSE(revocation_timed_out, cites_rebalances)
+KAFKASIM_CAUSE(instance_id_not_released, cites_rebalances)
+KAFKASIM_CAUSE(member_epoch_outdated, cites_rebalances)
+KAFKASIM_CAUSE(assignor_not_supported, cites_rebalances)
+KAFKASIM_CAUSE(migration_not_allowed, cites_rebalances)
 
 // Consumer throughput.
 KAFKASIM_CAUSE(reader_too_slow, cites_rebalances, consumer_busy)

@@ -52,6 +52,7 @@ struct Finding {
   std::vector<std::string> partition_names{};
   std::string deciding_host{}, deciding_topic{};  // of Explanation::host and Explanation::partition
   BrokerId deciding_broker{};                     // known if Explanation::host is a broker
+  std::string_view variant{};                     // of the rule's wording: see variant_id()
   std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
 };
 

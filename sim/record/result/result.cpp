@@ -7,10 +7,12 @@
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/timeline.hpp"
 
@@ -275,12 +277,10 @@ class Filler {
   GroupFigures group(const std::string& name, const GroupHistory& history) const {
     GroupFigures result;
     result.state = "none";
-    const GroupId id = view_.group(name);
-    const core::GroupCoordinator* coordinator = view_.coordinator(id);
-    if (const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(id)) {
-      static constexpr const char* kStates[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"};
-      result.state = kStates[static_cast<std::size_t>(state->state())];
-      result.generation = state->generation().value();
+    if (const auto summary = group_summary(view_, name)) {
+      result.state = state_name(summary->state);
+      result.generation = summary->epoch;
+      result.consumer_protocol = summary->type == GroupType::consumer;
     }
     const std::string prefix = name + "/";
     for (const Host& host : view_.hosts()) {
@@ -292,14 +292,9 @@ class Filler {
         if (owner_of(view_, name, tp) == host.consumer()) result.owners[view_.names().name(tp)] = host.name;
       result.assignment.emplace_back(host.name, std::move(owned));
     }
-    static constexpr const char* kReasonWords[] = {"none",   "join",         "leave",    "expired",
-                                                   "rejoin", "subscription", "metadata", "pending_sync"};
     for (const Rebalance& one : history.rebalances)
-      result.rebalances.push_back({{one.begin, one.end},
-                                   kReasonWords[static_cast<std::size_t>(one.reason)],
-                                   one.generation.value(),
-                                   one.members,
-                                   {}});
+      result.rebalances.push_back(
+          {{one.begin, one.end}, std::string{reason_name(one.reason)}, one.generation.value(), one.members, {}});
     // Each stands with the rebalance that ended it; where none did, with the one before.
     for (const Rebalance::Pause& pause : pauses_of(view_, history)) {
       const auto after = std::find_if(result.rebalances.begin(), result.rebalances.end(),
@@ -316,15 +311,16 @@ class Filler {
   void add_anatomy(const GroupHistory& history, std::vector<RebalanceFigures>& rebalances) const {
     if (rebalances.empty()) return;
     for (const PauseSplit& split : pause_splits(history, view_.now())) {
-      const auto led_to = std::find_if(rebalances.begin(), rebalances.end(), [&](const RebalanceFigures& one) {
-        return split.member && one.generation == split.generation.value();
-      });
-      RebalanceFigures& rebalance = led_to == rebalances.end() ? rebalances.back() : *led_to;
+      const auto led_to =
+          std::find_if(history.rebalances.begin(), history.rebalances.end() - 1,
+                       [&](const Rebalance& one) { return split.member && one.led_to(split.generation.value()); });
+      RebalanceFigures& rebalance = rebalances[static_cast<std::size_t>(led_to - history.rebalances.begin())];
       rebalance.anatomy.push_back({view_.names().name(split.partition),
                                    split.member ? view_.host(*split.member).name : "",
                                    {split.begin, split.end},
                                    split.caught_up,
-                                   split.parts});
+                                   split.parts,
+                                   split.consumer_protocol});
     }
   }
 

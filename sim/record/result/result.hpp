@@ -175,8 +175,9 @@ struct PauseFigures {
   std::string partition;
   std::string member;  // that got it; "" = nobody has yet
   Span span;
-  bool level = false;  // it caught up
-  PauseParts parts{};  // add up to the span
+  bool level = false;              // it caught up
+  PauseParts parts{};              // add up to the span
+  bool consumer_protocol = false;  // see PauseSplit
 };
 
 struct RebalanceFigures {
@@ -194,6 +195,7 @@ struct GroupFigures {
   Named<std::vector<std::string>> assignment;  // by running member, as it believes
   std::map<std::string, std::string> owners;   // by partition; not in the document
   std::vector<RebalanceFigures> rebalances;    // [0] is the first formation
+  bool consumer_protocol = false;              // the group's type at the end; `generation` is then the group epoch
   Duration longest_pause() const;
   /// Until the next reader had caught up; null: nothing paused.
   const PauseFigures* longest_recovery() const;

@@ -91,7 +91,8 @@ struct Delivery {
   FIELDS(member, partition, first, count, skip, payload, at)
 };
 
-/// From the first sign of a rebalance to the moment the group is stable again.
+/// From the first sign of a rebalance to the moment the group is stable again. In the consumer protocol, it begins when
+/// the epoch of a stable or empty group rises, and it includes all further epochs until the group is stable or empty.
 struct Rebalance {
   struct Pause {
     TopicPartition partition;
@@ -107,8 +108,14 @@ struct Rebalance {
   std::int32_t members = 0;
   std::int64_t moved = 0;  // partitions that got another owner than before
   std::vector<Pause> pauses;
+  Generation first_epoch{};  // known in the consumer protocol, where `generation` is the last group epoch
+
+  /// Whether the rebalance led to this generation or group epoch.
+  bool led_to(std::int64_t number) const {
+    return number <= generation.value() && number >= (first_epoch.known() ? first_epoch : generation).value();
+  }
   friend bool operator==(const Rebalance&, const Rebalance&) = default;
-  FIELDS(begin, end, reason, generation, members, moved, pauses)
+  FIELDS(begin, end, reason, generation, members, moved, pauses, first_epoch)
 };
 
 /// What one member went through.
@@ -117,8 +124,12 @@ struct MemberHistory {
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
   std::vector<JoinStepChange> joins;
+  std::vector<Instant> removals;          // when a coordinator removed or replaced it
+  std::vector<Instant> protocol_changes;  // when a process started with the other group.protocol; classic comes first
+  /// Whether its latest process at that time had group.protocol=consumer.
+  bool uses_consumer_protocol(Instant at = kNever) const;
   friend bool operator==(const MemberHistory&, const MemberHistory&) = default;
-  FIELDS(assigned, revoked, lost, errors, exceptions, joins)
+  FIELDS(assigned, revoked, lost, errors, exceptions, joins, removals, protocol_changes)
 };
 
 /// Committed records that nobody will work through.
@@ -187,6 +198,10 @@ struct GroupHistory {
   std::map<HostIndex, MemberHistory> members;
   PartitionMap<GapMeter> gap_by_partition;
   GroupStateChanged::State state = GroupStateChanged::State::empty;
+  Generation epoch{};              // the generation or group epoch of the last change of `state`
+  std::int32_t size = 0;           // the number of members at that change
+  bool consumer_protocol = false;  // the group's type at that change
+  std::vector<AssigningPeriod> assigning;
   std::vector<Takeover> takeovers;
   std::map<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
   std::map<TopicPartition, Offset> committed;    // as members were told
@@ -212,7 +227,7 @@ struct GroupHistory {
   FIELDS(name, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors, exceptions,
          rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state, takeovers,
          behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on, jumps,
-         latest_done, bytes_between_racks)
+         latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -331,6 +346,8 @@ class History {
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
+  /// The member's new process uses the consumer protocol, or the classic one.
+  void member_started(HostIndex member, bool consumer_protocol, Instant now);
   /// From now on the member waits for that.
   void joins(HostIndex member, core::consumer::JoinStep step, Instant now);
   /// Some partition that it took over is still behind.
@@ -406,6 +423,7 @@ class History {
   void on(HostIndex who, const ConsumerException& note, Instant now);
   void on(HostIndex who, const GroupStateChanged& note, Instant now);
   void on(HostIndex who, const PositionSet& note, Instant now);
+  void on(HostIndex who, const Decided& note, Instant now);
   // history_partitions.cpp
   void on(HostIndex broker, const LogAppended& note, Instant now);
   void on(HostIndex broker, const BecameLeader& note, Instant now);

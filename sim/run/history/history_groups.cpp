@@ -1,7 +1,9 @@
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 
 #include "core/base/invariant.hpp"
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/takeovers.hpp"
 
@@ -9,8 +11,6 @@ namespace kafkasim::sim {
 namespace {
 
 using State = GroupStateChanged::State;
-
-bool under_way(State state) { return state == State::preparing_rebalance || state == State::completing_rebalance; }
 
 void renew(GapMeter& gap, std::int64_t change, Instant now) {
   if (change > 0) gap.due(change, now);
@@ -293,7 +293,7 @@ void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
   ++group->members[who].assigned;
   // The latest rebalance that led to this generation; whoever assigns itself partitions knows of none.
   const auto latest = std::find_if(group->rebalances.rbegin(), group->rebalances.rend(), [&](const Rebalance& one) {
-    return !note.generation.known() || one.generation == note.generation;
+    return !note.generation.known() || one.led_to(note.generation.value());
   });
   Rebalance* const rebalance = latest == group->rebalances.rend() ? nullptr : &*latest;
   for (const TopicPartition tp : note.partitions) {
@@ -306,11 +306,16 @@ void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
       since = read_until(*group, before->second, tp, now);  // it does not know yet that it was put out
     }
     if (before->second != who && rebalance != nullptr) ++rebalance->moved;
-    before->second = who;
+    const HostIndex previous = std::exchange(before->second, who);
     if (since >= now || rebalance == nullptr) continue;
     rebalance->pauses.push_back({tp, since, now});
-    record_takeover(*group,
-                    {.partition = tp, .member = who, .generation = note.generation, .since = since, .assigned = now});
+    record_takeover(*group, {.partition = tp,
+                             .member = who,
+                             .generation = note.generation,
+                             .since = since,
+                             .assigned = now,
+                             .previous = previous,
+                             .consumer_protocol = group->members[who].uses_consumer_protocol()});
   }
 }
 
@@ -356,21 +361,28 @@ void History::on(HostIndex, const GroupStateChanged& note, Instant now) {
   const auto found = groups_.find(names_->group(note.group));
   if (found == groups_.end()) return;
   GroupHistory& group = found->second;
-  const bool before = under_way(group.state);
-  const bool after = under_way(note.state);
-  if (after && !before) {
+  const bool consumer_protocol = note.type == GroupType::consumer;
+  const bool in_progress = !group.rebalances.empty() && group.rebalances.back().end == kNever;
+  const bool starts = !in_progress && starts_rebalance(note, group.epoch, group.size);
+  if (starts) {
     Rebalance rebalance;
     rebalance.begin = now;
     rebalance.reason = note.reason;
     group.rebalances.push_back(std::move(rebalance));
   }
-  if (!group.rebalances.empty() && (before || after)) {
+  if (starts || in_progress) {
     Rebalance& last = group.rebalances.back();
+    if (consumer_protocol && !last.first_epoch.known()) last.first_epoch = note.generation;
     last.generation = note.generation;
     last.members = note.members;
-    if (before && !after) last.end = now;
+    if (!is_rebalancing(note.state)) last.end = now;
   }
+  if (note.state == State::assigning && group.state != State::assigning) group.assigning.push_back({now});
+  if (note.state != State::assigning && group.state == State::assigning) group.assigning.back().end = now;
   group.state = note.state;
+  group.epoch = note.generation;
+  group.size = note.members;
+  group.consumer_protocol = consumer_protocol;
 }
 
 }  // namespace kafkasim::sim

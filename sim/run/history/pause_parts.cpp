@@ -9,8 +9,8 @@ namespace {
 
 using core::consumer::JoinStep;
 
-constexpr std::array<std::string_view, kPauseParts> kPausePartNames = {"notice", "commit",      "listeners", "join",
-                                                                       "sync",   "first_fetch", "catch_up"};
+constexpr std::array<std::string_view, kPauseParts> kPausePartNames = {
+    "notice", "commit", "listeners", "join", "sync", "first_fetch", "catch_up", "target", "heartbeat"};
 
 PausePart part_before_assignment(JoinStep step) {
   switch (step) {
@@ -60,6 +60,36 @@ ListenerStarts listener_starts(const GroupHistory& group) {
   return starts;
 }
 
+// The time in [from, to) during which the coordinator had no target assignment for the group epoch.
+Duration time_assigning(const GroupHistory& group, Instant from, Instant to) {
+  auto period = std::partition_point(group.assigning.begin(), group.assigning.end(),
+                                     [from](const AssigningPeriod& earlier) { return earlier.end <= from; });
+  Duration total{};
+  for (; period != group.assigning.end() && period->begin < to; ++period)
+    total += std::min(to, period->end) - std::max(from, period->begin);
+  return total;
+}
+
+// When the coordinator stopped waiting for a previous owner that failed or closed. It is the start of the pause if the
+// owner revoked the partition and stayed in the group.
+Instant release_time(const GroupHistory& group, const Takeover& takeover) {
+  const auto previous = group.members.find(takeover.previous);
+  if (previous == group.members.end()) return takeover.since;
+  const std::vector<Instant>& removals = previous->second.removals;
+  const auto removal = std::lower_bound(removals.begin(), removals.end(), takeover.since);
+  if (removal != removals.end() && *removal <= takeover.assigned) return *removal;
+  return takeover.previous == takeover.member ? takeover.assigned : takeover.since;
+}
+
+// Splits a time in which the new owner does nothing for the partition, and the previous owner is in no listener.
+void add_waiting(const GroupHistory& group, Instant released, Instant begin, Instant end, PauseSplit& split) {
+  const Instant free = split.consumer_protocol ? std::clamp(released, begin, end) : end;
+  const Duration assigning = time_assigning(group, free, end);
+  duration_of(split.parts, PausePart::notice) += free - begin;
+  duration_of(split.parts, PausePart::target) += assigning;
+  duration_of(split.parts, PausePart::heartbeat) += end - free - assigning;
+}
+
 PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, const Takeover& takeover, Instant now,
                     Instant from, Instant to) {
   const Instant finished = std::max(takeover.assigned, std::min({takeover.caught_up, takeover.lost, now}));
@@ -70,19 +100,26 @@ PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, 
                    .begin = std::clamp(takeover.since, from, to),
                    .assigned = std::clamp(takeover.assigned, from, to),
                    .end = std::clamp(finished, from, to),
-                   .caught_up = takeover.caught_up != kNever};
+                   .caught_up = takeover.caught_up != kNever,
+                   .consumer_protocol = takeover.consumer_protocol};
+  const Instant released = release_time(group, takeover);
   const std::vector<JoinStepChange>& joins = group.members.at(takeover.member).joins;
   const auto previous_owner = listeners.find(takeover.since);
   for_each_step(joins, split.begin, split.assigned, [&](JoinStep step, Instant begin, Instant end) {
     const PausePart part = part_before_assignment(step);
-    if (part != PausePart::notice || previous_owner == listeners.end())
-      return void(duration_of(split.parts, part) += end - begin);
-    // The new owner is not joining yet, and the previous owner may still be in its rebalance listener.
-    for_each_step(
-        previous_owner->second->joins, begin, end, [&split](JoinStep previous_step, Instant since, Instant until) {
-          duration_of(split.parts, previous_step == JoinStep::listener ? PausePart::listeners : PausePart::notice) +=
-              until - since;
-        });
+    // A member of the consumer protocol can be in its own listener or commit while the previous owner is still missed.
+    const bool waits =
+        part == PausePart::notice ||
+        (split.consumer_protocol && (part == PausePart::join || part == PausePart::sync || end < released));
+    if (!waits) return void(duration_of(split.parts, part) += end - begin);
+    if (previous_owner == listeners.end()) return add_waiting(group, released, begin, end, split);
+    // The previous owner may still be in its rebalance listener.
+    for_each_step(previous_owner->second->joins, begin, end, [&](JoinStep previous_step, Instant since, Instant until) {
+      if (previous_step == JoinStep::listener)
+        duration_of(split.parts, PausePart::listeners) += until - since;
+      else
+        add_waiting(group, released, since, until, split);
+    });
   });
   for_each_step(joins, split.assigned, first, [&split](JoinStep step, Instant begin, Instant end) {
     duration_of(split.parts, part_after_assignment(step)) += end - begin;
@@ -109,6 +146,7 @@ std::vector<PauseSplit> pause_splits(const GroupHistory& group, Instant now, Ins
   for (const auto& [tp, since] : group.ownerless_since) {
     const Instant end = std::clamp(now, from, to);
     PauseSplit split{.partition = tp, .begin = std::clamp(since, from, to), .assigned = end, .end = end};
+    split.consumer_protocol = group.consumer_protocol;
     split.parts[static_cast<std::size_t>(PausePart::notice)] = split.end - split.begin;
     splits.push_back(split);
   }

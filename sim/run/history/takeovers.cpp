@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
+#include "sim/run/history/group_terms.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -40,6 +41,25 @@ void record_takeover_lost(GroupHistory& group, HostIndex member, TopicPartition 
   if (takeover == nullptr) return;
   takeover->lost = now;
   group.behind.erase(tp);
+}
+
+bool MemberHistory::uses_consumer_protocol(Instant at) const {
+  return (std::upper_bound(protocol_changes.begin(), protocol_changes.end(), at) - protocol_changes.begin()) % 2 == 1;
+}
+
+void History::member_started(HostIndex member, bool consumer_protocol, Instant now) {
+  GroupHistory* group = group_of(member);
+  if (group == nullptr || (!consumer_protocol && !group->members.contains(member))) return;
+  MemberHistory& history = group->members[member];
+  if (history.uses_consumer_protocol() != consumer_protocol) history.protocol_changes.push_back(now);
+}
+
+void History::on(HostIndex, const Decided& note, Instant now) {
+  if (!removes_member(note.decision)) return;
+  const auto member = std::find(hosts_.begin(), hosts_.end(), note.member);
+  if (member == hosts_.end()) return;
+  const auto host = static_cast<HostIndex>(member - hosts_.begin());
+  if (GroupHistory* group = group_of(host)) group->members[host].removals.push_back(now);
 }
 
 void History::joins(HostIndex member, core::consumer::JoinStep step, Instant now) {

@@ -7,10 +7,12 @@
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
+#include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -44,12 +46,6 @@ std::vector<const core::Consumer*> members_of(const Asked& asked) {
     if (host.role == Role::consumer && host.name.compare(0, prefix.size(), prefix) == 0 && host.consumer() != nullptr)
       result.push_back(host.consumer());
   return result;
-}
-
-const core::ClassicGroup* group_state(const Asked& asked) {
-  const GroupId id = asked.view.group(asked.subject.group);
-  const core::GroupCoordinator* coordinator = asked.view.coordinator(id);
-  return coordinator == nullptr ? nullptr : coordinator->group(id);
 }
 
 Value offset(Offset at) { return at.known() ? Value::integer(at.value()) : Value::none(); }
@@ -258,23 +254,33 @@ Value table(const Asked& asked) {
 // --- membership ----------------------------------------------------------------------------------------------------
 
 Value state(const Asked& asked) {
-  const core::ClassicGroup* group = group_state(asked);
-  if (group == nullptr) return Value::none();
-  static constexpr const char* kStates[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Dead"};
-  return Value::word(kStates[static_cast<std::size_t>(group->state())]);
+  const auto group = group_summary(asked.view, asked.subject.group);
+  return group ? Value::word(std::string{state_name(group->state)}) : Value::none();
 }
-Value generation(const Asked& asked) {
-  const core::ClassicGroup* group = group_state(asked);
-  return group == nullptr ? Value::none() : Value::integer(group->generation().value());
+template <std::int32_t core::GroupSummary::*number>
+Value summary_number(const Asked& asked) {
+  const auto group = group_summary(asked.view, asked.subject.group);
+  return group ? Value::integer(*group.*number) : Value::none();
 }
-Value protocol(const Asked& asked) {
-  const core::ClassicGroup* group = group_state(asked);
-  return group == nullptr || group->protocol().empty() ? Value::none() : Value::word(group->protocol());
+Value assignor(const Asked& asked) {
+  const auto group = group_description(asked.view, asked.subject.group);
+  return !group || group->assignor.empty() ? Value::none() : Value::word(group->assignor);
 }
-Value members(const Asked& asked) {
-  const core::ClassicGroup* group = group_state(asked);
-  return group == nullptr ? Value::none() : Value::integer(static_cast<std::int64_t>(group->members().size()));
+Value group_type(const Asked& asked) {
+  const auto group = group_summary(asked.view, asked.subject.group);
+  return group ? Value::word(group->type == GroupType::consumer ? "consumer" : "classic") : Value::none();
 }
+// Whether the scenario gives the consumer protocol to a member, or the timeline has done so.
+bool involves_consumer_protocol(const Asked& asked) {
+  const std::vector<MemberSpec>& specs = spec(asked).members;
+  const auto& members = history(asked).members;
+  return std::any_of(
+             specs.begin(), specs.end(),
+             [](const MemberSpec& member) { return member.config.group_protocol == GroupProtocol::consumer; }) ||
+         std::any_of(members.begin(), members.end(),
+                     [](const auto& member) { return !member.second.protocol_changes.empty(); });
+}
+Value protocol(const Asked& asked) { return involves_consumer_protocol(asked) ? group_type(asked) : assignor(asked); }
 
 Value names_of(const Asked& asked, const std::vector<TopicPartition>& partitions) {
   std::vector<Value> list;
@@ -284,6 +290,13 @@ Value names_of(const Asked& asked, const std::vector<TopicPartition>& partitions
 Value assignment_of_member(const Asked& asked) {
   const core::Consumer* consumer = member(asked);
   return consumer == nullptr ? Value::none() : names_of(asked, consumer->assignment());
+}
+Value target_assignment(const Asked& asked) {
+  const core::Consumer* consumer = member(asked);
+  const core::GroupCoordinator* coordinator = consumer == nullptr ? nullptr : asked.view.coordinator(consumer->group());
+  const auto known =
+      coordinator == nullptr ? std::nullopt : coordinator->describe(consumer->group(), consumer->member_id());
+  return known ? names_of(asked, known->target) : Value::none();
 }
 Value assignment(const Asked& asked) {
   std::vector<Value> lists;
@@ -309,11 +322,8 @@ Value rebalances(const Asked& asked) {
   return Value::integer(std::max<std::int64_t>(0, static_cast<std::int64_t>(all.size()) - 1));
 }
 Value reason(const Asked& asked) {
-  static constexpr const char* kReasons[] = {"none",   "join",         "leave",    "expired",
-                                             "rejoin", "subscription", "metadata", "pending_sync"};
   for (const Rebalance& one : history(asked).rebalances)
-    if (one.generation.value() == *asked.subject.number)
-      return Value::word(kReasons[static_cast<std::size_t>(one.reason)]);
+    if (one.led_to(*asked.subject.number)) return Value::word(std::string{reason_name(one.reason)});
   return Value::none();
 }
 // As much of each pause as lies between two instants.
@@ -327,7 +337,7 @@ void each_pause(const Asked& asked, Instant from, Instant to, Visit&& visit) {
   };
   if (!asked.subject.number) return look(pauses_of(asked.view, history(asked)));
   for (const Rebalance& one : history(asked).rebalances)
-    if (one.generation.value() == *asked.subject.number) look(pauses_of(history(asked), one, asked.view.now()));
+    if (one.led_to(*asked.subject.number)) look(pauses_of(history(asked), one, asked.view.now()));
 }
 Value rebalance_pause_within(const Asked& asked, Instant from, Instant to) {
   Duration longest{};
@@ -344,10 +354,7 @@ Value paused_partition_seconds(const Asked& asked) { return paused_within(asked,
 
 constexpr Domains kReading = domain::consumers | domain::groups | domain::logs | domain::metadata;
 
-constexpr std::string_view kGroupStateWords[] = {"Empty", "PreparingRebalance", "CompletingRebalance", "Stable",
-                                                 "Dead"};
-constexpr std::string_view kRebalanceReasonWords[] = {"none",   "join",         "leave",    "expired",
-                                                      "rejoin", "subscription", "metadata", "pending_sync"};
+constexpr std::string_view kGroupTypeNames[] = {"classic", "consumer"};
 
 constexpr Name kGroupsNames[] = {
     {"delivered", "G, tp?", Measure::counter, Dimension::count, domain::consumers,
@@ -424,17 +431,41 @@ constexpr Name kGroupsNames[] = {
      "the key was never delivered.",
      table, nullptr, Past::deliveries},
     {"state", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
-     "The state of the group at its coordinator: Empty, PreparingRebalance, CompletingRebalance, Stable or Dead. It "
-     "is `none` if there is no coordinator or the coordinator does not know the group.",
-     state, nullptr, Past::none, nullptr, nullptr, kGroupStateWords},
+     "The state of the group at its coordinator: Empty, Stable or Dead, in a classic group also PreparingRebalance or "
+     "CompletingRebalance, and in a consumer group also Assigning or Reconciling. It is `none` if there is no "
+     "coordinator or the coordinator does not know the group.",
+     state, nullptr, Past::none, nullptr, nullptr, kGroupStateNames},
     {"generation", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
-     "The generation of the group at its coordinator. It is `none` when `state` is `none`.", generation},
+     "The same as `group_epoch`.", summary_number<&core::GroupSummary::epoch>},
+    {"group_epoch", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
+     "The group epoch at the coordinator, or the generation of a classic group. It is `none` when `state` is `none`.",
+     summary_number<&core::GroupSummary::epoch>},
+    {"assignment_epoch", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
+     "The group epoch for which the coordinator computed the target assignment, or the generation of a classic group. "
+     "It is `none` when `state` is `none`.",
+     summary_number<&core::GroupSummary::assignment_epoch>},
+    {"group_type", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
+     "The type of the group at its coordinator: classic or consumer. A consumer group can have classic members during "
+     "a migration. It is `none` when `state` is `none`.",
+     group_type, nullptr, Past::none, nullptr, nullptr, kGroupTypeNames},
+    {"assignor", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
+     "The name of the group's assignor, such as range or uniform. It is `none` if none is selected or `state` is "
+     "`none`.",
+     assignor},
     {"protocol", "G", Measure::state, Dimension::word, domain::groups | domain::metadata,
-     "The name of the assignor that the group selected, such as range. It is `none` if none is selected or `state` "
-     "is `none`.",
+     "The same as `group_type` if a member of the group has group.protocol=consumer or had it earlier in the run. "
+     "Otherwise it is the same as `assignor`.",
      protocol},
     {"members", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
-     "The number of members of the group at its coordinator. It is `none` when `state` is `none`.", members},
+     "The number of members of the group at its coordinator. It is `none` when `state` is `none`.",
+     summary_number<&core::GroupSummary::members>},
+    {"classic_members", "G", Measure::state, Dimension::count, domain::groups | domain::metadata,
+     "The number of those members that use the classic protocol. It is `none` when `state` is `none`.",
+     summary_number<&core::GroupSummary::classic_members>},
+    {"target_assignment", "M", Measure::state, Dimension::list, domain::consumers | domain::groups | domain::metadata,
+     "The set of partitions that the coordinator wants the member to own. It is `none` while the member is not running "
+     "or the coordinator does not know it.",
+     target_assignment},
     {"assignment", "M", Measure::state, Dimension::list, domain::consumers,
      "The set of partitions that the member considers assigned to it. It is `none` while the member is not running.",
      assignment_of_member},
@@ -442,23 +473,25 @@ constexpr Name kGroupsNames[] = {
      "A list with the set of assigned partitions of each running member, ordered by member number.", assignment},
     {"owner", "G, tp", Measure::state, each_partition(Dimension::word), domain::consumers,
      "The member that owns the partition, such as billing/2. If two members claim it, the one with the later "
-     "generation counts. It is `none` if no running member claims it.",
+     "generation or member epoch counts. It is `none` if no running member claims it.",
      owner},
     {"owners", "G, tp?", Measure::state, Dimension::list, domain::consumers,
      "A list with the `owner` of each partition that the group consumes, ordered by topic and partition number.",
      owners},
     {"rebalances", "G", Measure::counter, Dimension::count, domain::groups,
      "The number of rebalances that have started, not counting the one that first formed the group. Each round of a "
-     "cooperative rebalance counts.",
+     "cooperative rebalance counts. In the consumer protocol, a rebalance starts when the epoch of a stable group "
+     "rises, and includes all further epochs until the group is stable again.",
      rebalances},
     {"reason", "G, number", Measure::state, Dimension::word, domain::groups,
-     "The trigger of the rebalance that led to this generation: join, leave, expired, rejoin, subscription, "
-     "metadata or pending_sync. It is `none` if no rebalance led to this generation.",
-     reason, nullptr, Past::none, nullptr, nullptr, kRebalanceReasonWords},
+     "The trigger of the rebalance that led to this generation or group epoch: join, leave, expired, rejoin, "
+     "subscription, "
+     "metadata or pending_sync. It is `none` if no rebalance led to it.",
+     reason, nullptr, Past::none, nullptr, nullptr, kRebalanceReasonNames},
     {"rebalance_pause", "G, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The longest time in which a partition was not consumed because it was revoked or its owner was down, frozen "
      "or unreachable. The pause ends when the partition is assigned again, its owner resumes, or the run ends. A "
-     "number selects the rebalance that led to that generation.",
+     "number selects the rebalance that led to that generation or group epoch.",
      rebalance_pause, nullptr, Past::none, rebalance_pause_within},
     {"paused_partition_seconds", "G", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The sum of all pauses of all partitions of the group, as defined for `rebalance_pause`. Three partitions that "

@@ -1,7 +1,6 @@
 // Members of groups, one by one, and what depends on keys and times of the records they were handed.
 #include <algorithm>
 
-#include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/history/history.hpp"
@@ -54,16 +53,9 @@ Value member_epoch(const Asked& asked) {
   return known ? Value::integer(consumer->generation().value()) : Value::none();
 }
 
-Value group_epoch(const Asked& asked) {
-  const GroupId id = asked.view.group(asked.subject.group);
-  const core::GroupCoordinator* coordinator = asked.view.coordinator(id);
-  const core::ClassicGroup* group = coordinator == nullptr ? nullptr : coordinator->group(id);
-  return group == nullptr ? Value::none() : Value::integer(group->generation().value());
-}
-
 Value moved(const Asked& asked) {
   for (const Rebalance& one : of_group(asked).rebalances)
-    if (one.generation.value() == *asked.subject.number) return Value::integer(one.moved);
+    if (one.led_to(*asked.subject.number)) return Value::integer(one.moved);
   return Value::none();
 }
 
@@ -184,8 +176,6 @@ void out_of_order_dates(const Asked& asked, std::map<Instant, std::int64_t>& out
   });
 }
 
-constexpr Domains kAtCoordinator = domain::groups | domain::metadata;
-
 constexpr Name kMembersNames[] = {
     {"errors", "M, error?", Measure::counter, Dimension::count, domain::consumers,
      "The number of error codes in responses to the member. Each code counts once per response.", member_errors},
@@ -196,12 +186,12 @@ constexpr Name kMembersNames[] = {
      "onPartitionsRevoked (revoked) or onPartitionsLost (lost).",
      callbacks},
     {"member_epoch", "M", Measure::state, Dimension::count, domain::consumers,
-     "The generation that the member holds. It is `none` while the member has no generation or is not running.",
+     "The member epoch that the member holds, or its generation in the classic protocol. It is `none` while the member "
+     "has neither or is not running.",
      member_epoch},
-    {"group_epoch", "G", Measure::state, Dimension::count, kAtCoordinator, "The same as `generation`.", group_epoch},
     {"moved", "G, number", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of partitions that were assigned to a different member than before in the rebalance that led to "
-     "this generation. It is `none` if no rebalance led to this generation.",
+     "this generation or group epoch. It is `none` if no rebalance led to it.",
      moved},
     {"reads_from", "M, tp", Measure::state, each_partition(Dimension::broker), domain::consumers,
      "The broker from which the member fetches the partition: its preferred read replica, or else the leader. It is "

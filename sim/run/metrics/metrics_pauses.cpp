@@ -19,10 +19,14 @@ bool is_selected(const Asked& asked, const std::vector<TopicPartition>& partitio
 Value pause_part_within(const Asked& asked, Instant from, Instant to) {
   const std::vector<TopicPartition> wanted = partitions_of(asked);
   const auto part = static_cast<std::size_t>(*pause_part_named(asked.subject.word));
+  const std::vector<Rebalance>& rebalances = group_history(asked).rebalances;
+  const auto selected = std::find_if(rebalances.begin(), rebalances.end(), [&](const Rebalance& rebalance) {
+    return asked.subject.number && rebalance.led_to(*asked.subject.number);
+  });
   Duration longest{};
   for (const PauseSplit& split : pause_splits(group_history(asked), asked.view.now(), from, to))
     if (is_selected(asked, wanted, split.partition) &&
-        (!asked.subject.number || split.generation.value() == *asked.subject.number))
+        (!asked.subject.number || (selected != rebalances.end() && selected->led_to(split.generation.value()))))
       longest = std::max(longest, split.parts[part]);
   return Value::duration(longest);
 }
@@ -43,8 +47,8 @@ Value burrow(const Asked& asked) {
 constexpr Name kPauseMetrics[] = {
     {"pause_part", "G, step, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The longest time that one step took between a partition losing its owner and the new owner catching up. The "
-     "steps are notice, commit, listeners, join, sync, first_fetch and catch_up. A number selects the rebalance "
-     "that led to that generation.",
+     "steps are notice, commit, listeners, join, sync, first_fetch and catch_up. In the consumer protocol, target and "
+     "heartbeat replace join and sync. A number selects the rebalance that led to that generation or group epoch.",
      pause_part, nullptr, Past::none, pause_part_within},
     {"burrow", "G, tp?", Measure::state, Dimension::word, domain::consumers | domain::logs | domain::groups,
      "The status that the lag monitor Burrow would report with its default settings. A group is OK, WARN or ERR, or "

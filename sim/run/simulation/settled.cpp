@@ -8,6 +8,7 @@
 #include "core/group/coordinator.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
+#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
@@ -183,35 +184,42 @@ struct Pending {
   }
 
   // Whoever is left will read on for a member that is gone, once the coordinator misses it.
-  void unmissed(const GroupSpec& spec, const core::ClassicGroup& group) {
-    const auto gone = std::find_if(group.members().begin(), group.members().end(), [&](const auto& member) {
-      const Host* host = view.find(member.second.client);
+  void unmissed(const GroupSpec& spec, const std::vector<core::MemberDescription>& members) {
+    const auto gone = std::find_if(members.begin(), members.end(), [&](const core::MemberDescription& member) {
+      const Host* host = view.find(member.client);
       return host != nullptr && !host->up();
     });
-    if (gone == group.members().end()) return;
+    if (gone == members.end()) return;
     for (const TopicPartition tp : partitions_read(view, spec))
       if (owner_of(view, spec.name, tp) == nullptr && unread_of(view, spec.name, tp) > 0) {
         found.push_back(
             {"summary.pending.dead-member",
-             {{"consumer", gone->second.client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
+             {{"consumer", gone->client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
         return;
       }
+  }
+
+  // A consumer group is stable as soon as the coordinator has sent the last assignment, before the member applies it.
+  static bool is_reconciling(const core::Consumer& consumer) {
+    return consumer.protocol() == GroupProtocol::consumer && !consumer.closed() &&
+           consumer.membership_status().wait != core::consumer::MembershipWait::none;
   }
 
   void group(const GroupSpec& spec) {
     const GroupId id = view.group(spec.name);
     const core::GroupCoordinator* coordinator = view.coordinator(id);
-    const core::ClassicGroup* state = coordinator == nullptr ? nullptr : coordinator->group(id);
-    if (state == nullptr || state->state() != core::GroupState::stable) {
+    const auto summary = group_summary(view, spec.name);
+    if (!summary || summary->state != GroupStateChanged::State::stable) {
       found.push_back({"summary.pending.not-stable", {{"group", spec.name}}});
       return;
     }
-    unmissed(spec, *state);
+    unmissed(spec, coordinator->describe(id)->member_descriptions);
     for (const ConsumerDriver& driver : world.consumers) {
       const Host& host = world.hosts[driver.host];
       const core::Consumer* consumer = host.consumer();
       if (world.scenario().consumers[driver.group].name != spec.name || consumer == nullptr) continue;
       if (driver.member.manual) continue;
+      if (is_reconciling(*consumer)) return found.push_back({"summary.pending.not-stable", {{"group", spec.name}}});
       if (driver.member.commit == CommitMode::none ||
           (driver.member.commit == CommitMode::automatic && !driver.member.config.enable_auto_commit))
         continue;

@@ -46,6 +46,8 @@ void on_process_started(World& world, Host& host) {
     wake_producer(world, *driver, world.now());
     producer_ready(world, *driver);
   } else if (ConsumerDriver* consumer = consumer_driver(world, host.index)) {
+    const bool consumer_protocol = host.consumer() != nullptr && host.consumer()->protocol() == GroupProtocol::consumer;
+    world.history.member_started(host.index, consumer_protocol, world.now());
     consumer->step = ConsumerDriver::Step::waiting;
     consumer->to_process.clear();
     consumer->done_of_front = 0;

@@ -133,10 +133,55 @@ export function rebalances(group) {
   const found = [];
   let current = null;
   for (const [t, state] of group.states) {
-    if (state === "joining" && !current) found.push(current = { begin: t, end: /** @type {number | null} */ (null), members: /** @type {string[]} */ ([]) });
+    if ((state === "joining" || state === "assigning") && !current) found.push(current = { begin: t, end: /** @type {number | null} */ (null), members: /** @type {string[]} */ ([]) });
     if (current && (state === "working" || state === "empty" || state === "dead")) { current.end = t; current = null; }
   }
-  return found.filter((span, i) => i > 0 || group.states[0][2] > 1);
+  return found.filter((span, i) => i > 0 || !group.states[0][4] && group.states[0][2] > 1);
+}
+
+/**
+ * Draws a rebalance of the consumer protocol with a lane for each member. Each bar is a time in which the member's
+ * partitions do not change. Returns a summary.
+ * @param {HTMLElement} root @param {Run} run @param {Group} group @param {{begin: number, end: number | null}} rebalance @param {number} unit
+ */
+function drawReconciliation(root, run, group, rebalance, unit) {
+  const end = rebalance.end === null ? run.end : rebalance.end, pad = (end - rebalance.begin) * 0.15 || 0.1, from = rebalance.begin - pad, to = end + pad;
+  /** @type {Map<string, [number, string[]][]>} */
+  const lanes = new Map();
+  for (const [t, member, partitions] of group.owners) {
+    const steps = t <= from ? [] : lanes.get(member) || [];
+    if (t <= to && (!steps.length || String(steps[steps.length - 1][1]) !== String(partitions))) lanes.set(member, [...steps, [Math.max(t, from), partitions]]);
+  }
+  // A member that failed reports no revocation, so its partitions count only until another member has them.
+  const isOwner = (/** @type {string} */ member) => Object.keys(run.partitions).some(p => ownerOf(group, p, from) === member);
+  const members = [...lanes].filter(([member, steps]) => steps[0][0] > from || steps.length > 1 || isOwner(member)).sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
+  const width = Math.max(320, root.clientWidth / unit), laneHeight = 20, height = members.length * (laneHeight + 4) + 22;
+  const x = d3.scaleLinear().domain([from, to]).range([LEFT + 10, width - 10]);
+  const chart = svg(root, "svg", { width: width * unit, height: height * unit, viewBox: `0 0 ${width} ${height}`, role: "img" });
+  const descriptions = members.map(([member, steps], i) => {
+    const y = i * (laneHeight + 4) + 1, status = machineState(run, member, rebalance.begin);
+    svg(chart, "text", { x: LEFT + 2, y: y + 14, class: "lane" }, member);
+    return `${member}: ` + steps.map(([t, partitions], step) => {
+      const until = step + 1 < steps.length ? steps[step + 1][0] : to, failed = !status.working && t < rebalance.begin && partitions.length > 0;
+      const text = failed ? stateLabel(status.state) : partitions.length ? `consumes ${pluralize(partitions.length, "partition")}` : "no partitions";
+      svg(chart, "rect", { x: x(t), y, width: Math.max(1, x(until) - x(t) - 1), height: laneHeight, class: failed ? "owned dead" : partitions.length ? "works" : "waits" });
+      if (x(until) - x(t) > text.length * 7) svg(chart, "text", { x: x(t) + 6, y: y + 14, class: "halo" }, text);
+      return t > from ? `${text} from ${formatDuration(t)}` : text;
+    }).join(", ");
+  });
+  drawRebalanceAxis(chart, x, [rebalance.begin, end], width, height);
+  chart.setAttribute("aria-label", descriptions.join("; "));
+  return `the partitions of ${pluralize(members.filter(([, steps]) => steps.length > 1 || steps[0][0] > from).length, "member")} changed`;
+}
+
+/**
+ * Draws the time axis of a rebalance, and marks its start and end.
+ * @param {SVGElement} chart @param {{(t: number): number, ticks(count: number): number[]}} x @param {[number, number]} span @param {number} width @param {number} height
+ */
+function drawRebalanceAxis(chart, x, [begin, end], width, height) {
+  for (const [t, text] of /** @type {[number, string][]} */ ([[begin, "the rebalance starts"], [end, "the rebalance ends"]]))
+    svg(chart, "line", { x1: x(t), x2: x(t), y1: 0, y2: height - 20, class: "moment" }).appendChild(document.createElementNS("http://www.w3.org/2000/svg", "title")).textContent = text;
+  for (const tick of x.ticks(Math.max(3, width / 130))) svg(chart, "text", { x: x(tick), y: height - 4, class: "tick" }, `${d3.format(".6~g")(tick)} s`);
 }
 
 /**
@@ -145,6 +190,7 @@ export function rebalances(group) {
  */
 export function drawRebalance(root, run, name, rebalance, unit) {
   const group = run.groups[name], end = rebalance.end === null ? run.end : rebalance.end;
+  if (group.states.some(([t, state]) => state === "assigning" && t >= rebalance.begin && t <= end)) return drawReconciliation(root, run, group, rebalance, unit);
   const owned = (/** @type {string} */ member) => group.owners.filter(o => o[1] === member && o[0] <= rebalance.begin + 1e-6).pop();
   const joins = group.joins.filter(j => j[0] >= rebalance.begin - 1e-6 && j[0] <= end);
   const members = [...new Set([...group.owners.filter(o => o[0] <= rebalance.begin + 1e-6 && o[2].length).map(o => o[1]), ...joins.map(j => j[1])])]
@@ -173,9 +219,7 @@ export function drawRebalance(root, run, name, rebalance, unit) {
     drawBar(end, end + pad, y, missesJoin ? "nobody" : "works", "");
     descriptions.push(`${member}: ${missesJoin ? "does not rejoin" : `joins at ${formatDuration(joinTime)} and waits ${formatDuration(end - joinTime)}`}`);
   });
-  for (const [t, text] of /** @type {[number, string][]} */ ([[rebalance.begin, "the rebalance starts"], [end, "the rebalance ends"]]))
-    svg(chart, "line", { x1: x(t), x2: x(t), y1: 0, y2: height - 20, class: "moment" }).appendChild(document.createElementNS("http://www.w3.org/2000/svg", "title")).textContent = text;
-  for (const tick of x.ticks(Math.max(3, width / 130))) svg(chart, "text", { x: x(tick), y: height - 4, class: "tick" }, `${d3.format(".6~g")(tick)} s`);
+  drawRebalanceAxis(chart, x, [rebalance.begin, end], width, height);
   chart.setAttribute("aria-label", descriptions.join("; "));
   const joined = members.filter(member => joins.some(j => j[1] === member)), missing = members.filter(member => !joined.includes(member));
   return `${pluralize(joined.length, "member")} joined` + (missing.length ? `, ${missing.length > 3 ? missing.length : joinWithAnd(missing)} did not` : "");

@@ -6,7 +6,10 @@ import { formatDuration } from "../model/text.js";
 const MAX_BARS = 8;
 /** The label and colour of each part, in the order of the data. The colours are safe for colour-blind users. */
 const PARTS = [["until the new owner starts to join", "#bbbbbb"], ["offset commit", "#cc79a7"], ["rebalance listeners", "#f0e442"],
-  ["JoinGroup", "#0072b2"], ["SyncGroup", "#56b4e9"], ["first fetch", "#e69f00"], ["catch-up", "#009e73"]];
+  ["JoinGroup", "#0072b2"], ["SyncGroup", "#56b4e9"], ["first fetch", "#e69f00"], ["catch-up", "#009e73"],
+  ["until the new target assignment", "#0072b2"], ["until the new owner's heartbeat and poll()", "#56b4e9"]];
+/** The parts in their order in time. Only a pause in the consumer protocol has the last two of PARTS. */
+const ORDER = [0, 1, 2, 3, 4, 7, 8, 5, 6];
 
 /**
  * Draws a stacked bar for each of the longest pauses that overlap a rebalance. Draws nothing if there are none.
@@ -28,9 +31,10 @@ export function drawPauses(root, run, name, rebalance, unit) {
     /** @type {string[]} */
     const partTexts = [];
     svg(chart, "text", { x: LEFT + 2, y: y + barHeight - 4, class: "lane" }, partition);
-    parts.forEach((duration, part) => {
+    ORDER.forEach(part => {
+      const duration = parts[part] || 0, label = part === 0 && parts.length === PARTS.length ? "until the group reacts" : PARTS[part][0];
       if (duration <= 0) return;
-      const text = `${formatDuration(duration)} ${PARTS[part][0]}`, box = svg(chart, "rect", { x: x(from), y, width: Math.max(0.5, x(from + duration) - x(from)), height: barHeight, fill: PARTS[part][1] });
+      const text = `${formatDuration(duration)} ${label}`, box = svg(chart, "rect", { x: x(from), y, width: Math.max(0.5, x(from + duration) - x(from)), height: barHeight, fill: PARTS[part][1] });
       svg(box, "title", {}, text);
       if (x(from + duration) - x(from) > text.length * 7) svg(chart, "text", { x: x(from) + 6, y: y + barHeight - 4, class: "halo" }, text);
       partTexts.push(text);

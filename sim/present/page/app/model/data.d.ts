@@ -50,7 +50,7 @@ interface Finding {
   text: string; why: string; evidence: number[];
 }
 /** The outcomes of single changes for one problem. */
-interface WhatIfResult { harm: string; of: string; changes: { set: string; helps: boolean; says: string }[]; confirmed: boolean; needs: string[]; danger: string }
+interface WhatIfResult { harm: string; of: string; changes: { set: string; with?: string; helps: boolean; says: string }[]; confirmed: boolean; needs: string[]; danger: string }
 interface Counts {
   sent: number; acked: number; failed: number; lost: number; duplicated: number; reordered: number;
   reordered_by_key: number; split_keys: number;
@@ -60,8 +60,8 @@ interface Producer {
   handed: Curve; acknowledged: Curve; alone: Curve; lost: Curve;
 }
 interface Group {
-  /** Steps of [t, state, generation, number of members]. */
-  states: [number, string, number, number][];
+  /** Steps of [t, state, generation, number of members]. In the consumer protocol, a step has the group epoch and ends with "consumer". */
+  states: [number, string, number, number, string?][];
   owners: [number, string, string[]][];
   joins: [number, string][];
   /** [begin, end, partition, new owner, seconds of each part in charts/pauses.js]. Absent in data of earlier releases. */
@@ -138,6 +138,8 @@ interface Run {
   machines: Record<string, [number, string][]>;
   silences: Record<string, [number, number | null][]>;
   patience: Record<string, number>;
+  /** The members whose latest process has group.protocol=consumer. Absent if there are none. */
+  consumer_protocol?: string[];
   fenced: [number, number, boolean][];
   cuts: [number, [string, string][]][];
   left_out: number;

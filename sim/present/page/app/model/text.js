@@ -95,7 +95,8 @@ const brokersAre = ids => ids.length > 1 ? `brokers ${joinWithAnd(ids)} are` : `
  * @param {Run} run @param {string} host @param {number} t
  */
 function describeHeartbeat(run, host, t) {
-  const { silence } = heartbeatStatus(run, host, t), timeout = run.patience[host], setting = host.startsWith("broker ") ? "broker.session.timeout.ms" : "session.timeout.ms";
+  const { silence } = heartbeatStatus(run, host, t), timeout = run.patience[host], setting = host.startsWith("broker ") ? "broker.session.timeout.ms"
+    : (run.consumer_protocol || []).includes(host) ? "consumer.session.timeout.ms" : "session.timeout.ms";
   return silence && timeout ? ` Its last heartbeat arrived ${formatDuration(silence)} ago (${setting} = ${timeout} s).` : "";
 }
 
@@ -149,6 +150,7 @@ function describeGroup(run, name, group, t) {
     const member = /** @type {string} */ (ownerOf(group, stalled[0], t)), owned = stalled.filter(p => ownerOf(group, p, t) === member);
     return [`Consumer ${member}, the last owner of ${partitionList(owned)}, ${statePredicate(ownerState(run, group, owned[0], t))}.${machineState(run, member, t).state === "stopped" ? "" : describeHeartbeat(run, member, t)}`];
   }
+  if (state && ["assigning", "reconciling"].includes(state[1])) return [`Group ${name} is ${state[1]} at epoch ${state[2]}. Only partitions that move are paused.`];
   const behind = sum(consumed.map(p => consumerProgress(run, name, p, t).behind));
   return behind > 1000 ? [`Group ${name} is ${formatCount(behind)} records behind the high watermark.`] : [];
 }

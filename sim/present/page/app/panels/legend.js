@@ -4,7 +4,7 @@ import { make } from "../common/dom.js";
 const ENTRIES = [
   [".promise .bar", "A producer's records", "Grey records are acknowledged. Amber records are acknowledged but stored on one broker only. Red records are lost. Dashed records are not acknowledged."],
   [".machine .true", "Actual state", "The true state of the machine. No part of the cluster can see this directly."],
-  [".machine .believed", "State as others see it", "The controller fences a broker after broker.session.timeout.ms (9 s by default) without a heartbeat. The group coordinator removes a consumer after session.timeout.ms (45 s by default)."],
+  [".machine .believed", "State as others see it", "The controller fences a broker after broker.session.timeout.ms (9 s by default) without a heartbeat. The group coordinator removes a consumer after its session timeout (45 s by default)."],
   [".partition h3", "Partition", "One log of a topic. It is replicated to several brokers, and the leader handles all writes."],
   [".track", "Replica", "The bar ends at the log end offset. Amber records are on this broker only. Red records are truncated later. A dashed outline marks truncated or lost records."],
   [".track .thin", "Compacted part", "Up to this offset, compaction has removed records that have a newer record with the same key."],
@@ -15,7 +15,7 @@ const ENTRIES = [
   [".open .track", "Transactions", "read_committed consumers stop at the last stable offset (LSO), where the oldest open transaction begins. Hatched records are beyond it, whichever producer wrote them."],
   [".clients", "Clients", "✎ marks a producer that writes to this broker. ◉ marks a consumer that fetches from it."],
   [".belief", "Leader in each machine's metadata", "The colour and the number identify a broker. A pale, dashed bar means that the metadata is stale."],
-  [".owned", "Partition assignment", "Each partition is assigned to one member of the group. An eager rebalance revokes all partitions. A cooperative rebalance revokes only those that move."],
+  [".owned", "Partition assignment", "Each partition is assigned to one member of the group. An eager rebalance revokes all partitions. A cooperative rebalance and the consumer protocol revoke only those that move."],
 ];
 
 /**

@@ -136,9 +136,9 @@ export class WhyPanel {
       line.append(` ${formatDifferences(settingDifferences(run, other))}`);
     }
     if (whatIf) {
-      for (const { set, helps, says } of [...whatIf.changes].sort((a, b) => Number(b.helps) - Number(a.helps))) {
+      for (const { set, with: prerequisite, helps, says } of [...whatIf.changes].sort((a, b) => Number(b.helps) - Number(a.helps))) {
         const line = make(root, "p", helps ? "cure" : "cure not");
-        make(line, "b", "", `${helps ? "✓" : "✕"}\u00a0${shortSetting(set)}`).title = set;
+        make(line, "b", "", `${helps ? "✓" : "✕"}\u00a0${shortSetting(set)}`).title = prerequisite ? `${set} together with ${prerequisite}` : set;
         make(line, "small", "", says.replace(/->/g, "→"));
       }
       if (whatIf.danger) make(root, "p", "rest", whatIf.danger);

@@ -63,7 +63,8 @@ export class MachinesView {
     for (const { title, name, members } of this.groups) {
       const step = stepAt(this.run.groups[name].states, t), running = members.filter(m => machineState(this.run, m, t).working).length;
       setText(title, `group ${name}, ${!step || step[1] === "empty" ? (running ? pluralize(running, "member") : step && step[2] ? "empty" : "no members yet")
-        : step[1] === "working" ? `${pluralize(step[3], "member")}${step[2] > 1 ? `, generation ${step[2]}` : ""}` : step[1] === "dead" ? "deleted" : "rebalancing"}`);
+        : step[1] === "working" ? `${pluralize(step[3], "member")}${step[2] > 1 ? `, ${step[4] ? "epoch" : "generation"} ${step[2]}` : ""}`
+          : step[1] === "dead" ? "deleted" : step[4] ? `${step[1]}, epoch ${step[2]}` : "rebalancing"}`);
     }
     for (const card of this.cards) this.showCard(card, t);
   }
