@@ -1,6 +1,7 @@
 #include "core/broker/coordinator_host.hpp"
 
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -32,12 +33,15 @@ void CoordinatorHost::on_request(RequestToken from, Request&& request, const Met
                                  ProducerIdSource& ids, Turn& turn) {
   GroupCoordinator& groups = groups_.coordinator;
   TransactionCoordinator& transactions = transactions_.coordinator;
+  groups.on_metadata(image);
   if (auto* join = std::get_if<JoinGroupRequest>(&request)) {
     groups.on_join(from, std::move(*join), turn);
   } else if (auto* sync = std::get_if<SyncGroupRequest>(&request)) {
     groups.on_sync(from, std::move(*sync), turn);
   } else if (const auto* heartbeat = std::get_if<HeartbeatRequest>(&request)) {
     groups.on_heartbeat(from, *heartbeat, turn);
+  } else if (const auto* member = std::get_if<ConsumerGroupHeartbeatRequest>(&request)) {
+    groups.on_consumer_heartbeat(from, *member, image, turn);
   } else if (const auto* leave = std::get_if<LeaveGroupRequest>(&request)) {
     groups.on_leave(from, *leave, turn);
   } else if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
@@ -124,6 +128,7 @@ void CoordinatorHost::resign(Hosted<Coordinator>& hosted, TopicPartition tp, Tur
 void CoordinatorHost::on_timer(TimerKey key, ReplicaManager& replicas, ProducerIdSource& ids, Turn& turn) {
   if (key.index > kWriteExpired) return markers_.on_timer(key, turn);
   const bool of_groups = key.kind == TimerKind::group;
+  if (of_groups) groups_.coordinator.on_metadata(replicas.image());
   if (key.index != 0)
     return of_groups ? on_log_timer(groups_, key, replicas, turn) : on_log_timer(transactions_, key, replicas, turn);
   return of_groups ? groups_.coordinator.on_timer(turn) : transactions_.coordinator.on_timer(ids, turn);
@@ -223,6 +228,7 @@ void CoordinatorHost::append(Hosted<Coordinator>& hosted, PendingWrite&& write, 
     hosted.coordinator.on_write_done(write.token, result.error, turn);
     return;
   }
+  if constexpr (std::is_same_v<Coordinator, GroupCoordinator>) hosted.coordinator.on_appended(write.token, turn);
   const Instant next = hosted.log.next_deadline();
   hosted.log.wait(write.partition, {result.required_offset, write.token, write.deadline});
   commit(hosted, tp, replicas, turn);

@@ -4,8 +4,13 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/group/consumer_groups.hpp"
 
 namespace kafkasim::core {
+
+DEFINE_SPECIAL_MEMBERS(GroupCoordinator)
+
+GroupCoordinator::GroupCoordinator() = default;
 
 GroupCoordinator::GroupCoordinator(CataloguePtr catalogue, const BrokerConfig& config)
     : catalogue_{std::move(catalogue)}, config_{config}, partitions_{config.offsets_topic_num_partitions} {}
@@ -22,12 +27,18 @@ void GroupCoordinator::load(std::int32_t partition, LeaderEpoch epoch, const std
   if (found == nullptr) return;
   GroupShard& shard = *found;
   for (const RecordContentsPtr& contents : log) {
-    if (const auto* marker = std::get_if<TransactionMarker>(&*contents))
+    if (const auto* marker = std::get_if<TransactionMarker>(&*contents)) {
       shard.replay(*marker);
-    else if (const auto* records = std::get_if<GroupRecords>(&*contents))  // the others belong to share groups
+    } else if (const auto* records = std::get_if<GroupRecords>(&*contents)) {  // the others belong to share groups
       shard.replay(*records);
+      replay_consumer_records(*records);
+    }
   }
   shard.loading = false;
+  for (const GroupId id : consumer_groups_of(partition)) {
+    shard.groups.erase(id);  // its offsets have created an entry
+    start_consumer_timers(id, turn);
+  }
   for (auto& [id, group] : shard.groups) {
     GroupStep step{turn, config_, deadlines_};
     group.on_loaded(step);
@@ -48,7 +59,12 @@ void GroupCoordinator::on_resigned(std::int32_t partition, Turn& turn) {
     group.on_unloaded(step);
     deadlines_.cancel(id);
   }
+  for (const GroupId id : consumer_groups_of(partition)) {
+    consumer_->groups.erase(id);
+    deadlines_.cancel(id);
+  }
   for (WriteInFlight& write : found->writes) {
+    if (consumer_) consumer_->unconfirmed.erase(write.token);
     if (write.kind == WriteInFlight::Kind::marker && !write.timed_out)
       marked_.push_back({write.ticket, ErrorCode::NOT_LEADER_OR_FOLLOWER});
     for (DeferredReply& reply : write.replies) {
@@ -66,6 +82,11 @@ void GroupCoordinator::on_timer(Turn& turn) {
   for (DeadlineKey due; deadlines_.take_due(turn.now, due);) {
     const Route to = route(due.group);
     INVARIANT(to.shard != nullptr, "deadlines end with the leadership");
+    if (consumer_group(due.group) != nullptr) {
+      // The next deadline waits for the next turn, when it is known whether the log has accepted this write.
+      if (on_consumer_deadline(to, due, turn)) return arm(turn);
+      continue;
+    }
     GroupStep step{turn, config_, deadlines_};
     to.shard->groups.at(due.group).on_deadline(due, step);
     group_wrote(*to.shard, to.partition, step);

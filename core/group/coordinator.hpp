@@ -8,7 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/special_members.hpp"
 #include "core/coordinator/pending_write.hpp"
 #include "core/coordinator/shards.hpp"
 #include "core/group/classic/classic_group.hpp"
@@ -22,10 +24,16 @@
 
 namespace kafkasim::core {
 
+class ConsumerGroup;
+struct ConsumerGroups;
+struct ConsumerOperation;
+struct UnconfirmedChange;
+
 class GroupCoordinator {
  public:
-  GroupCoordinator() = default;
+  GroupCoordinator();
   GroupCoordinator(CataloguePtr catalogue, const BrokerConfig& config);
+  SPECIAL_MEMBERS(GroupCoordinator);
 
   static std::int32_t partition_for(std::string_view group, std::int32_t partitions) {
     return coordinator_partition(group, partitions);
@@ -55,6 +63,10 @@ class GroupCoordinator {
 
   // --- requests: answered through turn.out.reply, now or later ---------------------------------------------------
 
+  /// Call it before each request and each timer. Only consumer groups depend on the metadata.
+  void on_metadata(const MetadataImage& image);
+  void on_consumer_heartbeat(RequestToken from, const ConsumerGroupHeartbeatRequest& request,
+                             const MetadataImage& image, Turn& turn);
   void on_join(RequestToken from, JoinGroupRequest&& request, Turn& turn);
   void on_sync(RequestToken from, SyncGroupRequest&& request, Turn& turn);
   void on_heartbeat(RequestToken from, const HeartbeatRequest& request, Turn& turn);
@@ -89,6 +101,8 @@ class GroupCoordinator {
   /// What this turn wants appended, oldest first. Take it after every call of this class.
   std::vector<PendingWrite> take_writes();
   bool has_writes() const { return !writes_.empty(); }
+  /// The log has accepted a write. The decisions of a consumer group are reported now, because they are final.
+  void on_appended(std::uint64_t token, Turn& turn);
   /// The end of a write: NONE once the high watermark has passed it, or the error with which the append was refused
   /// (NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER, ...), which may come at once. Per partition in the order written.
   /// The broker sets no time limit of its own: offsets.commit.timeout.ms is kept here. Loss of the leadership is told
@@ -105,13 +119,17 @@ class GroupCoordinator {
   const MemberId* owner(GroupId id, TopicPartition partition) const;
   /// Null unless this broker knows the group as a classic group.
   const ClassicGroup* group(GroupId id) const;
+  /// Null unless this broker knows the group as a consumer group.
+  const ConsumerGroup* consumer_group(GroupId id) const;
+  /// The first call creates them. Tests select older rules here.
+  ConsumerGroups& consumer_groups();
   /// Committed (not pending) offsets of a group; empty when unknown here.
   const CommittedOffsets& committed(GroupId id) const;
   /// Join, sync and session limits now running.
   const Deadlines& deadlines() const { return deadlines_; }
 
   friend bool operator==(const GroupCoordinator&, const GroupCoordinator&) = default;
-  FIELDS(config_, shards_, deadlines_, writes_, marked_, partitions_, next_token_, armed_)
+  FIELDS(config_, shards_, deadlines_, writes_, marked_, partitions_, next_token_, armed_, consumer_)
   NOT_STATE(catalogue_)
 
  private:
@@ -124,7 +142,33 @@ class GroupCoordinator {
   void apply(GroupShard& shard, std::int32_t partition, const WriteInFlight& write, ErrorCode error, Turn& turn);
   void expire_waits(GroupShard& shard, std::int32_t partition, Turn& turn);
   void sweep(GroupShard& shard, std::int32_t partition, Turn& turn);
+  void sweep_consumer_groups(GroupShard& shard, std::int32_t partition, Turn& turn);
   void arm(Turn& turn);
+
+  // coordinator_consumer.cpp
+  ConsumerOperation begin(GroupId group, const Turn& turn);
+  bool finish(const Route& to, ConsumerOperation&& operation, Turn& turn);
+  template <class Answer>
+  void finish(const Route& to, ConsumerOperation&& operation, RequestToken from, Answer response, Turn& turn);
+  void confirm(GroupShard& shard, std::uint64_t token, ErrorCode error, Turn& turn);
+  void revert(GroupShard& shard, UnconfirmedChange&& change, ErrorCode error, Turn& turn);
+  void start_consumer_timers(GroupId id, const Turn& turn);
+  void replay_consumer_records(const GroupRecords& records);
+  std::vector<GroupId> consumer_groups_of(std::int32_t partition) const;
+  bool on_consumer_deadline(const Route& to, const DeadlineKey& key, Turn& turn);
+  void join_consumer_group(const Route& to, RequestToken from, const JoinGroupRequest& request, Turn& turn);
+  void sync_consumer_group(const Route& to, RequestToken from, const SyncGroupRequest& request, Turn& turn);
+  ErrorCode classic_heartbeat(const Route& to, const HeartbeatRequest& request, Turn& turn);
+  bool leave_consumer_group(const Route& to, const LeaveGroupRequest& request, std::vector<ErrorCode>& errors,
+                            Turn& turn);
+  void delete_consumer_group(ConsumerOperation& operation);
+  void delete_consumer_group(const Route& to, GroupId id, GroupRecords&& tombstones, Turn& turn);
+
+  // coordinator_migration.cpp
+  ErrorCode prepare_upgrade(ClassicGroup& classic, const std::string& client, Turn& turn);
+  ErrorCode create_consumer_group(GroupShard& shard, const ConsumerGroupHeartbeatRequest& request,
+                                  ConsumerOperation& operation, Turn& turn);
+  void downgrade(GroupShard& shard, ConsumerOperation& operation, Turn& turn);
 
   CataloguePtr catalogue_;
   BrokerConfig config_;
@@ -135,6 +179,7 @@ class GroupCoordinator {
   std::int32_t partitions_ = 0;       // of the offsets topic
   std::uint64_t next_token_ = 1;
   Instant armed_ = kNever;
+  Boxed<ConsumerGroups> consumer_;  // null until there is a consumer group
 };
 
 }  // namespace kafkasim::core

@@ -2,26 +2,33 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/group/consumer_groups.hpp"
 #include "core/group/coordinator.hpp"
 
 namespace kafkasim::core {
 namespace {
 
 // The coordinator accepts a commit in either direction.
-void note_lowered_offsets(const OffsetCommitRequest& request, const ClassicGroup& group, const GroupOffsets& offsets,
-                          Turn& turn) {
+void note_lowered_offsets(const OffsetCommitRequest& request, const GroupCoordinator& coordinator,
+                          const GroupOffsets& offsets, Turn& turn) {
   for (const OffsetCommitRequest::Partition& commit : request.partitions) {
     const Offset before = offsets.latest(request.group, commit.partition).offset;
     if (commit.offset >= before) continue;
-    const GroupMember* member = group.member(request.member_id);
+    const std::optional<MemberDescription> member = coordinator.describe(request.group, request.member_id);
     turn.out.note(Decided{.decision = Decision::committed_offset_lowered,
                           .partition = commit.partition,
                           .group = request.group,
-                          .member = member == nullptr ? "" : member->current_client(),
+                          .member = member ? member->client : "",
                           .member_id = request.member_id,
                           .limit = before.value(),
                           .observed = commit.offset.value()});
   }
+}
+
+ErrorCode first_error(const std::vector<ErrorCode>& errors) {
+  const auto failed =
+      std::find_if(errors.begin(), errors.end(), [](ErrorCode error) { return error != ErrorCode::NONE; });
+  return failed == errors.end() ? ErrorCode::NONE : *failed;
 }
 
 }  // namespace
@@ -38,6 +45,11 @@ void GroupCoordinator::on_join(RequestToken from, JoinGroupRequest&& request, Tu
     return refuse(ErrorCode::INVALID_SESSION_TIMEOUT);
   const Route to = route(request.group);
   if (to.shard == nullptr) return refuse(to.error);
+  if (const ConsumerGroup* consumer = consumer_group(request.group)) {
+    if (consumer->size() > 0) return join_consumer_group(to, from, request, turn);
+    if (!request.member_id.empty()) return refuse(ErrorCode::UNKNOWN_MEMBER_ID);
+    delete_consumer_group(to, request.group, {}, turn);  // a classic group replaces it, and keeps its offsets
+  }
 
   auto found = to.shard->groups.find(request.group);
   const bool created = found == to.shard->groups.end();
@@ -57,6 +69,7 @@ void GroupCoordinator::on_sync(RequestToken from, SyncGroupRequest&& request, Tu
   const Route to = route(request.group);
   ErrorCode error = to.error;
   if (to.shard != nullptr) {
+    if (consumer_group(request.group) != nullptr) return sync_consumer_group(to, from, request, turn);
     const auto found = to.shard->groups.find(request.group);
     if (found != to.shard->groups.end()) {
       GroupStep step{turn, config_, deadlines_};
@@ -81,6 +94,8 @@ void GroupCoordinator::on_heartbeat(RequestToken from, const HeartbeatRequest& r
   if (found != to.shard->groups.end()) {
     GroupStep step{turn, config_, deadlines_};
     reply.error = found->second.heartbeat(request, step);
+  } else if (consumer_group(request.group) != nullptr) {
+    reply.error = classic_heartbeat(to, request, turn);
   }
   answer(*to.shard, std::move(reply), false, turn);
   arm(turn);
@@ -95,11 +110,12 @@ void GroupCoordinator::on_leave(RequestToken from, const LeaveGroupRequest& requ
   if (found != to.shard->groups.end()) {
     GroupStep step{turn, config_, deadlines_};
     reply.members = found->second.leave(request.members, step);
-    const auto failed = std::find_if(reply.members.begin(), reply.members.end(),
-                                     [](ErrorCode error) { return error != ErrorCode::NONE; });
-    reply.error = failed == reply.members.end() ? ErrorCode::NONE : *failed;
+    reply.error = first_error(reply.members);
     wrote = step.write.has_value();
     group_wrote(*to.shard, to.partition, step);
+  } else if (consumer_group(request.group) != nullptr) {
+    wrote = leave_consumer_group(to, request, reply.members, turn);
+    reply.error = first_error(reply.members);
   }
   answer(*to.shard, std::move(reply), wrote, turn);
   arm(turn);
@@ -110,7 +126,8 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
   if (to.shard == nullptr) return turn.out.reply(from, OffsetCommitResponse{to.error});
   DeferredReply reply{.to = from, .api = DeferredReply::Api::offset_commit, .error = ErrorCode::NONE};
   auto found = to.shard->groups.find(request.group);
-  if (found == to.shard->groups.end()) {
+  const ConsumerGroup* consumer = consumer_group(request.group);
+  if (found == to.shard->groups.end() && consumer == nullptr) {
     if (request.generation.known()) {
       reply.error = ErrorCode::GROUP_ID_NOT_FOUND;  // OffsetCommit v9+; ILLEGAL_GENERATION before
       return answer(*to.shard, std::move(reply), false, turn), arm(turn);
@@ -119,10 +136,10 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
     found = to.shard->groups.emplace(request.group, ClassicGroup{request.group}).first;
   }
   GroupStep step{turn, config_, deadlines_};
-  reply.error = found->second.validate_commit(request, step);
+  reply.error = consumer != nullptr ? consumer->validate_commit(request) : found->second.validate_commit(request, step);
   const bool writes = reply.error == ErrorCode::NONE && !request.partitions.empty();
   if (writes) {
-    note_lowered_offsets(request, found->second, to.shard->offsets, turn);
+    note_lowered_offsets(request, *this, to.shard->offsets, turn);
     GroupRecords records;
     for (const OffsetCommitRequest::Partition& one : request.partitions)
       records.push_back({OffsetCommitRecord{request.group, one.partition, one.offset, one.leader_epoch, turn.wall}});
@@ -139,10 +156,14 @@ void GroupCoordinator::on_txn_offset_commit(RequestToken from, const TxnOffsetCo
   if (to.shard == nullptr) return turn.out.reply(from, TxnOffsetCommitResponse{to.error});
   DeferredReply reply{.to = from, .api = DeferredReply::Api::txn_offset_commit, .error = ErrorCode::NONE};
   auto found = to.shard->groups.find(request.group);
-  if (found == to.shard->groups.end() && !request.generation.known())
-    found = to.shard->groups.emplace(request.group, ClassicGroup{request.group}).first;
-  reply.error = found == to.shard->groups.end() ? ErrorCode::ILLEGAL_GENERATION
-                                                : found->second.validate_transactional_commit(request);
+  if (const ConsumerGroup* consumer = consumer_group(request.group)) {
+    reply.error = consumer->validate_commit(request);
+  } else {
+    if (found == to.shard->groups.end() && !request.generation.known())
+      found = to.shard->groups.emplace(request.group, ClassicGroup{request.group}).first;
+    reply.error = found == to.shard->groups.end() ? ErrorCode::ILLEGAL_GENERATION
+                                                  : found->second.validate_transactional_commit(request);
+  }
   const bool writes = reply.error == ErrorCode::NONE && !request.partitions.empty();
   if (writes) {
     GroupRecords records;
@@ -163,10 +184,10 @@ void GroupCoordinator::on_delete_group(RequestToken from, const DeleteGroupsRequ
   const Route to = route(request.group);
   if (to.shard == nullptr) return turn.out.reply(from, DeleteGroupsResponse{to.error});
   DeferredReply reply{.to = from, .api = DeferredReply::Api::delete_group, .error = ErrorCode::NONE};
-  const auto found = to.shard->groups.find(request.group);
-  if (found == to.shard->groups.end())
+  const std::optional<GroupSummary> found = summary(request.group);
+  if (!found)
     reply.error = ErrorCode::GROUP_ID_NOT_FOUND;
-  else if (found->second.state() != GroupState::empty)
+  else if (found->state != GroupState::empty)
     reply.error = ErrorCode::NON_EMPTY_GROUP;
   const bool writes = reply.error == ErrorCode::NONE;
   if (writes) {
@@ -174,9 +195,13 @@ void GroupCoordinator::on_delete_group(RequestToken from, const DeleteGroupsRequ
     GroupRecords tombstones;
     for (const TopicPartition tp : to.shard->offsets.partitions(request.group))
       tombstones.push_back({OffsetTombstone{request.group, tp}});
-    tombstones.push_back({GroupTombstone{request.group}});
-    write(*to.shard, to.partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
-    to.shard->writes.back().forgotten = {request.group};
+    if (found->type == GroupType::consumer) {
+      delete_consumer_group(to, request.group, std::move(tombstones), turn);
+    } else {
+      tombstones.push_back({GroupTombstone{request.group}});
+      write(*to.shard, to.partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
+      to.shard->writes.back().forgotten = {request.group};
+    }
   }
   answer(*to.shard, std::move(reply), writes, turn);
   arm(turn);
@@ -185,6 +210,9 @@ void GroupCoordinator::on_delete_group(RequestToken from, const DeleteGroupsRequ
 void GroupCoordinator::on_offset_fetch(RequestToken from, const OffsetFetchRequest& request, Turn& turn) {
   const Route to = route(request.group);
   if (to.shard == nullptr) return turn.out.reply(from, OffsetFetchResponse{to.error, {}});
+  if (const ConsumerGroup* consumer = consumer_group(request.group))
+    if (const ErrorCode error = consumer->validate_fetch(request); error != ErrorCode::NONE)
+      return turn.out.reply(from, OffsetFetchResponse{error, {}});
   // The Java client asks for stable offsets (KIP-447): what is written so far is read once it is committed, and what an
   // open transaction holds not before its end.
   DeferredReply reply{.to = from, .api = DeferredReply::Api::offset_fetch, .error = ErrorCode::NONE};

@@ -1,14 +1,38 @@
 // Writes to the offsets topic, and the replies that wait for them (R5.4, R5.11, R5.17, S-15).
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <memory>
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/group/consumer_groups.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/group/group_record_size.hpp"
 
 namespace kafkasim::core {
+
+namespace {
+
+// Adds a tombstone for each expired offset of a group. Returns whether the group has no other offsets.
+// `unused_since` is as in ClassicGroup.
+template <class UnusedSince>
+bool expire_offsets(const GroupOffsets& offsets, GroupId id, Duration retention, UnusedSince unused_since,
+                    GroupRecords& tombstones, Turn& turn) {
+  bool all = !offsets.pending(id);
+  for (const auto& [tp, committed] : offsets.committed(id)) {
+    const std::optional<Instant> since = unused_since(tp.topic, committed.committed_at);
+    const bool expired = since && turn.wall - *since >= retention && !offsets.unstable(id, tp);
+    all = all && expired;
+    if (!expired) continue;
+    turn.out.note(
+        Decided{.decision = Decision::offsets_expired, .partition = tp, .group = id, .limit = nanoseconds(retention)});
+    tombstones.push_back({OffsetTombstone{id, tp}});
+  }
+  return all;
+}
+
+}  // namespace
 
 std::vector<PendingWrite> GroupCoordinator::take_writes() { return std::exchange(writes_, {}); }
 
@@ -86,6 +110,7 @@ void GroupCoordinator::on_write_done(std::uint64_t token, ErrorCode error, Turn&
       else
         ready.push_back(std::move(reply));
     }
+    confirm(shard, token, error, turn);
     apply(shard, partition, write, error, turn);
     for (const DeferredReply& reply : ready) send(reply, turn);
     return arm(turn);
@@ -129,21 +154,12 @@ void GroupCoordinator::apply(GroupShard& shard, std::int32_t partition, const Wr
 /// R5.19: offsets that nobody has needed for offsets.retention.minutes, and Empty groups that have none left.
 void GroupCoordinator::sweep(GroupShard& shard, std::int32_t partition, Turn& turn) {
   shard.sweep_at = later(turn.now, config_.offsets_retention_check_interval);
+  sweep_consumer_groups(shard, partition, turn);
   std::vector<GroupRecord> tombstones;
   std::vector<GroupId> forgotten;
   for (const auto& [id, group] : shard.groups) {
-    bool all = !shard.offsets.pending(id);
-    for (const auto& [tp, committed] : shard.offsets.committed(id)) {
-      const std::optional<Instant> since = group.unused_since(tp.topic, committed.committed_at);
-      const bool expired = since && turn.wall - *since >= config_.offsets_retention && !shard.offsets.unstable(id, tp);
-      all = all && expired;
-      if (!expired) continue;
-      turn.out.note(Decided{.decision = Decision::offsets_expired,
-                            .partition = tp,
-                            .group = id,
-                            .limit = nanoseconds(config_.offsets_retention)});
-      tombstones.push_back({OffsetTombstone{id, tp}});
-    }
+    const auto unused_since = std::bind_front(&ClassicGroup::unused_since, &group);
+    const bool all = expire_offsets(shard.offsets, id, config_.offsets_retention, unused_since, tombstones, turn);
     if (!all || group.state() != GroupState::empty) continue;
     tombstones.push_back({GroupTombstone{id}});
     forgotten.push_back(id);
@@ -151,6 +167,22 @@ void GroupCoordinator::sweep(GroupShard& shard, std::int32_t partition, Turn& tu
   if (tombstones.empty()) return;
   write(shard, partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
   shard.writes.back().forgotten = std::move(forgotten);
+}
+
+// The retention of a consumer group's offset counts from its commit, and not from the time when the group became Empty.
+void GroupCoordinator::sweep_consumer_groups(GroupShard& shard, std::int32_t partition, Turn& turn) {
+  for (const GroupId id : consumer_groups_of(partition)) {
+    const ConsumerGroup& known = *consumer_group(id);
+    const auto unused_since = [&known](TopicId topic, Instant committed) {
+      return known.subscribes(topic) ? std::nullopt : std::optional{committed};
+    };
+    GroupRecords tombstones;
+    if (expire_offsets(shard.offsets, id, config_.offsets_retention, unused_since, tombstones, turn) &&
+        known.size() == 0)
+      delete_consumer_group({partition, &shard, ErrorCode::NONE}, id, std::move(tombstones), turn);
+    else if (!tombstones.empty())
+      write(shard, partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
+  }
 }
 
 void GroupCoordinator::expire_waits(GroupShard& shard, std::int32_t partition, Turn& turn) {

@@ -18,10 +18,13 @@ struct DeadlineKey {
     join,     // end of the join phase, or of one window of the initial delay (R5.7, R5.8)
     sync,     // members that have not sent SyncGroup are removed (R5.10)
     session,  // of `member`; for a pending or new member its special limit (R5.5, R5.14)
+    // In a consumer group, `join` and `sync` are those of the classic member `member` (R5.26).
+    revocation,  // the rebalance timeout of `member` (R5.24)
+    patterns,    // the regular expressions of a consumer group are resolved (R5.30)
   };
   GroupId group;
   Kind kind = Kind::join;
-  MemberId member;  // session only
+  MemberId member;  // "" for a deadline of the whole group
   friend bool operator==(const DeadlineKey&, const DeadlineKey&) = default;
   // Not <=>: strings of LLVM's library 14 have none.
   friend bool operator<(const DeadlineKey& a, const DeadlineKey& b) {

@@ -16,6 +16,14 @@ OffsetFetchResponse fetched(const DeferredReply& reply) {
   return response;
 }
 
+Response prepared_response(const DeferredReply& reply) {
+  if (reply.error == ErrorCode::NONE) return *reply.response;
+  if (std::holds_alternative<SyncGroupResponse>(*reply.response)) return SyncGroupResponse{reply.error, {}};
+  if (std::holds_alternative<JoinGroupResponse>(*reply.response))
+    return JoinGroupResponse{reply.error, {}, {}, {}, {}, {}};
+  return ConsumerGroupHeartbeatResponse{reply.error};
+}
+
 }  // namespace
 
 void send(const DeferredReply& reply, Turn& turn) {
@@ -32,6 +40,8 @@ void send(const DeferredReply& reply, Turn& turn) {
       return turn.out.reply(reply.to, DeleteGroupsResponse{reply.error});
     case DeferredReply::Api::offset_fetch:
       return turn.out.reply(reply.to, fetched(reply));
+    case DeferredReply::Api::prepared:
+      return turn.out.reply(reply.to, prepared_response(reply));
   }
 }
 
@@ -44,6 +54,8 @@ void GroupShard::replay(const GroupRecords& records) {
       offsets.replay(*old);
     } else if (const auto* gone = std::get_if<GroupTombstone>(&record.value)) {
       groups.erase(gone->group);
+    } else if (const auto* consumer = std::get_if<ConsumerGroupRecord>(&record.value)) {
+      if (consumer->deletes_group()) groups.erase(consumer->group);  // its offsets have created an entry
     } else {
       const auto& metadata = std::get<GroupMetadataRecord>(record.value);
       groups.insert_or_assign(metadata.group, ClassicGroup{metadata});
@@ -52,12 +64,12 @@ void GroupShard::replay(const GroupRecords& records) {
 }
 
 Instant GroupShard::next_limit() const {
-  Instant earliest = sweep_at;
+  // All have the same timeout, so the oldest one ends first.
   for (const WriteInFlight& write : writes) {
-    if (!write.timed_out) earliest = std::min(earliest, write.deadline);
-    for (const DeferredReply& reply : write.replies) earliest = std::min(earliest, reply.deadline);
+    if (!write.timed_out) return std::min(sweep_at, write.deadline);
+    if (!write.replies.empty()) return std::min(sweep_at, write.replies.front().deadline);
   }
-  return earliest;
+  return sweep_at;
 }
 
 }  // namespace kafkasim::core

@@ -8,6 +8,7 @@
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/shared_value.hpp"
 #include "core/group/classic/classic_group.hpp"
 #include "core/group/offsets.hpp"
 #include "core/protocol/effects.hpp"
@@ -17,7 +18,15 @@ namespace kafkasim::core {
 
 /// A reply that is ready but waits for the log (S-15).
 struct DeferredReply {
-  enum class Api : std::uint8_t { heartbeat, leave, offset_commit, offset_fetch, txn_offset_commit, delete_group };
+  enum class Api : std::uint8_t {
+    heartbeat,
+    leave,
+    offset_commit,
+    offset_fetch,
+    txn_offset_commit,
+    delete_group,
+    prepared
+  };
   RequestToken to;
   Api api = Api::heartbeat;
   ErrorCode error = ErrorCode::NONE;
@@ -25,9 +34,10 @@ struct DeferredReply {
   std::vector<ErrorCode> members{};                                   // leave only
   Instant deadline = kNever;                                          // offsets.commit.timeout.ms
   bool own = false;                                                   // of the operation that wrote, not of a later one
+  SharedValue<Response> response{};                                   // prepared only: it is sent unless `error` is set
 
   friend bool operator==(const DeferredReply&, const DeferredReply&) = default;
-  FIELDS(to, api, error, offsets, members, deadline, own)
+  FIELDS(to, api, error, offsets, members, deadline, own, response)
 };
 
 /// One write, from hand-over to the broker until it is committed or refused.
@@ -55,7 +65,7 @@ void send(const DeferredReply& reply, Turn& turn);
 struct GroupShard {
   LeaderEpoch epoch;
   bool loading = true;
-  std::map<GroupId, ClassicGroup> groups;
+  std::map<GroupId, ClassicGroup> groups;  // the consumer groups are in ConsumerGroups
   GroupOffsets offsets;
   std::vector<WriteInFlight> writes;  // oldest first
   Instant sweep_at = kNever;          // when old offsets and empty groups are looked for next

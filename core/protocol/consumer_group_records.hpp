@@ -128,6 +128,10 @@ struct ConsumerGroupRecord {
   bool is_tombstone() const {
     return std::visit([](const auto& shared) { return !shared; }, value);
   }
+  /// The tombstone of the group epoch is the last record of a group.
+  bool deletes_group() const {
+    return std::holds_alternative<SharedValue<ConsumerGroupEpoch>>(value) && is_tombstone();
+  }
   friend bool operator==(const ConsumerGroupRecord&, const ConsumerGroupRecord&) = default;
   FIELDS(group, name, value)
 };

@@ -94,6 +94,7 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::group_upgraded, "group_upgraded"},
     {Decision::group_downgraded, "group_downgraded"},
     {Decision::migration_refused, "migration_refused", "group.consumer.migration.policy"},
+    {Decision::upgrade_failed, "upgrade_failed"},
 };
 
 constexpr bool rows_follow_decisions() {

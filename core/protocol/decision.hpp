@@ -110,6 +110,7 @@ enum class Decision : std::uint8_t {
   group_upgraded,               // member, observed: the number of classic members; it is a consumer group now
   group_downgraded,             // observed: the number of members; it is a classic group now
   migration_refused,            // member: its protocol differs from the group's type
+  upgrade_failed,               // member, error: it joined during the first rebalance of a classic group
 
   count,  // not a decision: the number of enumerators above
 };

@@ -3,3 +3,4 @@
 
 #include "core/base/boxed.hpp"
 #include "core/client/consumer/network_thread.hpp"
+#include "core/group/consumer_groups.hpp"

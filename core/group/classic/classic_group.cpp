@@ -48,6 +48,31 @@ ClassicGroup::ClassicGroup(const GroupMetadataRecord& record)
   state_ = members_.empty() ? GroupState::empty : GroupState::stable;
 }
 
+ClassicGroup::ClassicGroup(GroupId id, Generation generation, std::vector<GroupMember> members, Instant wall)
+    : id_{id},
+      state_{GroupState::stable},
+      generation_{generation},
+      leader_{members.at(0).id},
+      protocol_type_{"consumer"},
+      state_since_{wall} {
+  for (GroupMember& member : members) {
+    if (member.is_static()) static_members_[member.instance_id] = member.id;
+    next_member_ = std::max(next_member_, number_of(member.id) + 1);
+    members_.emplace(MemberId{member.id}, std::move(member));
+  }
+  protocol_ = select_protocol();
+}
+
+GroupStateChanged ClassicGroup::on_downgraded(RebalanceReason reason, GroupStep& step) {
+  for (const auto& [id, member] : members_) restart_session(member, step);
+  if (reason != RebalanceReason::none) {
+    reason_ = reason;
+    previous_ = std::exchange(state_, GroupState::preparing_rebalance);
+    complete_join_if_all_here(step);
+  }
+  return {id_, generation_, state_, reason_, static_cast<std::int32_t>(members_.size()), protocol_};
+}
+
 void ClassicGroup::on_loaded(GroupStep& step) {
   for (const auto& [id, member] : members_) restart_session(member, step);
   // Its limit may have been lowered: whoever comes back last is turned away.
@@ -59,15 +84,17 @@ void ClassicGroup::on_loaded(GroupStep& step) {
   prepare_rebalance(RebalanceReason::none, step);
 }
 
-void ClassicGroup::on_unloaded(GroupStep& step) {
+void ClassicGroup::on_unloaded(GroupStep& step) { answer_parked(ErrorCode::NOT_COORDINATOR, step); }
+
+void ClassicGroup::answer_parked(ErrorCode error, GroupStep& step) {
   for (auto& [id, member] : members_) {
     if (member.join.waiting) {
       JoinGroupResponse response;
-      response.error = ErrorCode::NOT_COORDINATOR;
+      response.error = error;
       response.member_id = id;
       answer_join(member, std::move(response), step);
     }
-    answer_sync(member, ErrorCode::NOT_COORDINATOR, step);
+    answer_sync(member, error, step);
   }
 }
 
@@ -133,6 +160,9 @@ void ClassicGroup::on_deadline(const DeadlineKey& key, GroupStep& step) {
       return expire_pending_sync(step);
     case DeadlineKey::Kind::session:
       return expire_session(key.member, step);
+    case DeadlineKey::Kind::revocation:
+    case DeadlineKey::Kind::patterns:
+      INVARIANT(false, "the deadlines of a consumer group end with its conversion");
   }
 }
 

@@ -86,10 +86,16 @@ class ClassicGroup {
   explicit ClassicGroup(GroupId id = {}) : id_{id} {}
   /// As it was last written to the log: Empty, or Stable in the written generation (R5.2).
   explicit ClassicGroup(const GroupMetadataRecord& record);
+  /// A Stable group of the members that remain of a consumer group (R5.26).
+  ClassicGroup(GroupId id, Generation generation, std::vector<GroupMember> members, Instant wall);
+  /// Starts the session timers of that group, and a rebalance unless `reason` is none. Returns the note of its state,
+  /// which the caller reports when the log has accepted the conversion.
+  GroupStateChanged on_downgraded(RebalanceReason reason, GroupStep& step);
   /// Fresh session timers after a load (R5.2); a group above group.max.size rebalances.
   void on_loaded(GroupStep& step);
   /// The coordinator moved away: parked requests are answered NOT_COORDINATOR.
   void on_unloaded(GroupStep& step);
+  void answer_parked(ErrorCode error, GroupStep& step);
 
   /// Answered here or parked.
   void join(RequestToken from, JoinGroupRequest&& request, GroupStep& step);
@@ -116,6 +122,8 @@ class ClassicGroup {
   Generation generation() const { return generation_; }
   /// The chosen assignor; "" before the first generation and when Empty.
   const std::string& protocol() const { return protocol_; }
+  const std::string& protocol_type() const { return protocol_type_; }
+  GroupMetadataRecord record() const;
   /// "" = none.
   const MemberId& leader() const { return leader_; }
   const std::map<MemberId, GroupMember>& members() const { return members_; }
@@ -173,7 +181,6 @@ class ClassicGroup {
   void answer_join(GroupMember& member, JoinGroupResponse&& response, GroupStep& step);
   void synced(const MemberId& member, GroupStep& step);
   JoinGroupResponse current_generation(const GroupMember& member) const;
-  GroupMetadataRecord record() const;
 
   GroupId id_;
   GroupState state_ = GroupState::empty;
