@@ -20,7 +20,7 @@ struct DeadlineKey {
     session,  // of `member`; for a pending or new member its special limit (R5.5, R5.14)
     // In a consumer group, `join` and `sync` are those of the classic member `member` (R5.26).
     revocation,  // the rebalance timeout of `member` (R5.24)
-    patterns,    // the regular expressions of a consumer group are resolved (R5.30)
+    patterns,    // the regular expressions of a consumer group are resolved (R5.53)
   };
   GroupId group;
   Kind kind = Kind::join;

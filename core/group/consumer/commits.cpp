@@ -1,4 +1,4 @@
-// Which offset commits and offset fetches a consumer group accepts (R5.29).
+// Which offset commits and offset fetches a consumer group accepts (R5.52).
 #include <algorithm>
 
 #include "core/group/consumer/consumer_group.hpp"

@@ -1,4 +1,4 @@
-// One group of the consumer protocol: the coordinator's state machine (KIP-848, R5.20-R5.30).
+// One group of the consumer protocol: the coordinator's state machine (KIP-848, R5.20-R5.26).
 //
 // An operation changes the group only by applying the records that it writes. A new coordinator applies the same
 // records, and a refused write is reverted by applying the previous values. An operation that fails changes nothing.
@@ -75,7 +75,7 @@ class ConsumerGroup {
   /// Returns an error for each member. An operator can also remove members of the consumer protocol this way.
   std::vector<ErrorCode> leave(const std::vector<LeaveGroupRequest::Member>& leaving, ConsumerStep& step);
 
-  // Offsets (R5.29).
+  // Offsets (R5.52).
   ErrorCode validate_commit(const OffsetCommitRequest& request) const;
   ErrorCode validate_commit(const TxnOffsetCommitRequest& request) const;
   ErrorCode validate_fetch(const OffsetFetchRequest& request) const;

@@ -146,7 +146,7 @@ ConsumerGroupHeartbeatResponse ConsumerGroup::leave(const ConsumerGroupHeartbeat
   return {ErrorCode::NONE, id, kStaticLeaveEpoch};
 }
 
-// A new process of a static member gets the target and the partitions of the previous one (R5.28).
+// A new process of a static member gets the target and the partitions of the previous one (R5.51).
 void ConsumerGroup::replace(const MemberId& old_id, const MemberId& id, const std::string& client, ConsumerStep& step) {
   Decided replaced = decided(Decision::member_replaced, old_id);
   replaced.other = client;

@@ -1,4 +1,4 @@
-// Subscriptions by regular expression. A heartbeat starts their resolution, which completes on another thread (R5.30).
+// Subscriptions by regular expression. A heartbeat starts their resolution, which completes on another thread (R5.53).
 #include <algorithm>
 #include <utility>
 

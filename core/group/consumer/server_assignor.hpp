@@ -1,4 +1,4 @@
-// The server-side assignors `uniform` and `range`, which compute the target assignment of a consumer group (R5.27).
+// The server-side assignors `uniform` and `range`, which compute the target assignment of a consumer group (R5.50).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The uniform assignor for members with different subscriptions. It keeps the previous target, gives each new partition
-// to the subscriber with the fewest partitions, and then balances the subscribers of one topic at a time (R5.27).
+// to the subscriber with the fewest partitions, and then balances the subscribers of one topic at a time (R5.50).
 #include <algorithm>
 #include <iterator>
 #include <set>
