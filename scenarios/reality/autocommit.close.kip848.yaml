@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a consumer with the consumer protocol commits its exact position when it closes
 about: |
   close() commits, calls onPartitionsRevoked and then leaves the group. The next member starts at the record at which

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: after a crash, the records since the last automatic commit are redelivered
 about: |
   The member commits every 5 s inside poll() and crashes at a random time. Its session of 6 s expires. A new member

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a consumer with the consumer protocol commits automatically only when the application polls
 about: |
   The application does not poll for 14 s, which is below max.poll.interval.ms. Heartbeats continue, but there is no

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a consumer with the consumer protocol commits automatically every 5 s
 about: |
   The timer starts with the assignment, and the first poll after it expires commits the position of the earlier polls.

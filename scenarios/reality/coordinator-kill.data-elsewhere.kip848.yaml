@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a crash of the coordinator blocks commitSync() but not a member that commits automatically
 about: |
   The topic is on the two other brokers, and fetching needs no coordinator. commitSync() blocks until the controller has

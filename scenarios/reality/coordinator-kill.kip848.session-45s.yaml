@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a group survives a crash of its coordinator without a callback, but stalls for 9 s
 about: |
   Another broker loads the group after the crashed one is fenced. commitSync() blocks until then. Delivery stops on all

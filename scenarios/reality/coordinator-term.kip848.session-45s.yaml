@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a controlled shutdown of the coordinator costs a group 1 to 2 s and no callback
 about: |
   The broker moves its leaderships before it stops, and the next leader of the offsets partition loads the group.

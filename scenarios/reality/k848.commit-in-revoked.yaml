@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a commit inside onPartitionsRevoked is accepted, so a join redelivers nothing
 about: |
   The member still owns the partitions during the callback, and the coordinator accepts its member epoch. Nothing else

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: members learn of new partitions from the coordinator, in a heartbeat response
 about: |
   The first heartbeat after the change raises the group epoch and computes the target assignment. Each member gets its

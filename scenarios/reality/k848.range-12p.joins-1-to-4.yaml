@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: with the range assignor, a join also moves partitions between the old members
 about: |
   The assignor gives contiguous ranges to the members in the order of their random ids. If the new member is first or

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: with the range assignor, a leave also moves partitions between the remaining members
 about: |
   One of four members closes. That raises the group epoch at once. The next heartbeat of any member computes the target

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a member that exceeds max.poll.interval.ms leaves when its next heartbeat is due
 about: |
   The limit is 8 s, and the application sleeps for 15 s. The network thread wakes every 5 s, so the member leaves 8 to

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: the coordinator removes a member whose onPartitionsRevoked exceeds max.poll.interval.ms
 about: |
   The coordinator tells member 1 to revoke one partition and removes the member exactly 8 s later. Member 2 gets both

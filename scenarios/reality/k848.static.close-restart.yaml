@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a static member that closes and restarts gets its partitions back at once
 about: |
   close() sends a heartbeat with epoch -2, and the coordinator keeps the member and its partitions. A new process with

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a crashed static member cannot be replaced before its session expires
 about: |
   One poll() of the new process throws UnreleasedInstanceIdException. Its later polls return no records, and it never

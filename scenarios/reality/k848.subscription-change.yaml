@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a changed subscription is sent with the next regular heartbeat and raises the group epoch
 about: |
   Both members add a topic with 4 partitions. The coordinator learns of each change 0 to 5 s later, so the first member

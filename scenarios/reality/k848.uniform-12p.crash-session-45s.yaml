@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a crashed member keeps its partitions until its session expires, and the others never pause
 about: |
   One of three members crashes. The session of 45 s counts from its last heartbeat, so it expires 40 to 45 s after the

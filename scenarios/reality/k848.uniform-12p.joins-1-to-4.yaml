@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a join pauses only the partitions that move, and completes with the new member's second heartbeat
 about: |
   The join raises the group epoch and computes the target assignment. Each old member learns of it with its next

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a session of 10 s expires 5 to 10 s after a crash
 about: |
   One of three members crashes. The session counts from its last heartbeat, and heartbeats are 5 s apart. Each remaining

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: after a member closes, each new owner takes over with its own next heartbeat
 about: |
   Four members own 2, 2, 1 and 1 partitions, and member 2 closes. That raises the group epoch at once. The next

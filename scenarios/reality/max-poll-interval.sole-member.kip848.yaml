@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a commit after max.poll.interval.ms is accepted if the group is empty
 about: |
   The limit is 8 s, and the application sleeps for 13 s. A member that knows that it has left commits without an epoch,

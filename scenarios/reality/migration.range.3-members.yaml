@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a group migrates to the consumer protocol and back, one restart at a time
 about: |
   The first member with the consumer protocol converts the group, and the last one to leave converts it back. The

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: slow poll loops make a rebalance slower in every protocol
 about: |
   The polls are 2 s apart. Each step that needs the application thread waits for the next poll: a cooperative join has

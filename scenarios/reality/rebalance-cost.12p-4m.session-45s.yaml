@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a crash costs about the session timeout in every protocol, but the cost of a join differs
 about: |
   A crash pauses the 3 partitions of the crashed member, and the eager range assignor also pauses the other 9 briefly. A

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: a removed member can commit to its empty group once it knows that it was removed
 about: |
   The member is frozen for 12 s, and its session of 6 s expires. Its first commit fails if it is sent with the old

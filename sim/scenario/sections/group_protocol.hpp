@@ -5,8 +5,8 @@
 
 namespace kafkasim::sim {
 
-/// Reports the settings in `user` that the protocol in `config` does not allow. A member that changes the protocol does
-/// not inherit such settings, so only those of this one map are checked.
+/// Reports the settings in `user` that the protocol in `config` does not allow (C-70). A member that changes the
+/// protocol does not inherit such settings, so only those of this one map are checked.
 void check_group_protocol(Context& context, const UserSettings& user, const ConsumerConfig& config);
 
 /// Checks the settings that the coordinator keeps for a whole group, such as consumer.session.timeout.ms, against the
