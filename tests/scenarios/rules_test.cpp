@@ -14,10 +14,11 @@ using namespace kafkasim::sim;
 TEST_CASE("groups, transactions and logs keep Kafka's rules") {
   std::vector<std::filesystem::path> files;
   const std::filesystem::path rules{KAFKASIM_SOURCE_DIR "/tests/scenarios/rules"};
-  for (const auto& file : std::filesystem::directory_iterator{rules}) files.push_back(file.path());
+  for (const auto& file : std::filesystem::recursive_directory_iterator{rules})
+    if (file.is_regular_file()) files.push_back(file.path());
   std::sort(files.begin(), files.end());
   REQUIRE(files.size() > 30);
-  for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.filename().string()) {
+  for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.lexically_relative(rules).string()) {
       const Loaded loaded = load_scenario_file(file.string(), {});
       for (const Diagnostic& diagnostic : loaded.diagnostics) CHECK(diagnostic.message == "");
       REQUIRE_FALSE(loaded.scenarios.empty());
