@@ -1,10 +1,12 @@
 # The broker process: it dispatches requests, hosts replicas and coordinators, and talks to the controller.
 kafkasim_module(broker HOT PCH effects
-  DEPENDS network replication group transaction
+  DEPENDS network replication group transaction share
   SOURCES alter_partition_manager.cpp broker.cpp broker_metadata.cpp broker_transactions.cpp controller_channel.cpp
     coordinator_host.cpp fetcher/fetcher_manager.cpp fetcher/fetcher_responses.cpp fetcher/fetcher_thread.cpp
     forwarder.cpp life_cycle.cpp metadata_observer.cpp replica/partition_table.cpp replica/replica_cleaning.cpp
     replica/replica_delete.cpp replica/replica_dirs.cpp replica/replica_fetch.cpp replica/replica_flush.cpp
     replica/replica_follow.cpp replica/replica_manager.cpp replica/replica_markers.cpp replica/replica_produce.cpp
     replica/replica_retention.cpp replica/replica_selector.cpp transaction/broker_sender.cpp
-    transaction/marker_sender.cpp transaction/producer_id_manager.cpp transaction/transaction_verifier.cpp)
+    transaction/marker_sender.cpp transaction/producer_id_manager.cpp transaction/transaction_verifier.cpp
+  SOURCES share/share_coordinator.cpp share/share_group_coordinator.cpp share/share_host.cpp
+    share/share_partition_manager.cpp share/share_requests.cpp share/share_views.cpp share/state_persister.cpp)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/broker/share/share_host.hpp"
 
 namespace kafkasim::core {
 
@@ -36,12 +37,17 @@ Broker::Broker(BrokerId id, const BrokerConfig& config, CataloguePtr catalogue, 
       transaction_version_{config.transaction_version},
       verifies_{config.transaction_partition_verification_enable},
       formed_{formed} {
+  if (catalogue->share_state_topic.known()) shares_.emplace(*catalogue, config.share);
   if (!formed) return;
   const BrokerRegistration* self = image().broker(id);
   INVARIANT(self != nullptr, "a formed broker is registered in its image");
   INVARIANT(!self->fenced, "a formed broker is unfenced");
   life_cycle_.form(self->epoch);
   replicas_.alter_partition().set_epoch(self->epoch);
+}
+
+void Broker::set_share_group_config(GroupId group, const ShareGroupConfig& config) {
+  shares_->set_group_config(group, config);
 }
 
 void Broker::on_start(Turn& turn) {
@@ -106,6 +112,8 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
   } else if (api_handler(request) == ApiHandler::coordinator) {
     ProducerIds ids{*this};
     coordinators_.on_request(from, std::move(request), image(), ids, turn);
+  } else if (api_handler(request) == ApiHandler::share && shares_) {
+    shares_->on_request(from, request, replicas_, turn);
   } else {
     fail_unhandled(request, "Broker::on_request");
   }
@@ -116,6 +124,9 @@ void Broker::on_connection_closed(std::uint32_t connection, Turn& turn) {
   if (terminated_) return;
   replicas_.on_connection_closed(connection, turn);
   forwarder_.on_connection_closed(connection);
+  if (!shares_) return;
+  shares_->on_connection_closed(connection, replicas_, turn);
+  settle(turn);
 }
 
 void Broker::on_connected(ChannelId channel, Turn& turn) {
@@ -128,6 +139,7 @@ void Broker::on_connected(ChannelId channel, Turn& turn) {
   if (forwarder_.owns(channel)) forwarder_.on_connected(channel, turn);
   if (coordinators_.owns(channel)) coordinators_.on_connected(channel, turn);
   if (verifier_.owns(channel)) verifier_.on_connected(channel, turn);
+  if (shares_ && shares_->persister().owns(channel)) shares_->persister().on_connected(channel, turn);
   if (replicas_.alter_partition().owns(channel)) replicas_.alter_partition().on_connected(channel, turn);
   settle(turn);
 }
@@ -142,6 +154,7 @@ void Broker::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
   if (forwarder_.owns(channel)) forwarder_.on_disconnected(channel, refused, turn);
   if (coordinators_.owns(channel)) coordinators_.on_disconnected(channel, refused, turn);
   if (verifier_.owns(channel)) verifier_.on_disconnected(channel, refused, turn);
+  if (shares_ && shares_->persister().owns(channel)) shares_->persister().on_disconnected(channel, refused, turn);
   if (replicas_.alter_partition().owns(channel)) replicas_.alter_partition().on_disconnected(channel, refused, turn);
   settle(turn);
 }
@@ -164,6 +177,8 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
     coordinators_.on_response(channel, correlation, response, turn);
   } else if (verifier_.owns(channel)) {
     verifier_.on_response(channel, correlation, std::get_if<AddPartitionsToTxnResponse>(&response), turn);
+  } else if (shares_ && shares_->persister().owns(channel)) {
+    shares_->persister().on_response(channel, correlation, std::move(response), turn);
   } else {
     replicas_.on_alter_response(channel, correlation, std::get<AlterPartitionResponse>(std::move(response)), turn);
   }
@@ -189,6 +204,8 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
   } else if (key.kind == TimerKind::group || key.kind == TimerKind::transaction) {
     ProducerIds ids{*this};
     coordinators_.on_timer(key, replicas_, ids, turn);
+  } else if (key.kind == TimerKind::share) {
+    shares_->on_timer(key, replicas_, turn);
   } else if (key == kLoadTimer) {
     load_time_over_ = true;
     publish_first(turn);
@@ -230,6 +247,8 @@ void Broker::settle_dirs(Turn& turn) {
   if (!gone.empty()) {
     fetchers_.remove(gone, turn);
     coordinators_.resign(gone, turn);
+    if (shares_)
+      for (const TopicPartition tp : gone) shares_->resign(tp, *catalogue_);
     life_cycle_.set_offline_replicas(replicas_.offline_replicas(), turn);
   }
   if (!replicas_.must_halt() || terminated_) return;
@@ -237,9 +256,21 @@ void Broker::settle_dirs(Turn& turn) {
   turn.out.add(Halt{});
 }
 
+// The coordinators and share groups use the same logs, so a write of one can give work to the other.
+void Broker::settle_shares(Turn& turn) {
+  for (bool repeat = true; repeat && !terminated_;) {
+    settle_coordinators(turn);
+    shares_->settle(replicas_, turn);
+    repeat = replicas_.has_touched() || !replicas_.sound();
+    if (!replicas_.sound()) settle_dirs(turn);
+  }
+}
+
 // What any step may have made due in another room.
 void Broker::settle(Turn& turn) {
   if (!replicas_.sound()) settle_dirs(turn);
+  if (terminated_) return;
+  if (shares_) settle_shares(turn);
   if (terminated_) return;
   while (replicas_.has_touched() || !coordinators_.at_rest() || !verifier_.settled()) {
     settle_coordinators(turn);

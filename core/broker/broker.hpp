@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/rules.hpp"
 #include "core/base/special_members.hpp"
@@ -23,6 +24,8 @@
 #include "core/protocol/effects.hpp"
 
 namespace kafkasim::core {
+
+class ShareHost;  // share/share_host.hpp
 
 /// A copyable value, driven by its host. It begins to serve when the controller has unfenced it, and ends with
 /// Terminate; after that it ignores everything and only take_disk() is of use.
@@ -83,6 +86,8 @@ class Broker {
   const TransactionCoordinator& transactions() const { return coordinators_.transactions(); }
   /// Grows whenever something may have changed at its coordinators.
   std::uint64_t coordinated() const { return coordinator().version() + transactions().version(); }
+  /// Null unless the scenario has share groups. share/share_views.hpp has the views.
+  const ShareHost* shares() const { return shares_.get(); }
   const FetcherManager& fetchers() const { return fetchers_; }
   const ReplicaManager& replicas() const { return replicas_; }
   /// The log directory: replicas not loaded yet, checkpoints.
@@ -96,7 +101,7 @@ class Broker {
   friend bool operator==(const Broker&, const Broker&) = default;
   FIELDS(id_, file_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_, coordinators_, verifier_,
          transaction_version_, verifies_, heartbeat_phase_, recovery_time_, formed_, caught_up_, load_time_over_,
-         published_, terminated_)
+         published_, terminated_, shares_)
   NOT_STATE(catalogue_)
 
  private:
@@ -122,6 +127,7 @@ class Broker {
   void settle_coordinators(Turn& turn);
   void settle(Turn& turn);
   void settle_dirs(Turn& turn);
+  void settle_shares(Turn& turn);
 
   BrokerId id_;
   CataloguePtr catalogue_;
@@ -134,6 +140,7 @@ class Broker {
   Forwarder forwarder_;
   CoordinatorHost coordinators_;
   TransactionVerifier verifier_;
+  Boxed<ShareHost> shares_;
   std::int32_t transaction_version_ = 0;
   bool verifies_ = true;  // transaction.partition.verification.enable
   std::optional<Duration> heartbeat_phase_;

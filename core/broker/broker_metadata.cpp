@@ -5,6 +5,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/broker/broker.hpp"
+#include "core/broker/share/share_host.hpp"
 
 namespace kafkasim::core {
 
@@ -75,6 +76,7 @@ void Broker::publish(const std::vector<TopicPartition>& changed, bool long_ago, 
   FetcherTurn in = with_fetchers(turn);
   fetchers_.apply(transitions, life_cycle_.state() == BrokerLifecycle::State::pending_shutdown, in);
   coordinators_.apply(transitions, long_ago, replicas_, turn);
+  if (shares_) shares_->apply(transitions, long_ago, replicas_, turn);
 }
 
 MetadataResponse Broker::metadata(const MetadataRequest& request) const {

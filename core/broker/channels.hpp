@@ -18,6 +18,7 @@ enum class ControllerLink : std::int32_t {
 inline constexpr ChannelId kControllerChannels = 200'000;
 inline constexpr ChannelId kMarkerChannels = 260'000;        // to the leaders of transactions' partitions
 inline constexpr ChannelId kVerificationChannels = 270'000;  // to transaction coordinators
+inline constexpr ChannelId kShareStateChannels = 280'000;    // to share coordinators
 inline constexpr ChannelId kFetcherChannels = 300'000;
 
 /// The index of TimerKind::transaction. The first three are the coordinator's and its log's, as of TimerKind::group.
@@ -30,6 +31,9 @@ enum class TransactionTimer : std::int32_t {
   verification,    // a first batch asks its coordinator again
   verification_network,
 };
+
+inline constexpr TimerKey kShareTimer{TimerKind::share, 0};         // all deadlines of ShareHost
+inline constexpr TimerKey kShareNetworkTimer{TimerKind::share, 1};  // its connections
 
 /// num.replica.fetchers is at most this here: it bounds the numbers of timers and channels.
 inline constexpr std::int32_t kMaxFetchers = 64;

@@ -11,9 +11,8 @@ namespace kafkasim::core {
 namespace {
 
 // As TransactionTimer has them.
-constexpr std::int32_t kLogLoaded = 1;                // a load is done
-constexpr std::int32_t kWriteExpired = 2;             // a write has waited long enough
-constexpr std::int64_t kLoadNanosecondsPerByte = 10;  // 100 MB/s: R5.3, a guess
+constexpr std::int32_t kLogLoaded = 1;     // a load is done
+constexpr std::int32_t kWriteExpired = 2;  // a write has waited long enough
 
 std::int32_t records_in(const RecordContents& contents) {
   if (std::holds_alternative<TransactionMarker>(contents)) return 1;
@@ -101,7 +100,7 @@ void CoordinatorHost::apply(Hosted<Coordinator>& hosted, const std::vector<Repli
     if (change.leader_epoch_grew) {
       hosted.coordinator.on_elected(number, partition.leader_epoch(), turn);
       if (!hosted.coordinator.loading(number)) continue;  // re-elected: everything is in memory
-      const Duration cost{at_once ? 0 : partition.log().size_bytes() * kLoadNanosecondsPerByte};
+      const Duration cost = at_once ? Duration::zero() : load_time(partition.log().size_bytes());
       hosted.log.begin_load(number, partition.leader_epoch(), later(turn.now, cost));
     }
   }

@@ -10,4 +10,5 @@ kafkasim_module(client HOT PCH effects
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp
     producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp
   SOURCES consumer/consumer_heartbeats.cpp consumer/consumer_membership.cpp consumer/network_thread.cpp
-    consumer/network_thread_commits.cpp)
+    consumer/network_thread_commits.cpp
+  SOURCES share/client.cpp share/held_records.cpp share/membership.cpp share/sessions.cpp share_consumer.cpp)

@@ -14,6 +14,9 @@
 
 namespace kafkasim::core {
 
+/// The time that a coordinator needs to read a log of that size. The rate of 100 MB/s is an estimate (R5.3).
+constexpr Duration load_time(std::int64_t bytes) { return Duration{bytes * 10}; }
+
 /// Keeps only times and order. Its owner reads the log, appends to it and calls the coordinator. There is one for each
 /// internal topic. The parameters `partition` are partition numbers in that topic.
 class CoordinatorLog {

@@ -87,8 +87,9 @@ struct ShareGroupRecord {
   Instant assigned_at = Instant::min();           // the wall time of the latest target assignment
   std::map<TopicId, std::int32_t> subscribed{};   // the subscribed topics as of `epoch`
   std::map<TopicId, std::int32_t> initialized{};  // the partitions that the share coordinator has a state for
+  bool newly_initialized = false;  // `initialized` has grown, and the epoch has not been raised for that yet
   friend bool operator==(const ShareGroupRecord&, const ShareGroupRecord&) = default;
-  FIELDS(group, epoch, assignment_epoch, assigned_at, subscribed, initialized)
+  FIELDS(group, epoch, assignment_epoch, assigned_at, subscribed, initialized, newly_initialized)
 };
 
 using ShareRecord = std::variant<ShareGroupRecord, ShareMemberRecord, ShareStateRecord>;

@@ -10,8 +10,7 @@ namespace kafkasim::core {
 void ReplicaManager::on_delete_records(RequestToken from, const DeleteRecordsRequest& request, Turn& turn) {
   const TopicPartition tp = request.partition;
   const auto reject = [&](ErrorCode error) { turn.out.reply(from, DeleteRecordsResponse{error, {}}); };
-  if (tp.topic == catalogue_->offsets_topic || tp.topic == catalogue_->transactions_topic)
-    return reject(ErrorCode::INVALID_TOPIC_EXCEPTION);
+  if (catalogue_->is_internal(tp.topic)) return reject(ErrorCode::INVALID_TOPIC_EXCEPTION);
   Partition* partition = find(tp);
   if (partition == nullptr) return reject(missing(tp));
   const Offset before = partition->log().log_start();
@@ -33,6 +32,13 @@ void ReplicaManager::on_delete_records(RequestToken from, const DeleteRecordsReq
     answer_delete(parked, turn);
   else
     deletes_.park(std::move(parked), turn);
+}
+
+void ReplicaManager::prune(TopicPartition tp, Offset before, Turn& turn) {
+  Partition* const partition = find(tp);
+  if (partition == nullptr) return;
+  disturb(tp, turn);
+  if (partition->delete_records(before).error == ErrorCode::NONE) arm_retention(true, turn);
 }
 
 void ReplicaManager::recheck_deletes(TopicPartition tp, Turn& turn) {

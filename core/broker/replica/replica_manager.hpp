@@ -103,6 +103,14 @@ class ReplicaManager {
   /// Partitions of the coordinators' topics whose high watermark or leadership moved since the last call.
   std::vector<TopicPartition> take_touched() { return std::exchange(touched_, {}); }
   bool has_touched() const { return !touched_.empty(); }
+  /// The same for the partitions of all topics, but only if the scenario has share groups.
+  std::vector<TopicPartition> take_advanced() { return std::exchange(advanced_, {}); }
+  bool has_advanced() const { return !advanced_.empty(); }
+  /// Advances the log start offset of a partition that this broker leads, without waiting for the followers.
+  void prune(TopicPartition tp, Offset before, Turn& turn);
+  /// The error for a partition that has no replica here.
+  ErrorCode missing(TopicPartition tp) const;
+  CurrentLeader leader_hint(TopicPartition tp) const;
 
   // --- log directories: replica_dirs.cpp ---------------------------------------------------------------------------
 
@@ -146,7 +154,8 @@ class ReplicaManager {
 
   friend bool operator==(const ReplicaManager&, const ReplicaManager&) = default;
   FIELDS(self_, config_, rules_, disk_, partitions_, produces_, fetches_, sessions_, unrest_, deletes_, alter_,
-         touched_, next_marker_, closed_cleanly_, went_offline_, retention_armed_, started_, flushed_at_, cleaner_)
+         touched_, advanced_, next_marker_, closed_cleanly_, went_offline_, retention_armed_, started_, flushed_at_,
+         cleaner_)
   NOT_STATE(catalogue_)
 
  private:
@@ -155,8 +164,6 @@ class ReplicaManager {
   Partition& hosted(TopicPartition tp, const Turn& turn);
   void remove(TopicPartition tp, Turn& turn);
   void recheck_all(TopicPartition tp, Turn& turn);
-  ErrorCode missing(TopicPartition tp) const;
-  CurrentLeader leader_hint(TopicPartition tp) const;
   ReplicaSettings settings(TopicId topic) const;
   /// What the topic says, and this broker's own defaults for the rest.
   TopicConfig topic_config(TopicId topic) const;
@@ -246,7 +253,7 @@ class ReplicaManager {
   std::uint64_t unrest_ = 0;
   Purgatory<ParkedDelete> deletes_{TimerKind::delete_purgatory};
   AlterPartitionManager alter_;
-  std::vector<TopicPartition> touched_;
+  std::vector<TopicPartition> touched_, advanced_;
   std::uint32_t next_marker_ = 0;  // names those that this broker has written
   std::optional<BrokerEpoch> closed_cleanly_;
   std::vector<TopicPartition> went_offline_;

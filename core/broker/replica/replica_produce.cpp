@@ -37,7 +37,7 @@ void ReplicaManager::on_produce(RequestToken from, ProduceRequest&& request, Tur
   for (std::size_t i = 0; i < request.partitions.size(); ++i) {
     const Verified said = i < verified.size() ? verified[i] : Verified{};
     const TopicPartition to = request.partitions[i].partition;
-    const bool internal = to.topic == catalogue_->offsets_topic || to.topic == catalogue_->transactions_topic;
+    const bool internal = catalogue_->is_internal(to.topic);
     if (internal || said.error != ErrorCode::NONE) {
       if (!internal && said.guard != 0)
         turn.out.note(Decided{.decision = Decision::transaction_not_verified,
@@ -157,6 +157,7 @@ void ReplicaManager::on_high_watermark(Partition& partition, Turn& turn) {
   const TopicPartition tp = partition.topic_partition();
   if (partition.is_leader()) turn.out.note(HighWatermarkMoved{tp, partition.high_watermark()});
   if (tp.topic == catalogue_->offsets_topic || tp.topic == catalogue_->transactions_topic) touched_.push_back(tp);
+  if (catalogue_->share_state_topic.known()) advanced_.push_back(tp);
   recheck_produces(tp, turn);
   recheck_fetches(tp, turn);
 }

@@ -44,7 +44,7 @@ void ReplicaManager::arm_retention(bool formed, Turn& turn) {
 
 void ReplicaManager::note_roll(const Partition& partition, Decision roll, Turn& turn) const {
   const TopicPartition tp = partition.topic_partition();
-  if (tp.topic == catalogue_->offsets_topic || tp.topic == catalogue_->transactions_topic) return;
+  if (catalogue_->is_internal(tp.topic)) return;
   const Log& log = partition.log();
   const Duration limit = roll == Decision::rolled_by_age ? log.config().segment_ms : log.config().max_compaction_lag;
   turn.out.note(decided_on(tp, {roll, nanoseconds(limit), log.segments().back().base.value()}));
