@@ -80,17 +80,17 @@ ShareGroup::Change ShareGroup::heartbeat(const ShareGroupHeartbeatRequest& reque
 void ShareGroup::assign(const std::string& member_id, ShareMember& member, ShareRecords& records) const {
   std::map<std::string, const ShareMember*> by_id{{member_id, &member}};
   for (const auto& [id, other] : members_) by_id.emplace(id, &other);
-  std::vector<const ShareMember*> all;
-  all.reserve(by_id.size());
-  for (const auto& [id, one] : by_id) all.push_back(one);
-  std::vector<std::vector<TopicPartition>> targets = assign_simple(all, record_.initialized);
+  std::vector<const ShareMember*> members;
+  members.reserve(by_id.size());
+  for (const auto& [id, listed] : by_id) members.push_back(listed);
+  std::vector<std::vector<TopicPartition>> targets = assign_simple(members, record_.initialized);
   auto next = targets.begin();
-  for (const auto& [id, one] : by_id) {
+  for (const auto& [id, listed] : by_id) {
     std::vector<TopicPartition>& target = *next++;
     if (id == member_id) {
       member.target = std::move(target);
-    } else if (target != one->target) {
-      ShareMember changed = *one;
+    } else if (target != listed->target) {
+      ShareMember changed = *listed;
       changed.target = std::move(target);
       records.emplace_back(ShareMemberRecord{record_.group, id, std::move(changed)});
     }

@@ -151,14 +151,14 @@ std::vector<PolledRecords> HeldRecords::unacknowledged() const {
 }
 
 std::vector<PayloadId> HeldRecords::payloads() const {
-  std::vector<PayloadId> all;
+  std::vector<PayloadId> ids;
   const auto add = [&](const HeldRun& run) {
-    if (run.records.batch) all.push_back(run.records.batch->payload);
+    if (run.records.batch) ids.push_back(run.records.batch->payload);
   };
   for (const HeldRun& run : buffer_) add(run);
   for (const HeldRuns* runs : {&unacknowledged_, &acknowledged_, &renewing_, &renewed_})
     for (const auto& [key, run] : *runs) add(run);
-  return all;
+  return ids;
 }
 
 }  // namespace kafkasim::core::share

@@ -205,6 +205,12 @@ class Retirement {
     for (const BrokerId id : replicas_) running(world_, id).retire_below(tp_, world_.history.retired(tp_).end());
   }
 
+  /// For __share_group_state: a coordinator needs no record below the log start offset.
+  void retire_pruned() {
+    if (logs_.size() < replicas_.size()) return;
+    for (const BrokerId id : replicas_) running(world_, id).retire_below(tp_, std::min(stored_, start_));
+  }
+
  private:
   void read(Offset upto, const DenseMap<std::int32_t, PayloadId>& unanswered) {
     const Offset from = world_.history.retired(tp_).end();
@@ -256,6 +262,10 @@ void retire_verified(World& world) {
     const Catalogue& names = *world.plan->names;
     if (tp.topic == names.offsets_topic || tp.topic == names.transactions_topic) continue;  // coordinators load all
     Retirement partition{world, tp, registration.replicas};
+    if (tp.topic == names.share_state_topic) {
+      partition.retire_pruned();
+      continue;
+    }
     lower(gone, tp, partition.gone());
     partition.run(named, unanswered);
   }
