@@ -2,8 +2,10 @@
 #include <charconv>
 #include <map>
 #include <ostream>
+#include <set>
 
 #include "core/group/assignor/assignor.hpp"
+#include "core/group/consumer/server_assignor.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
@@ -107,6 +109,18 @@ struct AssignInput {
     return true;
   }
 
+  // A coordinator gives each partition to one member only.
+  bool has_single_owners() {
+    std::set<TopicPartition> owned;
+    for (const AssignorMember& member : members)
+      for (const TopicPartition tp : member.owned)
+        if (!owned.insert(tp).second)
+          return fail("--owned: " + topics[static_cast<std::size_t>(tp.topic.value())].name + "-" +
+                      std::to_string(tp.partition) +
+                      " is given twice; with a server-side assignor, a partition has one owner");
+    return true;
+  }
+
   const AssignorTopic* find(const std::string& name) const {
     for (const AssignorTopic& topic : topics)
       if (topic.name == name) return &topic;
@@ -119,16 +133,44 @@ struct AssignInput {
   }
 };
 
+// The assignors of the consumer protocol. Kafka calls the second one `range`, like the one in the client.
+constexpr std::string_view kUniform = "uniform", kServerRange = "server-range";
+
 std::string known() {
   std::vector<std::string> names;
   for (const core::Assignor& one : core::assignors()) names.emplace_back(one.name);
+  names.emplace_back(kUniform);
+  names.emplace_back(kServerRange);
   return joined(names);
+}
+
+// The target assignment that a coordinator computes. The partitions that a member owns are its previous target.
+core::GroupAssignment assign_on_server(std::string_view assignor, std::vector<AssignorMember> members,
+                                       const std::vector<AssignorTopic>& topics) {
+  std::sort(members.begin(), members.end(),
+            [](const AssignorMember& a, const AssignorMember& b) { return a.member_id < b.member_id; });
+  core::ServerAssignorInput input;
+  for (const AssignorMember& member : members) {
+    const std::set<TopicId> subscribed{member.subscription.begin(), member.subscription.end()};
+    Assignment previous = member.owned;
+    std::erase_if(previous, [&](TopicPartition tp) { return !subscribed.contains(tp.topic); });
+    std::sort(previous.begin(), previous.end());
+    input.members.push_back({"", {subscribed.begin(), subscribed.end()}, std::move(previous)});
+    input.homogeneous = input.homogeneous && input.members.back().topics == input.members.front().topics;
+    for (const TopicId topic : subscribed)
+      input.partition_counts[topic] = topics[static_cast<std::size_t>(topic.value())].partitions;
+  }
+  core::GroupAssignment assignment;
+  if (members.empty()) return assignment;
+  core::TargetAssignments targets = assignor == kUniform ? core::assign_uniformly(input) : core::assign_by_range(input);
+  for (std::size_t i = 0; i < members.size(); ++i) assignment.emplace_back(members[i].member_id, std::move(targets[i]));
+  return assignment;
 }
 
 /// One assignment after the other, each told what came of the last.
 class AssignRounds {
  public:
-  AssignRounds(const core::Assignor& assignor, AssignInput&& input, const Terminal& terminal)
+  AssignRounds(std::string_view assignor, AssignInput&& input, const Terminal& terminal)
       : assignor_{assignor}, input_{std::move(input)}, terminal_{terminal}, style_{terminal.out_colours} {}
 
   void run() {
@@ -163,7 +205,10 @@ class AssignRounds {
 
   /// True: members give something up that others get in the next round.
   bool assign(bool fed_back) {
-    const core::GroupAssignment assignment = assignor_.assign(input_.members, input_.topics);
+    const core::Assignor* in_client = core::find_assignor(assignor_);
+    const core::GroupAssignment assignment = in_client != nullptr
+                                                 ? in_client->assign(input_.members, input_.topics)
+                                                 : assign_on_server(assignor_, input_.members, input_.topics);
     show(assignment);
     std::vector<std::string> moves, given_up;
     std::int64_t all = 0, moved = 0;
@@ -185,7 +230,8 @@ class AssignRounds {
     if (fed_back)
       terminal_.out << moved << " of " << all << " partitions moved" << (moves.empty() ? "" : ": " + first_of(moves))
                     << "\n";
-    if (!given_up.empty()) terminal_.out << "revoked, not yet reassigned: " << first_of(given_up) << "\n";
+    if (in_client != nullptr && !given_up.empty())
+      terminal_.out << "revoked, not yet reassigned: " << first_of(given_up) << "\n";
     ++generation_;
     for (AssignorMember& member : input_.members) {
       member.generation = Generation{generation_};
@@ -193,7 +239,7 @@ class AssignRounds {
         if (id == member.member_id) member.owned = partitions;
     }
     for (const auto& [tp, owner] : owners) last_owner_[tp] = owner;
-    return !given_up.empty();
+    return in_client != nullptr && !given_up.empty();
   }
 
   void show(const core::GroupAssignment& assignment) {
@@ -222,7 +268,7 @@ class AssignRounds {
     return all.size() > kMost ? text + " and " + std::to_string(all.size() - kMost) + " more" : text;
   }
 
-  const core::Assignor& assignor_;
+  std::string_view assignor_;
   AssignInput input_;
   const Terminal& terminal_;
   Style style_;
@@ -233,9 +279,9 @@ class AssignRounds {
 }  // namespace
 
 int assign_command(const AssignOptions& options, const Terminal& terminal) {
-  const core::Assignor* assignor = core::find_assignor(options.assignor);
+  const bool on_server = options.assignor == kUniform || options.assignor == kServerRange;
   AssignInput input;
-  bool good = assignor != nullptr;
+  bool good = on_server || core::find_assignor(options.assignor) != nullptr;
   if (!good) input.fail("there is no assignor '" + options.assignor + "'; the assignors are " + known());
   for (const std::vector<std::string>* texts : {&options.topics, &options.members, &options.joining})
     for (const std::string& text : *texts)
@@ -248,11 +294,12 @@ int assign_command(const AssignOptions& options, const Terminal& terminal) {
   for (std::size_t i = 0; good && i < options.joining.size(); ++i)
     good = input.member("--join", options.joining[i], input.joining);
   for (std::size_t i = 0; good && i < options.leaving.size(); ++i) good = input.leaves(options.leaving[i]);
+  if (good && on_server) good = input.has_single_owners();
   if (!good) {
     terminal.err << "kafkasim: error: " << printable_line(input.error) << "\n";
     return exit_code::usage;
   }
-  AssignRounds{*assignor, std::move(input), terminal}.run();
+  AssignRounds{options.assignor, std::move(input), terminal}.run();
   return exit_code::holds;
 }
 

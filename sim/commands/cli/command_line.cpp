@@ -284,7 +284,11 @@ void describe_drill(CLI::App& drill, DrillOptions& options) {
 }
 
 void describe_assign(CLI::App& assign, AssignOptions& options) {
-  assign.add_option("ASSIGNOR", options.assignor, "range, roundrobin, sticky or cooperative-sticky.")->required();
+  assign
+      .add_option(
+          "ASSIGNOR", options.assignor,
+          "range, roundrobin, sticky or cooperative-sticky. For the consumer protocol: uniform or server-range.")
+      ->required();
   add(assign, "--topic", "NAME:COUNT", options.topics, "A topic and its partition count. You can repeat each option.")
       ->required();
   add(assign, "--member", "NAME", options.members, "A member. `NAME:orders+payments` subscribes to these topics only.")

@@ -3,6 +3,7 @@
 
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/history/group_terms.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -240,7 +241,11 @@ DecisionId Recording::rejection_of(const FailureFact& failure) const {
   const ErrorCode error = failure.broker_error == ErrorCode::NONE ? failure.error : failure.broker_error;
   DecisionId decision;
   const DecisionId removal = hosts_[facts_.hosts[failure.host].process].process.removal;
-  if (concerns_membership(error) || decision_of(removal) == Decision::migration_refused) decision = removal;
+  // A failed migration and a classic group that is too large have no error code of their own.
+  const bool not_admitted = rejects_member(decision_of(removal)) && (error == ErrorCode::GROUP_ID_NOT_FOUND ||
+                                                                     error == ErrorCode::INCONSISTENT_GROUP_PROTOCOL ||
+                                                                     error == ErrorCode::UNKNOWN_SERVER_ERROR);
+  if (concerns_membership(error) || not_admitted) decision = removal;
   if (concerns_transactional_id(error)) decision = hosts_[failure.host].process.coordinator_decision;
   return decision ? decision : failure.rejection;
 }

@@ -24,6 +24,7 @@ const char* word(const char* const (&words)[size], Enum value) {
 struct NoteWriter {
   JsonWriter& json;
   const Catalogue& names;
+  bool consumer_protocol;  // the note comes from a member with group.protocol=consumer
 
   void kind(std::string_view name) { json.key("note").string(name); }
   void at(TopicPartition tp) {
@@ -90,7 +91,8 @@ struct NoteWriter {
     kind("LeaderLearned"), at(n.partition), number("leader", n.leader.value()), number("epoch", n.epoch.value());
   }
   void operator()(const PartitionsAssigned& n) {
-    kind("PartitionsAssigned"), number("generation", n.generation.value()), list("partitions", n.partitions);
+    kind("PartitionsAssigned"), number(consumer_protocol ? "epoch" : "generation", n.generation.value()),
+        list("partitions", n.partitions);
     if (!n.kept.empty()) list("kept", n.kept);
   }
   void operator()(const PartitionsRevoked& n) {
@@ -147,7 +149,7 @@ struct NoteWriter {
   }
   void operator()(const GroupStateChanged& n) {
     kind("GroupStateChanged"), json.key("group").string(names.group(n.group)),
-        number("generation", n.generation.value());
+        number(n.type == GroupType::consumer ? "epoch" : "generation", n.generation.value());
     json.key("state").string(word(kGroupStates, n.state));
     json.key("reason").string(word(kReasons, n.reason));
     number("members", n.members);
@@ -240,7 +242,8 @@ struct NoteWriter {
 
 void write_note(JsonWriter& json, const World& world, HostIndex who, const Note& note) {
   json.begin_object(true);
-  NoteWriter writer{json, *world.plan->names};
+  const core::Consumer* consumer = world.hosts.at(who).consumer();
+  NoteWriter writer{json, *world.plan->names, consumer != nullptr && consumer->protocol() == GroupProtocol::consumer};
   std::visit(writer, note);
   json.key("who").string(world.hosts.at(who).name);
   json.end_object();

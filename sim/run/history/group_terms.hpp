@@ -47,7 +47,7 @@ constexpr bool removes_member(Decision decision) {
 constexpr bool rejects_member(Decision decision) {
   using enum Decision;
   return decision == member_rejected || decision == member_fenced || decision == instance_id_unreleased ||
-         decision == migration_refused;
+         decision == migration_refused || decision == upgrade_failed;
 }
 
 }  // namespace kafkasim::sim

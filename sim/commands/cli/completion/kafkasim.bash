@@ -65,7 +65,7 @@ _kafkasim() {
     import) COMPREPLY=($(compgen -f -- "$current")) ;;
     report) COMPREPLY=($(compgen -W "--live --what-if" -- "$current") $(compgen -d -- "$current")) ;;
     plot | compare) COMPREPLY=($(compgen -d -- "$current")) ;;
-    assign) COMPREPLY=($(compgen -W "range roundrobin sticky cooperative-sticky --topic --member --owned --join --leave --help" -- "$current")) ;;
+    assign) COMPREPLY=($(compgen -W "range roundrobin sticky cooperative-sticky uniform server-range --topic --member --owned --join --leave --help" -- "$current")) ;;
   esac
 }
 complete -o filenames -F _kafkasim kafkasim

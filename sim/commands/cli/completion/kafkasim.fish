@@ -53,4 +53,4 @@ complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l csv
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from state" -l group -x
-complete -c kafkasim -n "__fish_seen_subcommand_from assign" -a 'range roundrobin'
+complete -c kafkasim -n "__fish_seen_subcommand_from assign" -a 'range roundrobin sticky cooperative-sticky uniform server-range'
