@@ -9,6 +9,7 @@ namespace {
 MemberDescription description_of(const ClassicGroup& group, const GroupMember& member) {
   return {.id = member.id,
           .client = member.current_client(),
+          .listed_client = member.client,
           .instance_id = member.instance_id,
           .epoch = group.generation().value(),
           .topics = member.subscription,
@@ -24,6 +25,7 @@ MemberDescription description_of(const ConsumerGroup& group, const MemberId& id,
   const ConsumerMemberMetadata& metadata = *member.metadata;
   return {.id = id,
           .client = metadata.client,
+          .listed_client = metadata.client,
           .instance_id = metadata.instance_id,
           .protocol = metadata.classic ? GroupType::classic : GroupType::consumer,
           .epoch = member.current().epoch,

@@ -23,7 +23,9 @@ struct GroupSummary {
 
 struct MemberDescription {
   MemberId id;
-  std::string client;       // the client id of its latest process
+  std::string client;  // the client id of its latest process
+  std::string
+      listed_client;        // the one that Kafka's tools show: a classic static member keeps that of its first process
   std::string instance_id;  // "" = dynamic
   GroupType protocol = GroupType::classic;
   std::int32_t epoch = 0;  // the member epoch or the generation; kStaticLeaveEpoch after a static member has closed

@@ -98,7 +98,7 @@ class Describer {
   }
 
   void add_member(const core::MemberDescription& member, std::vector<TopicPartition> owned) {
-    DescribedMember described{member.id, member.instance_id, member.client, member.client, {}};
+    DescribedMember described{member.id, member.instance_id, member.listed_client, member.listed_client, {}};
     sort_by_name(owned);
     for (const TopicPartition tp : owned) described.partitions.push_back(view_.names().name(tp));
     described.epoch = member.epoch;
@@ -119,7 +119,7 @@ class Describer {
     if (const core::Partition* leader = view_.leader_replica(tp)) row.log_end = leader->high_watermark().value();
     if (member != nullptr) {
       row.member = member->id;
-      row.host = row.client = member->client;
+      row.host = row.client = member->listed_client;
     }
     if (const GroupHistory* history = view_.history().group(description_.name))
       row.burrow = std::string{name(burrow_status(view_.history(), *history, tp, view_.now()))};

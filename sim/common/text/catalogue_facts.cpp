@@ -148,6 +148,9 @@ std::span<const Template> fact_templates() {
       {"decision.group_downgraded", "the group changed to the classic protocol, which all remaining members use"},
       {"decision.migration_refused",
        "the coordinator rejected {subject}, whose group.protocol differs from the type of the group"},
+      {"decision.upgrade_failed",
+       "the coordinator could not convert the group for {subject}, because its first classic rebalance was not "
+       "complete"},
       {"decision.activity", "since {since}, {activity}"},
 
       // A kind of wait that only leads to other waits has no template.

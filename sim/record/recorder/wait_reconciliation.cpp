@@ -1,8 +1,8 @@
 // The waits of partitions that move between the members of a group of the consumer protocol (KIP-848).
 #include <algorithm>
 
+#include "core/group/consumer/consumer_group.hpp"
 #include "sim/record/recorder/wait_reader.hpp"
-#include "sim/run/world/group_view.hpp"
 
 namespace kafkasim::sim {
 
@@ -21,7 +21,7 @@ const WaitReader::ConsumerGroup& WaitReader::consumer_group(Group& group) {
 
 Duration WaitReader::heartbeat_interval(const Group& group) const {
   const BrokerConfig& config = leader_of(group.offsets_partition)->broker()->replicas().config();
-  return consumer_group_settings(config, group.id).heartbeat_interval;
+  return core::effective_config(config, group.id).heartbeat_interval;
 }
 
 // A partition passes through these steps: its holder releases it, a target assignment has it, and its new owner

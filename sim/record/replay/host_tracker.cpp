@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "core/group/consumer/consumer_group.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/host/settings.hpp"
-#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim::page {
@@ -73,7 +73,7 @@ void HostTracker::follow_protocol(const World& world, const Host& host) {
   if (consumer == nullptr || record.session_timeout == Duration{}) return;
   const bool consumer_protocol = consumer->protocol() == GroupProtocol::consumer;
   if (std::exchange(record.consumer_protocol, consumer_protocol) == consumer_protocol) return;
-  const auto group = consumer_group_settings(broker_settings(world, world.hosts.front()), consumer->group());
+  const auto group = core::effective_config(broker_settings(world, world.hosts.front()), consumer->group());
   record.session_timeout = consumer_protocol ? group.session_timeout : consumer->config().session_timeout;
   record.max_interval = (consumer_protocol ? group.heartbeat_interval : consumer->config().heartbeat_interval) * 4 / 3;
 }

@@ -11,6 +11,7 @@
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
+struct Host;
 struct World;
 class JsonWriter;
 }  // namespace kafkasim::sim

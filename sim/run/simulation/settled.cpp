@@ -186,7 +186,7 @@ struct Pending {
   // Whoever is left will read on for a member that is gone, once the coordinator misses it.
   void unmissed(const GroupSpec& spec, const std::vector<core::MemberDescription>& members) {
     const auto gone = std::find_if(members.begin(), members.end(), [&](const core::MemberDescription& member) {
-      const Host* host = view.find(member.client);
+      const Host* host = view.find(member.listed_client);
       return host != nullptr && !host->up();
     });
     if (gone == members.end()) return;
@@ -194,7 +194,7 @@ struct Pending {
       if (owner_of(view, spec.name, tp) == nullptr && unread_of(view, spec.name, tp) > 0) {
         found.push_back(
             {"summary.pending.dead-member",
-             {{"consumer", gone->client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
+             {{"consumer", gone->listed_client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
         return;
       }
   }

@@ -17,14 +17,4 @@ std::optional<core::GroupDescription> group_description(const View& view, std::s
   return coordinator == nullptr ? std::nullopt : coordinator->describe(id);
 }
 
-ConsumerGroupConfig consumer_group_settings(const BrokerConfig& broker, GroupId group) {
-  const auto own = broker.consumer_groups.find(group);
-  ConsumerGroupConfig settings = own == broker.consumer_groups.end() ? ConsumerGroupConfig{} : own->second;
-  if (settings.session_timeout < Duration{}) settings.session_timeout = broker.group_consumer_session_timeout;
-  if (settings.heartbeat_interval < Duration{}) settings.heartbeat_interval = broker.group_consumer_heartbeat_interval;
-  if (settings.assignment_interval < Duration{})
-    settings.assignment_interval = broker.group_consumer_assignment_interval;
-  return settings;
-}
-
 }  // namespace kafkasim::sim

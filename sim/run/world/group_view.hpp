@@ -5,7 +5,6 @@
 #include <string_view>
 
 #include "core/group/group_description.hpp"
-#include "core/protocol/config.hpp"
 
 namespace kafkasim::sim {
 
@@ -15,8 +14,5 @@ class View;
 /// constant time, and a description copies all assignments.
 std::optional<core::GroupSummary> group_summary(const View& view, std::string_view group);
 std::optional<core::GroupDescription> group_description(const View& view, std::string_view group);
-
-/// The settings that a broker applies to a consumer group: those of the group, and otherwise its own.
-ConsumerGroupConfig consumer_group_settings(const BrokerConfig& broker, GroupId group);
 
 }  // namespace kafkasim::sim
