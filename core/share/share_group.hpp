@@ -1,4 +1,4 @@
-// A share group at its group coordinator: members, epochs and assignments (R5.40, R5.41).
+// A share group at its group coordinator: members, epochs and assignments (R5.60, R5.61).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// A share-partition in the memory of the partition's leader: the state of each in-flight record (R5.43-R5.47).
+// A share-partition in the memory of the partition's leader: the state of each in-flight record (R5.63-R5.67).
 #pragma once
 
 #include <cstdint>

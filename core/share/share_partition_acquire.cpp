@@ -1,4 +1,4 @@
-// Selects the records that a ShareFetch acquires (R5.43, R5.44, R5.47).
+// Selects the records that a ShareFetch acquires (R5.63, R5.64, R5.67).
 #include <algorithm>
 
 #include "core/base/invariant.hpp"

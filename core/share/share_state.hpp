@@ -1,4 +1,4 @@
-// The durable state of share-partitions, as the share coordinator keeps it (R5.49).
+// The durable state of share-partitions, as the share coordinator keeps it (R5.69).
 #pragma once
 
 #include <map>

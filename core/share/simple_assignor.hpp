@@ -1,4 +1,4 @@
-// The assignor of share groups. It may assign a partition to several members (R5.42).
+// The assignor of share groups. It may assign a partition to several members (R5.62).
 #pragma once
 
 #include <cstdint>

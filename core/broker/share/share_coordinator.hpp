@@ -1,4 +1,4 @@
-// The share coordinator of one broker: it stores the state of share-partitions in __share_group_state (R5.49).
+// The share coordinator of one broker: it stores the state of share-partitions in __share_group_state (R5.69).
 #pragma once
 
 #include <cstdint>

@@ -70,7 +70,7 @@ void ShareGroupCoordinator::run(const ShareContext& context) {
   }
 }
 
-// R5.41. After a failure, the next heartbeat starts another attempt.
+// R5.61. After a failure, the next heartbeat starts another attempt.
 void ShareGroupCoordinator::initialize_partitions(const ShareGroupRecord& group, StatePersister& persister) {
   for (const auto& [topic, partitions] : group.subscribed) {
     const auto initialized = group.initialized.find(topic);

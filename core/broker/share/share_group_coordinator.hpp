@@ -1,4 +1,4 @@
-// The part of a broker's group coordinator that manages share groups. It stores them in __consumer_offsets (R5.40).
+// The part of a broker's group coordinator that manages share groups. It stores them in __consumer_offsets (R5.60).
 #pragma once
 
 #include <cstdint>

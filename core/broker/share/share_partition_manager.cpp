@@ -21,7 +21,7 @@ ErrorCode persister_error(ErrorCode error) {
   }
 }
 
-// R5.48. The result is unknown if the leader cannot tell the offset yet, or if no record is that new.
+// R5.68. The result is unknown if the leader cannot tell the offset yet, or if no record is that new.
 Offset reset_offset(const Partition& replica, const ShareGroupSettings& settings, Instant wall) {
   ListOffsetsRequest::Partition request{replica.topic_partition(), {}};
   if (settings.auto_offset_reset == ShareOffsetReset::earliest) request.spec = OffsetSpec::earliest;

@@ -1,5 +1,5 @@
 // The share-partitions that a broker leads, the share sessions, and the ShareFetch and ShareAcknowledge requests that
-// wait for records or for a write (R5.45, R5.48).
+// wait for records or for a write (R5.65, R5.68).
 #pragma once
 
 #include <cstdint>

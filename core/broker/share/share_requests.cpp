@@ -1,4 +1,4 @@
-// ShareFetch and ShareAcknowledge: share sessions, waiting for records, and responses (R5.45).
+// ShareFetch and ShareAcknowledge: share sessions, waiting for records, and responses (R5.65).
 #include <algorithm>
 
 #include "core/broker/share/share_partition_manager.hpp"

@@ -1,4 +1,4 @@
-// Sends a broker's requests for the state of share-partitions to the share coordinators (R5.50).
+// Sends a broker's requests for the state of share-partitions to the share coordinators (R5.70).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The state of a ShareConsumer, and its calls (R5.52). share_consumer.hpp describes what they do.
+// The state of a ShareConsumer, and its calls (R5.72). share_consumer.hpp describes what they do.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The records that a share consumer has acquired, from the fetch response to their acknowledgement (R5.52).
+// The records that a share consumer has acquired, from the fetch response to their acknowledgement (R5.72).
 #pragma once
 
 #include <cstdint>

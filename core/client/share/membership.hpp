@@ -1,4 +1,4 @@
-// A share consumer's membership in its group: coordinator lookup, heartbeats and the assignment (R5.51).
+// A share consumer's membership in its group: coordinator lookup, heartbeats and the assignment (R5.71).
 #pragma once
 
 #include <cstdint>

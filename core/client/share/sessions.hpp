@@ -1,4 +1,4 @@
-// A share consumer's sessions with the brokers: it sends ShareFetch and ShareAcknowledge requests (R5.53).
+// A share consumer's sessions with the brokers: it sends ShareFetch and ShareAcknowledge requests (R5.73).
 #pragma once
 
 #include <cstdint>
