@@ -79,6 +79,16 @@ TopicConfig topic_defaults(const BrokerConfig& broker) {
   return config;
 }
 
+void configure_share_state_topic(TopicConfig& topic, const BrokerConfig& broker) {
+  topic.segment_bytes = 100 << 20;  // share.coordinator.state.topic.segment.bytes
+  topic.deletes = true;
+  topic.compacts = false;
+  topic.retention = kNever.time_since_epoch();
+  topic.min_insync_replicas = broker.share.state_topic_min_isr;
+  topic.own |=
+      own_bit("segment.bytes") | own_bit("cleanup.policy") | own_bit("retention.ms") | own_bit("min.insync.replicas");
+}
+
 void configure_internal_topic(TopicConfig& topic, const BrokerConfig& broker, bool is_transaction_log) {
   topic.segment_bytes = 100 << 20;  // offsets.topic.segment.bytes, transaction.state.log.segment.bytes (R5.1, R4.8)
   topic.deletes = false;

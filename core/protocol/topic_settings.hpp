@@ -16,6 +16,8 @@ TopicConfig topic_defaults(const BrokerConfig& broker);
 /// Sets the overrides of `__transaction_state` or `__consumer_offsets`, which do not follow the defaults for other
 /// topics.
 void configure_internal_topic(TopicConfig& topic, const BrokerConfig& broker, bool is_transaction_log);
+/// The settings with which Kafka creates __share_group_state. The share coordinator deletes its records, not retention.
+void configure_share_state_topic(TopicConfig& topic, const BrokerConfig& broker);
 
 /// Returns `topic` with the settings that `own` selects copied from `from`.
 TopicConfig with_settings(TopicConfig topic, const TopicConfig& from, std::uint32_t own);

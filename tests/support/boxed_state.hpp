@@ -6,3 +6,4 @@
 #include "core/client/consumer/network_thread.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "core/client/share/client.hpp"
+#include "sim/run/history/share_history.hpp"

@@ -5,6 +5,7 @@
 #include "core/base/stable_order.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/share_groups.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -63,7 +64,7 @@ void analyze(const FactIndex& index, Result& result) {
   Analyzer analyzer{index, result};
   // A rule may use the findings of the rules before it.
   for (const auto rule : {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions,
-                          find_processing, find_latency, find_lag, find_queue_problems})
+                          find_processing, find_latency, find_lag, find_queue_problems, find_share_problems})
     rule(analyzer);
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {

@@ -52,6 +52,7 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
   // A backlog from before the group started is explained by the time that the group needs for it.
   if (finding.explanation.cause == Cause::reader_came_late ||
+      finding.explanation.cause == Cause::share_assignment_delay ||
       finding.explanation.cause == Cause::initial_rebalance_delay || at - kStart < 1s) {
     const auto drained = std::find_if(peak, totals.end(),
                                       [&](const auto& total) { return total.second.first * 10 < peak->second.first; });
@@ -68,14 +69,15 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   finding.amount = measured ? lag.max : records;
   finding.part = std::max<std::int64_t>(1, records);
   finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
-  if (lag.max > 4 * records)
+  if (lag.max > 4 * records && !analyzer.index.group_spec(group).share())
     finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
   Duration slowest{};
   if (lag.max > 2 * records)
     slowest = explain_blocked_commits(analyzer, group, lag.max, kStart, analyzer.facts.end.at, finding.explanation);
   const Cause cause = finding.explanation.cause;
   const bool expected = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
-                        cause == Cause::worked_through_first || cause == Cause::not_yet_committed;
+                        cause == Cause::share_assignment_delay || cause == Cause::worked_through_first ||
+                        cause == Cause::not_yet_committed;
   finding.weight =
       expected || finding.amount < 10 || std::max({age, slowest, finding.to - finding.from}) < kNotable ? 0 : 86;
   analyzer.add(std::move(finding));
@@ -134,13 +136,17 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
   }
   const std::string& name = analyzer.index.group_spec(group).name;
   Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
-  if (sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
+  const bool share = analyzer.index.group_spec(group).share();  // its lag has no uncommitted part
+  if (!share && sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
     finding.explanation = explain_uncommitted(analyzer, group, sum, at);
   if (sum.unread * 2 < lag) explain_blocked_commits(analyzer, group, lag, at, at, finding.explanation);
   finding.scope = scope;
   finding.to = at;
   finding.amount = std::max(lag, sum.unread);
-  finding.symptom = {lag < sum.unread ? "finding.unread" : "finding.lag", {{"group", name}, {"at", at}}};
+  finding.symptom = {share              ? "finding.share.lag"
+                     : lag < sum.unread ? "finding.unread"
+                                        : "finding.lag",
+                     {{"group", name}, {"at", at}}};
   analyzer.add(std::move(finding));
 }
 

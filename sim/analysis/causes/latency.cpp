@@ -78,7 +78,8 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);
     const Cause cause = finding.explanation.cause;
     const bool expected = cause == Cause::unknown || cause == Cause::reader_came_late ||
-                          cause == Cause::initial_rebalance_delay || cause == Cause::worked_through_first;
+                          cause == Cause::share_assignment_delay || cause == Cause::initial_rebalance_delay ||
+                          cause == Cause::worked_through_first;
     finding.weight = value < notable || expected ? 0 : scope == median ? 84 : 60;
     analyzer.add(std::move(finding));
   };

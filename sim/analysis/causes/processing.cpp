@@ -142,7 +142,7 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
 void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   for (const auto& [tp, delivered] : history.partitions) {
     if (delivered.aborted.total() == 0) continue;
-    const bool read_committed = group.prototype.config.read_committed;
+    const bool read_committed = group.prototype.reads_committed();
     Finding finding{.kind = SymptomKind::aborted,
                     .client = group.name,
                     .symptom = {"finding.aborted-read", {{"group", group.name}}},

@@ -65,7 +65,8 @@ Finding stall_finding(const Analyzer& analyzer, SymptomKind kind, const std::str
 // Whether the cause is a wait that the scenario asks for.
 bool is_routine(Cause cause) {
   return cause == Cause::linger_for_a_full_batch || cause == Cause::reader_came_late ||
-         cause == Cause::worked_through_first || cause == Cause::initial_rebalance_delay;
+         cause == Cause::share_assignment_delay || cause == Cause::worked_through_first ||
+         cause == Cause::initial_rebalance_delay;
 }
 
 // A producer also gets no acknowledgement while its records fail without waiting.

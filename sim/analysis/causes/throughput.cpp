@@ -4,6 +4,7 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/share_groups.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -110,6 +111,7 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
   if (explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll) return;
   const HostIndex member = *explanation.host;
   const std::int32_t group = analyzer.index.host_fact(member).spec;
+  if (analyzer.index.group_spec(group).share()) return explain_share_throughput(analyzer, group, explanation, from, to);
   const std::int64_t per_poll = analyzer.index.group_spec(group).prototype.config.max_poll_records;
   to = std::min(to, analyzer.facts.traffic_end.at);
   from = steady_since(analyzer.facts.waits, group, member, std::min(from, to - 30s), to);

@@ -56,6 +56,12 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::bandwidth, Cause::full_links},
     {WaitKind::disk, Cause::slow_disk},
     {WaitKind::cold_read, Cause::page_cache_miss},
+    {WaitKind::share_joining, Cause::share_assignment_delay},
+    {WaitKind::share_session, Cause::share_dead_member},
+    {WaitKind::share_lock, Cause::share_lock_held},
+    {WaitKind::share_lock_limit, Cause::share_lock_limit},
+    {WaitKind::share_held_batch, Cause::share_batch_held},
+    {WaitKind::share_commit, Cause::share_commit_wait},
     {WaitKind::starting, Cause::broker_starting, true},
     {WaitKind::network, Cause::far_away, true},
     {WaitKind::request_queue, Cause::busy_broker, true},
@@ -63,8 +69,10 @@ constexpr WaitRule kWaitRules[] = {
 };
 
 // These states stay the cause, whatever they wait for, unless the controller is missing.
-constexpr WaitKind kBindingWaits[] = {WaitKind::min_isr, WaitKind::pending_offsets, WaitKind::follower_high_watermark,
-                                      WaitKind::stale_leader};
+constexpr WaitKind kBindingWaits[] = {
+    WaitKind::min_isr,      WaitKind::pending_offsets,  WaitKind::follower_high_watermark,
+    WaitKind::stale_leader, WaitKind::share_lock_limit, WaitKind::share_held_batch,
+    WaitKind::share_lock};
 // These states are the cause if everything below them is healthy and no link or disk is saturated.
 constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::committing, WaitKind::fetch_size};
 
@@ -292,7 +300,10 @@ class ChainAnalysis {
   void refine_application(const Wait& wait) {
     if (wait.kind == WaitKind::between_polls && (wait.limit == 0 || fault_ != nullptr))
       explanation_.cause = Cause::not_polling;
-    if (wait.kind == WaitKind::processing && fault_ != nullptr) explanation_.cause = Cause::member_slowed;
+    if (wait.kind == WaitKind::processing && fault_ != nullptr)
+      explanation_.cause = analyzer_.index.group_spec(analyzer_.index.host_fact(wait.host).spec).share()
+                               ? Cause::share_member_slowed
+                               : Cause::member_slowed;
     if (slow_record_of(wait).attempts > 0) explanation_.cause = Cause::slow_record;
     if (wait.kind == WaitKind::retrying_record) cite_failed_send(wait);
     const bool reconciles = find(WaitKind::revocation) || find(WaitKind::reconciliation);

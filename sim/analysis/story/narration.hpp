@@ -22,7 +22,7 @@ struct Narration {
   StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {});
   /// The event in which the impairment began, or 0.
   std::uint64_t event_of(ImpairmentId impairment) const;
-  /// Whether the topic is __consumer_offsets or __transaction_state.
+  /// Whether the topic is one of Kafka's own, such as __consumer_offsets.
   bool is_internal(TopicId topic) const;
 };
 
@@ -31,6 +31,7 @@ void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
 void narrate_partitions(Narration& story);
 void narrate_groups(Narration& story);
+void narrate_share_groups(Narration& story);
 void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
 

@@ -106,9 +106,7 @@ std::uint64_t Narration::event_of(ImpairmentId impairment) const {
   return impairment ? index.facts.impairments[*impairment].begin.event : 0;
 }
 
-bool Narration::is_internal(TopicId topic) const {
-  return topic == index.view.names().offsets_topic || topic == index.view.names().transactions_topic;
-}
+bool Narration::is_internal(TopicId topic) const { return index.view.names().is_internal(topic); }
 
 MessageArgument present_if(bool condition, MessageArgument argument) {
   if (!condition) argument.type = MessageArgument::Type::absent;
@@ -139,6 +137,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   narrate_brokers(story);
   narrate_partitions(story);
   narrate_groups(story);
+  narrate_share_groups(story);
   narrate_clients(story);
   narrate_applications(story);
   // In one event, a finding comes after the facts that it follows from.

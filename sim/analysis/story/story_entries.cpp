@@ -174,6 +174,11 @@ class EntryMessages {
     if (const auto* seek = entry_.get_if<verbs::Seek>()) return {"story.seek", {{"target", seek_target(seek->target)}}};
     if (const auto* commit = entry_.get_if<verbs::Commit>())
       return {commit->async ? "story.commit-async" : "story.commit", {{"offsets", offset_messages(commit->offsets)}}};
+    if (const auto* acknowledge = entry_.get_if<verbs::Acknowledge>())
+      return {"story.acknowledge",
+              {{"type", verbs::Acknowledge::kTypeNames[static_cast<std::size_t>(acknowledge->type)]},
+               {"partitions", assigned_names(acknowledge->partitions)},
+               {"offsets", offset_messages(acknowledge->offsets)}}};
     if (const auto* flow = entry_.get_if<verbs::FlowControl>())
       return {"story.call", {{"partitions", assigned_names(flow->partitions)}}};
     if (const auto* subscribe = entry_.get_if<verbs::Subscribe>())

@@ -111,6 +111,11 @@ class Explorer {
     const std::vector<std::string> known = workers_of(variants);
     for (const QueueGroupSpec& group : variants.front()->receivers)
       if (group.name == options_.crash) throw OutputError{say("explore.queue-consumer", {{"worker", options_.crash}})};
+    for (const ScenarioPtr& variant : variants)
+      for (const GroupSpec& group : variant->consumers)
+        if (group.share() && group.name == options_.crash &&
+            (options_.variant.empty() || options_.variant == variant->variant))
+          throw OutputError{say("explore.share-group", {{"worker", options_.crash}})};
     if (known.empty()) throw OutputError{say("explore.no-worker", {{"file", options_.file}})};
     if (std::find(known.begin(), known.end(), options_.crash) == known.end())
       throw OutputError{say("explore.unknown-worker", {{"worker", options_.crash}}) + hint(options_.crash, known)};

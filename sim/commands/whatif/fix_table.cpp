@@ -239,6 +239,22 @@ std::span<const FixRow> fix_rows() {
       {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, retention_faster_than_reader,
         key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first},
        "consumers.{g}.process={w/4}"},
+      {{share_lock_expired, share_delivery_limit}, "consumers.{g}.config.share.record.lock.duration.ms>60000"},
+      {{share_lock_held, share_lock_limit}, "consumers.{g}.config.share.record.lock.duration.ms<15000"},
+      {{share_lock_expired, share_session_ended, share_leader_changed, share_batch_held, share_member_slowed},
+       "consumers.{g}.config.max.poll.records<1"},
+      {{share_lock_expired, share_batch_held, share_member_slowed},
+       "consumers.{g}.config.share.acquire.mode=record_limit"},
+      {{share_session_ended, share_leader_changed, share_accepted_before_processing}, "consumers.{g}.commit=sync"},
+      {{share_session_ended, share_leader_changed, share_lock_expired}, "consumers.{g}.commit=sync.record"},
+      {{share_commit_wait}, "consumers.{g}.commit=auto"},
+      {{share_delivery_limit}, "consumers.{g}.config.share.delivery.count.limit>10"},
+      {{share_offset_reset}, "consumers.{g}.config.share.auto.offset.reset=earliest"},
+      {{share_records_deleted}, "topics.{t}.config.retention.ms=-1"},
+      {{share_no_order}, "consumers.{g}.members=1"},
+      {{share_lock_limit}, "consumers.{g}.config.share.partition.max.record.locks>4000"},
+      {{share_group_too_slow, share_dead_member}, "consumers.{g}.members={2m}"},
+      {{share_group_too_slow}, "consumers.{g}.process={w/4}"},
   };
   return kRows;
 }

@@ -43,5 +43,6 @@ std::span<const Template> story_templates();
 std::span<const Template> why_templates();
 std::span<const Template> summary_templates();
 std::span<const Template> command_templates();
+std::span<const Template> share_templates();
 
 }  // namespace kafkasim::sim

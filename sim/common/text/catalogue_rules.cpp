@@ -356,6 +356,55 @@ std::span<const Template> rule_templates() {
       {"rule.taken-by-whoever-is-free",
        "a queue gives each message to the next free consumer. Order needs a single active consumer or a FIFO message "
        "group for each key"},
+      {"rule.share-lock-expired",
+       "a share group redelivers a record that is not acknowledged within share.record.lock.duration.ms, even if a "
+       "consumer is still processing it"},
+      {"rule.share-record-released", "a released record is available for redelivery at once, without a backoff"},
+      {"rule.share-session-ended",
+       "the leader releases all records that a share consumer holds when it closes or loses its connection. Records "
+       "that it processed and did not acknowledge are processed again"},
+      {"rule.share-leader-changed",
+       "acquisitions exist only in the memory of the partition's leader. A new leader redelivers every record whose "
+       "acknowledgement is not stored in __share_group_state"},
+      {"rule.share-delivery-limit",
+       "a share group archives a record that is not accepted within share.delivery.count.limit deliveries. Kafka 4.3 "
+       "reports no error and has no dead letter topic for it"},
+      {"rule.share-record-rejected",
+       "a share group archives a rejected record and never delivers it again. The record stays in the log"},
+      {"rule.share-accepted-before-processing",
+       "a share group never redelivers an accepted record, even if the consumer ends before it has processed it"},
+      {"rule.share-offset-reset",
+       "a share group starts where share.auto.offset.reset says, by default at the end of the log. The start offset is "
+       "set at the first fetch, seconds after the first member joins"},
+      {"rule.share-records-deleted",
+       "retention and delete requests do not wait for a share group. Its start offset moves to the log start offset"},
+      {"rule.share-no-order",
+       "a share group gives the records of one partition to several consumers and redelivers single records, so it "
+       "keeps no order"},
+      {"rule.share-assignment-delay",
+       "a share group assigns a partition only after its state is initialized, and a member learns its assignment with "
+       "a later heartbeat"},
+      {"rule.share-dead-member",
+       "a member keeps its assignment until its session expires. A partition that is assigned to no other member waits "
+       "that long"},
+      {"rule.share-lock-held",
+       "no other consumer gets an acquired record until its holder acknowledges it, its connection closes or its lock "
+       "expires"},
+      {"rule.share-lock-limit",
+       "a leader delivers no new records while share.partition.max.record.locks records are in flight. They are "
+       "counted from the first record that is not complete"},
+      {"rule.share-batch-held",
+       "a share consumer acquires up to max.poll.records records at once, or more to complete a batch. Idle members "
+       "cannot take them over"},
+      {"rule.share-commit-wait",
+       "commitSync() of a share consumer waits until the leader has written the acknowledgements to "
+       "__share_group_state"},
+      {"rule.share-group-too-slow",
+       "the processing time of its members limits the throughput of a share group. It can use more members than there "
+       "are partitions"},
+      {"rule.share-member-slowed",
+       "a slow share consumer delays the records that it has acquired until it acknowledges them or their locks "
+       "expire"},
   };
   return kTemplates;
 }

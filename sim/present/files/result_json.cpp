@@ -172,6 +172,29 @@ void delivery(JsonWriter& json, const DeliveryFigures& of) {
   count(json, "skipped", of.skipped);
   count(json, "out_of_order", of.out_of_order);
   count(json, "unread", of.unread);
+  if (of.share) {
+    count(json, "acquired", of.acquired);
+    count(json, "archived", of.archived);
+    count(json, "never_processed", of.unworked + of.archived_unprocessed);
+  }
+  json.end_object();
+}
+
+void share_group(JsonWriter& json, const ShareGroupFigures& figures) {
+  json.begin_object();
+  count(json, "epoch", figures.epoch);
+  count(json, "members", figures.members);
+  json.key("assignment").begin_object();
+  for (const auto& [member, partitions] : figures.assignment) names(json, member, partitions);
+  json.end_object();
+  named(json, "partitions", figures.partitions, [&](const SharePartitionFigures& partition) {
+    json.begin_object(true);
+    count(json, "start_offset", partition.start_offset);
+    count(json, "lag", partition.lag);
+    count(json, "acquired", partition.acquired);
+    count(json, "archived", partition.archived);
+    json.end_object();
+  });
   json.end_object();
 }
 
@@ -390,6 +413,8 @@ void write(JsonWriter& json, const Result& result) {
   json.end_object();
   named(json, "lag", result.lag, [&](const LagFigures& one) { lag(json, one); });
   named(json, "groups", result.groups, [&](const GroupFigures& one) { group(json, one); });
+  if (!result.share_groups.empty())
+    named(json, "share_groups", result.share_groups, [&](const ShareGroupFigures& one) { share_group(json, one); });
   named(json, "partitions", result.partitions, [&](const PartitionFigures& one) { partition(json, one); });
   if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) beside_kafka(json, result);
   list(json, "anomalies", result.anomalies, false, [&](const Anomaly& one) {

@@ -94,7 +94,8 @@ class RowBuilder {
 
   void groups() {
     for (const Client& client : clients_of(variants_, &Result::delivery)) {
-      subject_ = {"summary.subject.group", {{"name", client.name}}};
+      subject_ = {is_share_group(client) ? "summary.subject.share-group" : "summary.subject.group",
+                  {{"name", client.name}}};
       deliveries(client);
       latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end");
       lag(client);
@@ -213,6 +214,8 @@ class RowBuilder {
           {0, reprocessed_differs(client) ? 93 : 40, {"processed_again"}, kProblem});
     count("summary.row.processed-out-of-order", &DeliveryFigures::overtaken,
           {0, 93, {"processed_out_of_order"}, kProblem});
+    count("summary.row.archived", &DeliveryFigures::archived, {0, 94, {"archived"}, kProblem, "summary.note.archived"});
+    count("summary.row.acquired", &DeliveryFigures::acquired, {0, 70, {"acquired"}, kNeutral, "summary.note.acquired"});
     count("summary.row.retried", &DeliveryFigures::retried, {0, 90, {"retried", "failures"}});
     count("summary.row.sent-on", &DeliveryFigures::sent_on, {0, 89, {"sent_on"}});
     count("summary.row.dead-lettered", &DeliveryFigures::dead_lettered,
@@ -333,6 +336,14 @@ class RowBuilder {
     return any_records(client, [](const RecordFigures& figures) { return figures.gap > figures.silence; });
   }
 
+  // In all variants that have the group.
+  bool is_share_group(const Client& client) const {
+    return std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
+      const DeliveryFigures* figures = find_figures(result.delivery, client.name);
+      return figures == nullptr || figures->share;
+    });
+  }
+
   bool processed_differs(const Client& client) const {
     return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
       const DeliveryFigures* figures = find_figures(result.delivery, client.name);
@@ -351,7 +362,7 @@ class RowBuilder {
   bool out_of_order(const Client& client) const {
     return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
       const DeliveryFigures* figures = find_figures(result.delivery, client.name);
-      return figures != nullptr && figures->out_of_order > figures->redelivered;
+      return figures != nullptr && !figures->share && figures->out_of_order > figures->redelivered;
     });
   }
 
@@ -366,10 +377,11 @@ class RowBuilder {
       from_first_commit = from_first_commit || figures->at_first_commit;
       below_unread = below_unread || read->unread > 2 * figures->max;
     }
-    const char* const note = uncommitted         ? "summary.note.no-commit"
-                             : from_first_commit ? "summary.note.lag-from-first-commit"
-                             : below_unread      ? "summary.note.lag-below-unread"
-                                                 : nullptr;
+    const char* const note = is_share_group(client) ? (uncommitted ? "summary.note.no-start-offset" : nullptr)
+                             : uncommitted          ? "summary.note.no-commit"
+                             : from_first_commit    ? "summary.note.lag-from-first-commit"
+                             : below_unread         ? "summary.note.lag-below-unread"
+                                                    : nullptr;
     const auto maximum = [](const LagFigures& measured) { return known_lag(measured, measured.max); };
     const auto last = [](const LagFigures& measured) { return known_lag(measured, measured.with_traffic); };
     const auto row = [&](const char* label, const std::vector<std::function<std::int64_t(const LagFigures&)>>& figures,

@@ -63,8 +63,15 @@ std::string_view name(WaitKind kind) {
                                                 "bandwidth",
                                                 "request_queue",
                                                 "disk",
-                                                "cold_read"};
-  static_assert(std::size(kNames) == static_cast<std::size_t>(WaitKind::cold_read) + 1);
+                                                "cold_read",
+                                                "share_joining",
+                                                "share_session",
+                                                "share_state",
+                                                "share_lock",
+                                                "share_lock_limit",
+                                                "share_held_batch",
+                                                "share_commit"};
+  static_assert(std::size(kNames) == static_cast<std::size_t>(WaitKind::share_commit) + 1);
   return kNames[static_cast<std::size_t>(kind)];
 }
 

@@ -118,6 +118,21 @@ enum class WaitKind : std::uint8_t {
   disk,               // host: the broker, limit: flush.messages if it flushes, else 0, observed: the log directory
                       // -> impaired (slow_disk), cold_read
   cold_read,          // host: the broker, peer: the client whose fetch reads from disk and not from the page cache
+
+  // Share groups. Their `consume` stands for the records that are not complete, and follows the first of them.
+  share_joining,      // group, partition, limit: the heartbeat interval. The group has not assigned the partition yet
+                      // -> an outage or replication of __consumer_offsets
+  share_session,      // group, host, limit: the session timeout. The partition is assigned only to members that are
+                      // gone, frozen or unreachable -> impaired
+  share_state,        // group, partition: of __share_group_state, which the leader has to read or write
+                      // -> an outage, replication
+  share_lock,         // group, host, partition, limit: the lock duration. The member holds the record and is not
+                      // processing it -> impaired, between_polls
+  share_lock_limit,   // group, host, partition, limit: share.partition.max.record.locks. A member is idle because the
+                      // limit is reached -> the state of the holder of the first record
+  share_held_batch,   // group, host, partition, limit: max.poll.records. A member is idle while another one holds
+                      // several records -> processing
+  share_commit,       // host: inside commitSync() -> share_state
 };
 // clang-format on
 

@@ -10,6 +10,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/run/check/positions.hpp"
+#include "sim/run/check/share_groups.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -86,6 +87,11 @@ std::int64_t distinct_offsets_below(OffsetRanges ranges, std::int64_t limit) {
 // Counts the records that the group will receive, and those that its members have polled and not processed. A record
 // counts once, even if several members hold it, or if a member holds it and the group will receive it again.
 std::int64_t backlog_of(const View& view, const GroupSpec& group) {
+  if (group.share()) {
+    std::int64_t incomplete = 0;
+    for (const TopicPartition tp : partitions_read(view, group)) incomplete += share_backlog(view, group.name, tp);
+    return incomplete;
+  }
   std::map<TopicPartition, OffsetRanges> polled = polled_offsets(view, group);
   std::int64_t records = 0;
   for (const TopicPartition tp : partitions_read(view, group)) {
@@ -146,8 +152,12 @@ void CountRecorder::add_kafka_clients(const View& view) {
     subject.group = group.name;
     for (const char* metric : {"delivered", "processed", "redelivered"})
       records_.push_back({group.name + " " + metric, metric_probe(group_names(), metric, subject)});
-    for (const char* metric : {"processed_out_of_order", "never_processed"})
-      records_.push_back({group.name + " " + metric, metric_probe(work_names(), metric, subject)});
+    records_.push_back(
+        {group.name + " processed_out_of_order", metric_probe(work_names(), "processed_out_of_order", subject)});
+    records_.push_back({group.name + " never_processed",
+                        metric_probe(group.share() ? share_names() : work_names(), "never_processed", subject)});
+    for (const char* metric : {"acquired", "archived"})
+      if (group.share()) records_.push_back({group.name + " " + metric, metric_probe(share_names(), metric, subject)});
     backlog_.push_back({group.name, [&group](const View& now) { return backlog_of(now, group); }});
   }
 }

@@ -5,6 +5,7 @@
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/check/positions.hpp"
+#include "sim/run/history/share_history.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -37,10 +38,13 @@ LagMeter::LagMeter(const World& world) {
 }
 
 bool LagMeter::watches(std::size_t note_kind) const {
-  return !groups_.empty() && note_kind == kNoteKind<HighWatermarkMoved>;
+  return !groups_.empty() && (note_kind == kNoteKind<HighWatermarkMoved> ||
+                              note_kind == kNoteKind<ShareRecordsChanged> || note_kind == kNoteKind<ShareStateLoaded>);
 }
 
 void LagMeter::noted(const World& world, HostIndex, const Note& note) {
+  if (const auto* changed = std::get_if<ShareRecordsChanged>(&note)) return count_completed(world, changed->key);
+  if (const auto* loaded = std::get_if<ShareStateLoaded>(&note)) return count_completed(world, loaded->state.key);
   const auto& moved = std::get<HighWatermarkMoved>(note);
   if (moved.partition.topic == world.plan->names->offsets_topic) return hear_commits(world, moved.partition);
   const auto readers = readers_.find(moved.partition.topic);
@@ -70,6 +74,17 @@ void LagMeter::hear_commits(const World& world, TopicPartition kept) {
     }
     look(world, group);
   }
+}
+
+// For a share group, the number of complete offsets takes the place of the committed offset.
+void LagMeter::count_completed(const World& world, SharePartitionKey key) {
+  const std::string& name = world.plan->names->group(key.group);
+  const SharePartitionHistory* partition = world.shares->group(name)->find(key.partition);
+  if (partition == nullptr) return;
+  Group& group = groups_[name];
+  group.committed[key.partition] = partition->completed.size();
+  update(group, key.partition);
+  look(world, group);
 }
 
 void LagMeter::update(Group& group, TopicPartition tp) {

@@ -35,6 +35,7 @@ class LagMeter : public EventObserver {
 
  private:
   void hear_commits(const World& world, TopicPartition kept);
+  void count_completed(const World& world, SharePartitionKey key);
   static void update(Group& group, TopicPartition tp);
   static void look(const World& world, Group& group);
 

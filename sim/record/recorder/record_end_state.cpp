@@ -120,6 +120,7 @@ UncleanedByReason awaiting_compaction(const core::Partition& leader, Offset clea
 
 std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
   const GroupSpec& spec = world().scenario().consumers[group];
+  if (spec.share()) return {};
   const GroupHistory& history = *groups_[group].history(world());
   const core::GroupCoordinator* coordinator = view().coordinator(groups_[group].id);
   const bool read_committed = spec.prototype.config.read_committed;
@@ -157,8 +158,7 @@ std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
 
 void Recording::record_uncleaned(TopicPartition tp, PartitionFacts& facts) const {
   const core::Partition* leader = view().leader_replica(tp);
-  if (leader == nullptr || tp.topic == view().names().offsets_topic || tp.topic == view().names().transactions_topic)
-    return;
+  if (leader == nullptr || view().names().is_internal(tp.topic)) return;
   const Host& broker = host(host_of(leader->self()));
   const BrokerConfig config = broker.broker()->image().settings_of(broker.node, broker_settings(world(), broker));
   const Instant wall = broker.wall(now_.at);

@@ -147,6 +147,7 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
   const ConsumerDriver& driver = consumer_driver(origin);
   if (driver.calling) record_scripted_poll(origin, returned);
   if (!returned.exception.empty()) hosts_[origin].process.poll_threw = now_.event;
+  if (driver.member.share) return;  // ShareHistory explains its redeliveries
   for (const PolledRecords& range : returned.records) {
     Consumption& consumption = groups_[driver.group].partitions[range.partition];
     consumption.last_consumer = origin;

@@ -138,10 +138,12 @@ void SeriesRecorder::sample(const World& world, Instant at) {
 }
 
 void SeriesRecorder::sample_lag(const View& view) {
-  static const Name& kLag = *find_names("lag").front();
+  static const Name& kLag = metric_of_group("lag", false);
+  static const Name& kShareLag = metric_of_group("lag", true);
   for (const Group& group : groups_)
     for (const Subject& subject : group.lags) {
-      const Value lag = kLag.evaluate({view, subject, nullptr});
+      const Value lag =
+          (view.share_history(group.name) == nullptr ? kLag : kShareLag).evaluate({view, subject, nullptr});
       lag.is_none() ? field(lag_, "NaN") : field(lag_, lag.number);  // nothing is committed yet: there is no lag
     }
 }

@@ -100,6 +100,13 @@ void WaitReader::expand_stale_leader(const Wait& wait) {
   const bool reachable = runs(broker) && !network_partition_between(wait.host, wait.peer);
   if (reachable && leading(broker, wait.partition) != nullptr)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
+  if (client.share_consumer() != nullptr) {
+    if (!runs(broker))
+      blame_process(broker);
+    else
+      blame(network_partition_between(wait.host, wait.peer));
+    return;
+  }
   const core::NetworkClient& network = client.producer() != nullptr
                                            ? client.producer()->network()
                                            : client.consumer()->network(core::consumer::Link::data);

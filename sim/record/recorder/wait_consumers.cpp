@@ -126,7 +126,8 @@ Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumpt
     const ConsumerDriver& member =
         consumption.owner != nullptr ? *consumption.owner : world_->consumers[group.members.front()];
     const core::Consumer* consumer = host_at(member.host).consumer();
-    const bool committed_only = (consumer != nullptr ? consumer->config() : member.member.config).read_committed;
+    const bool committed_only =
+        consumer != nullptr ? consumer->config().read_committed : member.member.reads_committed();
     const Offset from = std::max({consumption.position, log->log_start(), log->first_held()});
     for (std::size_t i = log->batches().first_above(from); i < log->batches().size(); ++i) {
       const Batch& batch = log->batches()[i];

@@ -64,7 +64,8 @@ const std::vector<WaitReader::Root>& WaitReader::read(const World& world, Instan
   envelopes_.clear();
   if (metadata_->end != metadata_end_) read_metadata();
   read_producers();
-  for (std::int32_t group = 0; group < std::ssize(groups_); ++group) read_group(group);
+  for (std::int32_t group = 0; group < std::ssize(groups_); ++group)
+    world.scenario().consumers[static_cast<std::size_t>(group)].share() ? read_share_group(group) : read_group(group);
   return roots_;
 }
 
@@ -98,7 +99,16 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
     case produce:
       return expand_produce(wait);
     case consume:
-      return expand_consume(wait);
+      return world_->scenario().consumers[static_cast<std::size_t>(wait.group)].share() ? expand_share_consume(wait)
+                                                                                        : expand_consume(wait);
+    case share_joining:
+    case share_session:
+    case share_state:
+    case share_lock:
+    case share_lock_limit:
+    case share_held_batch:
+    case share_commit:
+      return expand_share_wait(wait);
     case call:
       return expand_call(wait);
     case metadata:

@@ -149,6 +149,16 @@ class WaitReader {
   void expand_member_heartbeat(const Wait& wait);
   void expand_membership(const Wait& wait);
 
+  // wait_share_groups.cpp
+  void read_share_group(std::int32_t number);
+  void expand_share_consume(const Wait& wait);
+  void expand_share_unassigned(const Wait& wait);
+  void expand_share_members(const Wait& wait, const std::vector<const ConsumerDriver*>& members);
+  void add_share_holder(const Wait& wait, HostIndex holder);
+  bool add_share_activity(const Wait& wait, const ConsumerDriver& driver);
+  bool add_share_state(const Wait& wait, HostIndex client);
+  void expand_share_wait(const Wait& wait);
+
   // wait_coordinators.cpp
   TopicPartition offsets_partition(GroupId group) const;
   TopicPartition state_partition(HostIndex producer) const;

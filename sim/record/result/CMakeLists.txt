@@ -1,4 +1,5 @@
 # The result of a run as plain data: metrics, findings and key events.
 kafkasim_module(result PCH world
   DEPENDS recorder simulation
-  SOURCES cause.cpp finding.cpp result.cpp symptom_kind.cpp)
+  SOURCES cause.cpp finding.cpp result.cpp symptom_kind.cpp
+  SOURCES share_figures.cpp)

@@ -169,6 +169,26 @@ KAFKASIM_CAUSE(unconfirmed_in_hand, cites_rebalances)
 KAFKASIM_CAUSE(pending_until_claimed, cites_rebalances)
 KAFKASIM_CAUSE(taken_by_whoever_is_free, cites_rebalances)
 
+// Share groups.
+KAFKASIM_CAUSE(share_lock_expired, none)
+KAFKASIM_CAUSE(share_record_released, none)
+KAFKASIM_CAUSE(share_session_ended, none)
+KAFKASIM_CAUSE(share_leader_changed, none)
+KAFKASIM_CAUSE(share_delivery_limit, none)
+KAFKASIM_CAUSE(share_record_rejected, none)
+KAFKASIM_CAUSE(share_accepted_before_processing, none)
+KAFKASIM_CAUSE(share_offset_reset, none)
+KAFKASIM_CAUSE(share_records_deleted, none)
+KAFKASIM_CAUSE(share_no_order, none)
+KAFKASIM_CAUSE(share_assignment_delay, none)
+KAFKASIM_CAUSE(share_dead_member, none)
+KAFKASIM_CAUSE(share_lock_held, none)
+KAFKASIM_CAUSE(share_lock_limit, none)
+KAFKASIM_CAUSE(share_batch_held, consumer_busy)
+KAFKASIM_CAUSE(share_commit_wait, consumer_busy)
+KAFKASIM_CAUSE(share_group_too_slow, consumer_busy)
+KAFKASIM_CAUSE(share_member_slowed, consumer_busy)
+
 // Found by rerunning the scenario with a default value.
 KAFKASIM_CAUSE(setting_of_its_own, cites_rebalances)
 

@@ -4,6 +4,7 @@
 
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
+#include "sim/record/result/share_figures.hpp"
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
@@ -170,10 +171,12 @@ class Filler {
       else
         for (const auto& [tp, began] : history->began) delivery.came_late += deleted_below(tp, began);
       add_work(*history, delivery);
+      if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
       result_.delivery.emplace_back(spec.name, delivery);
       result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
       LagFigures figures;
-      if (const Value now = value_of("lag", subject); !now.is_none()) figures.at_end = now.number;
+      if (const Value now = metric_of_group("lag", spec.share()).evaluate({view_, subject, &verdict_}); !now.is_none())
+        figures.at_end = now.number;
       if (const auto found = lag.groups().find(spec.name); found != lag.groups().end()) {
         figures.max = std::max(found->second.max, figures.at_end.value_or(0));
         figures.max_partition = found->second.max_partition;
@@ -182,7 +185,7 @@ class Filler {
         if (found->second.drained != kNever) figures.drained = found->second.drained;
       }
       result_.lag.emplace_back(spec.name, figures);
-      if (spec.assign.empty()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
+      if (spec.assign.empty() && !spec.share()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
     }
   }
 
@@ -268,10 +271,6 @@ class Filler {
     for (const auto& [which, incident] : history.work)
       for (const auto& [act, figure] : rows)
         if (act == which.first) figures.*figure += counts_once(act) ? incident.distinct : incident.records;
-  }
-
-  Value value_of(std::string_view name, const Subject& subject) const {
-    return find_names(name).front()->evaluate({view_, subject, &verdict_});
   }
 
   GroupFigures group(const std::string& name, const GroupHistory& history) const {

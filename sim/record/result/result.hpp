@@ -110,6 +110,10 @@ struct DeliveryFigures {
   std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, dead_lettered_again = 0, given_up = 0, deduplicated = 0;
   std::int64_t processed_again = 0, overtaken = 0;
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
+  // ... of share groups:
+  bool share = false;
+  std::int64_t acquired = 0, archived = 0;
+  std::int64_t archived_unprocessed = 0;  // of archived: never processed
 };
 
 /// Inputs of a pipeline with several outputs, or none, for the same reason.
@@ -201,6 +205,18 @@ struct GroupFigures {
   const PauseFigures* longest_recovery() const;
 };
 
+struct SharePartitionFigures {
+  std::int64_t start_offset = 0, acquired = 0, archived = 0;
+  std::optional<std::int64_t> lag;  // none without a running leader
+};
+
+/// A share group at the end of the run.
+struct ShareGroupFigures {
+  std::optional<std::int64_t> epoch, members;  // none if no coordinator knows the group
+  Named<std::vector<std::string>> assignment;  // by running member
+  Named<SharePartitionFigures> partitions;     // those that have a start offset
+};
+
 struct ReplicaFigures {
   std::int64_t log_start = 0, log_end = 0;
   std::optional<std::int64_t> high_watermark;  // none while the broker is down
@@ -238,6 +254,7 @@ struct Result {
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;
   Named<GroupFigures> groups;
+  Named<ShareGroupFigures> share_groups;
   Named<PartitionFigures> partitions;
   Named<SenderFigures> senders;
   Named<ReceiverFigures> receivers;

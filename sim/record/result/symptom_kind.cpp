@@ -61,14 +61,15 @@ std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
     case SymptomKind::passed:
       return figures.passed_over + figures.came_late;
     case SymptomKind::skipped:
-      return figures.skipped + figures.unworked + figures.abandoned;
+      return figures.skipped + figures.unworked + figures.abandoned + figures.archived_unprocessed;
     case SymptomKind::reordered:  // redeliveries alone do not count
+      if (figures.share) return figures.overtaken;
       return std::max(figures.overtaken, figures.out_of_order > figures.redelivered ? figures.out_of_order : 0);
     case SymptomKind::duplicated: {
       // If the application handles each record itself, the history knows which records it processed twice.
       const bool handles_each_record =
           figures.deduplicated + figures.retried + figures.dead_lettered + figures.sent_on > 0;
-      return handles_each_record ? figures.processed_again : figures.redelivered;
+      return handles_each_record && !figures.share ? figures.processed_again : figures.redelivered;
     }
     case SymptomKind::outage:
       return figures.waited.count();

@@ -93,7 +93,7 @@ std::int64_t unread_of(const View& view, std::string_view group, TopicPartition 
   const auto& groups = view.scenario().consumers;
   const auto spec =
       std::find_if(groups.begin(), groups.end(), [&](const GroupSpec& candidate) { return candidate.name == group; });
-  return first.value() >= end ? 0 : records_in(*log, first.value(), end, spec->prototype.config.read_committed);
+  return first.value() >= end ? 0 : records_in(*log, first.value(), end, spec->prototype.reads_committed());
 }
 
 }  // namespace kafkasim::sim

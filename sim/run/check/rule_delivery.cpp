@@ -3,6 +3,7 @@
 
 #include "core/log/log.hpp"
 #include "sim/run/check/positions.hpp"
+#include "sim/run/check/share_groups.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 
@@ -44,7 +45,8 @@ void judge_delivery(const View& view, Verdict& verdict) {
     const GroupHistory& group = *view.history().group(spec.name);
     GroupVerdict& result = verdict.groups[spec.name];
     for (const auto& [tp, handed] : group.partitions) result.by_partition[tp].out_of_order = handed.out_of_order;
-    for (const TopicPartition tp : partitions_read(view, spec)) {
+    if (spec.share()) judge_share_delivery(view, spec, result);
+    for (const TopicPartition tp : spec.share() ? std::vector<TopicPartition>{} : partitions_read(view, spec)) {
       const core::Log* log = authoritative_log(view, tp);
       if (log == nullptr) continue;
       DeliveryVerdict& at = result.by_partition[tp];

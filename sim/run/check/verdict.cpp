@@ -42,11 +42,12 @@ void list_anomalies(const View& view, Verdict& verdict) {
   }
   for (const auto& [name, group] : verdict.groups) {
     add("poll-skip", group.all.skipped, name);
-    add("nonmonotonic-poll", group.all.out_of_order, name);
+    // A share group promises no order.
+    if (view.share_history(name) == nullptr) add("nonmonotonic-poll", group.all.out_of_order, name);
   }
   // A read_uncommitted consumer is meant to receive aborted records.
   for (const GroupSpec& group : view.scenario().consumers)
-    if (group.prototype.config.read_committed)
+    if (group.prototype.reads_committed())
       for (const auto& [tp, part] : view.history().group(group.name)->partitions)
         add("aborted-read", part.aborted, group.name);
   for (const auto& [tp, partition] : view.history().partitions())

@@ -3,4 +3,5 @@ kafkasim_module(history HOT PCH effects
   DEPENDS net client
   SOURCES append_times.cpp burrow_window.cpp dated_count.cpp histogram.cpp history.cpp history_groups.cpp
     history_partitions.cpp history_producers.cpp interval_set.cpp latency_split.cpp pause_parts.cpp log_summary.cpp
-    takeovers.cpp)
+    takeovers.cpp
+  SOURCES share_history.cpp)

@@ -45,7 +45,9 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
   };
   for (const GroupSpec& group : scenario.consumers) {
     const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
-    if (member.config.auto_offset_reset != OffsetReset::earliest) continue;
+    const bool from_start = member.share ? member.share_group.auto_offset_reset == ShareOffsetReset::earliest
+                                         : member.config.auto_offset_reset == OffsetReset::earliest;
+    if (!from_start) continue;
     for (const std::string& topic : group.topics) from_beginning_[{id_of(topic), -1}].push_back(group.name);
     for (const AssignedPartition& one : group.assign)
       from_beginning_[{id_of(one.topic), one.partition}].push_back(group.name);
@@ -54,6 +56,8 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
   if (names_->offsets_topic.known()) min_isr_.try_emplace(names_->offsets_topic, config.min_insync_replicas);
   if (names_->transactions_topic.known())
     min_isr_.try_emplace(names_->transactions_topic, config.transaction_state_log_min_isr);
+  if (names_->share_state_topic.known())
+    min_isr_.try_emplace(names_->share_state_topic, config.share.state_topic_min_isr);
 }
 
 void History::process_started(HostIndex who, NodeId node, Instant) {

@@ -342,6 +342,9 @@ class History {
   /// A leader has appended this batch. Only transactional records and markers matter.
   void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
   void polled(HostIndex member, const PollReturned& returned, Instant now);
+  /// A share group has no position. Its `standing` is the offset after the highest record that was delivered or is
+  /// complete, and this raises it to `next`.
+  void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);
   void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);

@@ -156,6 +156,15 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
   renew(group->gap, change, now);
 }
 
+void History::share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now) {
+  GroupHistory& group = groups_.find(name)->second;
+  group.reads_since = std::min(group.reads_since, now);
+  group.began.try_emplace(tp, next);
+  Standing& standing = group.standing[tp];
+  standing = {std::max(standing.next, next), true};
+  renew(group.gap, renew_partition(group, tp, partitions_[tp].log_end, now), now);
+}
+
 void History::fetched_between_racks(HostIndex member, std::int64_t bytes) {
   if (GroupHistory* group = group_of(member)) group->bytes_between_racks += bytes;
 }

@@ -110,6 +110,7 @@ struct RecordWork {
   std::int64_t unprocessed = 0;
   Duration poll_overhead{};   // `process.poll`: spent before the first record of a poll
   bool work_pending = false;  // there is work to start before the next poll
+  bool acknowledged = false;  // a share consumer has finished a record since its last commit
   bool backpressure = false;  // the consumer is paused because too many records are unprocessed
   std::uint32_t wake = 0;     // the number of the scheduled event; events with other numbers are stale
   Instant wake_at = kNever;
@@ -118,7 +119,7 @@ struct RecordWork {
   bool busy() const { return unprocessed > 0 || work_pending || pipeline.open || pipeline.in_flight > 0; }
   friend bool operator==(const RecordWork&, const RecordWork&) = default;
   FIELDS(threads, waiting, open, paused_until, awaiting_retry, pending_seeks, unprocessed, poll_overhead, work_pending,
-         backpressure, wake, wake_at, restart, pipeline)
+         acknowledged, backpressure, wake, wake_at, restart, pipeline)
 };
 
 }  // namespace kafkasim::sim

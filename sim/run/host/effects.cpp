@@ -3,6 +3,7 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/history/share_history.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
@@ -52,6 +53,7 @@ struct Performer {
       count_traffic(reply.to, bytes);
       ready = bytes_read(world, host, *fetched, ready);
     }
+    if (std::holds_alternative<ShareFetchResponse>(reply.response)) count_traffic(reply.to, bytes);
     if (ready > written) {
       written = ready;
       hold_until(reply.to, ready);
@@ -135,6 +137,10 @@ struct Performer {
     if constexpr (!closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
     if constexpr (std::is_same_v<What, LogAppended>)
       if (world.history.has_transactions()) report_append(what);
+    if constexpr (requires(ShareHistory shares) { shares.on(NoteSource{}, what, world.history); }) {
+      world.shares->on({host.index, world.now(), world.scheduler.executing()}, what, world.history);
+      world.touched |= domain::groups;
+    }
     world.invariants.note(world, host.index, what);
     world.splits.note(host.index, what, world.now(), world.history);
     if (world.observer != nullptr) world.observer->noted(world, host.index, note);

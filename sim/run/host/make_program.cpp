@@ -34,6 +34,8 @@ Program make_consumer(World& world, Host& host) {
   }
   std::vector<TopicId> topics;
   for (const std::string& name : driver.member.topics) topics.push_back(view.topic(name));
+  if (group.share())
+    return core::ShareConsumer{host.node, host.name, view.group(group.name), config, topics, bootstrap};
   const MemberSpec& member = driver.member;
   core::Consumer consumer{host.node, host.name, view.group(group.name),  config,        world.plan->names,
                           topics,    bootstrap, !member.pattern.empty(), member.pattern};
@@ -66,6 +68,8 @@ Program make_program(World& world, Host& host, bool formed) {
       core::Broker broker{host.node,       config,      world.plan->names, NodeId{101},
                           std::move(disk), incarnation, host.rack,         formed};
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
+      for (const GroupSpec& group : world.scenario().consumers)
+        if (group.share()) broker.set_share_group_config(View{world}.group(group.name), group.prototype.share_group);
       return broker;
     }
     case Role::controller: {

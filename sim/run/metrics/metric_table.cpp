@@ -175,6 +175,8 @@ struct Binder {
     if (kind == "G") return group(only) != nullptr && (subject.group = only, true);
     if (kind == "M")
       return member(only) && (subject.member = only, subject.group = only.substr(0, only.rfind('/')), true);
+    if (kind == "share_group" || kind == "share_member")
+      return accept(kind == "share_group" ? "G" : "M", argument) && group(subject.group)->share();
     if (kind == "sender" || kind == "receivers" || kind == "queue") return beside_kafka(kind, only);
     if (kind == "tp") return words.size() == 1 && set_partition(only, true);
     if (kind == "replica") {
@@ -293,7 +295,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   if (asks({"part"}))
     for (std::size_t i = 0; i < kLatencyParts; ++i) words.emplace_back(name(static_cast<LatencyPart>(i)));
   if (asks({"P", "R", "X"})) add_all(scenario.producers);
-  if (asks({"G", "M", "X"})) add_all(scenario.consumers);
+  if (asks({"G", "M", "X", "share_group", "share_member"})) add_all(scenario.consumers);
   if (asks({"queue"})) add_all(scenario.queues);
   if (asks({"sender"})) add_all(scenario.senders);
   if (asks({"receivers"})) add_all(scenario.receivers);
@@ -357,6 +359,7 @@ std::vector<MetricTable> metric_tables() {
           {"Record processing", work_names()},
           {"Cluster and logs", cluster_names()},
           {"Transactions", transaction_names()},
+          {"Share groups", share_names()},
           {"Queues", queue_names()}};
 }
 
@@ -405,11 +408,17 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
   }
   std::size_t furthest = 0;
   std::string wanted, calls;
+  std::string share_group;  // the arguments name it, and the row does not apply to it
   for (const Name* row : rows) {
     for (const std::string_view signature : signatures_of(*row)) {
       Subject subject;
       std::size_t bad = 0;
       if (fits(call, signature, scenario, subject, bad)) {
+        const GroupSpec* group = Binder{scenario, {}}.group(subject.group);
+        if (group != nullptr && group->share() && !applies_to_share_groups(*row)) {
+          share_group = group->name;
+          continue;
+        }
         if (subject.partition < 0 && takes_only_partition(*row) && partitions_ever(scenario, subject.topic) == 1)
           subject.partition = 0;
         return BoundName{row, std::move(subject)};
@@ -418,6 +427,12 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
       wanted += "(" + std::string{signature} + ")";
     }
     for (const std::string& text : calls_of(*row)) calls += (calls.empty() ? "" : " or ") + text;
+  }
+  if (!share_group.empty()) {
+    error = {call.column,
+             "'" + call.text + "' is not defined for the share group '" + share_group +
+                 "'; its progress is measured by lag, start_offset, acquired, archived, delivered and processed"};
+    return std::nullopt;
   }
   const bool given = furthest < call.arguments.size();
   std::string what = given && !call.arguments[furthest].words.empty() ? call.arguments[furthest].words.front() : "";

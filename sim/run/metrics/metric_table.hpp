@@ -89,6 +89,12 @@ std::span<const Name> work_names();
 std::span<const Name> cluster_names();
 std::span<const Name> transaction_names();
 std::span<const Name> queue_names();
+std::span<const Name> share_names();
+
+/// Whether a row that takes a group or a member has a meaning for a share group.
+bool applies_to_share_groups(const Name& row);
+/// The row with this name that takes a share group, or else a consumer group.
+const Name& metric_of_group(std::string_view name, bool share);
 
 /// Every row of that name (a name may have rows for different kinds of subject).
 std::vector<const Name*> find_names(std::string_view name);

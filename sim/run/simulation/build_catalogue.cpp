@@ -36,6 +36,9 @@ CataloguePtr build_catalogue(const Scenario& scenario) {
   }
   names->offsets_topic = internal(kOffsetsTopic, commits_offsets(scenario));
   if (!names->transactional_ids.empty()) names->transactions_topic = internal(kTransactionsTopic, true);
+  if (std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
+                  [](const GroupSpec& group) { return group.share(); }))
+    names->share_state_topic = internal(kShareStateTopic, true);
   for (const Entry& entry : scenario.timeline)
     if (const auto* create = entry.get_if<verbs::CreateTopic>();
         create != nullptr &&

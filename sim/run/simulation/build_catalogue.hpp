@@ -11,6 +11,7 @@ struct Scenario;
 
 inline constexpr std::string_view kOffsetsTopic = "__consumer_offsets";
 inline constexpr std::string_view kTransactionsTopic = "__transaction_state";
+inline constexpr std::string_view kShareStateTopic = "__share_group_state";
 
 /// The catalogue includes the internal topics that the scenario needs, and the topics that its timeline creates.
 CataloguePtr build_catalogue(const Scenario& scenario);

@@ -10,6 +10,7 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/expect/recorder.hpp"
+#include "sim/run/history/share_history.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
@@ -310,6 +311,12 @@ struct Builder {
       add_internal(kTransactionsTopic, {}, config.transaction_state_log_num_partitions,
                    config.transaction_state_log_replication_factor);
     }
+    if (world.plan->names->share_state_topic == TopicId{next} && !scenario.cluster.lacks_share_state_topic) {
+      TopicConfig settings;
+      configure_share_state_topic(settings, config);
+      const auto factor = std::min<std::int32_t>(config.share.state_topic_replication_factor, scenario.cluster.brokers);
+      add_topic(TopicId{next}, settings, placed(kShareStateTopic, config.share.state_topic_num_partitions, factor));
+    }
     return image;
   }
 
@@ -497,6 +504,7 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
                 const bool timed = use.name->past == Past::polls || (use.name->past == Past::dates && of_readers);
                 return use.name->past == Past::deliveries || (timed && use.over_time);
               })};
+  if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
   builder.cluster();
   builder.clients();
   begin_timeline(builder.world);

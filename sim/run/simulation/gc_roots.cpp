@@ -102,7 +102,8 @@ template <class Visit>
 void for_each_compacted(const Scenario& scenario, Visit&& visit) {
   const bool by_default = brokers_may_compact(scenario);
   const auto check_topic = [&](const TopicSpec& topic, const Place& place) {
-    const bool internal = topic.name == kOffsetsTopic || topic.name == kTransactionsTopic;
+    const bool internal =
+        topic.name == kOffsetsTopic || topic.name == kTransactionsTopic || topic.name == kShareStateTopic;
     const bool inherits = by_default && (topic.config.own & own_bit("cleanup.policy")) == 0;
     if ((topic.config.compacts || inherits) && !topic.name.empty() && !internal) visit(topic.name, place);
   };

@@ -7,6 +7,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "sim/run/check/positions.hpp"
+#include "sim/run/check/share_groups.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/world/group_view.hpp"
 #include "sim/run/world/view.hpp"
@@ -161,6 +162,8 @@ struct Pending {
   void groups() {
     for (std::size_t g = 0; g < world.scenario().consumers.size(); ++g) {
       const GroupSpec& spec = world.scenario().consumers[g];
+      if (spec.share())
+        for (Message& work : pending_share_work(view, spec)) found.push_back(std::move(work));
       bool any = false;
       std::vector<const ConsumerDriver*> running;
       for (const ConsumerDriver& driver : world.consumers) {

@@ -8,6 +8,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/share_calls.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -31,8 +32,7 @@ void call_consumer(World& world, ConsumerDriver& driver, Call&& call) {
 void poll_or_call(World& world, ConsumerDriver& driver) {
   if (!driver.calls.empty())
     make_call(world, driver);
-  else if (!driver.member.manual && reads_something(std::get<core::Consumer>(world.hosts[driver.host].program)) &&
-           !waits_before_poll(world, driver))
+  else if (!driver.member.manual && reads_something(world.hosts[driver.host]) && !waits_before_poll(world, driver))
     poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
 }
 
@@ -150,9 +150,10 @@ Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution) {
 }
 
 void ask_commit(World& world, ConsumerDriver& driver, std::optional<Offsets> offsets, bool wait) {
+  if (world.observer != nullptr) world.observer->call_began(world, driver.host);
+  if (driver.member.share) return share_commit(world, driver, wait);
   const std::int32_t call = driver.next_call++;
   ++driver.unanswered;
-  if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   if (wait) {
     driver.step = Step::committing;
     driver.awaited_call = call;
@@ -169,6 +170,7 @@ void next_poll(World& world, ConsumerDriver& driver) {
   if (driver.close_after) {
     driver.step = Step::closing;
     if (driver.sender) shut_down(world, world.hosts[*driver.sender]);
+    if (driver.member.share) return share_close(world, driver);
     call_consumer(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.close(turn); });
     return;
   }
@@ -196,6 +198,7 @@ void wake_member(World& world, ConsumerDriver& driver, Instant at) {
 void poll(World& world, ConsumerDriver& driver, Duration timeout) {
   driver.step = Step::polling;
   driver.poll_began = world.now();
+  if (driver.member.share) return share_poll(world, driver, timeout);
   call_consumer(world, driver, [timeout](core::Consumer& consumer, Turn& turn) { consumer.poll(timeout, turn); });
 }
 
@@ -211,7 +214,10 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   const bool one_by_one = driver->member.one_by_one();
   if (one_by_one) defer_records_not_due(world, *driver, polled);
   if (world.observer != nullptr) world.observer->poll_returned(world, host.index, polled);
-  if (!polled.next_offsets.empty()) world.history.polled(host.index, polled, world.now());
+  if (driver->member.share)
+    record_share_poll(world, *driver, polled);
+  else if (!polled.next_offsets.empty())
+    world.history.polled(host.index, polled, world.now());
   follow_takeovers(world, host, polled);
   driver->first_of_poll = true;
   if (one_by_one)
@@ -259,7 +265,9 @@ void on_call_returned(World& world, Host& host, const CallReturned& returned) {
   // A failed commit is reported and the loop goes on, as most applications do: the next poll rejoins (C-33).
   driver->step = has_work(*driver) ? Step::idle : Step::waiting;
   const bool promised = driver->member.pipeline.on() && driver->member.commit == CommitMode::before;  // at most once
-  if (returned.error != ErrorCode::NONE && (promised || driver->member.commit == CommitMode::sync_record)) {
+  // The commit of a share consumer returns its errors and does not throw them.
+  if (returned.error != ErrorCode::NONE && !driver->member.share &&
+      (promised || driver->member.commit == CommitMode::sync_record)) {
     driver->to_process.clear();  // CommitFailedException leaves the loop over this poll's records
     driver->done_of_front = 0;
     if (driver->member.one_by_one()) drop_work(world, *driver);

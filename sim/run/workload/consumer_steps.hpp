@@ -22,6 +22,9 @@ void count_processed(World& world, ConsumerDriver& driver);
 inline bool reads_something(const core::Consumer& consumer) {
   return consumer.subscribed() || !consumer.assignment().empty();
 }
+inline bool reads_something(const Host& host) {
+  return host.share_consumer() != nullptr ? host.share_consumer()->subscribed() : reads_something(*host.consumer());
+}
 /// The application's next event.
 void wake_member(World& world, ConsumerDriver& driver, Instant at);
 /// The first call that the timeline has asked for (member_calls.cpp).

@@ -4,6 +4,7 @@
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/share_calls.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -132,8 +133,7 @@ void call_member(World& world, ConsumerDriver& driver, std::size_t entry) {
   }
   driver.calls.push_back(entry);
   // An application without a loop of its own waits for nothing but this.
-  const auto* const consumer = std::get_if<core::Consumer>(&host.program);  // none before it has started
-  const bool idle = driver.member.manual || (consumer != nullptr && !reads_something(*consumer));
+  const bool idle = driver.member.manual || (host.up() && !reads_something(host));
   if (idle && driver.step == Step::waiting && !driver.asleep && host.up()) wake_member(world, driver, world.now());
 }
 
@@ -143,6 +143,7 @@ void make_call(World& world, ConsumerDriver& driver) {
   driver.calls.pop_front();
   driver.calling = entry;
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
+  if (driver.member.share) return make_share_call(world, driver);
   const Entry& asked = world.scenario().timeline[entry];
   if (asked.is<verbs::Poll>()) {
     // Who polls again has worked through what the last poll returned, and commits that first.

@@ -137,6 +137,9 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
         record = before->second;
         work.awaiting_retry.erase(before);
       }
+      // A share consumer takes each earlier delivery of a failing record for a failed attempt.
+      if (range.delivery_count > 1 && fails(world, driver, record.origin))
+        record.origin.failures = range.delivery_count - 1;
       ++work.unprocessed;
       if (shared)
         work.waiting.push_back(record);
@@ -208,6 +211,11 @@ void finish_poll_round(World& world, ConsumerDriver& driver) {
 }
 
 bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
+  if (driver.member.share) {
+    const bool acknowledged = std::exchange(driver.work.acknowledged, false);
+    if (acknowledged) ask_commit(world, driver, std::nullopt, wait);
+    return acknowledged;
+  }
   std::vector<OffsetCommitRequest::Partition> offsets;
   const std::vector<TopicPartition> owned = client_of(world, driver).assignment();
   for (auto& [tp, records] : driver.work.open) {

@@ -7,6 +7,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/share_calls.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -86,8 +87,9 @@ class ThreadRunner {
     thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + time;
   }
 
-  void finish_record(WorkerThread& thread) {
+  void finish_record(WorkerThread& thread, AcknowledgeType type = AcknowledgeType::accept) {
     const UnprocessedRecord& record = thread.queue.front();
+    if (driver_.member.share) acknowledge_record(world_, driver_, record, type);
     auto& offsets = work_.open.at(record.partition).offsets;
     offsets.erase(offsets.find(record.offset.value()));
     thread.queue.pop_front();
@@ -178,6 +180,11 @@ class ThreadRunner {
     if (crashes || failure_.then == OnRecordFailure::close) {
       record_action(crashes ? WorkAct::crashed : WorkAct::closed, record);
       return end_process(crashes, failure_.restart);
+    }
+    if (failure_.then == OnRecordFailure::release || failure_.then == OnRecordFailure::reject) {
+      finish_record(thread,
+                    failure_.then == OnRecordFailure::release ? AcknowledgeType::release : AcknowledgeType::reject);
+      return true;
     }
     const TopicId to =
         failure_.then == OnRecordFailure::skip ? TopicId{} : next_topic(world_, failure_, record.partition.topic);

@@ -15,6 +15,7 @@
 #include "core/client/admin.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/producer.hpp"
+#include "core/client/share_consumer.hpp"
 #include "core/controller/controller.hpp"
 #include "core/log/log_dir.hpp"
 #include "sim/run/disk/disk.hpp"
@@ -33,8 +34,8 @@ constexpr bool is_beside_kafka(Role role) { return role >= Role::queue; }
 /// stopping: a clean stop was granted; the process is about to end.
 enum class ProcessState : std::uint8_t { down, starting, running, stopping };
 
-using Program =
-    std::variant<std::monostate, core::Broker, core::Controller, core::Producer, core::Consumer, core::Admin>;
+using Program = std::variant<std::monostate, core::Broker, core::Controller, core::Producer, core::Consumer,
+                             core::Admin, core::ShareConsumer>;
 
 /// A pending timer of the process. Moving it later costs nothing: the event that fires early looks again.
 struct TimerSlot {
@@ -112,6 +113,8 @@ struct Host {
   core::Producer* producer() { return std::get_if<core::Producer>(&program); }
   const core::Consumer* consumer() const { return std::get_if<core::Consumer>(&program); }
   core::Consumer* consumer() { return std::get_if<core::Consumer>(&program); }
+  const core::ShareConsumer* share_consumer() const { return std::get_if<core::ShareConsumer>(&program); }
+  core::ShareConsumer* share_consumer() { return std::get_if<core::ShareConsumer>(&program); }
 
   TimerSlot& timer(TimerKey key, std::uint16_t& slot);
 

@@ -4,6 +4,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "core/transaction/coordinator.hpp"
+#include "sim/run/history/share_history.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
@@ -26,6 +27,10 @@ const MetadataImage& View::metadata() const {
   for (const Host& host : world_->hosts)
     if (const core::Controller* controller = host.controller()) return controller->image();
   return world_->last_metadata;
+}
+
+const ShareGroupHistory* View::share_history(std::string_view group) const {
+  return world_->shares ? world_->shares->group(group) : nullptr;
 }
 
 const Host* View::find(std::string_view name) const {
@@ -120,8 +125,7 @@ std::vector<TopicId> View::topics_of_interest() const {
   std::vector<TopicId> topics;
   const auto listed = static_cast<std::int32_t>(scenario().topics.size());
   for (std::int32_t i = 0; i < static_cast<std::int32_t>(names().topics.size()); ++i)
-    if (i < listed || (TopicId{i} != names().offsets_topic && TopicId{i} != names().transactions_topic))
-      topics.push_back(TopicId{i});
+    if (i < listed || !names().is_internal(TopicId{i})) topics.push_back(TopicId{i});
   return topics;
 }
 

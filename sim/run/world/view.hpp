@@ -37,6 +37,7 @@ struct ProducerDriver;
 struct ConsumerDriver;
 struct QueueSystems;
 class History;
+struct ShareGroupHistory;
 class LatencySplits;
 struct MetricHistory;
 
@@ -51,6 +52,8 @@ class View {
   const Catalogue& names() const;
   const Topology& topology() const;
   const History& history() const;
+  /// Null if there is no share group with this name.
+  const ShareGroupHistory* share_history(std::string_view group) const;
   const LatencySplits& splits() const;
   const Timeline& timeline() const;
   const MetricHistory& metric_history() const;

@@ -1,5 +1,7 @@
 #include "sim/run/world/world.hpp"
 
+#include "sim/run/history/share_history.hpp"
+
 namespace kafkasim::sim {
 
 World::World() = default;

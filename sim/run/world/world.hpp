@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/special_members.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/run/history/history.hpp"
@@ -61,6 +62,7 @@ struct Plan {
 };
 
 class EventObserver;
+class ShareHistory;
 
 struct World {
   World();
@@ -76,6 +78,7 @@ struct World {
   QueueSystems queues;
   Timeline timeline;
   History history;
+  Boxed<ShareHistory> shares;  // empty without a share group
   Invariants invariants;
   LatencySplits splits;
   MetricHistory metric_history;
@@ -95,7 +98,7 @@ struct World {
   const Hooks& hooks() const { return plan->hooks; }
   Instant now() const { return scheduler.now(); }
 
-  FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, invariants, splits,
+  FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, shares, invariants, splits,
          metric_history, last_metadata, contents, processed, slow_records, phase, touched, next_incarnation,
          next_client_node)
   NOT_STATE(plan, awaited, outbox, observer)

@@ -414,6 +414,38 @@ struct Subscribe final : ConsumerCall {
   void read(ActionReader& in);
 };
 
+struct Acknowledge final : ConsumerCall {
+  static constexpr Verb kVerb{.name = "acknowledge",
+                              .weight = 60,
+                              .words = {"calls acknowledge()", "call acknowledge()"},
+                              .harmless = true,
+                              .consumer_call = true,
+                              .no_aftermath = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/acknowledge", ValueKind::targets, "",
+       "Calls `acknowledge()` on a share consumer with `process: manual`, for the records of its last `poll()` that "
+       "it has not acknowledged yet. The next `commit` or `poll` sends the acknowledgements to the broker.",
+       "{ at: 10s, acknowledge: jobs/1, type: accept }"},
+      {"timeline/*/acknowledge/type", ValueKind::words, "accept",
+       "`accept` completes the records. `release` makes them available for redelivery. `reject` archives them. "
+       "`renew` restarts their acquisition lock.",
+       "release", "accept release reject renew"},
+      {"timeline/*/acknowledge/partitions", ValueKind::names, "", "Acknowledges only the records of these partitions.",
+       "[orders-0]"},
+      {"timeline/*/acknowledge/offsets", ValueKind::free_form, "",
+       "Acknowledges only these records: a map from partition to one offset.", "{ orders-0: 20 }", "{ orders-0: 20 }"},
+      {"timeline/*/acknowledge/gets", ValueKind::text, "", kGets, "IllegalStateException"},
+  };
+  enum class Type : std::uint8_t { accept, release, reject, renew };
+  static constexpr std::string_view kTypeNames[] = {"accept", "release", "reject", "renew"};
+
+  Type type = Type::accept;
+  std::vector<AssignedPartition> partitions;  // empty: all partitions
+  PartitionOffsets offsets;                   // empty: all offsets
+
+  void read(ActionReader& in);
+};
+
 struct Begin final : TransactionCall {
   static constexpr Verb kVerb{.name = "begin",
                               .weight = 45,
@@ -480,7 +512,7 @@ struct SendOffsets final : TransactionCall {
 inline bool sends_given_keys(const Entry& entry) { return entry.is<Send>() && !entry.get<Send>().batches.empty(); }
 
 inline constexpr VerbList<Slow, Sleep, Rate, Join, Leave, Send, Resend, Flush, Poll, Commit, Seek, Pause, Resume,
-                          Unsubscribe, Subscribe, Begin, Abort, SendOffsets>
+                          Unsubscribe, Subscribe, Begin, Abort, SendOffsets, Acknowledge>
     kClientVerbs;
 
 }  // namespace kafkasim::sim::verbs

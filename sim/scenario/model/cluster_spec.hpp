@@ -56,6 +56,7 @@ struct ClusterSpec {
   bool elr = true;                             // eligible.leader.replicas.version 1
   bool lacks_offsets_topic = false;            // __consumer_offsets needs more replicas than there are brokers
   bool lacks_transactions_topic = false;       // __transaction_state needs more replicas than there are brokers
+  bool lacks_share_state_topic = false;        // __share_group_state needs more replicas than there are brokers
   NetworkSpec network;
   HostSpec host;
   DiskSpec disk;

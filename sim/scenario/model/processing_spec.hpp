@@ -13,8 +13,9 @@
 
 namespace kafkasim::sim {
 
-/// The reaction of a consumer application to a record that it fails to process.
-enum class OnRecordFailure : std::uint8_t { retry, skip, crash, close, dead_letter, retry_topics };
+/// The reaction of a consumer application to a record that it fails to process. Only a share consumer can release or
+/// reject a record.
+enum class OnRecordFailure : std::uint8_t { retry, skip, crash, close, dead_letter, retry_topics, release, reject };
 
 struct RecordPosition {
   std::string topic;

@@ -99,6 +99,7 @@ struct MemberSpec {
   DistributionSpec process_poll;  // per poll that returned records
   Duration poll_every{};          // least time from one poll to the next
   bool manual = false;            // process: manual
+  bool share = false;             // a member of a share group (KIP-932)
   CommitMode commit = CommitMode::automatic;
   bool polls_after_errors = false;  // on.error: retry
   bool is_static = false;           // static: its name is its group.instance.id
@@ -113,14 +114,17 @@ struct MemberSpec {
   ListenerSpec on_assigned;
   PipelineSpec pipeline;
   ConsumerConfig config;
+  ShareGroupConfig share_group;  // the settings of its share group, which are the same for all members
+  bool reads_committed() const { return share ? share_group.read_committed : config.read_committed; }
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
-    return failure.given || slow.given || workers.threads > 0 || deduplicate != Deduplicate::none || pipeline.on();
+    return (share && !manual) || failure.given || slow.given || workers.threads > 0 ||
+           deduplicate != Deduplicate::none || pipeline.on();
   }
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
-  FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, commit, config,
-         polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked, on_lost,
-         on_assigned, pipeline)
+  FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, share, share_group, commit,
+         config, polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked,
+         on_lost, on_assigned, pipeline)
 };
 
 struct AssignedPartition {
@@ -137,9 +141,10 @@ struct GroupSpec {
   std::vector<AssignedPartition> assign;  // fixed partitions without a group
   std::vector<MemberSpec> members;
   MemberSpec prototype;  // what `join` copies
+  bool share() const { return prototype.share; }
   /// Some application of the group looks at each record by itself.
   bool one_by_one() const {
-    return prototype.one_by_one() ||
+    return share() || prototype.one_by_one() ||
            std::any_of(members.begin(), members.end(), [](const MemberSpec& member) { return member.one_by_one(); });
   }
   bool used_by_timeline = false;  // which commits, resets, sends or deletes its offsets, or makes it subscribe

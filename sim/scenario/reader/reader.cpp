@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <sstream>
@@ -18,6 +19,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
+#include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -51,13 +53,14 @@ void need_topics(Context& context, const SectionReader& top, const Node* topics)
 }
 
 /// Coordinators go by the partitions that their topic has; the setting is for one that Kafka itself creates.
-void count_partitions_of(Scenario& scenario, std::string_view internal, std::int32_t BrokerConfig::*setting) {
+template <class Setting>
+void count_partitions_of(Scenario& scenario, std::string_view internal, Setting setting) {
   for (const TopicSpec& topic : scenario.topics) {
     if (topic.name != internal) continue;
     const std::int32_t count =
         topic.assignment.empty() ? topic.partitions : static_cast<std::int32_t>(topic.assignment.size());
-    scenario.cluster.config.*setting = count;
-    for (auto& [broker, config] : scenario.cluster.broker_configs) config.*setting = count;
+    std::invoke(setting, scenario.cluster.config) = count;
+    for (auto& [broker, config] : scenario.cluster.broker_configs) std::invoke(setting, config) = count;
   }
 }
 
@@ -78,6 +81,9 @@ Scenario read_scenario(Context& context, const Node& root) {
   read_queues(context, top.map("queues"), top.map("direct"), scenario.queues);
   count_partitions_of(scenario, "__consumer_offsets", &BrokerConfig::offsets_topic_num_partitions);
   count_partitions_of(scenario, "__transaction_state", &BrokerConfig::transaction_state_log_num_partitions);
+  count_partitions_of(scenario, "__share_group_state",
+                      [](BrokerConfig& config) -> std::int32_t& { return config.share.state_topic_num_partitions; });
+
   const Field* timeline = top.field("timeline");
   // Once for all of them: thousands of variants would each look at thousands of names.
   if (context.first)
@@ -95,6 +101,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   note_used_groups(scenario);
   add_group_settings(scenario);
   check_queue_entries(context, scenario.timeline);
+  check_share_groups(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)
       if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)

@@ -13,6 +13,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
 
@@ -239,6 +240,7 @@ void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& c
 bool is_modelled(Section section, std::string_view name) { return !setting_doc(section, name).empty(); }
 
 std::string_view setting_doc(Section section, std::string_view name) {
+  if (const std::string_view doc = share_setting_doc(section, name); !doc.empty()) return doc;
   for (const Special& special : kSpecial)
     if (special.section == section && special.name == name) return special.doc;
   const auto doc = [](const auto* binding) { return binding == nullptr ? std::string_view{} : binding->doc; };
@@ -276,6 +278,7 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
     config.log_cleaner_io_max_bytes = most < kAll ? static_cast<std::int64_t>(std::max(most, 0.0)) : kUnlimited;
   }
   if (std::string problem = apply_group_protocol_setting(config, name, text); !problem.empty()) return problem;
+  apply_share_setting(config.share, name, text);
   store_if_bound(config, kBroker, Section::broker, name, text);
   if (name == "num.replica.fetchers" && config.num_replica_fetchers > core::kMaxFetchers)
     return not_modelled("more than " + std::to_string(core::kMaxFetchers) + " fetcher threads");
@@ -325,6 +328,7 @@ std::string apply_setting(ConsumerConfig& config, std::string_view name, std::st
                                                     : OffsetReset::none;
     }
   }
+  apply_share_setting(config.share, name, text);
   if (name == "isolation.level") config.read_committed = text == "read_committed";
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "partition.assignment.strategy") return apply_strategy(config, text);

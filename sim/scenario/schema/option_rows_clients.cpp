@@ -120,6 +120,16 @@ constexpr Option kClientsRows[] = {
      "Consumes from a queue in `queues`, or runs the instances of a service in `direct`, instead of using Kafka. The "
      "only other keys of such a group are `members`, `process`, `start`, `stop`, `on.failure`, `slow.records`, "
      "`prefetch`, `confirm`, `from` and `claim`.", "jobs"},
+    {"consumers/*/share", K::boolean, "false",
+     "Makes the group a share group (KIP-932). Its members use `KafkaShareConsumer`, share partitions, and acknowledge "
+     "single records. Write the group settings (`share.*`) in its `config`. See share-groups.md.", "true"},
+    {"consumers/*/acknowledge", K::section, "",
+     "Only with `share`. A short form of `on.failure` that selects records by key. Write one of the two keys below. It "
+     "needs `share.acknowledgement.mode: explicit`."},
+    {"consumers/*/acknowledge/release.keys", K::names, "",
+     "The application fails to process the records with these keys, and releases them for redelivery.", "[k5]"},
+    {"consumers/*/acknowledge/reject.keys", K::names, "",
+     "The application fails to process the records with these keys, and rejects them.", "[k5]"},
     {"consumers/*/prefetch", K::count, "",
      "Only with `queue`. For RabbitMQ, the most unacknowledged messages per consumer. The default is no limit for a "
      "classic queue and 2000 for a quorum queue. For SQS and Redis, the most messages per receive call. The default "
@@ -172,7 +182,9 @@ constexpr Option kClientsRows[] = {
      "What the application does with a failed record after its `retries`. `retry` retries it forever and blocks the "
      "records behind it. `skip` drops it. `crash` kills the process. `close` ends the poll loop and closes the "
      "consumer. `dead_letter(TOPIC)` sends it to that dead letter topic. `retry_topics` sends it to the next retry "
-     "topic, and is the default if there are retry topics. With `queue` the values differ: `reject` or `nack` "
+     "topic, and is the default if there are retry topics. In a share group, `release` "
+     "and `reject` acknowledge the record with that type, and `release` is the default in the explicit "
+     "acknowledgement mode. With `queue` the values differ: `reject` or `nack` "
      "requeues the message, `discard` removes it, and `keep` leaves it unacknowledged. The default is then `keep` "
      "for SQS and Redis, and otherwise `reject`. SQS has no `reject`, Redis has only `discard` and `keep`, and a "
      "service has only `reject`.", "dead_letter(orders-dlt)", "dead_letter(orders-dlt)"},

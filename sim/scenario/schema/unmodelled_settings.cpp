@@ -8,7 +8,7 @@
 namespace kafkasim::sim {
 
 std::string unmodelled_value(Section section, std::string_view name, std::string_view value) {
-  if (needs_another_protocol(name)) return "it belongs to a group protocol that is not modelled";
+  if (section == Section::consumer && name.starts_with("share.")) return "it needs a group with 'share: true'";
   BrokerConfig broker;
   TopicConfig topic;
   ProducerConfig producer;
@@ -66,10 +66,6 @@ bool is_deployment_setting(std::string_view name) {
                                             "config.providers"};
   return name == "log.dir" || std::any_of(std::begin(kPrefixes), std::end(kPrefixes),
                                           [&](std::string_view prefix) { return name.starts_with(prefix); });
-}
-
-bool needs_another_protocol(std::string_view name) {
-  return name == "share.acknowledgement.mode" || name == "share.acquire.mode";
 }
 
 bool was_removed(std::string_view name) {

@@ -21,9 +21,6 @@ bool is_deployment_setting(std::string_view name);
 /// Whether the setting applies to one named listener, as `listener.name.internal.ssl.keystore.location` does.
 bool is_listener_setting(std::string_view name);
 
-/// Whether the consumer rejects this setting together with the classic group protocol.
-bool needs_another_protocol(std::string_view name);
-
 /// Whether the setting exists only in versions before Kafka 4.0.
 bool was_removed(std::string_view name);
 

@@ -148,11 +148,6 @@ void check_unmodelled_client_settings(Context& context, const Node& map, const U
   if ((two_phases.starts_with('t') || two_phases.starts_with('T')) && user.has("transaction.timeout.ms"))
     context.error(user.place("transaction.timeout.ms", map.place),
                   "two-phase commit does not allow 'transaction.timeout.ms': the client refuses to start");
-  if (map.find("group.protocol") != nullptr && !user.has("group.protocol")) return;  // another protocol, reported
-  for (const auto& [name, text] : user.texts)
-    if (needs_another_protocol(name) && !text.empty())
-      context.error(user.place(name, map.place),
-                    in_quotes(name) + " cannot be set with group.protocol: classic: the client refuses to start");
 }
 
 /// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.

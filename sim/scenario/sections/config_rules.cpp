@@ -265,6 +265,9 @@ void check_internal_topics(Context& context, ClusterSpec& cluster) {
                                                   "no consumer group can form or commit offsets");
   cluster.lacks_transactions_topic = cannot_be_created(
       context, "__transaction_state", "transaction.state.log.replication.factor", "initTransactions() times out");
+  cluster.lacks_share_state_topic =
+      cannot_be_created(context, "__share_group_state", "share.coordinator.state.topic.replication.factor",
+                        "no share group gets an assignment");
 }
 
 void warn_of_long_transactions(Context& context, const Place& place, Duration span, const ProducerConfig& config) {

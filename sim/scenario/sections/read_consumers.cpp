@@ -8,6 +8,7 @@
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
+#include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -62,7 +63,9 @@ void read_topics_of(Context& context, const SectionReader& section, std::vector<
 }
 
 /// Kafka's own topics, which a pattern leaves out unless exclude.internal.topics is false.
-bool internal(std::string_view topic) { return topic == "__consumer_offsets" || topic == "__transaction_state"; }
+bool internal(std::string_view topic) {
+  return topic == "__consumer_offsets" || topic == "__transaction_state" || topic == "__share_group_state";
+}
 
 /// The topics that a member's pattern matches, as a whole; also those that the run creates.
 void match_topics(Context& context, const SectionReader& section, MemberSpec& member) {
@@ -202,6 +205,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
     check_group_settings(context, user, member.config);
   else
     reject_group_settings(context, user);
+  read_share_settings(context, section, user, member);
   settle_commit(context, section, user, member);
   match_topics(context, section, member);
   read_listener(section, "on.revoked", member.on_revoked);
@@ -219,6 +223,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   if (member.manual && (member.commit == CommitMode::before || member.commit == CommitMode::sync_record))
     section.error("commit", "'process: manual' does not support this commit mode; write sync or async");
   check_record_work(section, member);
+  check_share_member(section, member);
   subscribe_to_retries(member);
   count_member_copies(context, member, 1, section.place());
 }
@@ -233,10 +238,12 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     group.name = field.key;
     group.place = field.place;
     read_subscription(context, section, group);
+    section.read("share", group.prototype.share);
     std::string on_error;
     group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
     read_member(context, section, group.prototype);
     read_record_work(context, section, group);
+    check_share_group(section, group.prototype);
     group.topics = group.prototype.topics;
     read_client(context, section);
     group.bootstrap = read_bootstrap(context, section);

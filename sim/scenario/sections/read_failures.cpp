@@ -4,6 +4,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -37,7 +38,9 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
       {"crash", OnRecordFailure::crash},
       {"close", OnRecordFailure::close},
       {"dead_letter", OnRecordFailure::dead_letter},
-      {"retry_topics", OnRecordFailure::retry_topics}};
+      {"retry_topics", OnRecordFailure::retry_topics},
+      {"release", OnRecordFailure::release},
+      {"reject", OnRecordFailure::reject}};
   const std::string_view text = trimmed(node->text);
   const std::size_t bracket = text.find('(');
   const std::string word{trimmed(text.substr(0, bracket))};
@@ -49,8 +52,9 @@ void read_then(Context& context, const SectionReader& section, const MemberSpec&
     const std::string suggestion = hint(word, words);
     context.error(node->place,
                   in_quotes(node->text) + " is not a valid value for 'then'" +
-                      (suggestion.empty() ? "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics"
-                                          : suggestion));
+                      (!suggestion.empty() ? suggestion
+                       : member.share      ? "; write release, reject, retry, skip, crash, close or dead_letter(TOPIC)"
+                                           : "; write retry, skip, crash, close, dead_letter(TOPIC) or retry_topics"));
     return;
   }
   failure.then = kFailureWords[static_cast<std::size_t>(found - words.begin())].second;
@@ -180,6 +184,7 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   for (const Field* list : lists)
     if (list != nullptr) read_retry_topics(context, list->value, member, failure);
   if (const Node* topic = section.text("dead_letter")) read_sink_topic(context, *topic, member, failure.dead_letter);
+  if (member.share && acknowledges_explicitly(member.config)) failure.then = OnRecordFailure::release;
   if (!failure.retry_topics.empty()) failure.then = OnRecordFailure::retry_topics;
   read_then(context, section, member, failure);
   if (failure.then == OnRecordFailure::crash && !failure.restart) failure.restart = 5s;
@@ -265,7 +270,7 @@ void check_record_work(const SectionReader& section, const MemberSpec& member) {
     section.error("commit",
                   "worker threads process records concurrently, so the consumer cannot commit after each record; write "
                   "commit: sync, which commits up to the first unfinished record");
-  if (member.manual && member.one_by_one())
+  if (member.manual && member.one_by_one() && !section.wrote("acknowledge"))
     section.error("process",
                   "'on.failure', 'slow.records', 'workers' and 'deduplicate' need a poll loop, which 'process: manual' "
                   "disables; write "
@@ -278,6 +283,7 @@ void read_record_work(Context& context, const SectionReader& consumer, GroupSpec
   MemberSpec& member = group.prototype;
   read_failure(context, consumer, member);
   read_slow_records(context, consumer, true, member.slow);
+  read_acknowledge(context, consumer, member);
   read_workers(context, consumer, member);
   std::string method;
   if (consumer.read("deduplicate", method))

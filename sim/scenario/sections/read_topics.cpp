@@ -121,6 +121,7 @@ void read_topic(Context& context, const Field& field, const ClusterSpec& cluster
   const bool transactions = topic.name == "__transaction_state";
   if (transactions || topic.name == "__consumer_offsets")
     configure_internal_topic(topic.config, cluster.config, transactions);
+  if (topic.name == "__share_group_state") configure_share_state_topic(topic.config, cluster.config);
   check_compaction(context, read_config(context, section.map("config"), Section::topic, topic.config), topic);
   read_preload(context, section.map("preload"), shown, topic);
 }

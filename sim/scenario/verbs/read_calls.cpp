@@ -285,6 +285,17 @@ void verbs::Subscribe::read(ActionReader& in) {
   }
 }
 
+void verbs::Acknowledge::read(ActionReader& in) {
+  check_clients(in, false);
+  std::string word;
+  if (in.section.read("type", word))
+    type = static_cast<Type>(std::find(std::begin(kTypeNames), std::end(kTypeNames), word) - std::begin(kTypeNames));
+  if (in.section.wrote("offsets") && in.section.wrote("partitions"))
+    in.section.error("partitions", "'offsets' already names the partitions; remove 'partitions'");
+  read_offsets(in.context, in.section, offsets);
+  read_partitions(in.context, in.section, "partitions", false, partitions);
+}
+
 void verbs::TransactionCall::read(ActionReader& in) {
   check_clients(in, true);
   check_transactional(in);

@@ -1,0 +1,248 @@
+#include "sim/analysis/causes/share_groups.hpp"
+
+#include <algorithm>
+
+namespace kafkasim::sim {
+namespace {
+
+Stamp stamp_of(const NoteSource& source) { return {source.at, source.event}; }
+
+std::optional<HostIndex> host_named(const FactIndex& index, const std::string& name) {
+  for (std::size_t host = 0; host < index.facts.hosts.size(); ++host)
+    if (index.facts.hosts[host].name == name) return static_cast<HostIndex>(host);
+  return std::nullopt;
+}
+
+void cite_fault(const FactIndex& index, Explanation& explanation, ImpairmentId fault) {
+  if (fault && explanation.impairments.insert(*fault).second)
+    Analyzer::cite(explanation, index.describe(fault), index.facts.impairments[*fault].begin);
+}
+
+// The latest fault of this kind on a host that was in force between two times.
+ImpairmentId fault_between(const FactIndex& index, ImpairmentKind kind, HostIndex host, Instant from, Instant to) {
+  ImpairmentId found;
+  for (std::size_t id = 0; id < index.facts.impairments.size(); ++id)
+    if (const Impairment& fault = index.facts.impairments[id];
+        fault.kind == kind && fault.host == host && fault.begin.at <= to && fault.end.at >= from)
+      found = id;
+  return found;
+}
+
+// Cites the outage of the previous leader, if that led to the election.
+void cite_leader_change(const FactIndex& index, Explanation& explanation, Instant at) {
+  const PartitionFact* lost = nullptr;
+  for (const PartitionFact& fact : index.partition_facts(explanation.partition).changes)
+    if (fact.stamp.at <= at && fact.change.before.leader.known() &&
+        fact.change.before.leader != fact.change.after.leader)
+      lost = &fact;
+  if (lost == nullptr) return;
+  explanation.evidence.insert(lost->stamp.event);
+  cite_fault(index, explanation,
+             index.outage_of(index.host_of(lost->change.before.leader), lost->stamp.at - 1ns, lost->stamp.at));
+}
+
+class ShareAnalysis {
+ public:
+  ShareAnalysis(Analyzer& analyzer, const GroupSpec& group)
+      : analyzer_{analyzer},
+        index_{analyzer.index},
+        group_{group},
+        deliveries_{*index_.view.history().group(group.name)},
+        history_{*index_.view.share_history(group.name)} {}
+
+  void find() {
+    for (Finding& finding : analyzer_.findings) {
+      if (finding.client != group_.name) continue;
+      if (finding.kind == SymptomKind::reordered) explain_order(finding);
+      if (finding.kind == SymptomKind::errors && finding.explanation.cause == Cause::unknown) explain_error(finding);
+    }
+    std::vector<Finding> found;
+    for (const auto& [tp, partition] : history_.partitions) {
+      find_skipped(tp, partition, found);
+      for (const ShareIncident& incident : partition.incidents)
+        found.push_back(incident_finding(tp, partition, incident));
+    }
+    // Analyzer::add() merges a finding only into recent ones.
+    std::stable_sort(found.begin(), found.end(),
+                     [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
+    for (Finding& finding : found) analyzer_.add(std::move(finding));
+  }
+
+ private:
+  Finding make_finding(SymptomKind kind, std::string_view id, TopicPartition tp, std::int64_t records, Stamp stamp,
+                       int weight) const {
+    return {.kind = kind,
+            .client = group_.name,
+            .symptom = {id, {{"group", group_.name}}},
+            .amount = records,
+            .stamp = stamp,
+            .partitions = {tp},
+            .weight = weight};
+  }
+
+  Finding incident_finding(TopicPartition tp, const SharePartitionHistory& partition,
+                           const ShareIncident& incident) const {
+    const Stamp stamp = stamp_of(incident.first);
+    Finding finding =
+        make_finding(SymptomKind::duplicated, "finding.share.redelivered", tp, incident.redelivered, stamp, 91);
+    if (incident.archived && incident.cause)
+      finding = make_finding(SymptomKind::skipped, "finding.share.archived", tp,
+                             archived_unprocessed(deliveries_, tp, partition, incident.offsets), stamp, 95);
+    else if (incident.archived)
+      finding = make_finding(SymptomKind::skipped, "finding.skipped", tp, incident.offsets.size(), stamp, 96);
+    if (finding.amount == 0) return finding;
+    finding.part = incident.processed;
+    finding.to = incident.archived ? incident.last : incident.redelivered_at;
+    finding.explanation = explain_incident(index_, group_, tp, incident);
+    return finding;
+  }
+
+  void find_skipped(TopicPartition tp, const SharePartitionHistory& partition, std::vector<Finding>& found) const {
+    const ShareOffsetReset reset = group_.prototype.share_group.auto_offset_reset;
+    Finding& passed = found.emplace_back(make_finding(SymptomKind::passed, "finding.started-at-end", tp,
+                                                      partition.began, stamp_of(partition.started), 84));
+    if (reset == ShareOffsetReset::earliest)
+      passed.explanation = {
+          .cause = Cause::share_records_deleted, .reasons = {{"reason.share.deleted"}}, .partition = tp};
+    else
+      passed.explanation = {.cause = Cause::share_offset_reset,
+                            .reasons = {{"reason.share.reset",
+                                         {{"policy", reset == ShareOffsetReset::latest ? "latest" : "by_duration"}}}},
+                            .partition = tp};
+    for (const auto& [at, records] : partition.deleted.dates())
+      found.emplace_back(make_finding(SymptomKind::skipped, "finding.skipped", tp, records, {at, 0}, 96)).explanation =
+          {.cause = Cause::share_records_deleted, .reasons = {{"reason.share.deleted"}}, .partition = tp};
+    for (const Unworked& records : accepted_unprocessed(deliveries_, tp, partition)) {
+      Explanation& explanation = found
+                                     .emplace_back(make_finding(SymptomKind::skipped, "finding.never-processed", tp,
+                                                                records.records, {records.at, 0}, 96))
+                                     .explanation;
+      explanation = {.cause = Cause::share_accepted_before_processing,
+                     .reasons = {{"reason.share.accepted-first", {{"member", index_.name(records.member)}}}},
+                     .host = records.member};
+      cite_fault(index_, explanation, index_.outage_of(records.member, records.at - 1ns, records.at));
+    }
+  }
+
+  void explain_order(Finding& finding) const {
+    if (amount(analyzer_.result, SymptomKind::reordered, group_.name) == 0) finding.weight = 0;
+    if (finding.explanation.cause != Cause::unknown) return;
+    if (history_.delivered.size() > 1)
+      Analyzer::cite(finding.explanation, {"reason.share.parallel", {{"members", history_.delivered.size()}}});
+    if (deliveries_.redelivered > 0) Analyzer::cite(finding.explanation, {"reason.share.redelivery-order"});
+    if (!finding.explanation.reasons.empty()) finding.explanation.cause = Cause::share_no_order;
+  }
+
+  // A member cannot acknowledge a record that it no longer holds.
+  void explain_error(Finding& finding) const {
+    const auto failure = std::find_if(index_.facts.failures.begin(), index_.facts.failures.end(),
+                                      [&](const FailureFact& fact) { return fact.stamp == finding.stamp; });
+    if (failure == index_.facts.failures.end() || failure->error != ErrorCode::INVALID_RECORD_STATE) return;
+    Instant latest = kStart;
+    for (const auto& [tp, partition] : history_.partitions)
+      for (const ShareIncident& incident : partition.incidents) {
+        const bool lost =
+            !incident.cause || (incident.member == index_.host_fact(failure->host).name &&
+                                incident.cause != ShareCause::released && incident.cause != ShareCause::rejected);
+        if (!lost || incident.first.at > finding.stamp.at || incident.first.at < latest) continue;
+        latest = incident.first.at;
+        finding.explanation = explain_incident(index_, group_, tp, incident);
+      }
+  }
+
+  Analyzer& analyzer_;
+  const FactIndex& index_;
+  const GroupSpec& group_;
+  const GroupHistory& deliveries_;
+  const ShareGroupHistory& history_;
+};
+
+}  // namespace
+
+Explanation explain_incident(const FactIndex& index, const GroupSpec& group, TopicPartition tp,
+                             const ShareIncident& incident) {
+  const Instant at = incident.first.at;
+  Explanation explanation{.cause = Cause::share_leader_changed, .host = incident.first.host, .partition = tp};
+  const MessageArgument broker{"broker", index.name(incident.first.host)};
+  if (!incident.cause) {
+    if (incident.archived) explanation.cause = Cause::share_offset_reset;
+    Analyzer::cite(explanation,
+                   {incident.archived ? "reason.share.state-lost" : "reason.share.new-leader", {broker, {"at", at}}},
+                   stamp_of(incident.first));
+    cite_leader_change(index, explanation, at);
+    return explanation;
+  }
+  const std::optional<HostIndex> member = host_named(index, incident.member);
+  if (!member) return {};
+  const ShareCause cause = *incident.cause;
+  const ShareBrokerConfig& defaults = index.view.scenario().cluster.config.share;
+  const Duration lock = group.prototype.share_group.record_lock_duration.value_or(defaults.record_lock_duration);
+  const std::int32_t limit = group.prototype.share_group.delivery_count_limit.value_or(defaults.delivery_count_limit);
+  const MessageArgument single{"single", incident.offsets.size()};
+  explanation.host = member;
+  explanation.cause = cause == ShareCause::lock_expired ? Cause::share_lock_expired
+                      : cause == ShareCause::released   ? Cause::share_record_released
+                      : cause == ShareCause::rejected   ? Cause::share_record_rejected
+                                                        : Cause::share_session_ended;
+  if (incident.archived && cause != ShareCause::rejected && incident.delivery_count >= limit) {
+    explanation.cause = Cause::share_delivery_limit;
+    Analyzer::cite(explanation, {"reason.share.delivery-limit", {{"limit", limit}}});
+  }
+  Analyzer::cite(
+      explanation,
+      {"reason.share." + std::string{name(cause)}, {{"member", index.name(*member)}, broker, single, {"lock", lock}}},
+      stamp_of(incident.first));
+  if (cause == ShareCause::released || cause == ShareCause::rejected) {
+    if (group.prototype.failure.given) Analyzer::cite(explanation, {"reason.share.processing-failed", {single}});
+    return explanation;
+  }
+  const Instant from = at - (cause == ShareCause::lock_expired ? lock : 1s);
+  cite_fault(index, explanation, index.outage_of(*member, from, at));
+  if (cause != ShareCause::lock_expired) return explanation;
+  for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
+    cite_fault(index, explanation, fault_between(index, kind, *member, from, at));
+  return explanation;
+}
+
+void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Explanation& explanation, Instant from,
+                              Instant to) {
+  constexpr Duration kMinSpan = 5s;
+  if (explanation.cause != Cause::reader_too_slow) return;
+  to = std::min(to, analyzer.facts.traffic_end.at);
+  from = std::min(from, to - 30s);
+  Duration span{};
+  std::int64_t written = 0, completed = 0, backlog = 0;
+  for (const PartitionProgress& progress : analyzer.facts.waits.progress) {
+    if (progress.group != group) continue;
+    const SharePartitionHistory* partition =
+        analyzer.index.view.share_history(analyzer.index.group_spec(group).name)->find(progress.partition);
+    if (partition == nullptr) continue;
+    const auto after = [&](Instant at) {
+      return std::partition_point(progress.points.begin(), progress.points.end(),
+                                  [at](const ProgressPoint& point) { return point.at <= at; });
+    };
+    const auto first = after(std::max(from, partition->started.at)), end = after(to);
+    if (end - first < 2) continue;
+    const ProgressPoint& last = *std::prev(end);
+    span = std::max(span, last.at - first->at);
+    written += last.log_end - first->log_end;
+    completed += last.position - first->position;
+    backlog += last.log_end - last.position;
+  }
+  if (span < kMinSpan || completed <= 0) return;
+  // Acknowledgements arrive in steps, so a small difference is no growth.
+  if (written * 10 <= completed * 11) {
+    if (backlog * 10 < completed) explanation.cause = Cause::worked_through_first;
+    return;
+  }
+  const auto rate = [span](std::int64_t records) { return Rate{records * 1'000'000 / (span / 1ms)}; };
+  explanation.cause = Cause::share_group_too_slow;
+  explanation.reasons.push_back({"reason.share.rates", {{"consumed", rate(completed)}, {"written", rate(written)}}});
+}
+
+void find_share_problems(Analyzer& analyzer) {
+  for (const GroupSpec& group : analyzer.index.view.scenario().consumers)
+    if (group.share()) ShareAnalysis{analyzer, group}.find();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,106 @@
+// Lines about the members of share groups, and about records that changed state without causing a finding.
+#include <algorithm>
+
+#include "sim/analysis/causes/share_groups.hpp"
+#include "sim/analysis/story/narration.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct StampedChange {
+  Stamp stamp;
+  const ShareGroupChanged* change = nullptr;
+};
+
+void narrate_share_membership(Narration& story, const GroupSpec& group, const ShareGroupHistory& history) {
+  using Reason = ShareGroupChanged::Reason;
+  std::vector<StampedChange> changes;
+  for (const auto& [source, change] : history.changes)
+    if (change.reason == Reason::joined || change.reason == Reason::left || change.reason == Reason::session_expired)
+      changes.push_back({{source.at, source.event}, &change});
+  const Duration session = group.prototype.share_group.session_timeout.value_or(
+      story.index.view.scenario().cluster.config.share.session_timeout);
+  const auto same_reason = [](const StampedChange& a, const StampedChange& b) {
+    return a.change->reason == b.change->reason;
+  };
+  for (const std::vector<StampedChange>& burst : bursts_of(changes, 3s, same_reason)) {
+    std::vector<std::string> members;
+    for (const StampedChange& stamped : burst) members.push_back(stamped.change->member);
+    const Reason reason = burst.front().change->reason;
+    const bool expired = reason == Reason::session_expired;
+    const std::string_view id = expired                  ? "story.share.expired"
+                                : reason == Reason::left ? "story.share.left"
+                                                         : "story.share.joined";
+    story
+        .add(burst.front().stamp, StoryKind::group, expired ? 80 : 45,
+             {id, {{"group", group.name}, {"members", members}}},
+             expired ? Message{"story.share.session-expired", {{"time", session}}} : Message{})
+        .last_event = burst.back().stamp.event;
+  }
+}
+
+void narrate_share_assignments(Narration& story, const ShareGroupHistory& history) {
+  std::map<HostIndex, std::vector<TopicPartition>> previous;
+  for (const auto& [source, change] : history.assignments) {
+    const Stamp stamp{source.at, source.event};
+    const MessageArgument member{"member", story.index.name(source.host)};
+    const bool changed = std::exchange(previous[source.host], change.partitions) != change.partitions;
+    if (change.reason == ShareAssignmentChanged::Reason::poll_interval_exceeded)
+      story.add(stamp, StoryKind::group, 85, {"story.share.poll-interval", {member, {"group", history.name}}},
+                {"story.share.poll-interval-reason"});
+    else if (changed && change.reason == ShareAssignmentChanged::Reason::assigned)
+      story.add(stamp, StoryKind::group, 35,
+                {change.partitions.empty() ? "story.share.unassigned" : "story.share.assigned",
+                 {member, {"partitions", story.index.names(change.partitions)}}});
+  }
+}
+
+void narrate_share_start(Narration& story, const ShareGroupHistory& history) {
+  Stamp first;
+  for (const auto& [tp, partition] : history.partitions)
+    first = std::min(first, Stamp{partition.started.at, partition.started.event});
+  std::vector<TopicPartition> partitions;
+  for (const auto& [tp, partition] : history.partitions)
+    if (partition.started.at < first.at + 1s) partitions.push_back(tp);
+  if (partitions.empty() || history.changes.empty()) return;
+  const auto joined = std::find_if(history.changes.begin(), history.changes.end(), [](const auto& dated) {
+    return dated.note.reason == ShareGroupChanged::Reason::joined;
+  });
+  story.add(
+      first, StoryKind::group, 78,
+      {"story.share.started", {{"group", history.name}, {"partitions", story.index.names(partitions)}}},
+      joined == history.changes.end() ? Message{} : Message{"story.share.initialized", {{"at", joined->source.at}}});
+}
+
+void narrate_share_incidents(Narration& story, const GroupSpec& group, const ShareGroupHistory& history) {
+  const GroupHistory& deliveries = *story.index.view.history().group(group.name);
+  for (const auto& [tp, partition] : history.partitions)
+    for (const ShareIncident& incident : partition.incidents) {
+      const bool has_finding =
+          incident.archived ? !incident.cause || archived_unprocessed(deliveries, tp, partition, incident.offsets) > 0
+                            : incident.redelivered > 0;
+      if (has_finding) continue;
+      story.add({incident.first.at, incident.first.event}, StoryKind::group, 70,
+                {incident.archived ? "story.share.archived" : "story.share.available",
+                 {{"group", group.name},
+                  {"partition", story.index.name(tp)},
+                  {"count", incident.offsets.size()},
+                  until_argument(incident.first.at, incident.last)}},
+                explain_incident(story.index, group, tp, incident).reason());
+    }
+}
+
+}  // namespace
+
+void narrate_share_groups(Narration& story) {
+  for (const GroupSpec& group : story.index.view.scenario().consumers) {
+    const ShareGroupHistory* history = story.index.view.share_history(group.name);
+    if (history == nullptr) continue;
+    narrate_share_membership(story, group, *history);
+    narrate_share_assignments(story, *history);
+    narrate_share_start(story, *history);
+    narrate_share_incidents(story, group, *history);
+  }
+}
+
+}  // namespace kafkasim::sim

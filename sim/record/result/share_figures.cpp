@@ -1,0 +1,44 @@
+#include "sim/record/result/share_figures.hpp"
+
+#include <algorithm>
+
+#include "sim/run/check/share_groups.hpp"
+#include "sim/run/history/share_history.hpp"
+#include "sim/run/world/host.hpp"
+
+namespace kafkasim::sim {
+
+ShareGroupFigures share_figures(const View& view, const GroupSpec& group, DeliveryFigures& delivery) {
+  ShareGroupFigures figures;
+  if (const auto state = share_group_of(view, group.name)) {
+    figures.epoch = state->epoch;
+    figures.members = std::ssize(state->members);
+  }
+  for (const Host* host : share_members(view, group.name)) {
+    if (host->share_consumer() == nullptr) continue;
+    std::vector<std::string>& names = figures.assignment.emplace_back(host->name, std::vector<std::string>{}).second;
+    for (const TopicPartition tp : host->share_consumer()->assignment()) names.push_back(view.names().name(tp));
+  }
+  const GroupHistory& history = *view.history().group(group.name);
+  delivery.share = true;
+  delivery.passed_over = delivery.came_late = 0;
+  // Records without keys have no order to keep.
+  const auto has_key = [](const auto& latest) { return !latest.first.second.empty(); };
+  if (std::none_of(history.latest_done.begin(), history.latest_done.end(), has_key)) delivery.overtaken = 0;
+  const bool from_start = group.prototype.share_group.auto_offset_reset == ShareOffsetReset::earliest;
+  for (const auto& [tp, partition] : view.share_history(group.name)->partitions) {
+    const std::int64_t acquired =
+        share_partition_of(view, group.name, tp).value_or(core::SharePartitionView{}).acquired;
+    figures.partitions.emplace_back(view.names().name(tp),
+                                    SharePartitionFigures{partition.start_offset(), acquired, partition.archived.size(),
+                                                          share_lag(view, group.name, tp)});
+    (from_start ? delivery.came_late : delivery.passed_over) += partition.began;
+    delivery.acquired += acquired;
+    delivery.archived += partition.archived.size();
+    delivery.archived_unprocessed += archived_unprocessed(history, tp, partition, partition.archived);
+    for (const Unworked& accepted : accepted_unprocessed(history, tp, partition)) delivery.unworked += accepted.records;
+  }
+  return figures;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,118 @@
+#include "sim/run/check/share_groups.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/share_history.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/host.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const core::Broker* running_leader(const View& view, TopicPartition tp) {
+  const PartitionRegistration* registration = view.metadata().partition(tp);
+  return registration == nullptr || !registration->leader.known() ? nullptr : view.broker(registration->leader);
+}
+
+}  // namespace
+
+std::optional<core::ShareGroupView> share_group_of(const View& view, std::string_view group) {
+  const TopicId topic = view.names().offsets_topic;
+  const std::int32_t count = view.metadata().partition_count(topic);
+  if (count == 0) return std::nullopt;
+  const core::Broker* coordinator =
+      running_leader(view, {topic, core::coordinator_partition(std::string{group}, count)});
+  return coordinator == nullptr ? std::nullopt : core::share_group(*coordinator, view.group(group));
+}
+
+std::optional<core::SharePartitionView> share_partition_of(const View& view, std::string_view group,
+                                                           TopicPartition tp) {
+  const core::Broker* leader = running_leader(view, tp);
+  return leader == nullptr ? std::nullopt : core::share_partition(*leader, {view.group(group), tp});
+}
+
+std::vector<core::ShareRecordsView> share_records_of(const View& view, std::string_view group, TopicPartition tp) {
+  const core::Broker* leader = running_leader(view, tp);
+  if (leader == nullptr) return {};
+  return core::share_records(*leader, {view.group(group), tp});
+}
+
+std::optional<std::int64_t> share_lag(const View& view, std::string_view group, TopicPartition tp) {
+  const SharePartitionHistory* partition = view.share_history(group)->find(tp);
+  const core::Partition* leader = view.leader_replica(tp);
+  if (partition == nullptr || leader == nullptr) return std::nullopt;
+  return partition->lag(leader->high_watermark().value());
+}
+
+std::optional<std::int64_t> share_lag(const View& view, std::string_view group,
+                                      const std::vector<TopicPartition>& partitions) {
+  std::optional<std::int64_t> total;
+  for (const TopicPartition tp : partitions)
+    if (const std::optional<std::int64_t> lag = share_lag(view, group, tp)) total = total.value_or(0) + *lag;
+  return total;
+}
+
+std::int64_t share_backlog(const View& view, std::string_view group, TopicPartition tp) {
+  const SharePartitionHistory* partition = view.share_history(group)->find(tp);
+  const core::Log* log = authoritative_log(view, tp);
+  if (log == nullptr) return 0;
+  if (partition == nullptr) return unread_of(view, group, tp);
+  return partition->lag(log->log_end().value()) - partition->lag(log->log_start().value());
+}
+
+std::vector<const Host*> share_members(const View& view, std::string_view group) {
+  const std::string prefix = std::string{group} + "/";
+  std::vector<const Host*> members;
+  for (const Host& host : view.hosts())
+    if (host.role == Role::consumer && host.name.starts_with(prefix)) members.push_back(&host);
+  return members;
+}
+
+void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict) {
+  static const IntervalSet kNone;
+  const GroupHistory& history = *view.history().group(group.name);
+  for (const auto& [tp, partition] : view.share_history(group.name)->partitions) {
+    const auto deliveries = history.partitions.find(tp);
+    const IntervalSet& delivered = deliveries == history.partitions.end() ? kNone : deliveries->second.handed_out;
+    DatedCount& skipped = verdict.by_partition[tp].skipped = partition.deleted;
+    for (const ShareIncident& incident : partition.incidents)
+      for (const auto& [begin, end] : incident.offsets.intervals())
+        if (const std::int64_t records = end - begin - delivered.count(begin, end);
+            incident.archived && !incident.cause && records > 0)
+          skipped.add(incident.last, records);
+  }
+  for (const TopicPartition tp : partitions_read(view, group))
+    verdict.by_partition[tp].unread = std::max<std::int64_t>(0, unread_of(view, group.name, tp));
+}
+
+std::vector<Message> pending_share_work(const View& view, const GroupSpec& group) {
+  std::vector<Message> pending;
+  std::set<TopicId> topics;  // of the members that poll by themselves
+  for (const Host* host : share_members(view, group.name)) {
+    const ConsumerDriver& driver = *view.consumer_driver(host->index);
+    const core::ShareConsumer* consumer = host->share_consumer();
+    if (consumer == nullptr || consumer->closed() || !consumer->subscribed() || driver.member.manual) continue;
+    if (driver.work.busy() || driver.step == ConsumerDriver::Step::closing)
+      pending.push_back({"summary.pending.busy", {{"consumer", host->name}}});
+    else if (consumer->member_epoch() == 0)
+      pending.push_back({"summary.pending.share.not-joined", {{"consumer", host->name}}});
+    else if (!consumer->idle())
+      pending.push_back({"summary.pending.share.acknowledgements", {{"consumer", host->name}}});
+    for (const TopicPartition tp : consumer->assignment()) topics.insert(tp.topic);
+    if (group.used_by_timeline) continue;  // the timeline may have changed the subscription
+    for (const std::string& name : driver.member.topics) topics.insert(view.topic(name));
+  }
+  for (const TopicId topic : topics)
+    for (const TopicPartition tp : view.partitions(topic))
+      if (share_backlog(view, group.name, tp) > 0)
+        pending.push_back(
+            {"summary.pending.share.backlog", {{"group", group.name}, {"partition", view.names().name(tp)}}});
+  return pending;
+}
+
+}  // namespace kafkasim::sim

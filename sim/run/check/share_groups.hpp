@@ -1,0 +1,43 @@
+// Measures a share group by its records. Its members have no positions, and it has no committed offsets.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/broker/share/share_views.hpp"
+#include "sim/common/text/message.hpp"
+#include "sim/run/world/view.hpp"
+
+namespace kafkasim::sim {
+
+struct GroupSpec;
+struct GroupVerdict;
+
+/// The group as its coordinator has it; no value if no running coordinator knows it.
+std::optional<core::ShareGroupView> share_group_of(const View& view, std::string_view group);
+/// The state in the memory of the partition's current leader; no value if it has not loaded the state.
+std::optional<core::SharePartitionView> share_partition_of(const View& view, std::string_view group, TopicPartition tp);
+/// The in-flight records at that leader, ascending.
+std::vector<core::ShareRecordsView> share_records_of(const View& view, std::string_view group, TopicPartition tp);
+
+/// The offsets below the high watermark that are not complete. No value without a running leader, and before a leader
+/// has determined the start offset.
+std::optional<std::int64_t> share_lag(const View& view, std::string_view group, TopicPartition tp);
+/// The sum over the partitions that have a lag; no value if none has.
+std::optional<std::int64_t> share_lag(const View& view, std::string_view group,
+                                      const std::vector<TopicPartition>& partitions);
+/// The offsets of the log that are not complete, also without a leader or a start offset.
+std::int64_t share_backlog(const View& view, std::string_view group, TopicPartition tp);
+
+/// The hosts of the group's members, in the order of their numbers.
+std::vector<const Host*> share_members(const View& view, std::string_view group);
+
+/// Finds the records that the start offset passed, after a deletion or a reset, although poll() never returned them.
+void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict);
+
+/// The work of the group that a settling run waits for.
+std::vector<Message> pending_share_work(const View& view, const GroupSpec& group);
+
+}  // namespace kafkasim::sim

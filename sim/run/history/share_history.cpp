@@ -1,0 +1,204 @@
+#include "sim/run/history/share_history.hpp"
+
+#include <algorithm>
+
+namespace kafkasim::sim {
+namespace {
+
+const DeliveredPartition& deliveries_in(const GroupHistory& group, TopicPartition tp) {
+  static const DeliveredPartition kNone;
+  const auto found = group.partitions.find(tp);
+  return found == group.partitions.end() ? kNone : found->second;
+}
+
+// Returns the index of a recent incident that is like this one, or else adds it.
+std::size_t merge_incident(SharePartitionHistory& partition, const ShareIncident& incident) {
+  constexpr std::size_t kCandidates = 32;
+  constexpr Duration kWindow = 5s;
+  std::vector<ShareIncident>& incidents = partition.incidents;
+  for (std::size_t i = incidents.size(); i > 0 && incidents.size() - i < kCandidates; --i) {
+    ShareIncident& earlier = incidents[i - 1];
+    if (earlier.cause != incident.cause || earlier.archived != incident.archived || earlier.member != incident.member ||
+        earlier.first.host != incident.first.host || earlier.last + kWindow < incident.last)
+      continue;
+    earlier.last = incident.last;
+    earlier.delivery_count = std::max(earlier.delivery_count, incident.delivery_count);
+    return i - 1;
+  }
+  incidents.push_back(incident);
+  return incidents.size() - 1;
+}
+
+void add_incident(SharePartitionHistory& partition, const ShareIncident& incident, std::int64_t begin,
+                  std::int64_t end) {
+  const std::size_t index = merge_incident(partition, incident);
+  partition.incidents[index].offsets.insert(begin, end);
+  if (incident.archived) partition.archived.insert(begin, end);
+  for (std::int64_t offset = begin; offset < end && !incident.archived; ++offset) partition.returned[offset] = index;
+}
+
+void add_completed(SharePartitionHistory& partition, const ShareState& state) {
+  if (state.start_offset.value() > 0) partition.completed.insert(0, state.start_offset.value());
+  for (const ShareStateBatch& batch : state.batches)
+    if (is_complete(batch.state)) partition.completed.insert(batch.first.value(), batch.last.value() + 1);
+}
+
+}  // namespace
+
+std::int64_t SharePartitionHistory::start_offset() const {
+  return completed.contains(0) ? completed.intervals().begin()->second : 0;
+}
+
+const SharePartitionHistory* ShareGroupHistory::find(TopicPartition tp) const {
+  const auto found = partitions.find(tp);
+  return found == partitions.end() ? nullptr : &found->second;
+}
+
+ShareHistory::ShareHistory(const Scenario& scenario, const std::vector<std::string>& hosts) {
+  for (std::size_t i = 0; i < scenario.consumers.size(); ++i) {
+    const GroupSpec& spec = scenario.consumers[i];
+    if (!spec.share()) continue;
+    const GroupId id{static_cast<std::int32_t>(i)};  // the catalogue numbers the groups in this order
+    groups_[id].name = spec.name;
+    for (HostIndex host = 0; host < hosts.size(); ++host)
+      if (hosts[host].starts_with(spec.name + "/")) group_by_host_[host] = id;
+  }
+}
+
+const ShareGroupHistory* ShareHistory::group(std::string_view name) const {
+  for (const auto& [id, history] : groups_)
+    if (history.name == name) return &history;
+  return nullptr;
+}
+
+void ShareHistory::on(const NoteSource& source, const ShareStateLoaded& note, History& history) {
+  const ShareState& state = note.state;
+  ShareGroupHistory& share_group = groups_.at(state.key.group);
+  const auto [entry, is_new] = share_group.partitions.try_emplace(state.key.partition);
+  SharePartitionHistory& partition = entry->second;
+  const std::int64_t start = state.start_offset.value();
+  if (is_new) {
+    partition.started = source;
+    partition.began = start;
+  } else if (state.leader_epoch < partition.leader_epoch) {
+    return;
+  }
+  partition.leader = source.host;
+  partition.leader_epoch = state.leader_epoch;
+  // If no start offset was stored, the new leader resets it again, and can skip records.
+  const IntervalSet& delivered = deliveries_in(*history.group(share_group.name), state.key.partition).handed_out;
+  if (note.reset && partition.start_offset() < start && !is_new)
+    each_gap(partition.completed, 0, start, [&](std::int64_t begin, std::int64_t end) {
+      partition.incidents.push_back({.cause = {}, .archived = true, .member = {}, .first = source, .last = source.at});
+      partition.incidents.back().offsets.insert(begin, end);
+    });
+  partition.completed = {};
+  add_completed(partition, state);
+  each_gap(partition.completed, start, delivered.end_value(), [&](std::int64_t begin, std::int64_t end) {
+    partition.archived.erase(begin, end);
+    for (std::int64_t offset = begin; offset < end; ++offset)
+      if (delivered.contains(offset) && !partition.returned.contains(offset))
+        add_incident(partition, {.cause = {}, .member = {}, .first = source, .last = source.at}, offset, offset + 1);
+  });
+  history.share_group_reached(share_group.name, state.key.partition, start, source.at);
+}
+
+void ShareHistory::on(const NoteSource& source, const ShareRecordsChanged& note, History& history) {
+  ShareGroupHistory& share_group = groups_.at(note.key.group);
+  const TopicPartition tp = note.key.partition;
+  const auto entry = share_group.partitions.find(tp);
+  // The locks of a former leader expire too, without an effect on the group.
+  if (entry == share_group.partitions.end() || entry->second.leader != source.host) return;
+  if (note.records.state == ShareRecordState::acquired) return;
+  SharePartitionHistory& partition = entry->second;
+  const std::int64_t begin = note.records.first.value(), end = note.records.last.value() + 1;
+  const bool complete = is_complete(note.records.state);
+  const bool has_no_record =
+      note.cause == ShareCause::gap || note.cause == ShareCause::aborted || note.cause == ShareCause::compacted;
+  if (complete) {
+    partition.completed.insert(begin, end);
+    partition.returned.erase(partition.returned.lower_bound(begin), partition.returned.lower_bound(end));
+  }
+  if (has_no_record) {
+    partition.excluded.insert(begin, end);
+  } else if (note.cause == ShareCause::deleted) {
+    const std::int64_t delivered = deliveries_in(*history.group(share_group.name), tp).handed_out.count(begin, end);
+    if (end - begin > delivered) partition.deleted.add(source.at, end - begin - delivered);
+  } else if (note.cause != ShareCause::accepted) {
+    add_incident(partition,
+                 {.cause = note.cause,
+                  .archived = complete,
+                  .member = note.member,
+                  .first = source,
+                  .last = source.at,
+                  .delivery_count = note.records.delivery_count},
+                 begin, end);
+  }
+  if (complete) history.share_group_reached(share_group.name, tp, end, source.at);
+}
+
+// The leader may crash before it hears that its write has succeeded.
+void ShareHistory::on(const NoteSource&, const ShareStateStored& note, History&) {
+  auto& partitions = groups_.at(note.change.key.group).partitions;
+  if (const auto entry = partitions.find(note.change.key.partition); entry != partitions.end())
+    add_completed(entry->second, note.change);
+}
+
+void ShareHistory::on(const NoteSource& source, const ShareGroupChanged& note, History&) {
+  groups_.at(note.group).changes.push_back({source, note});
+}
+
+void ShareHistory::on(const NoteSource& source, const ShareAssignmentChanged& note, History&) {
+  groups_.at(group_by_host_.at(source.host)).assignments.push_back({source, note});
+}
+
+void ShareHistory::on(const NoteSource& source, const ShareAcknowledgementsCompleted& note, History& history) {
+  if (!note.exception.empty() && !note.synchronous) history.threw(source.host, note.exception);
+}
+
+void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instant now, History& history) {
+  ShareGroupHistory& share_group = groups_.at(group_by_host_.at(member));
+  for (const PolledRecords& range : returned.records) {
+    share_group.delivered[member] += range.count;
+    const DeliveredPartition& before = deliveries_in(*history.group(share_group.name), range.partition);
+    SharePartitionHistory& partition = share_group.partitions.at(range.partition);
+    auto entry = partition.returned.lower_bound(range.first.value());
+    while (entry != partition.returned.end() && entry->first < range.first.value() + range.count) {
+      if (before.handed_out.contains(entry->first)) {
+        ShareIncident& incident = partition.incidents[entry->second];
+        ++incident.redelivered;
+        incident.processed += before.worked.contains(entry->first) ? 1 : 0;
+        incident.redelivered_at = now;
+      }
+      entry = partition.returned.erase(entry);
+    }
+  }
+  history.polled(member, returned, now);
+  for (const PolledRecords& range : returned.records)
+    history.share_group_reached(share_group.name, range.partition, range.first.value() + range.count, now);
+}
+
+std::vector<Unworked> accepted_unprocessed(const GroupHistory& group, TopicPartition tp,
+                                           const SharePartitionHistory& partition) {
+  const DeliveredPartition& deliveries = deliveries_in(group, tp);
+  std::vector<Unworked> found;
+  for (const auto& [first, dropped] : deliveries.dropped) {
+    std::int64_t records = 0;
+    each_gap(deliveries.worked, first, dropped.end, [&](std::int64_t begin, std::int64_t end) {
+      records += partition.completed.count(begin, end) - partition.archived.count(begin, end);
+    });
+    if (records > 0) found.push_back({tp, records, dropped.member, dropped.at});
+  }
+  return found;
+}
+
+std::int64_t archived_unprocessed(const GroupHistory& group, TopicPartition tp, const SharePartitionHistory& partition,
+                                  const IntervalSet& offsets) {
+  std::int64_t records = 0;
+  for (const auto& [first, last] : offsets.intervals())
+    each_gap(deliveries_in(group, tp).worked, first, last,
+             [&](std::int64_t begin, std::int64_t end) { records += partition.archived.count(begin, end); });
+  return records;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,28 @@
+// The modelled settings of share groups (KIP-932): those of brokers, of groups and of share consumers.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+
+/// A sentence on what the setting does; empty if it is not a modelled setting of share groups.
+std::string_view share_setting_doc(Section section, std::string_view name);
+
+/// These set a value that check_setting() has accepted, and ignore other names. The last one returns what is wrong
+/// with the value all the same, or an empty text.
+void apply_share_setting(ShareBrokerConfig& config, std::string_view name, std::string_view text);
+void apply_share_setting(ShareConsumerConfig& config, std::string_view name, std::string_view text);
+std::string apply_share_setting(ShareGroupConfig& config, std::string_view name, std::string_view text);
+
+/// Whether KafkaShareConsumer refuses to start with this consumer setting.
+bool is_refused_by_share_consumers(std::string_view name);
+
+/// The settings of a share consumer, followed by those of its group with the broker's values as defaults.
+SettingValues share_setting_values(const ConsumerConfig& consumer, const ShareGroupConfig& group,
+                                   const ShareBrokerConfig& broker);
+SettingValues share_setting_values(const ShareBrokerConfig& config);
+
+}  // namespace kafkasim::sim
