@@ -11,4 +11,8 @@ kafkasim_module(client HOT PCH effects
     producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp
   SOURCES consumer/consumer_heartbeats.cpp consumer/consumer_membership.cpp consumer/network_thread.cpp
     consumer/network_thread_commits.cpp
-  SOURCES share/client.cpp share/held_records.cpp share/membership.cpp share/sessions.cpp share_consumer.cpp)
+  SOURCES share/client.cpp share/held_records.cpp share/membership.cpp share/sessions.cpp share_consumer.cpp
+  SOURCES consumer/librdkafka/application_calls.cpp consumer/librdkafka/classic_protocol.cpp
+    consumer/librdkafka/commit_queue.cpp consumer/librdkafka/consumer_protocol.cpp
+    consumer/librdkafka/fetch_positions.cpp consumer/librdkafka/main_thread.cpp consumer/librdkafka/offset_store.cpp
+    consumer/librdkafka/prefetch_queue.cpp consumer/librdkafka/prefetcher.cpp consumer/librdkafka/rebalance.cpp)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"
 
 namespace kafkasim::core {
@@ -60,6 +61,7 @@ Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerCo
 // --- process --------------------------------------------------------------------------------------------------------
 
 void Consumer::on_start(Turn& turn) {
+  if (config_.client.is_librdkafka()) return librdkafka_.emplace().start(*this, turn);
   if (config_.enable_auto_commit && has_group()) next_auto_commit_ = later(turn.now, config_.auto_commit_interval);
   if (network_thread_) arrived(turn);
 }
@@ -90,7 +92,9 @@ void Consumer::on_written(ChannelId channel, Correlation correlation, Turn& turn
 
 void Consumer::on_timer(TimerKey key, Turn& turn) {
   if (closed_) return;
-  if (key.kind == TimerKind::heartbeat_thread) {
+  if (librdkafka_) {
+    (key.kind == TimerKind::poll ? armed_call_ : armed_heartbeat_) = kNever;
+  } else if (key.kind == TimerKind::heartbeat_thread) {
     armed_heartbeat_ = kNever;
     run_heartbeat_thread(turn);
   } else {
@@ -110,6 +114,7 @@ void Consumer::poll(Duration timeout, Turn& turn) {
 }
 
 void Consumer::commit_sync(std::int32_t call, std::optional<Offsets> offsets, Turn& turn) {
+  if (librdkafka_) return librdkafka_->commit(*this, CommitPurpose::sync_call, call, std::move(offsets), turn);
   enter(ApplicationCall::Kind::commit_sync, Stage::commit, config_.default_api_timeout, turn);
   call_.id = call;
   call_.offsets = offsets ? std::move(*offsets) : subscriptions_.all_consumed();
@@ -121,6 +126,7 @@ void Consumer::commit_sync(std::int32_t call, std::optional<Offsets> offsets, Tu
 void Consumer::commit_async(std::int32_t call, std::optional<Offsets> offsets, Turn& turn) {
   INVARIANT(!in_call(), "the application makes one call at a time");
   INVARIANT(!closed_, "a closed consumer is not called");
+  if (librdkafka_) return librdkafka_->commit(*this, CommitPurpose::async_call, call, std::move(offsets), turn);
   Offsets all = offsets ? std::move(*offsets) : subscriptions_.all_consumed();
   if (has_group() && commit_fenced_) {
     turn.out.add(CallReturned{call, kFenced.error, kFenced.exception});
@@ -138,6 +144,7 @@ bool Consumer::seek(TopicPartition tp, Offset to, Turn& turn) {
   if (!subscriptions_.assigned(tp)) return false;
   subscriptions_.seek_unvalidated(tp, {to, LeaderEpoch{}, metadata_.leader(tp)});
   turn.out.note(PositionSet{tp, to, PositionSet::Why::seek});
+  restart_fetching(tp);
   return true;
 }
 
@@ -145,18 +152,29 @@ bool Consumer::seek_to(TopicPartition tp, OffsetSpec to) {
   INVARIANT(!in_call(), "the application makes one call at a time");
   if (!subscriptions_.assigned(tp)) return false;
   subscriptions_.request_reset(tp, to);
+  restart_fetching(tp);
   return true;
 }
 
 bool Consumer::pause(TopicPartition tp, bool paused) {
   INVARIANT(!in_call(), "the application makes one call at a time");
   consumer::PartitionState* partition = subscriptions_.find(tp);
-  if (partition != nullptr) partition->paused = paused;
+  if (partition != nullptr && std::exchange(partition->paused, paused) != paused) restart_fetching(tp);
   return partition != nullptr;
+}
+
+void Consumer::restart_fetching(TopicPartition tp) {
+  if (librdkafka_) librdkafka_->restart_fetching(*this, tp);
+}
+
+void Consumer::store_offset(const OffsetCommitRequest::Partition& offset) {
+  INVARIANT(librdkafka_, "only librdkafka has an offset store");
+  if (subscriptions_.assigned(offset.partition)) librdkafka_->offsets().store(offset);
 }
 
 void Consumer::unsubscribe(Turn& turn) {
   INVARIANT(!in_call(), "the application makes one call at a time");
+  if (librdkafka_) return librdkafka_->unsubscribe(*this, turn);
   if (!subscribed()) {
     subscriptions_.assign({});
   } else if (give_up_partitions(turn)) {
@@ -181,6 +199,7 @@ bool Consumer::subscribe(std::vector<TopicId> topics, Turn& turn) {
 }
 
 void Consumer::close(Turn& turn) {
+  if (librdkafka_) return librdkafka_->close(*this, turn);
   if (closed_ || call_.kind == ApplicationCall::Kind::close) return;
   if (listener_) {  // the listener's thread is the one that closes
     if (listener_->outer && listener_->outer->kind == ApplicationCall::Kind::close) return;
@@ -211,10 +230,19 @@ bool Consumer::awaits_position(TopicPartition tp) const {
   return partition != nullptr && !partition->position.offset.known();
 }
 
+Offset Consumer::offset_to_commit(TopicPartition tp) const {
+  return librdkafka_ ? librdkafka_->offsets().uncommitted(tp) : position(tp);
+}
+
+bool Consumer::has_fetched(TopicPartition tp, Offset offset) const {
+  return librdkafka_ ? librdkafka_->prefetcher().has_fetched(tp, offset) : fetcher_.has_fetched(tp, offset);
+}
+
 std::vector<PayloadId> Consumer::fetched() const {
   std::vector<PayloadId> all;
   transport_.add_unread(all);
   fetcher_.add_buffered(all);
+  if (librdkafka_) librdkafka_->prefetcher().queue().add_payloads(all);
   return all;
 }
 
@@ -245,6 +273,7 @@ const consumer::MemberIdentity& Consumer::group_metadata() const {
 }
 
 bool Consumer::membership_settled() const {
+  if (librdkafka_ && librdkafka_->in_rebalance()) return false;
   if (!network_thread_) return member_.settled();
   return network_thread_->membership().state() == consumer::MembershipState::stable;
 }
@@ -262,7 +291,10 @@ const std::vector<TopicPartition>& Consumer::received_assignment() const {
   return network_thread_->membership().received_assignment();
 }
 
-consumer::JoinStep Consumer::reconciliation_step() const {
+consumer::JoinStep Consumer::background_step() const {
+  if (librdkafka_ && librdkafka_->awaits_poll()) return consumer::JoinStep::sync;
+  if (librdkafka_ && librdkafka_->awaits_commits()) return consumer::JoinStep::commit;
+  if (!network_thread_) return member_.step();
   const consumer::ConsumerMembership& membership = network_thread_->membership();
   if (membership.state() == consumer::MembershipState::joining) return consumer::JoinStep::join;
   if (membership.state() != consumer::MembershipState::reconciling) return consumer::JoinStep::none;
@@ -270,6 +302,7 @@ consumer::JoinStep Consumer::reconciliation_step() const {
 }
 
 bool Consumer::idle() const {
+  if (librdkafka_) return librdkafka_->idle(*this);
   if (fetcher_.buffered() || transport_.has_arrivals() || !subscriptions_.has_all_positions()) return false;
   const bool failed = network_thread_ && membership_status().state == consumer::MembershipState::fatal;
   if (listener_ || (subscribed() && !membership_settled() && !failed)) return false;

@@ -28,9 +28,11 @@ namespace kafkasim::core {
 /// application: it makes one call at a time and waits for the effect that ends it.
 /// With group.protocol=consumer, a NetworkThread replaces the heartbeat thread and the classic membership. The calls,
 /// effects and notes are the same.
+/// With `client: librdkafka`, the class Librdkafka replaces all these threads, in both protocols.
 class Consumer {
  public:
   class NetworkThread;  // consumer/network_thread.hpp
+  class Librdkafka;     // consumer/librdkafka/librdkafka.hpp
 
   SPECIAL_MEMBERS(Consumer);
 
@@ -72,6 +74,8 @@ class Consumer {
   void seek_to_time(std::int32_t call, std::vector<TopicPartition> partitions, Instant time, Turn& turn);
   /// pause(), resume(): poll() goes on and fetches and hands out nothing of them. False: not assigned.
   bool pause(TopicPartition tp, bool paused);
+  /// librdkafka's store_offsets(): a later commit includes this offset (L-32). It ignores an unassigned partition.
+  void store_offset(const OffsetCommitRequest::Partition& offset);
   /// unsubscribe(): gives its partitions up without a commit and leaves the group. poll() is not called before it has
   /// subscribed again.
   void unsubscribe(Turn& turn);
@@ -101,6 +105,12 @@ class Consumer {
   Offset position(TopicPartition tp) const;
   /// It is assigned, and where to begin is still to be found out.
   bool awaits_position(TopicPartition tp) const;
+  /// The offset that the next automatic commit will send for the partition; unknown if there is none.
+  Offset offset_to_commit(TopicPartition tp) const;
+  /// Whether it holds fetched records of the partition that reach beyond `offset`.
+  bool has_fetched(TopicPartition tp, Offset offset) const;
+  /// Null for the Java consumer.
+  const Librdkafka* librdkafka() const { return librdkafka_.get(); }
   /// Batches fetched and not handed out to the end.
   std::vector<PayloadId> fetched() const;
   GroupProtocol protocol() const { return config_.group_protocol; }
@@ -120,7 +130,7 @@ class Consumer {
   /// In the consumer protocol, `join` lasts until the first response, and `sync` while an assignment waits for poll().
   consumer::JoinStep join_step() const {
     if (listener_) return consumer::JoinStep::listener;
-    return network_thread_ ? reconciliation_step() : member_.step();
+    return network_thread_ || librdkafka_ ? background_step() : member_.step();
   }
   BrokerId coordinator() const { return lookup_.coordinator; }
   /// The metric records-lag: as of the last hand-out (C-71); none before the first.
@@ -147,7 +157,7 @@ class Consumer {
   FIELDS(self_, client_id_, group_, config_, topics_, closed_, transport_, metadata_, subscriptions_, fetcher_, member_,
          lookup_, committed_, committed_id_, call_, waiting_commits_, commits_in_flight_, next_auto_commit_,
          pending_throw_, commit_fenced_, seen_metadata_, armed_call_, armed_heartbeat_, matching_, listens_, listener_,
-         network_thread_)
+         network_thread_, librdkafka_)
   NOT_STATE(catalogue_)
 
  private:
@@ -157,7 +167,9 @@ class Consumer {
   class ForMembership;  // consumer/membership_host.hpp
 
   const consumer::MemberIdentity& identity() const;
-  consumer::JoinStep reconciliation_step() const;
+  consumer::JoinStep background_step() const;
+  /// The application has moved, paused or resumed the partition.
+  void restart_fetching(TopicPartition tp);
 
   // The application thread (consumer/poll_loop.cpp, consumer/application.cpp).
   void run(Turn& turn);
@@ -274,7 +286,8 @@ class Consumer {
   Instant armed_heartbeat_ = kNever;
   consumer::ListenerCallbacks listens_;
   std::optional<consumer::RunningListener> listener_;
-  Boxed<NetworkThread> network_thread_;  // only with group.protocol=consumer
+  Boxed<NetworkThread> network_thread_;  // only with group.protocol=consumer; librdkafka uses only its membership
+  Boxed<Librdkafka> librdkafka_;
 };
 
 }  // namespace kafkasim::core

@@ -37,6 +37,7 @@ ConsumerConfig default_consumer_config(ClientKind kind) {
   config.client = librdkafka_defaults();
   config.partition_assignment_strategy = {"range", "roundrobin"};
   config.read_committed = true;
+  config.max_poll_records = 1;  // poll() returns one record, and consume(n) up to n (L-26)
   return config;
 }
 

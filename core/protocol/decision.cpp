@@ -95,6 +95,7 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::group_downgraded, "group_downgraded"},
     {Decision::migration_refused, "migration_refused", "group.consumer.migration.policy"},
     {Decision::upgrade_failed, "upgrade_failed"},
+    {Decision::client_session_expired, "client_session_expired", "session.timeout.ms"},
 };
 
 constexpr bool rows_follow_decisions() {

@@ -112,6 +112,9 @@ enum class Decision : std::uint8_t {
   migration_refused,            // member: its protocol differs from the group's type
   upgrade_failed,               // member, error: it joined during the first rebalance of a classic group
 
+  // librdkafka's consumer.
+  client_session_expired,  // broker: its last coordinator, limit; it gives up its partitions as lost
+
   count,  // not a decision: the number of enumerators above
 };
 

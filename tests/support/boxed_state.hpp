@@ -3,6 +3,7 @@
 
 #include "core/base/boxed.hpp"
 #include "core/broker/share/share_host.hpp"
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "core/client/share/client.hpp"

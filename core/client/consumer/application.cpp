@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/client/consumer.hpp"
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/membership_host.hpp"
 #include "core/client/consumer/network_thread.hpp"
 
@@ -33,6 +34,7 @@ void Consumer::enter(ApplicationCall::Kind kind, Stage stage, Duration limit, Tu
 
 /// Each turn of this loop is one return of ConsumerNetworkClient.poll to the thread that called it.
 void Consumer::run(Turn& turn) {
+  if (librdkafka_) return librdkafka_->run(*this, turn);
   // After the process was frozen, the network thread does its overdue work first.
   if (network_thread_ && armed_heartbeat_ < turn.now) run_heartbeat_thread(turn);
   while (in_call() && turn.now >= call_.sleep_until) {
@@ -59,6 +61,7 @@ bool Consumer::step(Turn& turn) {
 
 /// Something reached this process. Nobody reads it while the application is busy and the heartbeat thread sleeps.
 void Consumer::arrived(Turn& turn) {
+  if (librdkafka_) return librdkafka_->wake(*this, turn);
   // It stood still past its timer, which comes at this instant: then all that lies in the sockets is read at once.
   if (armed_call_ < turn.now) return;
   if (network_thread_) run_heartbeat_thread(turn);
@@ -67,6 +70,7 @@ void Consumer::arrived(Turn& turn) {
 }
 
 bool Consumer::pump(Turn& turn) {
+  if (librdkafka_) return false;  // its application thread never reads the network
   const bool happened = transport_.pump(metadata_, turn);
   transport_.take_outcomes([&](consumer::Outcome& outcome) { on_outcome(std::move(outcome), turn); });
   ForMembership host{*this, turn};
@@ -77,6 +81,7 @@ bool Consumer::pump(Turn& turn) {
 }
 
 void Consumer::arm(Turn& turn) {
+  if (librdkafka_) return librdkafka_->wake(*this, turn);
   Instant next = kNever;
   if (in_call() && turn.now < call_.sleep_until) {
     next = call_.sleep_until;
@@ -135,6 +140,7 @@ void Consumer::end_commit(Thrown thrown, Turn& turn) {
 }
 
 void Consumer::end_call(Thrown thrown, Turn& turn) {
+  if (librdkafka_) thrown = Librdkafka::renamed(thrown);
   turn.out.add(CallReturned{call_.id, thrown.error, thrown.exception});
   call_.kind = ApplicationCall::Kind::none;
   if (listener_) call_ = std::move(*std::exchange(listener_->outer, std::nullopt));

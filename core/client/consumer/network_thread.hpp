@@ -65,6 +65,7 @@ class Consumer::NetworkThread {
                            Turn& turn);
 
   const consumer::ConsumerMembership& membership() const { return membership_; }
+  consumer::ConsumerMembership& membership() { return membership_; }
 
   friend bool operator==(const NetworkThread&, const NetworkThread&) = default;
   FIELDS(membership_, last_pass_, lookup_retry_, closing_, callbacks_left_, running_callback_, updates_positions_,

@@ -37,12 +37,13 @@ bool Consumer::step_offsets_for_times(Turn& turn) {
     if (call_.wanted.empty()) {
       for (const auto& [tp, offset] : std::exchange(call_.found, {})) {
         if (!subscriptions_.assigned(tp)) continue;
-        if (!offset.known()) {
+        if (offset.known()) {
+          subscriptions_.seek_unvalidated(tp, {offset, LeaderEpoch{}, metadata_.leader(tp)});
+          turn.out.note(PositionSet{tp, offset, PositionSet::Why::seek});
+        } else {
           subscriptions_.request_reset(tp, OffsetSpec::latest);
-          continue;
         }
-        subscriptions_.seek_unvalidated(tp, {offset, LeaderEpoch{}, metadata_.leader(tp)});
-        turn.out.note(PositionSet{tp, offset, PositionSet::Why::seek});
+        restart_fetching(tp);
       }
       return end_call({}, turn), true;
     }

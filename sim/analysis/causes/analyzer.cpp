@@ -116,6 +116,7 @@ Cause cause_of(const Facts& facts, DecisionId decision) {
   static constexpr std::pair<Decision, Cause> kCauses[] = {
       {Decision::member_session_expired, Cause::session_expired_while_alive},
       {Decision::member_rejoin_timed_out, Cause::poll_interval_exceeded},
+      {Decision::client_session_expired, Cause::client_session_expired},
       {Decision::poll_interval_exceeded, Cause::poll_interval_exceeded},
       {Decision::member_replaced, Cause::two_members_with_one_instance_id},
       {Decision::member_revocation_timed_out, Cause::revocation_timed_out},

@@ -7,6 +7,7 @@
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -22,10 +23,14 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
                     .partitions = {records.partition},
                     .explanation = {.cause = Cause::committed_before_processing, .host = records.member},
                     .weight = 96};
-    Analyzer::cite(finding.explanation, {group.prototype.commit == CommitMode::automatic &&
-                                                 group.prototype.config.enable_auto_commit && !group.used_by_timeline
-                                             ? "reason.auto-commit"
-                                             : "reason.committed-first"});
+    const ConsumerConfig& config = analyzer.index.view.consumer_driver(records.member)->member.config;
+    const bool automatic = config.enable_auto_commit && !group.used_by_timeline;
+    if (automatic && config.client.is_librdkafka() && config.librdkafka.enable_auto_offset_store) {
+      finding.explanation.cause = Cause::offset_stored_before_processing;
+      Analyzer::cite(finding.explanation, {"reason.offset-stored"});
+    } else {
+      Analyzer::cite(finding.explanation, {automatic ? "reason.auto-commit" : "reason.committed-first"});
+    }
     analyzer.cite(finding.explanation, analyzer.index.outage_of(records.member, records.at - 1ns, records.at));
     analyzer.add(std::move(finding));
   }

@@ -42,6 +42,8 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::fetch_min_bytes, Cause::fetch_waits_for_bytes},
     {WaitKind::fetch_wait, Cause::fetch_waits_for_bytes},
     {WaitKind::fetch_size, Cause::small_fetches},
+    {WaitKind::queue_backoff, Cause::prefetch_queue_full},
+    {WaitKind::error_backoff, Cause::fetch_error_backoff},
     {WaitKind::follower_high_watermark, Cause::follower_high_watermark},
     {WaitKind::transaction, Cause::open_transaction},
     {WaitKind::hanging_transaction, Cause::hanging_transaction},

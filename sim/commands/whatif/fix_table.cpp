@@ -116,7 +116,11 @@ std::span<const FixRow> fix_rows() {
       {{taken_by_whoever_is_free}, "queues.{q}.single.active.consumer=true"},
 
       {{no_offset_and_latest, commits_expired}, "consumers.{g}.config.auto.offset.reset=earliest"},
-      {{committed_before_processing}, "consumers.{g}.commit=sync"},
+      {{offset_stored_before_processing}, "consumers.{g}.config.enable.auto.offset.store=false"},
+      {{client_session_expired}, "consumers.{g}.config.session.timeout.ms>90000"},
+      {{prefetch_queue_full}, "consumers.{g}.config.fetch.queue.backoff.ms<10"},
+      {{fetch_error_backoff}, "consumers.{g}.config.fetch.error.backoff.ms<50"},
+      {{committed_before_processing, offset_stored_before_processing}, "consumers.{g}.commit=sync"},
       {{committed_before_processing}, "consumers.{g}.commit=auto"},
       {{killed_before_the_next_commit}, "consumers.{g}.config.auto.commit.interval.ms<100"},
       {{killed_before_the_next_commit}, "consumers.{g}.commit=sync"},

@@ -63,6 +63,9 @@ std::span<const Template> fact_templates() {
       {"decision.committed_offset_lowered",
        "a commit at {at} moved the committed offset of {partition} back from {limit} to {observed}"},
       {"decision.poll_interval_exceeded", "{host} did not call poll() for {time} (max.poll.interval.ms)"},
+      {"decision.client_session_expired",
+       "{host} had no successful heartbeat for {time} (session.timeout.ms), so librdkafka treated its partitions as "
+       "lost"},
       {"decision.rejoin_after_revoking",
        "{host} revoked partitions, so the cooperative rebalance needed a second round"},
       {"decision.rejoin_for_metadata", "{host} noticed a change of its topics' partitions"},
@@ -201,6 +204,9 @@ std::span<const Template> fact_templates() {
        "{peer} held the fetch because it had less than fetch.min.bytes = {size}[, for up to fetch.max.wait.ms = "
        "{max_wait}]"},
       {"wait.fetch_wait", "{peer} held an earlier fetch of {host} for other partitions (fetch.max.wait.ms = {time})"},
+      {"wait.queue_backoff",
+       "{host} had found its prefetch queue full and did not fetch {partition} for {time} (fetch.queue.backoff.ms)"},
+      {"wait.error_backoff", "{host} did not fetch {partition} for {time} after a failed fetch (fetch.error.backoff.ms)"},
       {"wait.replica_fetch_wait", "{peer} held the fetch of {host} (replica.fetch.wait.max.ms = {time})"},
       {"wait.retry_backoff", "{host} waited to retry (retry.backoff.ms = {time})"},
       {"wait.fetch_size",

@@ -40,6 +40,8 @@ std::string_view name(WaitKind kind) {
                                                 "fetch_min_bytes",
                                                 "fetch_wait",
                                                 "fetch_size",
+"queue_backoff",
+"error_backoff",
                                                 "follower_high_watermark",
                                                 "transaction",
                                                 "hanging_transaction",

@@ -76,6 +76,8 @@ enum class WaitKind : std::uint8_t {
   fetch_wait,         // host, peer, limit: fetch.max.wait.ms. The broker holds an earlier fetch for other records.
   fetch_size,         // host, peer, limit: the smaller of max.partition.fetch.bytes and fetch.max.bytes. More is
                       // readable than one fetch may return -> request
+  queue_backoff,      // host, partition, limit: fetch.queue.backoff.ms. librdkafka found its queue full.
+  error_backoff,      // host, partition, limit: fetch.error.backoff.ms. librdkafka's last fetch failed.
   follower_high_watermark,  // host, peer, partition, limit: replica.fetch.wait.max.ms. It fetches from a follower whose
                             // high watermark is behind the leader's -> follower, if that lacks records or is isolated
   transaction,          // host: the producer, partition, limit: transaction.timeout.ms. It holds the last stable offset

@@ -142,6 +142,8 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       return impairments_.process_outage(subject, kStart);
     case Decision::log_dir_offline:
       return offline_disk(subject, now_.at);
+    case Decision::client_session_expired:
+      return impairments_.between(subject, host_of(fact.decided.broker), since());
     case Decision::poll_interval_exceeded:
       for (const ImpairmentKind kind : {ImpairmentKind::frozen, ImpairmentKind::sleeping})
         if (const ImpairmentId found = impairments_.find(subject, kind, since())) return found;

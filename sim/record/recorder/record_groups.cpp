@@ -40,6 +40,7 @@ void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
       process.member_reason = id;
       process.member_reason_generation = host(member).consumer()->group_metadata().generation;
       return;
+    case Decision::client_session_expired:
     case Decision::poll_interval_exceeded:
     case Decision::rejoin_after_removal:
       if (!process.eviction) process.eviction = id;

@@ -1,6 +1,7 @@
 // The waits of records that a group has not received yet, while their partition has an owner.
 #include <algorithm>
 
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/wait_reader.hpp"
 #include "sim/run/world/view.hpp"
@@ -28,6 +29,18 @@ Instant send_time(const History& history, const Batch& batch, Offset offset) {
 bool is_revoking(const ConsumerDriver& driver, const core::consumer::PartitionState& state) {
   return state.pending_revocation || driver.step == ConsumerDriver::Step::closing ||
          (driver.step == ConsumerDriver::Step::listening && driver.listener.event != ListenerCalled::Event::assigned);
+}
+
+// librdkafka pauses a partition after a failed fetch, and when its queue is full.
+std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex member, TopicPartition tp, Instant now) {
+  if (consumer.librdkafka() == nullptr) return std::nullopt;
+  const core::consumer::Prefetcher::Backoff backoff = consumer.librdkafka()->prefetcher().backoff(tp);
+  if (backoff.until <= now || backoff.until == kNever) return std::nullopt;
+  const LibrdkafkaConsumerConfig& config = consumer.config().librdkafka;
+  return Wait{.kind = backoff.queue_full ? WaitKind::queue_backoff : WaitKind::error_backoff,
+              .host = member,
+              .partition = tp,
+              .limit = (backoff.queue_full ? config.fetch_queue_backoff : config.fetch_error_backoff).count()};
 }
 
 }  // namespace
@@ -185,7 +198,7 @@ void WaitReader::expand_consume(const Wait& wait) {
 std::optional<Wait> WaitReader::unreadable(const Wait& wait, const Consumption& consumption) const {
   const HostIndex member = consumption.owner->host;
   const core::Consumer& consumer = *host_at(member).consumer();
-  if (consumer.fetcher().has_fetched(wait.partition, consumption.first)) return std::nullopt;
+  if (consumer.has_fetched(wait.partition, consumption.first)) return std::nullopt;
   const BrokerId follower = consumer.subscriptions().find(wait.partition)->preferred_replica;
   const core::Partition* replica = follower.known() ? View{*world_}.replica(wait.partition, follower) : nullptr;
   if (replica == nullptr || replica->high_watermark() <= consumption.first) {
@@ -214,7 +227,7 @@ void WaitReader::expand_owner(const Wait& wait, const Consumption& consumption) 
                    ? processing(owner)
                    : Wait{.kind = WaitKind::paused, .host = owner.host, .partition = wait.partition});
   }
-  const bool fetched = consumption.first.known() && consumer.fetcher().has_fetched(wait.partition, consumption.first);
+  const bool fetched = consumption.first.known() && consumer.has_fetched(wait.partition, consumption.first);
   const BrokerId source = state.reads_from();
   // A member that polls often would not get the record from a wrong or unreachable broker by polling more often.
   bool misdirected = false;
@@ -246,6 +259,7 @@ void WaitReader::expand_fetch(const Wait& wait, const Consumption& consumption) 
   const core::Partition* replica =
       runs(broker) && !network_partition_between(member, broker.index) ? broker.broker()->partition(tp) : nullptr;
   if (replica == nullptr) return add(next);
+  if (add(fetch_backoff(consumer, member, tp, now_))) return;
   const auto limited = [&](WaitKind kind, std::int64_t limit) {
     next.kind = kind;
     next.limit = limit;

@@ -196,3 +196,9 @@ KAFKASIM_CAUSE(setting_of_its_own, cites_rebalances)
 KAFKASIM_CAUSE(slow_record, cites_rebalances, consumer_busy)
 KAFKASIM_CAUSE(slow_record_blocks_commit, none)
 KAFKASIM_CAUSE(slow_message, none)
+
+// librdkafka's consumer.
+KAFKASIM_CAUSE(offset_stored_before_processing, none)
+KAFKASIM_CAUSE(client_session_expired, cites_rebalances)
+KAFKASIM_CAUSE(prefetch_queue_full, none)
+KAFKASIM_CAUSE(fetch_error_backoff, cites_partition_changes)

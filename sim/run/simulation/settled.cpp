@@ -237,7 +237,8 @@ struct Pending {
         const auto at = committed.find(tp);
         const Offset known = at == committed.end() ? Offset{} : at->second.offset;
         const core::Partition* leader = view.leader_replica(tp);
-        if (leader != nullptr && consumer->position(tp) > known && consumer->position(tp) > leader->log().log_start())
+        const Offset next = consumer->offset_to_commit(tp);
+        if (leader != nullptr && next > known && next > leader->log().log_start())
           found.push_back(
               {"summary.pending.not-committed", {{"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
       }

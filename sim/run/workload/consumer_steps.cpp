@@ -1,6 +1,7 @@
 // The loop of a consumer's application: poll, process, commit, poll again.
 #include <algorithm>
 
+#include "core/client/consumer/librdkafka/errors.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -70,6 +71,7 @@ void count_processed(World& world, ConsumerDriver& driver, std::int64_t count) {
     world.history.processed(driver.host, front.partition, front.first + driver.done_of_front,
                             static_cast<std::int32_t>(part), world.now());
     driver.done_of_front += part;
+    store_offset(world, driver, {front.partition, front.first + driver.done_of_front, front.batch->leader_epoch});
     count -= part;
     if (driver.done_of_front == front.count) {
       driver.to_process.pop_front();
@@ -101,8 +103,8 @@ void count_done(World& world, ConsumerDriver& driver) {
 void wake_for_records(World& world, ConsumerDriver& driver) {
   const auto& [count, end] = driver.finish.front();
   const Instant last = driver.finish.back().second;
-  wake_member(world, driver,
-              std::max(world.now(), world.plan->each_record_seen ? end - driver.per_record * (count - 1) : last));
+  const bool each_record = world.plan->each_record_seen || stores_offsets(world, driver);
+  wake_member(world, driver, std::max(world.now(), each_record ? end - driver.per_record * (count - 1) : last));
 }
 
 void begin_processing(World& world, ConsumerDriver& driver) {
@@ -147,6 +149,16 @@ void after_processing(World& world, ConsumerDriver& driver) {
 
 Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution) {
   return distribution.draw_duration(distribution.is_constant() ? 0 : driver.stream.word());
+}
+
+bool stores_offsets(const World& world, const ConsumerDriver& driver) {
+  const core::Consumer* consumer = world.hosts[driver.host].consumer();
+  return consumer != nullptr && consumer->librdkafka() != nullptr &&
+         !consumer->config().librdkafka.enable_auto_offset_store;
+}
+
+void store_offset(World& world, const ConsumerDriver& driver, const OffsetCommitRequest::Partition& next) {
+  if (stores_offsets(world, driver)) std::get<core::Consumer>(world.hosts[driver.host].program).store_offset(next);
 }
 
 void ask_commit(World& world, ConsumerDriver& driver, std::optional<Offsets> offsets, bool wait) {
@@ -227,7 +239,9 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   // The application goes on in an event of its own: the client is still inside the call that ended the poll.
   driver->step = !has_work(*driver) || driver->member.manual ? Step::waiting : Step::idle;
   driver->commit_due = driver->member.commit == CommitMode::before && driver->step == Step::idle;
-  if (!polled.exception.empty() && !driver->member.manual && !driver->member.polls_after_errors)
+  // This error only tells the application that librdkafka will rejoin the group.
+  const bool notice = polled.exception == core::consumer::librdkafka_error::kMaxPollExceeded;
+  if (!polled.exception.empty() && !notice && !driver->member.manual && !driver->member.polls_after_errors)
     driver->close_after = true;  // the loop ends; try-with-resources closes the consumer
   call_over(world, *driver, polled.exception);
   // Some exceptions come at once and from every call: a loop that goes on all the same takes its time, too.

@@ -18,6 +18,10 @@ void next_poll(World& world, ConsumerDriver& driver);
 Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution);
 /// All that was handed out is worked through now.
 void count_processed(World& world, ConsumerDriver& driver);
+/// Whether the application calls librdkafka's store_offsets() after each record (enable.auto.offset.store=false).
+bool stores_offsets(const World& world, const ConsumerDriver& driver);
+/// Stores the offset that follows a processed record, if the application does that.
+void store_offset(World& world, const ConsumerDriver& driver, const OffsetCommitRequest::Partition& next);
 /// False: since unsubscribe() there is nothing to poll for: the loop stands still until the member subscribes again.
 inline bool reads_something(const core::Consumer& consumer) {
   return consumer.subscribed() || !consumer.assignment().empty();

@@ -90,8 +90,9 @@ class ThreadRunner {
   void finish_record(WorkerThread& thread, AcknowledgeType type = AcknowledgeType::accept) {
     const UnprocessedRecord& record = thread.queue.front();
     if (driver_.member.share) acknowledge_record(world_, driver_, record, type);
-    auto& offsets = work_.open.at(record.partition).offsets;
-    offsets.erase(offsets.find(record.offset.value()));
+    OpenRecords& open = work_.open.at(record.partition);
+    open.offsets.erase(open.offsets.find(record.offset.value()));
+    store_offset(world_, driver_, {record.partition, Offset{open.done()}, open.epoch});
     thread.queue.pop_front();
     thread.state = ThreadState::idle;
     thread.until = kNever;

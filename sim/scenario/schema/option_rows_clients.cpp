@@ -152,6 +152,9 @@ constexpr Option kClientsRows[] = {
      "only at `poll` entries in the timeline.", "2ms"},
     {"consumers/*/process.poll", K::duration_distribution, "0s",
      "Additional processing time for each `poll()` that returns records, such as one database write per batch.", "20ms"},
+    {"consumers/*/consume", K::count, "1",
+     "Only with `client: librdkafka`. The application calls `consume(n)`, which waits until it has this many records "
+     "or 100 ms have passed. With 1 it calls `poll()`.", "500", "", 1, kMillion},
     {"consumers/*/poll.every", K::duration, "0s",
      "The minimum time from the start of one `poll()` to the start of the next.", "1s"},
     {"consumers/*/commit", K::words, "auto",
@@ -283,6 +286,8 @@ constexpr Option kClientsRows[] = {
      "Overrides the group's `process` for this member.", "50ms"},
     {"consumers/*/members/*/process.poll", K::duration_distribution, "",
      "Overrides the group's `process.poll` for this member.", "20ms"},
+    {"consumers/*/members/*/consume", K::count, "", "Overrides the group's `consume` for this member.", "500", "", 1,
+     kMillion},
     {"consumers/*/members/*/poll.every", K::duration, "", "Overrides the group's `poll.every` for this member.", "1s"},
     {"consumers/*/members/*/commit", K::words, "",
      "Overrides the group's `commit` for this member.", "async", kCommits},

@@ -40,6 +40,19 @@ void settle_commit(Context& context, const SectionReader& section, const UserSet
   member.config.enable_auto_commit = member.commit == CommitMode::automatic;
 }
 
+/// How librdkafka's application takes records and stores their offsets.
+void read_librdkafka_loop(const SectionReader& section, MemberSpec& member) {
+  ConsumerConfig& config = member.config;
+  std::int64_t records = 0;
+  if (section.option("consume") != nullptr && section.read("consume", records)) {
+    config.max_poll_records = static_cast<std::int32_t>(records);
+    if (!config.client.is_librdkafka())
+      section.error("consume", "'consume' needs 'client: librdkafka'; for the Java client, set max.poll.records");
+  }
+  if (member.commit == CommitMode::before && !config.librdkafka.enable_auto_offset_store)
+    section.error("config", "a commit before processing has no stored offsets; remove enable.auto.offset.store");
+}
+
 void read_process(Context&, const SectionReader& section, MemberSpec& member) {
   const Field* field = section.field("process");
   if (field == nullptr) return;
@@ -207,6 +220,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
     reject_group_settings(context, user);
   read_share_settings(context, section, user, member);
   settle_commit(context, section, user, member);
+  read_librdkafka_loop(section, member);
   match_topics(context, section, member);
   read_listener(section, "on.revoked", member.on_revoked);
   if (section.has("on.lost")) read_listener(section, "on.lost", member.on_lost.emplace());

@@ -42,7 +42,7 @@ void Consumer::Librdkafka::send_commits(Consumer& self, Turn& turn) {
   if (is_due(next_commit_, turn)) {
     next_commit_ = later(turn.now, self.config_.auto_commit_interval);
     is_due(next_commit_, turn);
-    const bool steady = !in_rebalance() && (!self.subscribed() || self.membership_settled());
+    const bool steady = self.subscribed() ? self.membership_settled() : !in_rebalance();
     if (steady) queue_commit(self, {CommitPurpose::auto_commit, -1, offsets_.uncommitted()}, turn);
   }
   const bool connected = coordinator_up(self);

@@ -46,6 +46,7 @@ class Consumer::Librdkafka {
   bool in_rebalance() const { return callback_ || running_ || awaits_commits_ || leaving_; }
   /// New partitions wait for the callback in the next poll().
   bool awaits_poll() const { return callback_ && callback_->added; }
+  bool awaits_commits() const { return awaits_commits_; }
   /// No record is queued, no rebalance callback waits, and each assigned partition has a fetch in flight.
   bool idle(const Consumer& self) const;
 
