@@ -1,4 +1,4 @@
-// The names of the errors that librdkafka's consumer raises itself. It reports a broker's error by the name of its code.
+// The errors that librdkafka's consumer raises itself. It reports an error of a broker by the name of its code.
 #pragma once
 
 #include <string_view>

@@ -15,11 +15,12 @@ constexpr Duration kLookupBackoff = 500ms;
 template <class Message>
 const typename Message::Partition* successful(const Message* response, std::size_t index, TopicPartition tp) {
   if (response == nullptr) return nullptr;
-  const auto& all = response->partitions;
-  const auto found = index < all.size() && all[index].partition == tp
-                         ? all.begin() + static_cast<std::ptrdiff_t>(index)
-                         : std::find_if(all.begin(), all.end(), [tp](const auto& one) { return one.partition == tp; });
-  return found != all.end() && found->error == ErrorCode::NONE ? &*found : nullptr;
+  const auto& entries = response->partitions;
+  const auto found =
+      index < entries.size() && entries[index].partition == tp
+          ? entries.begin() + static_cast<std::ptrdiff_t>(index)
+          : std::find_if(entries.begin(), entries.end(), [tp](const auto& entry) { return entry.partition == tp; });
+  return found != entries.end() && found->error == ErrorCode::NONE ? &*found : nullptr;
 }
 
 }  // namespace

@@ -120,8 +120,8 @@ class Consumer::Librdkafka {
   void check_session(Consumer& self, Turn& turn);
   void check_metadata(Consumer& self, Turn& turn);
   void join(Consumer& self, Turn& turn);
-  void on_classic_response(Consumer& self, const consumer::PendingRequest& request, ErrorCode error,
-                           Response* response, Turn& turn);
+  void on_classic_response(Consumer& self, const consumer::PendingRequest& request, ErrorCode error, Response* response,
+                           Turn& turn);
   void on_membership_error(Consumer& self, const consumer::PendingRequest& request, ErrorCode error, Turn& turn);
 
   // The consumer protocol (consumer_protocol.cpp).
@@ -155,7 +155,7 @@ class Consumer::Librdkafka {
   bool awaits_commits_ = false;                     // partitions were revoked, and the rebalance waits (L-44)
   bool leaving_ = false;                            // it leaves the group after the callback and the commits
   bool closes_ = false;                             // close() follows the current call
-  ErrorCode failure_ = ErrorCode::NONE;  // the fatal error
+  ErrorCode failure_ = ErrorCode::NONE;             // the fatal error
 
   Instant last_poll_{};                  // when poll() last returned
   Instant poll_timer_start_ = kNever;    // the checks of max.poll.interval.ms count from here; kNever: stopped

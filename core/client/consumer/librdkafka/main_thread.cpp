@@ -90,7 +90,8 @@ void Consumer::Librdkafka::run_background(Consumer& self, Turn& turn) {
   if (!suspended_) {
     fetch_committed(self, turn);
     const bool polls = self.call_.kind == consumer::ApplicationCall::Kind::poll;
-    is_due(prefetcher_.send_requests(polls ? self.config_.max_poll_records - 1 : 0, prefetch_context(self, turn)), turn);
+    is_due(prefetcher_.send_requests(polls ? self.config_.max_poll_records - 1 : 0, prefetch_context(self, turn)),
+           turn);
   }
   transport.pump(self.metadata_, turn);
   if (transport.has_arrivals()) next_pass_ = Instant::min();
@@ -206,8 +207,9 @@ bool Consumer::Librdkafka::idle(const Consumer& self) const {
   if (failed()) return true;
   if (!prefetcher_.queue().empty() || in_rebalance() || suspended_) return false;
   if (!self.subscriptions_.has_all_positions() || (self.subscribed() && !self.membership_settled())) return false;
-  const std::vector<TopicPartition>& all = self.subscriptions_.order();
-  return std::all_of(all.begin(), all.end(), [&](TopicPartition tp) { return prefetcher_.pending(self.reads_from(tp)); });
+  const std::vector<TopicPartition>& assigned = self.subscriptions_.order();
+  return std::all_of(assigned.begin(), assigned.end(),
+                     [&](TopicPartition tp) { return prefetcher_.pending(self.reads_from(tp)); });
 }
 
 }  // namespace kafkasim::core

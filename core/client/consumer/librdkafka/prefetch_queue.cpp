@@ -90,8 +90,8 @@ void PrefetchQueue::take_front(std::int32_t count, PartitionState& partition, Fe
     partition.position.offset_epoch = entry.epoch;
     if (partition.high_watermark.known())
       partition.recorded_lag = std::max<std::int64_t>(0, partition.high_watermark - partition.position.offset);
-    auto* const moved =
-        std::find_if(out.next_offsets.begin(), out.next_offsets.end(), [tp](const auto& one) { return one.first == tp; });
+    auto* const moved = std::find_if(out.next_offsets.begin(), out.next_offsets.end(),
+                                     [tp](const auto& position) { return position.first == tp; });
     if (moved == out.next_offsets.end())
       out.next_offsets.emplace_back(tp, partition.position.offset);
     else
@@ -112,9 +112,9 @@ void PrefetchQueue::take_front(std::int32_t count, PartitionState& partition, Fe
   entry.bytes -= size;
 }
 
-void PrefetchQueue::add_payloads(std::vector<PayloadId>& all) const {
+void PrefetchQueue::add_payloads(std::vector<PayloadId>& payloads) const {
   for (const Entry& entry : entries_)
-    if (entry.range.count > 0) all.push_back(entry.range.batch->payload);
+    if (entry.range.count > 0) payloads.push_back(entry.range.batch->payload);
 }
 
 }  // namespace kafkasim::core::consumer

@@ -30,7 +30,7 @@ class PrefetchQueue {
   std::int64_t bytes() const { return bytes_; }
   bool empty() const { return partitions_.empty(); }
   bool holds(TopicPartition tp) const { return partitions_.contains(tp); }
-  void add_payloads(std::vector<PayloadId>& all) const;
+  void add_payloads(std::vector<PayloadId>& payloads) const;
 
   friend bool operator==(const PrefetchQueue&, const PrefetchQueue&) = default;
   FIELDS(entries_, partitions_, records_, bytes_, last_version_)

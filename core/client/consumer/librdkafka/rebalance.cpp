@@ -124,7 +124,8 @@ void Consumer::Librdkafka::begin_leaving(Consumer& self, bool lost) {
   event_.reset();
   callback_.reset();
   suspended_ = false;
-  if (!self.subscriptions_.order().empty()) queue_callback(self, {self.subscriptions_.sorted(), lost, std::nullopt, {}});
+  if (!self.subscriptions_.order().empty())
+    queue_callback(self, {self.subscriptions_.sorted(), lost, std::nullopt, {}});
 }
 
 /// The consumer cannot be used any more. Its partitions are removed without a callback or a commit (L-45, L-46).
