@@ -22,6 +22,7 @@ variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
+  kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: rebalance_pause(billing, orders-0) between 28s and 36s  # from the new JoinGroup to the old session timeout
   - cooperative: rebalance_pause(billing, orders-0) == 0s

@@ -23,6 +23,7 @@ variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
+  kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: rebalance_pause(billing, orders-0) between 25s and 29.5s
   - eager: redelivered(billing) == 0

@@ -21,6 +21,7 @@ variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
+  kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: rebalance_pause(billing, orders-5) < 3.5s
   - cooperative: rebalance_pause(billing, orders-5) < 3.5s

@@ -23,6 +23,7 @@ variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
+  kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: [rebalances(billing) == 20, rebalance_pause(billing) < 3.5s]
   - cooperative: [rebalances(billing) == 30, rebalance_pause(billing) < 3.5s]

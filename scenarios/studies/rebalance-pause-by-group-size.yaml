@@ -14,6 +14,7 @@ timeline:
 variants:
   eager: { consumers.billing.config.partition.assignment.strategy: range }
   cooperative: { consumers.billing.config.partition.assignment.strategy: cooperative-sticky }
+  kip-848: { consumers.billing.config.group.protocol: consumer }
 show:
   - Total pause of all partitions: paused_partition_seconds(billing) after newcomer
   - Longest pause of a partition: rebalance_pause(billing) after newcomer
