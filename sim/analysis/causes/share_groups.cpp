@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/analysis/causes/slow_records.hpp"
+
 namespace kafkasim::sim {
 namespace {
 
@@ -199,6 +201,7 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
   const Instant from = at - (cause == ShareCause::lock_expired ? lock : 1s);
   cite_fault(index, explanation, index.outage_of(*member, from, at));
   if (cause != ShareCause::lock_expired) return explanation;
+  Analyzer::cite(explanation, slow_activity(index, *member, from, at));
   for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
     cite_fault(index, explanation, fault_between(index, kind, *member, from, at));
   return explanation;
