@@ -122,11 +122,11 @@ void GroupCoordinator::replay_consumer_records(const GroupRecords& records) {
     if (record == nullptr) continue;
     // Compaction may have removed the records that a tombstone deletes.
     if (record->is_tombstone() && consumer_group(record->group) == nullptr) continue;
-    ConsumerGroups& all = consumer_groups();
+    ConsumerGroups& registry = consumer_groups();
     if (record->deletes_group())
-      all.groups.erase(record->group);
+      registry.groups.erase(record->group);
     else
-      all.groups.try_emplace(record->group, record->group, all.rules).first->second.apply(*record);
+      registry.groups.try_emplace(record->group, record->group, registry.rules).first->second.apply(*record);
   }
 }
 

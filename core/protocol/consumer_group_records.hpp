@@ -20,8 +20,8 @@ using Assignment = std::vector<TopicPartition>;
 /// What a subscription tells assignors beside its topics (ConsumerProtocolSubscription and the user data in it).
 struct SubscriptionDetails {
   Assignment owned{};                // of a member that keeps its partitions while it joins (KIP-429)
-  Assignment previous{};             // of the sticky assignor: what it gave this member last ...
-  Generation previous_generation{};  // ... and when
+  Assignment previous{};             // the last assignment of the sticky assignor
+  Generation previous_generation{};  // the generation of that assignment
   std::string rack{};                // client.rack
   friend bool operator==(const SubscriptionDetails&, const SubscriptionDetails&) = default;
   FIELDS(owned, previous, previous_generation, rack)

@@ -112,6 +112,8 @@ std::vector<Benchmark> workload_benchmarks() {
           run("cluster/chaos-60s", "chaos-60s.yaml", true),
           run("group/250-members", "group-250.yaml"),
           run("group/500-members", "group-500.yaml"),
+          run("group/consumer-500-members", "consumer-group-500.yaml"),
+          run("group/consumer-1000-members", "consumer-group-1000.yaml"),
           {"fork/copy", "us", [] { return std::make_unique<Copy>("teaching.yaml"); }},
           {"trace/on", "ns/event", [] { return std::make_unique<Traced>("teaching.yaml"); }}};
 }

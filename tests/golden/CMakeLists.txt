@@ -6,6 +6,7 @@ kafkasim_sources(kafkasim_golden PCH world
     controller_cases.cpp delayed.cpp election.cpp epoch_cache.cpp group_script.cpp isr_hw.cpp list_offsets.cpp main.cpp
     member_script_messages.cpp placement.cpp producer_sender_cases.cpp replicas.cpp truncation.cpp
   SOURCES classic_group.cpp member_script.cpp offsets.cpp producer_sender.cpp producer_state.cpp retention.cpp
+  SOURCES consumer_group.cpp consumer_group_script.cpp reconcile.cpp server_assignors.cpp
   SOURCES producer.cpp
   SOURCES producer_transactions.cpp
   SOURCES txn_coordinator.cpp)

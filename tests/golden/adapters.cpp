@@ -8,7 +8,8 @@ const std::vector<Adapter>& adapters() {
       consumer_adapter(),           controller_adapter(), delayed_adapter(),         election_adapter(),
       epoch_cache_adapter(),        isr_hw_adapter(),     list_offsets_adapter(),    offsets_adapter(),
       placement_adapter(),          producer_adapter(),   producer_state_adapter(),  producer_transactions_adapter(),
-      retention_adapter(),          truncation_adapter(), txn_coordinator_adapter(),
+      retention_adapter(),          truncation_adapter(), txn_coordinator_adapter(), consumer_group_adapter(),
+      reconcile_adapter(),
   };
   return kAll;
 }

@@ -2,13 +2,10 @@
 #include <algorithm>
 
 #include "tests/golden/assignments.hpp"
+#include "tests/golden/server_assignors.hpp"
 
 namespace kafkasim::golden {
 namespace {
-
-bool of_the_broker(const Json& golden_case) {
-  return core::find_assignor(golden_case.at("assignor").get<std::string>()) == nullptr;
-}
 
 /// What the sticky ones give is told in the order of partitions there, not in their own.
 Json in_order(Json assignment) {
@@ -18,6 +15,7 @@ Json in_order(Json assignment) {
 
 Verdict judge(const Json& golden_case) {
   const std::string name = golden_case.at("assignor").get<std::string>();
+  if (core::find_assignor(name) == nullptr) return judge_server_assignor(name, golden_case);
   const AssignmentCase given{golden_case.at("topics"), golden_case.at("members")};
   const Json seen = given.answer(*core::find_assignor(name));
   const Json& expected = golden_case.at("expected");
@@ -27,9 +25,6 @@ Verdict judge(const Json& golden_case) {
 
 }  // namespace
 
-Adapter assignors_adapter() {
-  return {
-      "assignors", judge, {{of_the_broker, "an assignor of the consumer protocol (KIP-848), which is not modelled"}}};
-}
+Adapter assignors_adapter() { return {"assignors", judge, {}}; }
 
 }  // namespace kafkasim::golden

@@ -75,7 +75,7 @@ class OffsetScript {
     GroupRecords log;
     for (const Json& step : golden_case.at("steps"))
       if (step.at("op") == "set_state")
-        for (const Json& group : step.at("groups")) log.push_back({record_of(group)});
+        for (const Json& group : step.at("groups")) add_group(group, log);
     turn([&](Turn& now) {
       coordinator_.on_elected(0, LeaderEpoch{0}, now);
       coordinator_.load(0, LeaderEpoch{0}, {RecordContentsPtr{std::move(log)}}, now);
@@ -120,7 +120,7 @@ class OffsetScript {
 
   /// Returns, for each partition, the offset or the error of the whole request.
   Json fetch(const Json& step, const Json& expected) {
-    OffsetFetchRequest request{group(step), {}};
+    OffsetFetchRequest request{group(step), {}, step.value("member", std::string{}), step.value("epoch", -1)};
     for (const auto& [name, unused] : expected.items()) request.partitions.push_back(names_.partition(name));
     run_and_commit([&](Turn& now) { coordinator_.on_offset_fetch({}, request, now); });
     const auto& response = std::get<OffsetFetchResponse>(reply_.value());
@@ -134,6 +134,11 @@ class OffsetScript {
       }
     }
     return seen;
+  }
+
+  Json fetch_error(const Json& step) {
+    fetch(step, Json::object());
+    return error_of<OffsetFetchResponse>();
   }
 
   /// Runs the expiry check. Returns the partitions whose offsets it deleted for the step's group.
@@ -167,6 +172,24 @@ class OffsetScript {
     config.offsets_commit_timeout = Duration::max();
     config.group_min_session_timeout = Duration{};
     return config;
+  }
+
+  // The members of the recorded consumer groups own no partitions.
+  void add_group(const Json& recorded, GroupRecords& log) {
+    if (recorded.at("type") == "classic") return log.push_back({record_of(recorded)});
+    const auto add = [&](const std::string& name, auto value) {
+      log.push_back({ConsumerGroupRecord{group(recorded), name, SharedValue{std::move(value)}}});
+    };
+    add("", ConsumerGroupEpoch{recorded.at("group_epoch").get<std::int32_t>()});
+    const Json members = recorded.value("members_changed", Json::object());
+    for (const auto& [id, member] : members.items()) {
+      ConsumerMemberMetadata metadata;
+      for (const Json& topic : member.at("topics"))
+        metadata.topics.emplace_back(Names::number(names_.topics, topic.get<std::string>()));
+      if (member.contains("classic_protocol")) metadata.classic.emplace();
+      add(id, metadata);
+      add(id, CurrentAssignment{member.at("epoch").get<std::int32_t>()});
+    }
   }
 
   GroupMetadataRecord record_of(const Json& group) {
@@ -288,7 +311,7 @@ bool has_counterpart(const Json& golden_case, const Json& step, bool members) {
                                             "advance",   "log_record", "end_txn_marker", "cleanup_expired_offsets"};
   const std::string op = step.at("op").get<std::string>();
   if (!kKnown.contains(op) || step.contains("retention_ms") || has_oversized_metadata(golden_case, step)) return false;
-  if (op == "fetch" && (step.contains("member") || step.contains("as_of_log_offset"))) return false;
+  if (op == "fetch" && step.contains("as_of_log_offset")) return false;
   if (op == "log_record" && (step.contains("producer_id") || written_before(step))) return false;
   if (op == "commit" && (step.value("version", 0) < 6 || has_expiry_time(step))) return false;
   if (op == "txn_commit" && step.contains("instance")) return false;  // The recorded step omits the instance id.
@@ -301,6 +324,15 @@ Json expected_error(const Json& step) {
   return expect.contains("error") ? expect.at("error") : expect.at("partition_errors").front();
 }
 
+/// A request that a consumer group rejected for a reason that does not apply to the clients of 4.3.
+bool is_obsolete_rejection(const Json& step) {
+  const std::string error = step.value("expect", Json::object()).value("error", "");
+  if (error == "UNSUPPORTED_VERSION") return true;  // OffsetCommit before version 9
+  // A fetch has no id instead of an empty one. A transactional commit without membership is accepted since 4.0.
+  const bool anonymous = step.value("member", "").empty() && step.value("generation", step.value("epoch", -1)) < 0;
+  return error == "UNKNOWN_MEMBER_ID" && anonymous && step.at("op") != "commit";
+}
+
 Verdict judge_offsets(const Json& golden_case) {
   OffsetScript script{golden_case};
   Comparison comparison;
@@ -308,12 +340,13 @@ Verdict judge_offsets(const Json& golden_case) {
   std::size_t number = 0;
   for (const Json& step : golden_case.at("steps")) {
     if (!has_counterpart(golden_case, step, members) || !comparison.passed()) break;
+    if (is_obsolete_rejection(step)) continue;
     const std::string op = step.at("op").get<std::string>();
     const std::string where = "step " + std::to_string(number++) + " (" + op + ") ";
     if (op == "set_state")
       for (const Json& group : step.at("groups")) {
         script.reach_state(group);
-        members = members || !group.at("members").empty();
+        members = members || !group.value("members", group.value("members_changed", Json{})).empty();
       }
     if (op == "advance") script.advance(ms(step.at("ms")));
     if (op == "commit" || op == "txn_commit") {
@@ -331,7 +364,9 @@ Verdict judge_offsets(const Json& golden_case) {
                                {{"offset", step.at("offset")}, {"leader_epoch", step.at("leader_epoch")}}}};
       script.commit(commit);
     }
-    if (op == "fetch") {
+    if (op == "fetch" && step.at("expect").contains("error")) {
+      comparison.same(where, step.at("expect").at("error"), script.fetch_error(step));
+    } else if (op == "fetch") {
       const Json& expected = step.at("expect").at("partitions");
       const Json seen = script.fetch(step, expected);
       // The simulator always requires stable offsets, and one partition with an open transaction fails the whole
@@ -365,12 +400,9 @@ bool any_group(const Json& golden_case, Test&& test) {
   });
 }
 
-bool uses_consumer_protocol(const Json& golden_case) {
-  return any_group(golden_case, [](const Json& group) { return group.at("type") != "classic"; });
-}
 bool has_unreachable_state(const Json& golden_case) {
   return any_group(golden_case, [](const Json& group) {
-    return group.at("state") == "Dead" || (group.at("state") == "Empty" && !group.at("members").empty());
+    return group.at("state") == "Dead" || (group.at("state") == "Empty" && !group.value("members", Json{}).empty());
   });
 }
 bool nothing_to_judge(const Json& golden_case) {
@@ -383,8 +415,7 @@ bool nothing_to_judge(const Json& golden_case) {
 Adapter offsets_adapter() {
   return {"offsets",
           judge_offsets,
-          {{uses_consumer_protocol, "a group of the protocol of KIP-848, which is not modelled"},
-           {has_unreachable_state, "starts from a state set by hand that no request leads to"},
+          {{has_unreachable_state, "starts from a state set by hand that no request leads to"},
            {nothing_to_judge, "begins with what old clients or only Kafka's tests do"}}};
 }
 

@@ -94,6 +94,8 @@ class ConsumerGroup {
   bool subscribes(TopicId topic) const { return subscriptions_.contains(topic); }
   /// The topics of one member, by name and by resolved pattern, sorted.
   std::vector<TopicId> topics_of(const ConsumerMemberMetadata& metadata) const;
+  /// Changes when a subscribed topic is created, or gets other partitions or racks.
+  std::uint64_t metadata_hash(const SubscribableTopics& topics) const;
   /// The assignor that most members prefer, or else the broker's first.
   const std::string& assignor(const BrokerConfig& config) const;
 
@@ -148,7 +150,6 @@ class ConsumerGroup {
   void remove(const std::set<MemberId>& ids, Reason reason, ConsumerStep& step);
 
   // target_assignment.cpp
-  std::uint64_t metadata_hash(const SubscribableTopics& topics) const;
   void raise_epoch(Reason reason, ConsumerStep& step);
   void update_epoch(const MemberId& id, SubscriptionChange change, ConsumerStep& step);
   void update_target(ConsumerStep& step);

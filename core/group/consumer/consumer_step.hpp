@@ -18,8 +18,8 @@ namespace kafkasim::core {
 enum class ConsumerTimer : std::uint8_t {
   session,
   revocation,  // the rebalance timeout of a member of the consumer protocol
-  join,        // the rebalance timeout of a classic member that must rejoin ...
-  sync,        // ... or must send SyncGroup
+  join,        // the rebalance timeout of a classic member that must rejoin
+  sync,        // the rebalance timeout of a classic member that must send SyncGroup
   patterns,    // the resolution of the group's regular expressions; it has no member
 };
 
