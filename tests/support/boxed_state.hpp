@@ -6,5 +6,6 @@
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"
 #include "core/client/share/client.hpp"
+#include "core/group/consumer_groups.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "core/group/consumer_groups.hpp"

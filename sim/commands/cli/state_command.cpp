@@ -54,7 +54,14 @@ std::vector<Finding> findings_at(const ScenarioPtr& scenario, Instant at, const 
 int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   std::optional<Beliefs> beliefs = beliefs_at(scenario, at);
   if (!beliefs) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
-  beliefs->findings = findings_at(scenario, at, terminal);
+  if (options.group.empty()) {
+    beliefs->findings = findings_at(scenario, at, terminal);
+  } else {
+    beliefs->partitions.clear();
+    std::erase_if(beliefs->groups, [&](const PartitionBeliefs& group) {
+      return group.partition.substr(0, group.partition.find(' ')) != options.group;
+    });
+  }
   if (options.json) {
     terminal.out << beliefs_json(*beliefs);
     return exit_code::holds;
@@ -77,7 +84,11 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
   const std::optional<InspectedRuns> runs = load_inspected(options, terminal);
   if (!runs) return exit_code::usage;
   try {
-    const auto show = options.group.empty() ? show_state : describe_group;
+    const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
+    const bool share = std::any_of(groups.begin(), groups.end(), [&](const GroupSpec& group) {
+      return group.share() && group.name == options.group;
+    });
+    const auto show = options.group.empty() || share ? show_state : describe_group;
     return show(options, runs->variants.front(), kStart + at.value, terminal);
   } catch (const InvariantViolation& violation) {
     terminal.err << "kafkasim: internal error: " << violation.what() << "\n";

@@ -1,4 +1,5 @@
 # The command `state`: the actual state at one time, and what each participant believes.
 kafkasim_module(state PCH world
   DEPENDS files terminal
-  SOURCES beliefs.cpp described_group.cpp described_text.cpp group_beliefs.cpp)
+  SOURCES beliefs.cpp described_group.cpp described_text.cpp group_beliefs.cpp
+  SOURCES share_beliefs.cpp)

@@ -7,6 +7,7 @@
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/commands/state/group_beliefs.hpp"
+#include "sim/commands/state/share_beliefs.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
@@ -111,7 +112,10 @@ class BeliefObserver : public EventObserver {
       for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));
     for (std::size_t i = 0; i < view.queues().servers.size(); ++i) state.partitions.push_back(queue(view, i));
     for (const GroupSpec& group : view.scenario().consumers)
-      if (auto members = consumer_group_beliefs(view, group.name)) state.groups.push_back(std::move(*members));
+      if (group.share())
+        add_share_beliefs(view, group, state.groups);
+      else if (auto members = consumer_group_beliefs(view, group.name))
+        state.groups.push_back(std::move(*members));
     beliefs_ = std::move(state);
   }
 
@@ -187,6 +191,8 @@ class BeliefObserver : public EventObserver {
         Message{leader.known() ? "state.client.leader" : "state.client.no-leader", {{"leader", leader.value()}}}};
     if (const ProducerDriver* driver = view.producer_driver(host.index)) {
       if (std::find(driver->topics.begin(), driver->topics.end(), tp.topic) == driver->topics.end()) return;
+    } else if (const core::ShareConsumer* member = host.share_consumer()) {
+      if (!std::binary_search(member->assignment().begin(), member->assignment().end(), tp)) return;
     } else if (const core::Consumer* consumer = host.consumer()) {
       const auto& owned = consumer->assignment();
       if (std::find(owned.begin(), owned.end(), tp) == owned.end()) return;

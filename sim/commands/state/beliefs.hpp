@@ -33,7 +33,7 @@ struct Beliefs {
   Instant at{};
   std::vector<Message> impaired;  // processes that are down, frozen, isolated or fenced
   std::vector<PartitionBeliefs> partitions;
-  std::vector<PartitionBeliefs> groups{};  // those of the consumer protocol; `partition` is the group's name
+  std::vector<PartitionBeliefs> groups{};  // share groups and those of the consumer protocol; `partition` is a title
   std::vector<Finding> findings{};  // the findings that apply at this time; the caller takes them from a complete run
 };
 

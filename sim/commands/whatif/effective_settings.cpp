@@ -6,6 +6,7 @@
 #include "sim/record/result/symptom_kind.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -18,7 +19,7 @@ std::string value_of(const SettingValues& values, std::string_view name) {
 
 // A group setting such as consumer.session.timeout.ms defaults to the broker's setting with the prefix "group.".
 std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
-  const std::string own = value_of(setting_values(group.prototype.config), name);
+  const std::string own = value_of(member_setting_values(group.prototype, scenario.cluster.config.share), name);
   if (!own.empty() || !name.starts_with("consumer.")) return own;
   return value_of(setting_values(scenario.cluster.config), "group." + std::string{name});
 }

@@ -72,6 +72,20 @@ std::span<const Template> share_templates() {
       {"summary.pending.share.backlog", "share group {group} has not acknowledged all records of {partition}"},
       {"explore.share-group",
        "explore cannot crash the share group '{worker}'; use sweep with the time of a crash instead"},
+      {"state.share.unknown", "no coordinator knows this share group"},
+      {"state.share.group", "share group with {members:member}, epoch {epoch}"},
+      {"state.share.not-running", "is not running, and is a member until its session expires"},
+      {"state.share.no-member", "is not a member, and has {records:record} to acknowledge"},
+      {"state.share.member", "epoch {epoch}[, assigned {partitions#partition}], {records:record} to acknowledge"},
+      {"state.share.title", "{group} in {partition}"},
+      {"state.share.no-start-offset", "no start offset yet"},
+      {"state.share.not-loaded", "start offset {start}; no running leader has loaded the state"},
+      {"state.share.window", "start offset {start}, end offset {end}, {acquired} acquired, lag {lag}"},
+      {"state.share.offset", "offset {first}"},
+      {"state.share.offsets", "offsets {first} to {last}"},
+      {"state.share.records", "{state}[ by {holder}], delivery count {count}[, locked until {until}]"},
+      {"state.share.omitted", "further ranges, not shown"},
+      {"drill.setup.share-group", "share group {name}"},
   };
   return kTemplates;
 }

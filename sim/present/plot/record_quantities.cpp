@@ -144,13 +144,14 @@ void add_group_lag(const RunData& run, const std::string& group, bool single, Co
   const int colour = single ? Palette::blue : colours.of(group);
   const std::string prefix = single ? "" : group + " ";
   const Curve backlog = curve_of(run.backlog, group, Stroke::thick, colour);
+  const std::string lag = run.result["share_groups"][group] ? "share group lag" : "committed-offset lag";
   add_curve(panel, curve_of(run.lag, group, single ? Stroke::thin : Stroke::dotted, single ? Palette::orange : colour),
-            single ? "committed-offset lag (shown by tools)" : prefix + "committed-offset lag");
+            single ? lag + " (shown by tools)" : prefix + lag);
   add_curve(panel, backlog, single ? "backlog (still to process)" : prefix + "backlog");
   if (backlog.points.empty() || panel.notes.size() == kMaxNotes) return;
   const double committed = number_of(run.result["lag"][group]["max"]);
   panel.notes.push_back((single ? "" : group + ": ") + "peak backlog " + approximate_count(highest(backlog)) +
-                        (committed > 0 ? ", peak committed-offset lag " + count_text(committed) : ""));
+                        (committed > 0 ? ", peak " + lag + " " + count_text(committed) : ""));
 }
 
 bool same_values(const Curve& a, const Curve& b) {

@@ -8,6 +8,7 @@
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -103,7 +104,7 @@ SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::str
   return pipeline;
 }
 
-SetupItem group_of(const GroupSpec& spec, std::string_view source) {
+SetupItem group_of(const GroupSpec& spec, const ShareBrokerConfig& broker, std::string_view source) {
   static constexpr const char* kCommits[] = {nullptr,
                                              "drill.setup.commit-sync",
                                              "drill.setup.commit-async",
@@ -115,7 +116,7 @@ SetupItem group_of(const GroupSpec& spec, std::string_view source) {
   std::vector<std::string> sources = spec.topics;
   for (const AssignedPartition& assigned : spec.assign)
     sources.push_back(assigned.topic + "-" + std::to_string(assigned.partition));
-  SetupItem group{"drill.setup.group", spec.name};
+  SetupItem group{spec.share() ? "drill.setup.share-group" : "drill.setup.group", spec.name};
   std::vector<Message>& facts = group.facts;
   facts.push_back({"drill.setup.consumers", {{"count", spec.members.size()}, {"sources", sources}}});
   if (member.is_static) facts.emplace_back("drill.setup.static");
@@ -124,6 +125,14 @@ SetupItem group_of(const GroupSpec& spec, std::string_view source) {
   add_processing_time(member.slow.process, "drill.setup.slow-record-time", facts);
   const char* const commits = kCommits[static_cast<std::size_t>(member.commit)];
   if (commits != nullptr) facts.emplace_back(commits);
+  if (spec.share()) {
+    const SettingValues defaults = default_share_member_values({});
+    for (const auto& setting : member_setting_values(member, broker))
+      if (std::find(defaults.begin(), defaults.end(), setting) == defaults.end() ||
+          source.find(setting.first) != std::string_view::npos)
+        facts.push_back(setting_fact(setting.first, setting.second));
+    return group;
+  }
   add_settings(member.config, source, facts);
   if (commits != nullptr) std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
   remove_classic_settings(member.config, facts);
@@ -182,7 +191,7 @@ std::vector<SetupItem> setup_items(const Scenario& scenario, std::string_view so
       for (const std::string& to : {member.failure.dead_letter, member.pipeline.to})
         if (!to.empty()) read.push_back(to);
     }
-    add(group_of(group, source), std::move(read), true);
+    add(group_of(group, scenario.cluster.config.share, source), std::move(read), true);
   }
   for (const QueueSpec& queue : scenario.queues) add(queue_of(queue), {queue.name});
   for (const SenderSpec& sender : scenario.senders) add(sender_of(sender), sender.queues);

@@ -6,6 +6,7 @@
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/log_tracker.hpp"
 #include "sim/run/history/pause_parts.hpp"
+#include "sim/run/history/share_history.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim::page {
@@ -57,7 +58,7 @@ void write_curves(JsonWriter& json, std::string_view key, const std::map<TopicPa
 GroupTracker::GroupTracker(const World& world, Duration min_plateau)
     : min_plateau_{min_plateau}, group_of_(world.hosts.size()) {
   for (const GroupSpec& spec : world.scenario().consumers)
-    groups_.push_back({.name = spec.name, .manual = !spec.assign.empty()});
+    groups_.push_back({.name = spec.name, .manual = !spec.assign.empty(), .share = spec.share()});
   for (const ConsumerDriver& driver : world.consumers) group_of_[driver.host] = driver.group;
 }
 
@@ -69,6 +70,11 @@ GroupTracker::Group* GroupTracker::find_group(HostIndex member) {
 void GroupTracker::update(const World& world, HostIndex host, Instant at) {
   Group* group = host < group_of_.size() ? find_group(host) : nullptr;
   if (group == nullptr) return;
+  if (group->share) {
+    for (const auto& [tp, partition] : world.shares->group(group->name)->partitions)
+      group->positions.try_emplace(tp, min_plateau_).first->second.add(at, partition.completed.size());
+    return;
+  }
   const GroupHistory* history = world.history.group(group->name);
   if (history == nullptr) return;
   for (const auto& [tp, position] : history->standing)
@@ -97,6 +103,20 @@ void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssi
     std::sort(owned.begin(), owned.end());
   }
   group->owners.push_back({world.now(), member, std::move(owned)});
+}
+
+// A share group has epochs, like a group of the consumer protocol, and it is stable whenever it has members.
+void GroupTracker::on(const World& world, const ShareGroupChanged& note) {
+  Group& group = groups_.at(static_cast<std::size_t>(note.group.value()));
+  if (group.states.size() < kMaxGroupChanges)
+    group.states.push_back({world.now(),
+                            note.members == 0 ? GroupStateChanged::State::empty : GroupStateChanged::State::stable,
+                            note.epoch, note.members, GroupType::consumer});
+}
+
+void GroupTracker::on(const World& world, HostIndex member, const ShareAssignmentChanged& note) {
+  if (Group* group = find_group(member); group->owners.size() < kMaxGroupChanges)
+    group->owners.push_back({world.now(), member, note.partitions});
 }
 
 void GroupTracker::on(const World& world, HostIndex member, const PartitionsRevoked& note) {
@@ -168,6 +188,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const LogTracker&
   json.key("groups").begin_object();
   for (const Group& group : groups_) {
     json.key(group.name).begin_object();
+    if (group.share) json.key("share").boolean(true);
     write(json, world, group);
     write_pauses(json, world, group.name);
     write_curves(json, "position", group.positions, *world.plan->names, logs, resolution);

@@ -38,6 +38,8 @@ class GroupTracker {
   void on(const World& world, HostIndex member, const PartitionsRevoked& note);
   void on(const World& world, HostIndex member, const PositionSet& note);
   void on(const World& world, HostIndex member, const OffsetsCommitted& note);
+  void on(const World& world, const ShareGroupChanged& note);
+  void on(const World& world, HostIndex member, const ShareAssignmentChanged& note);
 
   /// Writes the key `groups`.
   void write(JsonWriter& json, const World& world, const LogTracker& logs, const Resolution& resolution) const;
@@ -58,6 +60,7 @@ class GroupTracker {
   struct Group {
     std::string name;
     bool manual = false;  // the partitions are assigned manually with assign()
+    bool share = false;   // a share group: `positions` has the number of complete offsets
     std::vector<State> states{};
     std::vector<Assignment> owners{};
     std::vector<std::pair<Instant, HostIndex>> joins{};  // the time and the sender of each JoinGroup request

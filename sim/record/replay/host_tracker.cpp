@@ -62,6 +62,11 @@ HostTracker::HostTracker(const World& world)
     if (!world.scenario().consumers[driver.group].assign.empty()) continue;  // a manual assignment has no session
     hosts_[driver.host].session_timeout = driver.member.config.session_timeout;
     hosts_[driver.host].max_interval = driver.member.config.heartbeat_interval * 4 / 3;
+    if (!driver.member.share) continue;
+    const ShareBrokerConfig& defaults = world.scenario().cluster.config.share;
+    hosts_[driver.host].session_timeout = driver.member.share_group.session_timeout.value_or(defaults.session_timeout);
+    hosts_[driver.host].max_interval =
+        driver.member.share_group.heartbeat_interval.value_or(defaults.heartbeat_interval) * 4 / 3;
   }
   update(world, kStart);
 }

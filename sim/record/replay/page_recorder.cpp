@@ -77,7 +77,7 @@ bool PageRecorder::watches(std::size_t kind) const {
       kNoteKind<LogAppended>,      kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
       kNoteKind<SegmentsDeleted>,  kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
       kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
-      kNoteKind<LogCompacted>};
+      kNoteKind<LogCompacted>,     kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
@@ -101,6 +101,7 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   if (joins) trackers.groups.joined(sender, event.at);
   if (joins || std::holds_alternative<BrokerHeartbeatRequest>(*request) ||
       std::holds_alternative<HeartbeatRequest>(*request) || std::holds_alternative<SyncGroupRequest>(*request) ||
+      std::holds_alternative<ShareGroupHeartbeatRequest>(*request) ||
       std::holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||
       (std::holds_alternative<OffsetCommitRequest>(*request) && !trackers.hosts.uses_consumer_protocol(sender)))
     trackers.hosts.on_heartbeat(sender, event.at);
@@ -143,6 +144,10 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
     trackers.groups.on(world, host, *assigned);
   } else if (const auto* revoked = std::get_if<PartitionsRevoked>(&note)) {
     trackers.groups.on(world, host, *revoked);
+  } else if (const auto* share_group = std::get_if<ShareGroupChanged>(&note)) {
+    return trackers.groups.on(world, *share_group);
+  } else if (const auto* assignment = std::get_if<ShareAssignmentChanged>(&note)) {
+    return trackers.groups.on(world, host, *assignment);
   } else if (const auto* position = std::get_if<PositionSet>(&note)) {
     return trackers.groups.on(world, host, *position);
   } else if (const auto* committed = std::get_if<OffsetsCommitted>(&note)) {

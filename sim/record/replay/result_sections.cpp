@@ -150,9 +150,9 @@ void write_run(JsonWriter& json, const Result& result, const Scenario& scenario)
     write_count(json, "delivered", figures.delivered);
     write_count(json, "redelivered", figures.redelivered);
     write_count(json, "skipped", figures.skipped);
-    write_count(json, "out_of_order", figures.out_of_order);
+    write_count(json, "out_of_order", figures.share ? figures.overtaken : figures.out_of_order);
     write_count(json, "unread", figures.unread);
-    write_count(json, "unprocessed", figures.unworked);
+    write_count(json, "unprocessed", figures.unworked + figures.archived_unprocessed);
     const GroupFigures* membership = find_figures(result.groups, group);
     json.key("pause").raw(seconds(membership == nullptr ? Duration{} : membership->longest_pause()));
     json.end_object();

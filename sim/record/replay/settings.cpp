@@ -9,6 +9,7 @@
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim::page {
 namespace {
@@ -77,7 +78,7 @@ void write_clients(JsonWriter& json, const Scenario& scenario) {
     write_text(json, "commit", kCommits[static_cast<std::size_t>(member.commit)]);
     if (member.process.kind == DistributionSpec::Kind::constant)
       write_text(json, "time per record", short_duration(Duration{member.process.first}));
-    write_values(json, setting_values(member.config));
+    write_values(json, member_setting_values(member, scenario.cluster.config.share));
     json.end_object();
   }
 }

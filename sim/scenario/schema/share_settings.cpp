@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "sim/scenario/literals/iso_duration.hpp"
+#include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -176,9 +177,11 @@ bool is_refused_by_share_consumers(std::string_view name) {
   return std::find(std::begin(kRefused), std::end(kRefused), name) != std::end(kRefused);
 }
 
-SettingValues share_setting_values(const ConsumerConfig& consumer, const ShareGroupConfig& group,
-                                   const ShareBrokerConfig& broker) {
+SettingValues member_setting_values(const MemberSpec& member, const ShareBrokerConfig& broker) {
+  const ConsumerConfig& consumer = member.config;
+  const ShareGroupConfig& group = member.share_group;
   SettingValues values = setting_values(consumer);
+  if (!member.share) return values;
   std::erase_if(values, [](const auto& value) {
     return is_refused_by_share_consumers(value.first) || value.first == "auto.commit.interval.ms";
   });
@@ -202,6 +205,12 @@ SettingValues share_setting_values(const ConsumerConfig& consumer, const ShareGr
   values.emplace_back("share.isolation.level", group.read_committed ? "read_committed" : "read_uncommitted");
   values.emplace_back("share.renew.acknowledge.enable", group.renew_acknowledge_enable ? "true" : "false");
   return values;
+}
+
+SettingValues default_share_member_values(const ShareBrokerConfig& broker) {
+  MemberSpec member;
+  member.share = true;
+  return member_setting_values(member, broker);
 }
 
 SettingValues share_setting_values(const ShareBrokerConfig& config) {

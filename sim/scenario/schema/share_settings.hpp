@@ -8,6 +8,8 @@
 
 namespace kafkasim::sim {
 
+struct MemberSpec;
+
 /// A sentence on what the setting does; empty if it is not a modelled setting of share groups.
 std::string_view share_setting_doc(Section section, std::string_view name);
 
@@ -20,9 +22,10 @@ std::string apply_share_setting(ShareGroupConfig& config, std::string_view name,
 /// Whether KafkaShareConsumer refuses to start with this consumer setting.
 bool is_refused_by_share_consumers(std::string_view name);
 
-/// The settings of a share consumer, followed by those of its group with the broker's values as defaults.
-SettingValues share_setting_values(const ConsumerConfig& consumer, const ShareGroupConfig& group,
-                                   const ShareBrokerConfig& broker);
+/// The settings of a consumer. For a share consumer, those of its group follow, with the broker's values as defaults.
+SettingValues member_setting_values(const MemberSpec& member, const ShareBrokerConfig& broker);
+/// The same for a share consumer that has only default values.
+SettingValues default_share_member_values(const ShareBrokerConfig& broker);
 SettingValues share_setting_values(const ShareBrokerConfig& config);
 
 }  // namespace kafkasim::sim

@@ -46,7 +46,7 @@ void check_share_bounds(Context& context, const UserSettings& user, const Member
   ShareBrokerConfig broker;
   for (const auto& [name, text] : context.cluster_settings.texts) apply_share_setting(broker, name, text);
   const SettingValues bounds = share_setting_values(broker);
-  const SettingValues values = share_setting_values(member.config, member.share_group, broker);
+  const SettingValues values = member_setting_values(member, broker);
   for (const auto& [name, place] : user.places) {
     if (!is_share_group_setting(name)) continue;
     const std::string suffix = name.substr(name.find('.'));

@@ -71,7 +71,7 @@ export function drawLeaderLanes(frame, name) {
 export function drawAssignment(frame, name, partitions) {
   const { run, x, range } = frame, group = run.groups[name];
   const consumed = partitions.filter(p => group.owners.some(o => o[2].includes(p)));
-  if (new Set(group.owners.map(o => o[1])).size < 2 || !consumed.length) return;
+  if (group.share || new Set(group.owners.map(o => o[1])).size < 2 || !consumed.length) return;
   const times = changeTimes(frame, [group.owners]), periodsByPartition = consumed.map(partition => {
     /** @type {{t: number, member: string | null, fault: string}[]} */
     const periods = [];

@@ -74,7 +74,7 @@ export function drawLag(frame) {
     const label = names.length > 1 ? name + ", " : "";
     const committedLag = run.series.lag[name].map((v, i) => (i + 1) * step < first ? null : v);  // tools report no lag before the first commit
     if (committed.length) lines.push({ values: committedLag, kind: `typical n${n % 3}`, name: label + "by committed offset" });
-    lines.push({ values: positionLag, kind: `read n${n % 3}`, name: label + "by consumer position" });
+    lines.push({ values: positionLag, kind: `read n${n % 3}`, name: label + (group && group.share ? "by acknowledgements" : "by consumer position") });
   });
   const maxLag = Math.max(maxInColumns(runs, "lag", ""), ...lines.map(l => maxOf(withoutNulls(l.values))));
   if (!lines.length || maxLag < 100) return;

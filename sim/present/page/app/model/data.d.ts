@@ -66,6 +66,8 @@ interface Group {
   joins: [number, string][];
   /** [begin, end, partition, new owner, seconds of each part in charts/pauses.js]. Absent in data of earlier releases. */
   pauses?: [number, number, string, string | null, number[]][];
+  /** A share group. Its `position` is the number of complete offsets, and it has no committed offsets. */
+  share?: boolean;
   position: Record<string, Curve>;
   committed: Record<string, Curve>;
 }

@@ -38,6 +38,7 @@ export function findRecord(run, producer, number) {
   if (!range) return { t: sentAt, text: `${name}${sentText} ${(run.places[producer] || []).length ? "is not in any log." : "has no offset in this report. The result directory has the full trace."}` };
   const groupTexts = Object.keys(run.groups).filter(g => consumes(run.groups[g], range[2])).map(g => {
     const t = timeToReach(run.groups[g].position[range[2]] || [], /** @type {number} */ (offset) + 1);
+    if (run.groups[g].share) return `The report does not follow single records in share group ${g}.`;
     return t === undefined ? `Group ${g} has not consumed it.` : `Group ${g} consumes it at about ${formatDuration(t)}.`;
   });
   return { t: sentAt, partition: range[2], text: `${name}${sentText} is in ${range[2]} at offset ${formatCount(/** @type {number} */ (offset))}. ${groupTexts.join(" ")}` };
@@ -66,7 +67,7 @@ export function search(run, query, now) {
     const isr = (stepAt(data.registration, t) || data.registration[0])[3];
     const ends = data.replicas.map(b => `${formatCount(valueAt(data.end[b], t))} on broker ${b}`).join(", ");
     const groupTexts = Object.keys(run.groups).filter(g => consumes(run.groups[g], partition))
-      .map(g => `Group ${g} is ${formatCount(consumerProgress(run, g, partition, t).behind)} behind (owner: ${ownerOf(run.groups[g], partition, t) || "none"}).`);
+      .map(g => `Group ${g} is ${formatCount(consumerProgress(run, g, partition, t).behind)} behind${run.groups[g].share ? "" : ` (owner: ${ownerOf(run.groups[g], partition, t) || "none"})`}.`);
     const unstable = unstableRecords(run, partition, t);
     if (unstable) groupTexts.unshift(`The last stable offset is ${formatCount(unstable.from)}.${unstable.producer ? ` Producer ${unstable.producer} has an open transaction.` : ""}`);
     return { ...location, text: `At ${formatDuration(t)}: ${describeLeader(run, partition, t)}. ISR: ${isr.join(", ") || "empty"}. Log end offsets: ${ends}. ${groupTexts.join(" ")}` };

@@ -200,10 +200,20 @@ export function replicationOf(run, name, broker, t) {
 }
 
 /**
- * The member of a group that owns a partition at time t, or null.
+ * The members of a share group that a partition is assigned to at time t.
+ * @param {Group} group @param {string} partition @param {number} t
+ */
+export function shareMembers(group, partition, t) {
+  const latest = new Map(group.owners.filter(o => o[0] <= t).map(o => [o[1], o[2]]));
+  return [...latest].filter(([, assigned]) => assigned.includes(partition)).map(([member]) => member);
+}
+
+/**
+ * The member of a group that owns a partition at time t, or null. In a share group, no member owns a partition.
  * @param {Group} group @param {string} partition @param {number} t
  */
 export function ownerOf(group, partition, t) {
+  if (group.share) return null;
   let found = null;  // a dead member keeps its partitions until they are reassigned
   for (const [time, member, assigned] of group.owners)
     if (time <= t) {
@@ -271,7 +281,7 @@ export function unprocessed(run, group) {
  * Whether a group uses isolation.level=read_committed.
  * @param {Run} run @param {string} group
  */
-export const isReadCommitted = (run, group) => (run.settings.values[group] || {})["isolation.level"] === "read_committed";
+export const isReadCommitted = (run, group) => (run.settings.values[group] || {})[run.groups[group]?.share ? "share.isolation.level" : "isolation.level"] === "read_committed";
 
 /**
  * The records beyond the last stable offset, or null if there are none. `producer` has the open transaction. It is null

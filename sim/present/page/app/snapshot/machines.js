@@ -1,7 +1,7 @@
 // Shows the brokers by rack and the members of each group. A card has the actual state above and the state that the
 // controller or the group coordinator sees below.
 import { make, setText } from "../common/dom.js";
-import { isBlocked, heartbeatStatus, ownerState, machineState, ownerOf, stepAt } from "../model/state.js";
+import { isBlocked, heartbeatStatus, ownerState, machineState, ownerOf, shareMembers, stepAt } from "../model/state.js";
 import { brokerColour, joinWithAnd, pluralize, stateLabel } from "../model/text.js";
 
 const SYMBOLS = { running: "", crashed: "✕", "without power": "✕", frozen: "‖", "cut off": "⊘", "partly cut off": "⊘", starting: "↻", stopping: "■", stopped: "■", "not started": "○" };
@@ -76,7 +76,7 @@ export class MachinesView {
     const label = stateLabel(status.state);
     setText(state, brokerId ? `${symbol === undefined ? "!" : symbol} ${label}`.trim() : label);
     const group = run.groups[name.split("/")[0]];
-    const owned = group ? Object.keys(run.partitions).filter(p => ownerOf(group, p, t) === name) : [], consuming = owned.some(p => !ownerState(run, group, p, t));
+    const owned = group ? Object.keys(run.partitions).filter(p => group.share ? shareMembers(group, p, t).includes(name) : ownerOf(group, p, t) === name) : [], consuming = owned.some(p => !ownerState(run, group, p, t));
     const overdue = silence > Math.min(timeout / 3, brokerId ? 2.5 : 4) && !fenced && timeout > 0 && status.state !== "not started" && (brokerId > 0 || status.state !== "stopped");
     const expired = brokerId ? fenced : overdue && silence > timeout;
     const unreachable = Object.keys(run.machines).filter(other => !other.includes("/") && isBlocked(run, name, other, t) && status.state === "partly cut off");

@@ -210,9 +210,9 @@ export class SnapshotView {
     row.label.classList.toggle("dead", dead);
     setSpan(row.behind, x(offset), x(progress.visible));
     row.marker.style.left = x(offset) + "%";
-    const uncommittedText = this.width < 400 || progress.position === null ? "" : progress.commit === null ? ", no committed offset"
+    const uncommittedText = this.width < 400 || progress.position === null || run.groups[row.group].share ? "" : progress.commit === null ? ", no committed offset"
       : progress.position - progress.commit > run.partitions[name].most / 500 ? `, ${formatCount(progress.position - progress.commit)} not committed` : "";
-    setText(row.text, member || offset ? (progress.behind > 0 ? `${formatCount(progress.behind)} behind` : dead ? "not consuming" : "caught up") + uncommittedText : "not assigned yet");
+    setText(row.text, member || offset || run.groups[row.group].share && progress.position !== null ? (progress.behind > 0 ? `${formatCount(progress.behind)} behind` : dead ? "not consuming" : "caught up") + uncommittedText : "not assigned yet");
     this.placeLabel(row.text, x(progress.visible), x(offset));
   }
 
