@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "core/base/error_names.hpp"
 #include "core/base/invariant.hpp"
@@ -118,6 +119,31 @@ constexpr Row kRows[] = {
      Retry::yes},
     {ErrorCode::SHARE_SESSION_LIMIT_REACHED, "SHARE_SESSION_LIMIT_REACHED", "ShareSessionLimitReachedException",
      Retry::yes},
+    {ErrorCode::LOCAL_TRANSPORT, "_TRANSPORT", "_TRANSPORT", Retry::no},
+    {ErrorCode::LOCAL_MSG_TIMED_OUT, "_MSG_TIMED_OUT", "_MSG_TIMED_OUT", Retry::no},
+    {ErrorCode::LOCAL_UNKNOWN_PARTITION, "_UNKNOWN_PARTITION", "_UNKNOWN_PARTITION", Retry::no},
+    {ErrorCode::LOCAL_UNKNOWN_TOPIC, "_UNKNOWN_TOPIC", "_UNKNOWN_TOPIC", Retry::no},
+    {ErrorCode::LOCAL_TIMED_OUT, "_TIMED_OUT", "_TIMED_OUT", Retry::no},
+    {ErrorCode::LOCAL_QUEUE_FULL, "_QUEUE_FULL", "_QUEUE_FULL", Retry::no},
+    {ErrorCode::LOCAL_STATE, "_STATE", "_STATE", Retry::no},
+    {ErrorCode::LOCAL_PURGE_QUEUE, "_PURGE_QUEUE", "_PURGE_QUEUE", Retry::no},
+    {ErrorCode::LOCAL_FATAL, "_FATAL", "_FATAL", Retry::no},
+    {ErrorCode::LOCAL_GAPLESS_GUARANTEE, "_GAPLESS_GUARANTEE", "_GAPLESS_GUARANTEE", Retry::no},
+    {ErrorCode::LOCAL_DESTROY_BROKER, "_DESTROY_BROKER", "_DESTROY_BROKER", Retry::no},
+};
+
+// The errors that librdkafka calls by another name than Kafka's protocol does.
+constexpr std::pair<ErrorCode, std::string_view> kLibrdkafkaNames[] = {
+    {ErrorCode::NONE, ""},
+    {ErrorCode::TRANSACTION_ABORTED, "_PURGE_QUEUE"},
+    {ErrorCode::ILLEGAL_STATE, "_STATE"},
+    {ErrorCode::KAFKA_EXCEPTION, "_INVALID_DIFFERENT_RECORD"},
+    {ErrorCode::PRODUCER_FENCED, "_FENCED"},
+    {ErrorCode::UNKNOWN_SERVER_ERROR, "UNKNOWN"},
+    {ErrorCode::CORRUPT_MESSAGE, "INVALID_MSG"},
+    {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, "UNKNOWN_TOPIC_OR_PART"},
+    {ErrorCode::NOT_LEADER_OR_FOLLOWER, "NOT_LEADER_FOR_PARTITION"},
+    {ErrorCode::MESSAGE_TOO_LARGE, "MSG_SIZE_TOO_LARGE"},
 };
 
 const Row& row(ErrorCode code) {
@@ -130,6 +156,22 @@ const Row& row(ErrorCode code) {
 
 std::string_view name(ErrorCode code) { return row(code).name; }
 std::string_view exception_name(ErrorCode code) { return row(code).exception; }
+
+std::string_view librdkafka_name(ErrorCode code) {
+  for (const auto& [renamed, text] : kLibrdkafkaNames)
+    if (renamed == code) return text;
+  return name(code);
+}
+
+bool is_call_timeout(ErrorCode code) {
+  return code == ErrorCode::REQUEST_TIMED_OUT || code == ErrorCode::LOCAL_TIMED_OUT;
+}
+
+bool is_unanswered(ErrorCode code) {
+  return is_call_timeout(code) || code == ErrorCode::NETWORK_EXCEPTION || code == ErrorCode::LOCAL_TRANSPORT ||
+         code == ErrorCode::LOCAL_DESTROY_BROKER;
+}
+
 bool retriable(ErrorCode code) { return row(code).retry != Retry::no; }
 bool invalidates_metadata(ErrorCode code) { return row(code).retry == Retry::refresh; }
 
@@ -144,6 +186,11 @@ bool parse_error_code(std::string_view text, ErrorCode& out) {
   for (const Row& r : kRows)
     if (r.name == text) {
       out = r.code;
+      return true;
+    }
+  for (const auto& [code, librdkafka] : kLibrdkafkaNames)
+    if (!text.empty() && librdkafka == text) {
+      out = code;
       return true;
     }
   return false;

@@ -14,6 +14,18 @@ enum class ErrorCode : std::int16_t {
   KAFKA_EXCEPTION = -103,
   ILLEGAL_ARGUMENT = -102,
   BUFFER_EXHAUSTED = -101,
+  // Made by librdkafka itself, with its numbers. Its names for them begin with an underscore: _QUEUE_FULL.
+  LOCAL_TRANSPORT = -195,
+  LOCAL_MSG_TIMED_OUT = -192,
+  LOCAL_UNKNOWN_PARTITION = -190,
+  LOCAL_UNKNOWN_TOPIC = -188,
+  LOCAL_TIMED_OUT = -185,
+  LOCAL_QUEUE_FULL = -184,
+  LOCAL_STATE = -172,
+  LOCAL_PURGE_QUEUE = -152,
+  LOCAL_FATAL = -150,
+  LOCAL_GAPLESS_GUARANTEE = -148,
+  LOCAL_DESTROY_BROKER = -137,
   // Kafka's.
   UNKNOWN_SERVER_ERROR = -1,
   NONE = 0,
@@ -99,6 +111,12 @@ enum class ErrorCode : std::int16_t {
 std::string_view name(ErrorCode code);
 /// The application's exception: "NotEnoughReplicasException" (Errors.java).
 std::string_view exception_name(ErrorCode code);
+/// What librdkafka reports to the application, without the prefix RD_KAFKA_RESP_ERR_: "MSG_SIZE_TOO_LARGE".
+std::string_view librdkafka_name(ErrorCode code);
+/// Whether a call has given up waiting, so that the application may repeat it.
+bool is_call_timeout(ErrorCode code);
+/// Whether a request has timed out or lost its connection, so that its result is unknown.
+bool is_unanswered(ErrorCode code);
 /// Retriable for a generic client (P-34).
 bool retriable(ErrorCode code);
 /// Retriable and the client refreshes its metadata (P-34, "M").

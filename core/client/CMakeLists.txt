@@ -15,4 +15,7 @@ kafkasim_module(client HOT PCH effects
   SOURCES consumer/librdkafka/application_calls.cpp consumer/librdkafka/classic_protocol.cpp
     consumer/librdkafka/commit_queue.cpp consumer/librdkafka/consumer_protocol.cpp
     consumer/librdkafka/fetch_positions.cpp consumer/librdkafka/main_thread.cpp consumer/librdkafka/offset_store.cpp
-    consumer/librdkafka/prefetch_queue.cpp consumer/librdkafka/prefetcher.cpp consumer/librdkafka/rebalance.cpp)
+    consumer/librdkafka/prefetch_queue.cpp consumer/librdkafka/prefetcher.cpp consumer/librdkafka/rebalance.cpp
+  SOURCES librdkafka_producer/identity.cpp librdkafka_producer/librdkafka_producer.cpp
+    librdkafka_producer/partition_queue.cpp librdkafka_producer/partitioner.cpp librdkafka_producer/produce.cpp
+    librdkafka_producer/producer_metadata.cpp librdkafka_producer/requests.cpp librdkafka_producer/results.cpp)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 
 namespace kafkasim::core {
 
@@ -10,24 +11,30 @@ Producer::Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId
     : self_{self},
       config_{config},
       network_{0, config.client, config.max_in_flight},
-      metadata_{config.client, std::move(bootstrap)},
+      metadata_{config.client, bootstrap},
       accumulator_{config},
       next_serial_{first_serial} {
   INVARIANT(self.known(), "a producer has a node id");
   INVARIANT(first_serial > 0, "serial 0 means not closed yet");
+  if (config.client.is_librdkafka()) librdkafka_.emplace(self, config, std::move(bootstrap), first_serial);
   if (!config.transactional_id.known()) return;
   transactions_ = TransactionManager{config.transactional_id, config.transaction_timeout, config.client.retry_backoff};
   sequences_.set_transactional();
 }
 
-void Producer::on_start(Turn& turn) { pass(turn); }
+void Producer::on_start(Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_start(turn);
+  pass(turn);
+}
 
 void Producer::on_connected(ChannelId channel, Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_connected(channel, turn);
   network_.on_connected(channel, turn);
   pass(turn);
 }
 
 void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_disconnected(channel, refused, turn);
   const Disconnection lost = network_.on_disconnected(channel, refused, turn);
   on_lost(lost, turn);
   if (to_coordinator_ && to_coordinator_->node == lost.node) on_coordinator_lost(turn);
@@ -35,6 +42,7 @@ void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
 }
 
 void Producer::on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_response(channel, correlation, response, turn);
   if (const auto* versions = std::get_if<ApiVersionsResponse>(&response))
     transactions_.set_transaction_version(versions->transaction_version);
   bool only_successes = false;
@@ -50,6 +58,7 @@ void Producer::on_response(ChannelId channel, Correlation correlation, Response&
 }
 
 void Producer::on_written(ChannelId channel, Correlation correlation, Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_written(channel, correlation, turn);
   if (const std::optional<InFlight> over = network_.on_written(channel, correlation)) on_written(*over, turn);
   pass(turn);
 }
@@ -68,6 +77,7 @@ bool Producer::handle(const InFlight& answered, Response& response, Turn& turn) 
 }
 
 void Producer::on_timer(TimerKey key, Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_timer(turn);
   INVARIANT(key.kind == TimerKind::sender, "a producer sets only its sender's timers");
   if (key.index == 0) {
     armed_ = kNever;
@@ -82,6 +92,7 @@ void Producer::on_timer(TimerKey key, Turn& turn) {
 }
 
 void Producer::on_shutdown(Turn& turn) {
+  if (librdkafka_) return librdkafka_->on_shutdown(turn);
   if (closing_) return;
   closing_ = true;
   more_to_come_ = false;
@@ -92,7 +103,47 @@ void Producer::on_shutdown(Turn& turn) {
   pass(turn);
 }
 
+ErrorCode Producer::begin_transaction() {
+  return librdkafka_ ? librdkafka_->begin_transaction() : transactions_.begin();
+}
+
+bool Producer::waits_for_room() const { return librdkafka_->blocked(); }
+
+std::vector<std::pair<TopicPartition, RecordRun>> Producer::librdkafka_unsent() const {
+  if (!librdkafka_) return {};
+  return librdkafka_->unsent();
+}
+
+ProducerId Producer::producer_id() const {
+  return librdkafka_ ? librdkafka_->identity().producer_id : sequences_.producer_id();
+}
+
+ProducerEpoch Producer::producer_epoch() const {
+  return librdkafka_ ? librdkafka_->identity().epoch : sequences_.epoch();
+}
+
+ClientMetadata::Leader Producer::believed_leader(TopicPartition tp) const {
+  return librdkafka_ ? librdkafka_->metadata().leader(tp) : metadata_.leader(tp);
+}
+
+std::int32_t Producer::partitions_for(TopicId topic) const {
+  return librdkafka_ ? librdkafka_->metadata().partition_count(topic) : metadata_.partition_count(topic);
+}
+
+const TransactionManager& Producer::transactions() const {
+  return librdkafka_ ? librdkafka_->transactions() : transactions_;
+}
+
+const NetworkClient& Producer::network() const { return librdkafka_ ? librdkafka_->network() : network_; }
+
+const ProducerBatch* Producer::head(TopicPartition tp) const {
+  return librdkafka_ ? librdkafka_->head(tp) : accumulator_.head(tp);
+}
+
+bool Producer::closed() const { return librdkafka_ ? librdkafka_->closed() : closed_; }
+
 bool Producer::quiescent() const {
+  if (librdkafka_) return librdkafka_->quiescent();
   if (!requests_.empty() || blocked_) return false;
   if (!transactions_.enabled()) return accumulator_.empty();
   bool all_refused = true;

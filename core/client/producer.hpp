@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/base/special_members.hpp"
@@ -21,9 +23,11 @@
 
 namespace kafkasim::core {
 
+class LibrdkafkaProducer;
+
 /// A client process. The world plays its application thread: it calls `send` and hears SendUnblocked and ClientClosed.
 /// What became of records is told in notes (BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError,
-/// RecordsRejected). Value.
+/// RecordsRejected). Value. With `client: librdkafka`, it passes every call on to a LibrdkafkaProducer.
 class Producer {
  public:
   SPECIAL_MEMBERS(Producer);
@@ -55,7 +59,7 @@ class Producer {
   /// latest. One call at a time, and none while a send() is blocked.
   void call_transaction(TransactionManager::Operation operation, std::int32_t call, Turn& turn);
   /// beginTransaction() asks nobody: what it throws, or NONE.
-  ErrorCode begin_transaction() { return transactions_.begin(); }
+  ErrorCode begin_transaction();
   /// sendOffsetsToTransaction(): as call_transaction().
   void send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets, const GroupMembership& group,
                     std::int32_t call, Turn& turn);
@@ -66,9 +70,9 @@ class Producer {
   /// They may be later still than an answer that brings nothing but success: it makes nothing leave that they belong
   /// to.
   bool only_lingers(TopicId topic, Instant now) const {
-    return !blocked_ && !hurried() && !transactions_.enabled() && accumulator_.only_lingers(topic, now);
+    return !librdkafka_ && !blocked_ && !hurried() && !transactions_.enabled() && accumulator_.only_lingers(topic, now);
   }
-  bool blocked() const { return blocked_.has_value(); }
+  bool blocked() const { return blocked_ || (librdkafka_ && waits_for_room()); }
   /// ... because it does not know the topic's partitions (P-2), not for want of memory.
   bool waits_for_metadata() const { return blocked_ && !blocked_->for_memory; }
 
@@ -85,21 +89,24 @@ class Producer {
   // --- questions ----------------------------------------------------------------------------------------------------
   const ProducerConfig& config() const { return config_; }
   /// Unknown without idempotence, and before the first InitProducerId reply.
-  ProducerId producer_id() const { return sequences_.producer_id(); }
-  ProducerEpoch producer_epoch() const { return sequences_.epoch(); }
-  ClientMetadata::Leader believed_leader(TopicPartition tp) const { return metadata_.leader(tp); }
+  ProducerId producer_id() const;
+  ProducerEpoch producer_epoch() const;
+  ClientMetadata::Leader believed_leader(TopicPartition tp) const;
   /// What partitionsFor() would return at once; 0: it would wait for metadata.
-  std::int32_t partitions_for(TopicId topic) const { return metadata_.partition_count(topic); }
+  std::int32_t partitions_for(TopicId topic) const;
   /// Records without an answer that no batch has taken to a broker yet: visit(partition, run), per partition in their
   /// order, then the one in whose send() the application is blocked (partition -1).
   template <class Visit>
   void each_unsent(Visit&& visit) const {
+    for (const auto& [tp, run] : librdkafka_unsent()) visit(tp, run);
     accumulator_.each_batch([&](const ProducerBatch& batch) {
       if (batch.serial != 0) return;
       for (const RecordRun& run : batch.runs) visit(batch.partition, run);
     });
     if (blocked_) visit(TopicPartition{blocked_->topic, -1}, blocked_->record);
   }
+  /// The partition's next batch that is not in flight, or null.
+  const ProducerBatch* head(TopicPartition tp) const;
   /// Records in queues, those waiting for a retry included.
   std::int64_t unsent_records() const { return accumulator_.records(); }
   /// Produce requests written and not answered.
@@ -107,11 +114,13 @@ class Producer {
   std::int64_t available_memory() const { return accumulator_.available_memory(); }
   /// Nothing is in flight, no send() is blocked, and nothing is queued except records for which send() threw (P-67).
   bool quiescent() const;
-  bool closed() const { return closed_; }
+  bool closed() const;
   std::uint32_t next_serial() const { return next_serial_; }
   const Sequences& sequences() const { return sequences_; }
-  const TransactionManager& transactions() const { return transactions_; }
-  const NetworkClient& network() const { return network_; }
+  const TransactionManager& transactions() const;
+  const NetworkClient& network() const;
+  /// Null for the Java producer. The accessors of its batches, requests, sequences and memory describe only that one.
+  const LibrdkafkaProducer* librdkafka() const { return librdkafka_.get(); }
   const Accumulator& accumulator() const { return accumulator_; }
 
   friend bool operator==(const Producer&, const Producer&) = default;
@@ -149,11 +158,13 @@ class Producer {
   const std::optional<Blocked>& blocked_send() const { return blocked_; }
   FIELDS(self_, config_, network_, metadata_, accumulator_, sequences_, requests_, next_tag_, next_serial_, blocked_,
          more_to_come_, flushes_, init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
-         inside_, closing_, closed_, last_wake_, armed_, block_armed_)
+         inside_, closing_, closed_, last_wake_, armed_, block_armed_, librdkafka_)
   NOT_STATE(oldest_in_flight_, rest_)  // a bound on requests_; what a pass would find
 
  private:
   // producer.cpp: the host, life cycle
+  bool waits_for_room() const;
+  std::vector<std::pair<TopicPartition, RecordRun>> librdkafka_unsent() const;
   /// True: it brought nothing but successes of produce requests.
   bool handle(const InFlight& answered, Response& response, Turn& turn);
   void finish_closing(Turn& turn);
@@ -248,6 +259,7 @@ class Producer {
     friend bool operator==(Rest, Rest) { return true; }
   };
 
+  Boxed<LibrdkafkaProducer> librdkafka_;
   NodeId self_;
   ProducerConfig config_;
   NetworkClient network_;

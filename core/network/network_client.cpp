@@ -8,7 +8,8 @@
 namespace kafkasim::core {
 namespace {
 
-constexpr std::int64_t kSystemBuffer = 4 << 20;  // Linux: the most that tcp_wmem grows to by default
+constexpr std::int64_t kSystemBuffer = 4 << 20;          // Linux: the most that tcp_wmem grows to by default
+constexpr Duration kLibrdkafkaApiVersionsTimeout = 10s;  // api.version.request.timeout.ms
 
 }  // namespace
 
@@ -16,10 +17,11 @@ NetworkClient::NetworkClient(ChannelId base, const ClientConfig& config, std::in
     : base_{base},
       max_in_flight_{max_in_flight},
       greeting_{greeting},
+      kind_{config.kind},
       reconnect_{config.reconnect_backoff, config.reconnect_backoff_max},
       setup_{config.socket_connection_setup_timeout, config.socket_connection_setup_timeout_max},
       max_idle_{config.connections_max_idle},
-      request_timeout_{config.request_timeout},
+      request_timeout_{config.is_librdkafka() ? kLibrdkafkaApiVersionsTimeout : config.request_timeout},
       send_buffer_{config.send_buffer < 0 ? kSystemBuffer : config.send_buffer} {
   INVARIANT(max_in_flight > 0, "a connection that may carry no request is useless");
 }
@@ -41,10 +43,23 @@ void NetworkClient::try_to_connect(NodeId node, Turn& turn) {
   Connection& connection = connections_[node];
   if (!may_connect(connection, turn.now)) return;
   connection.state = ConnectionState::connecting;
+  if (kind_ == ClientKind::librdkafka) extend_librdkafka_backoff(connection, turn);
   connection.last_attempt = turn.now;
   connection.setup_deadline = later(turn.now, setup_.draw(connection.failed_setups, turn));
   not_before_.connections = std::min(not_before_.connections, connection.setup_deadline);
   turn.out.open(channel(node), peer_of(node));
+}
+
+/// L-16: the backoff counts from now and doubles. It starts again if the last one ended reconnect.backoff.max.ms ago.
+void NetworkClient::extend_librdkafka_backoff(Connection& connection, Turn& turn) const {
+  const bool first = connection.last_attempt == Instant::min();
+  if (first || later(connection.last_attempt, connection.backoff + reconnect_.max) < turn.now)
+    connection.next_backoff = reconnect_.initial;
+  const auto per_mille = 750 + static_cast<std::int64_t>(turn.choices.below(Choice::backoff_jitter, 751));
+  connection.last_attempt = turn.now;
+  // Without a least backoff, a refused connection would be tried again at the same instant.
+  connection.backoff = std::max<Duration>(std::min(connection.next_backoff / 1000 * per_mille, reconnect_.max), 1ms);
+  connection.next_backoff = std::min(connection.next_backoff * 2, reconnect_.max);
 }
 
 bool NetworkClient::can_send(NodeId node) const {
@@ -64,6 +79,7 @@ Correlation NetworkClient::write(NodeId node, Message&& request, std::size_t api
   connection.last_active = turn.now;
   // What the peer has not read may still lie in the socket. Only the host knows how much of it does.
   connection.unread += bytes;
+  connection.in_flight_bytes += bytes;
   connection.writing = !answered || connection.unread > send_buffer_;
   turn.out.request(channel(node), correlation, std::forward<Message>(request), bytes,
                    connection.writing ? send_buffer_ : 0);
@@ -81,13 +97,18 @@ template Correlation NetworkClient::write(NodeId, FetchRequest&&, std::size_t, D
 Disconnection NetworkClient::lose(NodeId node, Connection& connection, LossReason reason, Turn& turn) {
   Disconnection lost{node, reason, {connection.in_flight.begin(), connection.in_flight.end()}};
   connection.in_flight.clear();
-  connection.unread = 0;
+  const bool attempt_failed = preparing(connection) && reason != LossReason::setup_timed_out;
+  connection.unread = connection.in_flight_bytes = 0;
   connection.writing = false;
   connection.failed_setups = connection.state == ConnectionState::connecting ? connection.failed_setups + 1 : 0;
   connection.state = ConnectionState::disconnected;
   connection.setup_deadline = kNever;
-  connection.last_attempt = turn.now;
-  connection.backoff = reconnect_.draw(connection.failed_attempts++, turn);
+  if (kind_ == ClientKind::java) {
+    connection.last_attempt = turn.now;
+    connection.backoff = reconnect_.draw(connection.failed_attempts++, turn);
+  } else if (attempt_failed) {
+    extend_librdkafka_backoff(connection, turn);
+  }
   if (reason != LossReason::idle) {
     const bool never_established = reason == LossReason::refused || reason == LossReason::setup_timed_out;
     turn.out.note(ConnectionLost{peer_of(node), static_cast<std::int32_t>(lost.aborted.size()),
@@ -101,6 +122,19 @@ std::optional<Disconnection> NetworkClient::close(NodeId node, Turn& turn) {
   if (it == connections_.end() || it->second.state == ConnectionState::disconnected) return std::nullopt;
   turn.out.close(channel(node));
   return lose(node, it->second, LossReason::idle, turn);
+}
+
+std::vector<Disconnection> NetworkClient::forget_all_except(const std::vector<NodeId>& brokers, Turn& turn) {
+  std::vector<Disconnection> closed;
+  for (auto entry = connections_.begin(); entry != connections_.end();) {
+    if (std::binary_search(brokers.begin(), brokers.end(), entry->first)) {
+      ++entry;
+      continue;
+    }
+    if (std::optional<Disconnection> lost = close(entry->first, turn)) closed.push_back(std::move(*lost));
+    entry = connections_.erase(entry);
+  }
+  return closed;
 }
 
 void NetworkClient::close_all(Turn& turn) {
@@ -150,8 +184,8 @@ std::optional<InFlight> NetworkClient::on_response(ChannelId channel, Correlatio
   INVARIANT(answered.correlation == correlation, "replies of a connection come in the order of its requests (P-32)");
   connection.in_flight.pop_front();
   connection.last_active = turn.now;
-  connection.unread = 0;  // whoever answers has read all that came before
-  for (const InFlight& request : connection.in_flight) connection.unread += request.bytes;
+  connection.in_flight_bytes -= answered.bytes;
+  connection.unread = connection.in_flight_bytes;  // whoever answers has read all that came before
   if (connection.in_flight.empty())
     not_before_.connections = std::min(not_before_.connections, later(turn.now, max_idle_));
   return answered;
@@ -164,6 +198,7 @@ std::optional<InFlight> NetworkClient::on_written(ChannelId channel, Correlation
   const InFlight last = connection.in_flight.back();
   if (last.correlation != correlation || last.answered) return std::nullopt;
   connection.in_flight.pop_back();
+  connection.in_flight_bytes -= last.bytes;
   if (connection.in_flight.empty())
     not_before_.connections = std::min(not_before_.connections, later(connection.last_active, max_idle_));
   return last;

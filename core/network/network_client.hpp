@@ -109,6 +109,9 @@ class NetworkClient {
   }
   /// Closes the connection from our side; returns what was in flight. Nothing happens when there is none.
   std::optional<Disconnection> close(NodeId node, Turn& turn);
+  /// Closes the connections to all nodes but `brokers`, which is sorted, and forgets their backoff. librdkafka does
+  /// this with each metadata response (L-16).
+  std::vector<Disconnection> forget_all_except(const std::vector<NodeId>& brokers, Turn& turn);
   /// The client ends: closes every connection, drops what is in flight.
   void close_all(Turn& turn);
 
@@ -168,15 +171,17 @@ class NetworkClient {
     RingBuffer<InFlight> in_flight;  // oldest first
     std::int64_t unread = 0;         // bytes written that the peer may not have read yet
     bool writing = false;            // the last request is not known to be in the socket as a whole
+    std::int64_t in_flight_bytes = 0;
+    Duration next_backoff{};  // librdkafka: before its jitter
 
     friend bool operator==(const Connection&, const Connection&) = default;
     FIELDS(state, last_attempt, backoff, failed_attempts, setup_deadline, failed_setups, last_active, in_flight, unread,
-           writing)
+           writing, in_flight_bytes, next_backoff)
   };
   /// Every node that it has tried to connect to.
   const boost::container::flat_map<NodeId, Connection>& connections() const { return connections_; }
   FIELDS(base_, max_in_flight_, reconnect_, greeting_, setup_, max_idle_, request_timeout_, send_buffer_,
-         next_correlation_, connections_)
+         next_correlation_, connections_, kind_)
   NOT_STATE(not_before_)  // a bound on deadlines
 
  private:
@@ -200,6 +205,7 @@ class NetworkClient {
   }
   bool may_connect(const Connection& connection, Instant now) const;
   void try_to_connect(NodeId node, Turn& turn);
+  void extend_librdkafka_backoff(Connection& connection, Turn& turn) const;
   void open_for_requests(Connection& connection, Instant now);
   Disconnection lose(NodeId node, Connection& connection, LossReason reason, Turn& turn);
   std::optional<LossReason> expired(const Connection& connection, Instant now) const;
@@ -219,6 +225,7 @@ class NetworkClient {
   ChannelId base_ = 0;
   std::int32_t max_in_flight_ = 5;
   Greeting greeting_ = Greeting::api_versions;
+  ClientKind kind_ = ClientKind::java;
   ExponentialBackoff reconnect_;
   ExponentialBackoff setup_;
   Duration max_idle_{};

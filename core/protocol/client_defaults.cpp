@@ -1,4 +1,4 @@
-// The defaults in which librdkafka differs from the Java client (L-1).
+// The defaults and error names in which librdkafka differs from the Java client (L-1).
 #include "core/protocol/config.hpp"
 
 namespace kafkasim {
@@ -18,6 +18,10 @@ ClientConfig librdkafka_defaults() {
 
 }  // namespace
 
+std::string_view reported_name(ClientKind kind, ErrorCode error) {
+  return kind == ClientKind::java ? exception_name(error) : librdkafka_name(error);
+}
+
 ProducerConfig default_producer_config(ClientKind kind) {
   ProducerConfig config;
   if (kind == ClientKind::java) return config;
@@ -27,7 +31,6 @@ ProducerConfig default_producer_config(ClientKind kind) {
   config.batch_size = 1'000'000;
   config.max_request_size = 1'000'000;
   config.max_in_flight = 1'000'000;
-  config.max_block = kNever.time_since_epoch();
   return config;
 }
 

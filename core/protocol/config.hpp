@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
@@ -203,12 +204,13 @@ struct ClientConfig {
   bool rebootstrap = true;                             // metadata.recovery.strategy is rebootstrap
   Duration rebootstrap_trigger = 300s;                 // metadata.recovery.rebootstrap.trigger.ms
   ClientKind kind = ClientKind::java;
+  std::uint32_t written = 0;  // librdkafka: one bit for each written setting whose default depends on other settings
 
   bool is_librdkafka() const { return kind == ClientKind::librdkafka; }
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
   FIELDS(request_timeout, retry_backoff, retry_backoff_max, reconnect_backoff, reconnect_backoff_max,
          socket_connection_setup_timeout, socket_connection_setup_timeout_max, connections_max_idle, metadata_max_age,
-         send_buffer, rebootstrap, rebootstrap_trigger, kind)
+         send_buffer, rebootstrap, rebootstrap_trigger, kind, written)
 };
 
 /// The values of librdkafka's setting `partitioner` (L-21, L-22).
@@ -233,14 +235,15 @@ struct LibrdkafkaProducerConfig {
   Duration sticky_linger = 10ms;                             // sticky.partitioning.linger.ms
   Duration metadata_propagation_max = 30s;                   // topic.metadata.propagation.max.ms
   bool gapless_guarantee = false;                            // enable.gapless.guarantee
+  bool waits_for_room = true;  // after _QUEUE_FULL, the application repeats produce() as soon as there is room
 
   friend bool operator==(const LibrdkafkaProducerConfig&, const LibrdkafkaProducerConfig&) = default;
   FIELDS(ack_timeout, queue_max_messages, queue_max_kbytes, backpressure_threshold, batch_num_messages, partitioner,
-         sticky_linger, metadata_propagation_max, gapless_guarantee)
+         sticky_linger, metadata_propagation_max, gapless_guarantee, waits_for_room)
 };
 
 /// In librdkafka, `delivery_timeout` is message.timeout.ms and `max_request_size` is message.max.bytes. It has no
-/// `buffer_memory`, and `max_block` is how long its application waits for room in the queue or for a call.
+/// `buffer_memory`, no `max_block` and none of Java's partitioner settings.
 struct ProducerConfig {
   ClientConfig client;
   Acks acks = Acks::all;                                            // acks
@@ -275,10 +278,11 @@ struct LibrdkafkaConsumerConfig {
   std::int32_t queued_max_messages_kbytes = 65536;  // queued.max.messages.kbytes
   Duration fetch_queue_backoff = 1s;                // fetch.queue.backoff.ms
   Duration fetch_error_backoff = 500ms;             // fetch.error.backoff.ms
+  std::int32_t message_max_bytes = 1'000'000;       // message.max.bytes: the least fetch.max.bytes
 
   friend bool operator==(const LibrdkafkaConsumerConfig&, const LibrdkafkaConsumerConfig&) = default;
   FIELDS(enable_auto_offset_store, queued_min_messages, queued_max_messages_kbytes, fetch_queue_backoff,
-         fetch_error_backoff)
+         fetch_error_backoff, message_max_bytes)
 };
 
 /// group.protocol. In the consumer protocol (KIP-848), the coordinator computes the assignment and sets the timeouts.
@@ -317,6 +321,9 @@ struct ConsumerConfig {
          default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, group_protocol,
          group_remote_assignor, group, librdkafka, share)
 };
+
+/// How an error reaches the application: as Java's exception, or as librdkafka's error name. Empty for NONE.
+std::string_view reported_name(ClientKind kind, ErrorCode error);
 
 /// The default settings of a client library (L-1).
 ProducerConfig default_producer_config(ClientKind kind);

@@ -96,6 +96,14 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::migration_refused, "migration_refused", "group.consumer.migration.policy"},
     {Decision::upgrade_failed, "upgrade_failed"},
     {Decision::client_session_expired, "client_session_expired", "session.timeout.ms"},
+    {Decision::message_timed_out, "message_timed_out", "message.timeout.ms", Frequency::frequent},
+    {Decision::message_too_large, "message_too_large", "message.max.bytes", Frequency::frequent},
+    {Decision::queue_full, "queue_full", "queue.buffering.max.messages", Frequency::frequent},
+    {Decision::queue_bytes_full, "queue_bytes_full", "queue.buffering.max.kbytes", Frequency::frequent},
+    {Decision::topic_not_found, "topic_not_found", "topic.metadata.propagation.max.ms", Frequency::frequent},
+    {Decision::batch_not_split, "batch_not_split", "batch.size", Frequency::frequent},
+    {Decision::producer_failed, "producer_failed", "", Frequency::frequent},
+    {Decision::transaction_failed, "transaction_failed", "", Frequency::frequent},
 };
 
 constexpr bool rows_follow_decisions() {

@@ -115,6 +115,16 @@ enum class Decision : std::uint8_t {
   // librdkafka's consumer.
   client_session_expired,  // broker: its last coordinator, limit; it gives up its partitions as lost
 
+  // librdkafka's producer. All set `partition`, and `payload` if the records are in a batch.
+  message_timed_out,   // limit
+  message_too_large,   // limit, observed
+  queue_full,          // limit
+  queue_bytes_full,    // limit, in KiB
+  topic_not_found,     // limit
+  batch_not_split,     // limit: batch.size, observed: the records that fail with a batch that is too large
+  producer_failed,     // error: the fatal error after which the producer takes and sends no records
+  transaction_failed,  // error: the error after which the transaction takes and sends no records
+
   count,  // not a decision: the number of enumerators above
 };
 

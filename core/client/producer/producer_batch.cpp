@@ -34,7 +34,32 @@ inline bool continues(const RecordRun& run, const RecordRun& next, std::int32_t 
   return (run.count == 1 || gap == run.spacing) && (count == 1 || gap == next.spacing);
 }
 
+/// CreateTimes of the records of a batch.
+void set_times(Batch& data, const RecordRuns& runs) {
+  if (runs.size() == 1) {
+    data.spacing = runs.front().spacing;
+    return;
+  }
+  RecordTimesRuns times;
+  times.reserve(runs.size());
+  for (const RecordRun& run : runs) times.push_back({run.count, run.create_time(0), run.spacing});
+  data.times = RecordTimesPtr{std::move(times)};
+}
+
 }  // namespace
+
+void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, Batch& data) {
+  data.set_records(batch.record_count);
+  data.size_bytes = batch.size_bytes;
+  data.producer_id = batch.producer_id;
+  data.producer_epoch = batch.producer_epoch;
+  data.base_sequence = batch.base_sequence;
+  data.transactional = transactional;
+  data.max_timestamp = batch.newest;
+  set_times(data, batch.runs);
+  for (const RecordRun& run : batch.runs) data.lacks_keys = data.lacks_keys || run.lacks_key;
+  data.payload = payload;
+}
 
 /// `before`: records in the batch then. `alike`: how many of the run's are as far from the first by their offsets.
 ProducerBatch::Fit ProducerBatch::fit_late(const RecordRun& run, std::int32_t before, std::int64_t alike) const {

@@ -34,6 +34,7 @@ struct ProducerBatch {
   Duration backoff{};         // drawn once per attempt (P-25)
   LeaderEpoch leader_epoch;   // last seen for its partition
   std::int32_t attempts_at_leader_change = 0;
+  std::int32_t counted_retries = 0;  // librdkafka: the attempts that count against `retries` (L-11)
 
   ProducerId producer_id;  // idempotence: stamped at first drain (P-37)
   ProducerEpoch producer_epoch;
@@ -88,13 +89,16 @@ struct ProducerBatch {
   friend bool operator==(const ProducerBatch&, const ProducerBatch&) = default;
   FIELDS(partition, serial, runs, record_count, size_bytes, write_limit, pool_bytes, created, newest, number,
          append_closed, split, attempts, last_attempt, backoff, leader_epoch, attempts_at_leader_change, producer_id,
-         producer_epoch, base_sequence, renumbered, done, refused)
+         producer_epoch, base_sequence, renumbered, done, refused, counted_retries)
 };
 
 /// `run` without its first `count` records.
 RecordRun after(const RecordRun& run, std::int32_t count);
 /// The first `count` records of the run.
 RecordRun first_of(const RecordRun& run, std::int32_t count);
+
+/// Describes the batch in `data`, as a produce request carries it.
+void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, Batch& data);
 
 /// Bytes of a batch that holds only the batch's largest record.
 std::int32_t largest_record(const ProducerBatch& batch);

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "core/client/producer.hpp"
 
 namespace kafkasim::core {
@@ -71,6 +72,7 @@ void Producer::append_refused(const RecordRun& run, TopicId topic, PartitionChoi
 }
 
 std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoice choice, Turn& turn, bool more) {
+  if (librdkafka_) return librdkafka_->produce(given, topic, choice, turn, more);
   RecordRun run = given;
   run.time_offset += turn.wall - turn.now;  // CreateTime is the machine's clock
   INVARIANT(!blocked_, "the application's thread is inside another send()");
@@ -113,6 +115,7 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
 }
 
 void Producer::flush(std::int32_t call, Turn& turn) {
+  if (librdkafka_) return librdkafka_->flush(call, turn);
   INVARIANT(!blocked_, "the application's thread is inside a send()");
   INVARIANT(!closing_, "nothing is flushed after close()");
   flushes_.push_back({call, accumulator_.last_batch()});
@@ -134,6 +137,7 @@ void Producer::finish_flushes(Turn& turn) {
 }
 
 std::int64_t Producer::records_until_event(const RecordRun& next, TopicId topic) const {
+  if (librdkafka_) return librdkafka_->records_until_event(next, topic);
   if (blocked_ || !metadata_.knows(topic)) return 0;
   return accumulator_.silent_room(next, topic);
 }

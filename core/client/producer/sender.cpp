@@ -11,18 +11,6 @@ namespace {
 // Tags below the produce requests' (which count from 1).
 constexpr std::int64_t kMetadataTag = -1;
 constexpr std::int64_t kInitProducerIdTag = -2;
-
-/// CreateTimes of the records of a batch.
-void set_times(Batch& data, const RecordRuns& runs) {
-  if (runs.size() == 1) {
-    data.spacing = runs.front().spacing;
-    return;
-  }
-  RecordTimesRuns times;
-  times.reserve(runs.size());
-  for (const RecordRun& run : runs) times.push_back({run.count, run.create_time(0), run.spacing});
-  data.times = RecordTimesPtr{std::move(times)};
-}
 }  // namespace
 
 /// One wake-up of the thread: notices what expired, refreshes metadata, sends all that may be sent, sleeps again.
@@ -88,18 +76,8 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
     if (config_.max_in_flight == 1) accumulator_.mute(batch.partition);  // until its answer (P-27)
     ProduceRequest::Partition& part = request.partitions.emplace_back();
     part.partition = batch.partition;
-    Batch& data = part.batch;
-    data.set_records(batch.record_count);
-    data.size_bytes = batch.size_bytes;
-    data.producer_id = batch.producer_id;
-    data.producer_epoch = batch.producer_epoch;
-    data.base_sequence = batch.base_sequence;
-    data.transactional = transactions_.enabled();
-    data.max_timestamp = batch.newest;
-    set_times(data, batch.runs);
-    for (const RecordRun& run : batch.runs) data.lacks_keys = data.lacks_keys || run.lacks_key;
-    data.payload = payload(batch);
-    turn.out.note(BatchSent{data.payload, batch.partition, node, batch.attempts});
+    describe(batch, payload(batch), transactions_.enabled(), part.batch);
+    turn.out.note(BatchSent{part.batch.payload, batch.partition, node, batch.attempts});
   }
   const std::int64_t tag = next_tag_++;
   network_.send(node, std::move(request), config_.client.request_timeout, tag, turn, config_.acks != Acks::none);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "core/client/producer.hpp"
 
 namespace kafkasim::core {
@@ -11,11 +12,13 @@ namespace kafkasim::core {
 // --- the application's thread ---------------------------------------------------------------------------------------
 
 void Producer::call_transaction(TransactionManager::Operation operation, std::int32_t call, Turn& turn) {
+  if (librdkafka_) return librdkafka_->call_transaction(operation, call, turn);
   enter_call(transactions_.start(operation), call, turn);
 }
 
 void Producer::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets, const GroupMembership& group,
                             std::int32_t call, Turn& turn) {
+  if (librdkafka_) return librdkafka_->send_offsets(offsets, group, call, turn);
   if (offsets.empty()) return turn.out.add(CallReturned{call, ErrorCode::NONE, ""});  // no request is needed
   enter_call(transactions_.send_offsets(offsets, group), call, turn);
 }

@@ -19,6 +19,7 @@ std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calli
 // The error that put a transactional producer into an error state, unless the producer made that error itself.
 ErrorCode transaction_broker_error(const core::Producer& producer) {
   const ErrorCode error = producer.transactions().last_error();
+  if (producer.librdkafka() != nullptr) return error == ErrorCode::PRODUCER_FENCED ? error : ErrorCode::NONE;
   const bool made_by_client = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::ILLEGAL_STATE ||
                               error == ErrorCode::ILLEGAL_ARGUMENT || error == ErrorCode::BUFFER_EXHAUSTED ||
                               error == ErrorCode::KAFKA_EXCEPTION || error == ErrorCode::MESSAGE_TOO_LARGE;
@@ -89,7 +90,7 @@ void Recording::on(HostIndex origin, const BatchError& note) {
   attempt.error = note.error;
   SendError& send_error = hosts_[origin].process.send_errors[note.partition];
   const auto loss = connection_losses_.find({origin, attempt.broker});
-  const bool unanswered = note.error == ErrorCode::NETWORK_EXCEPTION || note.error == ErrorCode::REQUEST_TIMED_OUT;
+  const bool unanswered = is_unanswered(note.error);
   if (unanswered && loss != connection_losses_.end() && loss->second.stamp == now_) {
     send_error.impairment = attempt.impairment = loss->second.impairment;
     send_error.until = now_.at;
@@ -123,7 +124,8 @@ void Recording::on(HostIndex origin, const BatchFailed& note) {
                       .decision = take_own_decision(origin, note.payload)};
   // A batch that expires in the queue has waited for the batches before it, so their errors are its reason.
   SendError& send_error = hosts_[origin].process.send_errors[note.partition];
-  const bool expired = decision_of(failure.decision) == Decision::batch_expired;
+  const Decision decision = decision_of(failure.decision);
+  const bool expired = decision == Decision::batch_expired || decision == Decision::message_timed_out;
   const bool held_up = expired && send_error.until >= failure.since;
   if (held_up) send_error.until = now_.at;
   if (held_up || send_error.payload == note.payload) {
@@ -218,7 +220,7 @@ void Recording::record_failed_call(HostIndex origin, FailureFact failure) {
     if (!failure.call) failure.since = now_.at;  // beginTransaction() does not block
     // The producer retries the first of these errors, and it wraps the second in a plain KafkaException.
     const DecisionId write = process.write_rejection;
-    if (failure.error == ErrorCode::REQUEST_TIMED_OUT && write && facts_.decisions[*write].last >= failure.since) {
+    if (is_call_timeout(failure.error) && write && facts_.decisions[*write].last >= failure.since) {
       failure.broker_error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
       failure.rejection = write;
     } else if (decision_of(process.coordinator_decision) == Decision::transaction_timeout_too_large) {
@@ -254,7 +256,10 @@ void Recording::add_failure(FailureFact failure) {
   failure.stamp = now_;
   failure.last = now_.at;
   failure.rejection = rejection_of(failure);
-  if (failure.exception.empty() && failure.error != ErrorCode::NONE) failure.exception = exception_name(failure.error);
+  const bool produces = host(failure.host).role == Role::producer;
+  const ClientKind kind =
+      produces ? world().scenario().producers[producer_driver(failure.host).spec].config.client.kind : ClientKind::java;
+  if (failure.exception.empty()) failure.exception = reported_name(kind, failure.error);
   const auto [series, inserted] =
       failure_series_.try_emplace({failure.host, failure.source, failure.exception, failure.broker_error, failure.call,
                                    decision_of(failure.decision)});

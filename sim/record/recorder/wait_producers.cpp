@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/wait_reader.hpp"
 
@@ -64,10 +65,22 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
   };
   for (const core::Producer::SentRequest& sent : producer.requests())
     for (const core::ProducerBatch& batch : sent.batches) collect(batch, sent.node);
-  producer.accumulator().each_queue([&](const RingBuffer<core::ProducerBatch>& batches) {
+  const auto collect_until_unwritten = [&](const RingBuffer<core::ProducerBatch>& batches, NodeId node = {}) {
     for (const core::ProducerBatch& batch : batches)
-      if (collect(batch, NodeId{})) return;
-  });
+      if (collect(batch, node)) return;
+  };
+  producer.accumulator().each_queue(collect_until_unwritten);
+  const core::LibrdkafkaProducer* librdkafka = producer.librdkafka();
+  if (librdkafka == nullptr) return;
+  for (const auto& [node, broker] : librdkafka->brokers()) {
+    for (const core::ProducerBatch& batch : broker.in_flight) collect(batch, node);
+    for (const core::ProducerBatch& batch : broker.built) collect(batch, NodeId{});
+  }
+  for (const auto& [tp, partition] : librdkafka->partitions()) collect_until_unwritten(partition.queue.batches());
+  for (const auto& [id, topic] : librdkafka->topics())
+    if (!topic.unassigned.empty())
+      roots_.push_back(
+          {{.kind = WaitKind::produce, .host = host, .partition = {id, -1}}, topic.unassigned.front().run.handed_over});
 }
 
 void WaitReader::read_call(const ProducerDriver& driver, const core::Producer& producer) {
@@ -96,6 +109,9 @@ std::optional<Wait> WaitReader::call_of(const ProducerDriver& driver) const {
 void WaitReader::add_pending(HostIndex host) {
   for (const Pending& pending : pending_)
     if (pending.host == host) add(Wait{.kind = WaitKind::produce, .host = host, .partition = pending.partition});
+  if (const core::LibrdkafkaProducer* librdkafka = host_at(host).producer()->librdkafka())
+    for (const auto& [id, topic] : librdkafka->topics())
+      if (!topic.unassigned.empty()) add(Wait{.kind = WaitKind::produce, .host = host, .partition = {id, -1}});
 }
 
 void WaitReader::expand_call(const Wait& wait) {
@@ -129,8 +145,8 @@ void WaitReader::expand_produce(const Wait& wait) {
 
   const core::ProducerBatch& batch = *pending.oldest;
   const bool queued = !pending.node.known();
-  const bool ignores_linger =
-      producer.blocked() || world_->producers[clients_[wait.host].driver].calling || host.stop_begun;
+  const bool ignores_linger = (producer.blocked() && producer.librdkafka() == nullptr) ||
+                              world_->producers[clients_[wait.host].driver].calling || host.stop_begun;
   if (queued && batch.attempts == 0 && !ignores_linger && now_ < ready_time(batch, producer.config().linger))
     return add(Wait{.kind = WaitKind::linger, .host = wait.host, .limit = producer.config().linger.count()});
   if (queued && add(rejection(wait, batch, node))) return;
@@ -154,8 +170,7 @@ std::optional<Wait> WaitReader::rejection(const Wait& wait, const core::Producer
   const auto found = retried.find(wait.partition);
   if (batch.attempts == batch.attempts_at_leader_change || found == retried.end()) return std::nullopt;
   const auto [serial, error] = found->second;
-  if (serial != batch.serial || error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::REQUEST_TIMED_OUT ||
-      !runs(broker_of(leader)) || !batch.backing_off(now_))
+  if (serial != batch.serial || is_unanswered(error) || !runs(broker_of(leader)) || !batch.backing_off(now_))
     return std::nullopt;
   return Wait{.kind = WaitKind::rejected,
               .host = wait.host,
@@ -169,7 +184,7 @@ void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer,
   const NodeId node = producer.believed_leader(wait.partition).id;
   const HostIndex peer = broker_of(node).index;
   if (producer.transactions().busy()) return add(coordinator_of(wait.host));
-  if (producer.config().enable_idempotence && !producer.sequences().has_producer_id()) {
+  if (producer.config().enable_idempotence && !producer.producer_id().known()) {
     if (!producer.transactions().enabled()) add(Wait{.kind = WaitKind::producer_id, .host = wait.host});
     return;
   }
@@ -186,7 +201,7 @@ void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer,
 // The partition's records wait for the connection to their leader.
 void WaitReader::expand_connection(const Wait& wait, const core::Producer& producer, NodeId node) {
   Wait next = request(wait.host, node, producer.network().channel(node));
-  const core::ProducerBatch* head = producer.accumulator().head(wait.partition);
+  const core::ProducerBatch* head = producer.head(wait.partition);
   const auto connection = producer.network().connections().find(node);
   if (head != nullptr && head->serial == 0 && connection != producer.network().connections().end()) {
     const RingBuffer<core::InFlight>& in_flight = connection->second.in_flight;
@@ -194,6 +209,10 @@ void WaitReader::expand_connection(const Wait& wait, const core::Producer& produ
     if (std::ssize(in_flight) >= limit && ready_time(*head, producer.config().linger) < in_flight.front().sent) {
       next.kind = WaitKind::in_flight_limit;
       next.limit = limit;
+    } else if (!in_flight.empty() && producer.librdkafka() != nullptr &&
+               producer.librdkafka()->awaits_responses(wait.partition) &&
+               ready_time(*head, producer.config().linger) < in_flight.back().sent) {
+      next.kind = WaitKind::in_flight_limit;  // without a limit: the window of the idempotent producer
     }
   }
   add(next);
@@ -203,7 +222,7 @@ void WaitReader::expand_connection(const Wait& wait, const core::Producer& produ
 void WaitReader::expand_rejected(const Wait& wait) {
   const core::Producer& producer = *host_at(wait.host).producer();
   if (wait.kind == WaitKind::retry_backoff) {
-    const Instant since = producer.accumulator().head(wait.partition)->last_attempt;
+    const Instant since = producer.head(wait.partition)->last_attempt;
     if (!blame(impairments_->on_link(wait.host, wait.peer, ImpairmentKind::messages_dropped, since)))
       blame(impairments_->on_link(wait.peer, wait.host, ImpairmentKind::messages_dropped, since));
     return;
@@ -227,7 +246,8 @@ void WaitReader::expand_metadata(const Wait& wait) {
   const Host& host = host_at(wait.host);
   TopicPartition tp = wait.partition;
   if (tp.partition < 0) {
-    const core::PartitionChoice choice = host.producer()->blocked_send()->choice;
+    const auto& send = host.producer()->blocked_send();
+    const core::PartitionChoice choice = send ? send->choice : core::PartitionChoice::keyless();
     const bool named = choice.kind == core::PartitionChoice::Kind::partition;
     if (named) tp.partition = static_cast<std::int32_t>(choice.value);
     if (metadata_->partition({tp.topic, std::max(tp.partition, 0)}) == nullptr)

@@ -34,7 +34,7 @@ void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
   Client& client = clients_[origin];
   if (const auto* failure = std::get_if<BatchError>(&note)) {
     const core::Producer* producer = world.hosts[origin].producer();
-    const core::ProducerBatch* head = producer == nullptr ? nullptr : producer->accumulator().head(failure->partition);
+    const core::ProducerBatch* head = producer == nullptr ? nullptr : producer->head(failure->partition);
     if (head != nullptr && head->serial == failure->payload.serial)
       client.retried[failure->partition] = {head->serial, failure->error};
   } else if (const auto* error = std::get_if<ClientError>(&note)) {

@@ -189,6 +189,14 @@ KAFKASIM_CAUSE(share_commit_wait, consumer_busy)
 KAFKASIM_CAUSE(share_group_too_slow, consumer_busy)
 KAFKASIM_CAUSE(share_member_slowed, consumer_busy)
 
+// librdkafka's producer.
+KAFKASIM_CAUSE(queue_full, none)
+KAFKASIM_CAUSE(retry_overtaken, none)
+KAFKASIM_CAUSE(acked_implicitly, none)
+KAFKASIM_CAUSE(batch_not_split, none)
+KAFKASIM_CAUSE(fatal_producer_error, none)
+KAFKASIM_CAUSE(partitioners_differ, none)
+
 // Found by rerunning the scenario with a default value.
 KAFKASIM_CAUSE(setting_of_its_own, cites_rebalances)
 

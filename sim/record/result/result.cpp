@@ -116,8 +116,11 @@ class Filler {
       const bool stands = driver != nullptr && driver->blocked && !driver->calling;
       one.blocked = std::max(history->blocked.max(), stands ? view_.now() - driver->blocked_since : Duration{});
       one.not_taken = records_not_taken(view_, host->index);
+      const ClientKind kind =
+          driver == nullptr ? ClientKind::java : view_.scenario().producers[driver->spec].config.client.kind;
       for (const auto& [code, count] : history->errors) one.errors[std::string{name(code)}] += count;
-      for (const auto& [code, count] : history->exceptions) one.exceptions[std::string{exception_name(code)}] += count;
+      for (const auto& [code, count] : history->exceptions)
+        one.exceptions[std::string{reported_name(kind, code)}] += count;
       if (const auto found = verdict_.producers.find(host->index); found != verdict_.producers.end()) {
         const RecordVerdict& all = found->second.all;
         one.in_log = all.in_log.total();

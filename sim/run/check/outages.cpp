@@ -16,7 +16,9 @@ void for_each_buffered(const Host& host, std::optional<TopicPartition> tp, Visit
   if (const core::Producer* producer = host.producer())
     producer->each_unsent([&](TopicPartition destination, const RecordRun& run) {
       // Records that wait for the topic's metadata count for each of its partitions.
-      const bool awaits_metadata = tp && destination == TopicPartition{tp->topic, -1} && producer->waits_for_metadata();
+      const bool awaits_metadata = tp && destination == TopicPartition{tp->topic, -1} &&
+                                   (producer->librdkafka() != nullptr ? producer->partitions_for(tp->topic) == 0
+                                                                      : producer->waits_for_metadata());
       if (!tp || destination == *tp || awaits_metadata) visit(run);
     });
 }

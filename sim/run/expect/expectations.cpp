@@ -41,7 +41,7 @@ bool same_result(const std::string& got, const std::string& wanted) {
   if (got == wanted) return true;
   ErrorCode code{};
   if (parse_error_code(wanted, code) && exception_name(code) == got) return true;
-  return parse_error_code(got, code) && exception_name(code) == wanted;
+  return parse_error_code(got, code) && (exception_name(code) == wanted || name(code) == wanted);
 }
 
 }  // namespace

@@ -187,7 +187,8 @@ void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
   for (auto& [tp, partition] : partitions_) {
     const std::int64_t count = at.unsent.back().affects(tp) ? note.run.count : 0;
     // A full buffer is no partition's fault; it shows that those which do not answer still do not.
-    const bool still = tp.topic == note.partition.topic && note.error == ErrorCode::BUFFER_EXHAUSTED;
+    const bool still = tp.topic == note.partition.topic &&
+                       (note.error == ErrorCode::BUFFER_EXHAUSTED || note.error == ErrorCode::LOCAL_QUEUE_FULL);
     if (count == 0 && !still) continue;
     for (GapMeter* gap : {&at.gap_by_partition[tp], &partition.unavailable}) {
       hand_over(*gap, count, note.run.handed_over);

@@ -91,7 +91,8 @@ struct UnsentRecords {
   ErrorCode error = ErrorCode::NONE;  // NONE if their process ended
   /// Whether the records were meant for `tp`, or timed out while they waited for the metadata of its topic.
   bool affects(TopicPartition tp) const {
-    return partition == tp || (partition == TopicPartition{tp.topic, -1} && error == ErrorCode::REQUEST_TIMED_OUT);
+    const bool timed_out = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::LOCAL_MSG_TIMED_OUT;
+    return partition == tp || (partition == TopicPartition{tp.topic, -1} && timed_out);
   }
   friend bool operator==(const UnsentRecords&, const UnsentRecords&) = default;
   FIELDS(partition, first, count, since, at, error)

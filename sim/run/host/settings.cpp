@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -38,6 +39,11 @@ std::int32_t broker_setting(const World& world, const Host& host, std::string_vi
 ProducerConfig producer_settings(const Host& host, const ProducerSpec& spec) {
   ProducerConfig config = spec.config;
   if (host.differing.empty()) return config;
+  if (config.client.is_librdkafka()) {
+    change(config, host);
+    finalize_librdkafka(config);
+    return config;
+  }
   config.enable_idempotence = spec.idempotence.value_or(true);
   change(config, host);
   const bool possible = config.acks == Acks::all && config.retries > 0 && config.max_in_flight <= 5;
@@ -51,6 +57,7 @@ ProducerConfig producer_settings(const Host& host, const ProducerSpec& spec) {
 ConsumerConfig consumer_settings(const Host& host, const MemberSpec& member) {
   ConsumerConfig config = member.config;
   change(config, host);
+  if (config.client.is_librdkafka()) finalize_librdkafka(config);
   if (member.commit != CommitMode::automatic && !changed(host, "enable.auto.commit")) config.enable_auto_commit = false;
   if (member.is_static && config.group_instance_id.empty()) config.group_instance_id = host.name;
   return config;

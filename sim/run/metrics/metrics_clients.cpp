@@ -26,7 +26,9 @@ bool catches(std::string_view wanted, std::string_view thrown) {
 std::int64_t counted(const std::map<ErrorCode, std::int64_t>& errors, const std::string& wanted, bool as_exception) {
   std::int64_t total = 0;
   for (const auto& [code, count] : errors)
-    if (as_exception ? catches(wanted, exception_name(code)) : wanted.empty() || name(code) == wanted) total += count;
+    if (librdkafka_name(code) == wanted ||
+        (as_exception ? catches(wanted, exception_name(code)) : wanted.empty() || name(code) == wanted))
+      total += count;
   return total;
 }
 

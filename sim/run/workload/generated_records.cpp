@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/protocol/record_size.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/view.hpp"
@@ -68,7 +69,8 @@ core::PartitionChoice choice_of(const World& world, const ProducerDriver& driver
     return core::PartitionChoice::partition(static_cast<std::int32_t>(index / topics % count));
   }
   if (!spec.config.partitioner_ignore_keys)
-    if (const std::optional<std::string> key = key_of(driver, index)) return core::PartitionChoice::key(*key);
+    if (const std::optional<std::string> key = key_of(driver, index))
+      return core::choice_for_key(world.hosts[driver.host].producer()->config(), *key);
   return core::PartitionChoice::keyless();
 }
 

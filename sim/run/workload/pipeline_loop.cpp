@@ -207,8 +207,8 @@ void producer_returned(World& world, ProducerDriver& sender, ProducerMethod call
   INVARIANT(driver != nullptr, "the producer of a pipeline lives in a member's process");
   PipelineWork& work = driver->work.pipeline;
   const bool succeeded = error == ErrorCode::NONE;
-  const bool timed_out = error == ErrorCode::REQUEST_TIMED_OUT;  // after a TimeoutException, the call is repeated
-  if (call == ProducerMethod::begin_transaction) {               // beginTransaction() does not block
+  const bool timed_out = is_call_timeout(error);    // the call is repeated
+  if (call == ProducerMethod::begin_transaction) {  // beginTransaction() does not block
     work.open = succeeded;
     work.since = world.now();
     work.fatal = !succeeded && !has_failed(world, *driver);

@@ -15,10 +15,10 @@ bool answers_matter(const World& world, const ProducerDriver& driver) {
          world.scenario().producers[driver.spec].on_failure != OnSendFailure::ignore;
 }
 
-// The record itself is at fault, so sending it again cannot help.
+// The record itself is at fault or the producer has failed, so sending it again cannot help.
 bool is_permanent(ErrorCode error) {
   return error == ErrorCode::MESSAGE_TOO_LARGE || error == ErrorCode::RECORD_LIST_TOO_LARGE ||
-         error == ErrorCode::INVALID_RECORD || error == ErrorCode::INVALID_TIMESTAMP;
+         error == ErrorCode::INVALID_RECORD || error == ErrorCode::INVALID_TIMESTAMP || error == ErrorCode::LOCAL_FATAL;
 }
 
 bool resends(const World& world, const ProducerDriver& driver, ErrorCode error) {
@@ -36,6 +36,7 @@ void pause_after_rejection(World& world, ProducerDriver& driver, ErrorCode error
 // `of_batch` is what `gets` checks. `error` differs from it for the valid records of a rejected batch.
 void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error, ErrorCode of_batch) {
   const OnSendFailure on_failure = world.scenario().producers[driver.spec].on_failure;
+  const ClientKind kind = world.scenario().producers[driver.spec].config.client.kind;
   if (driver.closed_loop && run.first >= driver.loops_from && !resends(world, driver, error))
     driver.free_loops += run.count;
   if (driver.member)
@@ -50,7 +51,7 @@ void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorC
     driver.answers_wanted.erase(at);
     at = driver.answers_wanted.upper_bound(index);
     world.hooks().call_completed(world, entry,
-                                 error == ErrorCode::NONE ? std::string_view{} : exception_name(of_batch));
+                                 error == ErrorCode::NONE ? std::string_view{} : reported_name(kind, of_batch));
   }
 }
 

@@ -111,7 +111,7 @@ void loop_call_returned(World& world, ProducerDriver& driver, ProducerMethod cal
     current.open = false;
     return;
   }
-  if (error == ErrorCode::REQUEST_TIMED_OUT) return;  // the loop repeats the call
+  if (is_call_timeout(error)) return;  // the loop repeats the call
   // After a failed commit the loop aborts the transaction, unless the error is fatal.
   const bool abortable = state_of(world, driver).state() == core::TransactionManager::State::abortable_error;
   if (call == ProducerMethod::abort_transaction || !abortable) abandon_loop(driver);

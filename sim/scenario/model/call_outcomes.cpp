@@ -318,7 +318,10 @@ bool sorted_contains(const std::string_view (&names)[N], std::string_view name) 
 
 }  // namespace
 
-bool is_exception(std::string_view name) { return sorted_contains(kExceptions, name); }
+bool is_exception(std::string_view name) {
+  ErrorCode code{};  // librdkafka reports errors by their names
+  return sorted_contains(kExceptions, name) || (parse_error_code(name, code) && librdkafka_name(code) == name);
+}
 std::vector<std::string> exception_names() { return {std::begin(kExceptions), std::end(kExceptions)}; }
 
 bool is_call_outcome(std::string_view text) {

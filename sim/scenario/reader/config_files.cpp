@@ -7,6 +7,7 @@
 #include "sim/scenario/literals/properties.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -20,6 +21,12 @@ std::optional<Section> section_at(std::string_view path) {
   if (path.starts_with("consumers")) return Section::consumer;
   if (path.starts_with("pipelines")) return path.ends_with("producer.config") ? Section::producer : Section::consumer;
   return std::nullopt;
+}
+
+// The reader of the client decides about these settings, because only it knows the client library.
+bool is_librdkafka_setting(Section section, std::string_view name) {
+  return (section == Section::producer || section == Section::consumer) &&
+         find_setting(section_of(section, ClientKind::librdkafka), name) != nullptr;
 }
 
 void put_setting(Node& map, Field field) {
@@ -74,7 +81,7 @@ class ConfigFiles {
     std::vector<std::string> ignored;
     for (const Property& property : parse_properties(*text)) {
       const bool known = find_setting(section, property.key) != nullptr || is_listener_setting(property.key) ||
-                         was_removed(property.key) ||
+                         was_removed(property.key) || is_librdkafka_setting(section, property.key) ||
                          (section == Section::consumer && find_setting(Section::group, property.key) != nullptr);
       if (known)
         add_property(property, section, {path, property.line, property.column}, map);

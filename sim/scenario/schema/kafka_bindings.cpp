@@ -12,6 +12,7 @@
 #include "sim/scenario/literals/java_double.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
@@ -240,6 +241,7 @@ void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& c
 bool is_modelled(Section section, std::string_view name) { return !setting_doc(section, name).empty(); }
 
 std::string_view setting_doc(Section section, std::string_view name) {
+  if (is_librdkafka(section)) return librdkafka_setting_doc(role_of(section), name);
   if (const std::string_view doc = share_setting_doc(section, name); !doc.empty()) return doc;
   for (const Special& special : kSpecial)
     if (special.section == section && special.name == name) return special.doc;
@@ -296,7 +298,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
   return {};
 }
 
-std::string apply_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
+std::string apply_java_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
   if (std::string problem = unusable_number(Section::producer, name, text); !problem.empty()) return problem;
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
@@ -310,7 +312,7 @@ std::string apply_setting(ProducerConfig& config, std::string_view name, std::st
   return {};
 }
 
-std::string apply_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
+std::string apply_java_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
   if (std::string problem = unusable_number(Section::consumer, name, text); !problem.empty()) return problem;
   if (name == "auto.offset.reset") {
     constexpr std::string_view kByDuration = "by_duration:";
@@ -360,7 +362,7 @@ SettingValues setting_values(const TopicConfig& config) {
   return values;
 }
 
-SettingValues setting_values(const ProducerConfig& config) {
+SettingValues java_setting_values(const ProducerConfig& config) {
   SettingValues values{{"acks", config.acks == Acks::all ? "all" : config.acks == Acks::leader ? "1" : "0"}};
   values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));
   add_values(values, config, kProducer);
@@ -368,7 +370,7 @@ SettingValues setting_values(const ProducerConfig& config) {
   return values;
 }
 
-SettingValues setting_values(const ConsumerConfig& config) {
+SettingValues java_setting_values(const ConsumerConfig& config) {
   SettingValues values{{"auto.offset.reset", config.auto_offset_reset == OffsetReset::earliest ? "earliest"
                                              : config.auto_offset_reset == OffsetReset::latest ? "latest"
                                              : config.auto_offset_reset == OffsetReset::none
@@ -385,6 +387,24 @@ SettingValues setting_values(const ConsumerConfig& config) {
   add_values(values, config.client, kClient);
   if (config.group_protocol == GroupProtocol::consumer) use_consumer_protocol_values(values, config);
   return values;
+}
+
+std::string apply_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
+  return config.client.is_librdkafka() ? apply_librdkafka_setting(config, name, text)
+                                       : apply_java_setting(config, name, text);
+}
+
+SettingValues setting_values(const ProducerConfig& config) {
+  return config.client.is_librdkafka() ? librdkafka_setting_values(config) : java_setting_values(config);
+}
+
+std::string apply_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
+  return config.client.is_librdkafka() ? apply_librdkafka_setting(config, name, text)
+                                       : apply_java_setting(config, name, text);
+}
+
+SettingValues setting_values(const ConsumerConfig& config) {
+  return config.client.is_librdkafka() ? librdkafka_setting_values(config) : java_setting_values(config);
 }
 
 }  // namespace kafkasim::sim

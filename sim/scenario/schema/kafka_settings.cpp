@@ -8,6 +8,7 @@
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/java_double.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 
 namespace kafkasim::sim {
 
@@ -110,7 +111,8 @@ std::string size_hint(std::string_view text) {
 }  // namespace
 
 std::string_view section_name(Section section) {
-  constexpr std::array<std::string_view, 5> kNames{"broker", "topic", "producer", "consumer", "group"};
+  constexpr std::array<std::string_view, 7> kNames{
+      "broker", "topic", "producer", "consumer", "group", "librdkafka producer", "librdkafka consumer"};
   return kNames[static_cast<std::size_t>(section)];
 }
 
@@ -120,6 +122,8 @@ const KafkaSetting* find_setting(Section section, std::string_view name) {
   static const auto kByName = [] {
     std::map<std::pair<Section, std::string_view>, const KafkaSetting*> by_name;
     for (const KafkaSetting& setting : kSettings) by_name.emplace(std::pair(setting.section, setting.name), &setting);
+    for (const KafkaSetting& setting : librdkafka_settings())
+      by_name.emplace(std::pair(setting.section, setting.name), &setting);
     return by_name;
   }();
   const auto found = kByName.find(std::pair(section, name));
@@ -128,7 +132,7 @@ const KafkaSetting* find_setting(Section section, std::string_view name) {
 
 std::vector<std::string> setting_names(Section section) {
   std::vector<std::string> names;
-  for (const KafkaSetting& setting : kSettings)
+  for (const KafkaSetting& setting : is_librdkafka(section) ? librdkafka_settings() : kafka_settings())
     if (setting.section == section) names.emplace_back(setting.name);
   return names;
 }
@@ -168,6 +172,8 @@ std::string check_value(const KafkaSetting& setting, std::string_view text) {
     return check_range(setting, *value);
   }
   if (setting.type == SettingType::boolean) return read_boolean(lower(text)).problem;
+  if (setting.type == SettingType::number && setting.name.ends_with(".ms"))  // it may be a duration, such as 5ms
+    if (const auto whole = setting_number(setting, text)) return check_range(setting, *whole);
   if (setting.type == SettingType::number) return check_double(setting, text);
   if (setting.type == SettingType::string) return check_words(setting, text);
   return check_list(setting, text);

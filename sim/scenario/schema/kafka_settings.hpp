@@ -14,7 +14,15 @@
 namespace kafkasim::sim {
 
 /// Whose settings. `group` settings stand in a consumer's config (groups of the new protocols).
-enum class Section : std::uint8_t { broker, topic, producer, consumer, group };
+enum class Section : std::uint8_t {
+  broker,
+  topic,
+  producer,
+  consumer,
+  group,
+  librdkafka_producer,
+  librdkafka_consumer
+};
 
 enum class SettingType : std::uint8_t { integer16, integer32, integer64, number, boolean, string, list };
 
@@ -29,7 +37,7 @@ struct KafkaSetting {
 
 std::string_view section_name(Section section);
 
-/// All settings, by section and name.
+/// All settings of Kafka itself, by section and name. librdkafka_settings() has the others.
 std::span<const KafkaSetting> kafka_settings();
 
 /// The setting, or nullptr when Kafka has none of that name in that section.
@@ -66,6 +74,12 @@ SettingValues setting_values(const BrokerConfig& config);
 SettingValues setting_values(const TopicConfig& config);
 SettingValues setting_values(const ProducerConfig& config);
 SettingValues setting_values(const ConsumerConfig& config);
+
+/// The same for the names of the Java client, whichever library the client uses.
+std::string apply_java_setting(ProducerConfig& config, std::string_view name, std::string_view text);
+std::string apply_java_setting(ConsumerConfig& config, std::string_view name, std::string_view text);
+SettingValues java_setting_values(const ProducerConfig& config);
+SettingValues java_setting_values(const ConsumerConfig& config);
 
 /// An integer setting's value from text (a plain number in Kafka's unit, or a duration for `.ms` and `.seconds`).
 std::optional<std::int64_t> setting_number(const KafkaSetting& setting, std::string_view text);

@@ -94,8 +94,13 @@ constexpr Option kClientsRows[] = {
     {"producers/*/timestamps", K::offset_distribution, "0s",
      "An offset that is added to the timestamp (CreateTime) of each record. A negative offset makes the records look "
      "older.", "-2h"},
+    {"producers/*/on.queue.full", K::words, "wait",
+     "What the application of a librdkafka producer does when produce() returns _QUEUE_FULL. `wait` sends nothing else "
+     "and repeats the call as soon as there is room. `fail` counts the record as failed, and `on.failure` applies.",
+     "fail", "wait fail"},
     {"producers/*/client", K::words, "java",
-     "The client library to simulate. Only the Java client is available.", "java", "java"},
+     "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
+     "`config` takes the names and defaults of that library.", "librdkafka", "java librdkafka"},
     {"producers/*/rack", K::text, "",
      "The rack of the producer's machine. It determines the network latency, and the target `rack NAME` includes the "
      "producer. Without it, the latency is that of broker 1's rack.", "a"},
@@ -262,7 +267,8 @@ constexpr Option kClientsRows[] = {
      "`delay` or `wait` in the timeline has a range.", "10s", "10s, 5s..10s or manual"},
     {"consumers/*/stop", K::duration, "", "When the members shut down gracefully, as with the verb `shutdown`.", "30s"},
     {"consumers/*/client", K::words, "java",
-     "The client library to simulate. Only the Java client is available.", "java", "java"},
+     "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
+     "`config` takes the names and defaults of that library.", "librdkafka", "java librdkafka"},
     {"consumers/*/rack", K::text, "",
      "The rack of the members' machines. It determines the network latency, and the target `rack NAME` includes the "
      "members. It does not set `client.rack`, which a consumer needs to fetch from a follower.", "a"},
@@ -341,6 +347,8 @@ constexpr Option kClientsRows[] = {
     {"pipelines/*/start", K::free_form, "",
      "When the instances start: a time, a range of times, or `manual`. The default is the same as for consumers.",
      "10s", "10s, 5s..10s or manual"},
+    {"pipelines/*/client", K::words, "java", "The client library of the pipeline's consumer and producer.",
+     "librdkafka", "java librdkafka"},
     {"pipelines/*/rack", K::text, "", "The rack of the instances' machines.", "a"},
     {"pipelines/*/config", K::config, "",
      "Kafka settings for the pipeline's consumer and producer. Each setting applies to the clients that have a "

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 
 namespace kafkasim::sim {
@@ -104,6 +105,15 @@ Json config_schema(std::string_view section) {
     const bool group = section == "consumer" && setting.section == Section::group;
     if (section_name(setting.section) == section || group)
       properties[std::string(setting.name)] = setting_schema(setting);
+  }
+  for (const KafkaSetting& setting : librdkafka_settings()) {
+    if (section_name(role_of(setting.section)) != section) continue;
+    Json own = setting_schema(setting);
+    Json& shared = properties[std::string(setting.name)];
+    const std::string text = "With client: librdkafka: " + own["description"].get<std::string>();
+    own["description"] = shared.is_null() ? text : shared["description"].get<std::string>() + " " + text;
+    if (!shared.is_null() && setting.type != SettingType::number) own["type"] = shared["type"];
+    shared = own;
   }
   return {{"type", "object"}, {"properties", properties}, {"additionalProperties", false}};
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 
@@ -24,7 +25,7 @@ class SettingChanges {
       // A delivery.timeout.ms that differs from the client's derived default must have been written in the file.
       const Duration derived = std::max(ProducerConfig{}.delivery_timeout, least_delivery_timeout(spec.config));
       ChangedProducer producer{spec.config, spec.idempotence.has_value(), spec.config.delivery_timeout != derived};
-      producer.config.enable_idempotence = spec.idempotence.value_or(true);
+      if (!spec.config.client.is_librdkafka()) producer.config.enable_idempotence = spec.idempotence.value_or(true);
       producers_.emplace(spec.name, producer);
     }
     for (const GroupSpec& group : scenario.consumers)
@@ -80,6 +81,7 @@ class SettingChanges {
   void change_client(ChangedProducer& producer, const UserSettings& user) {
     ProducerConfig& config = producer.config;
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
+    if (config.client.is_librdkafka()) return finish_librdkafka(context_, user, {}, config);
     producer.idempotence_written = producer.idempotence_written || user.has("enable.idempotence");
     producer.delivery_timeout_written = producer.delivery_timeout_written || user.has("delivery.timeout.ms");
     if (config.enable_idempotence && producer.idempotence_written && config.acks != Acks::all)
@@ -98,6 +100,7 @@ class SettingChanges {
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
     check_group_protocol(context_, user, config);
     reject_group_settings(context_, user);
+    if (config.client.is_librdkafka()) return finish_librdkafka(context_, user, {}, config);
     if (config.group_protocol == GroupProtocol::classic && config.heartbeat_interval >= config.session_timeout)
       reject(user, {"session.timeout.ms", "heartbeat.interval.ms"},
              "heartbeat.interval.ms must be below session.timeout.ms");

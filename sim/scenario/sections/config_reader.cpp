@@ -3,7 +3,9 @@
 #include <type_traits>
 
 #include "core/protocol/topic_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
+#include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/section.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -18,8 +20,10 @@ std::string home_of(Section section) {
     case Section::topic:
       return "topics.NAME.config";
     case Section::producer:
+    case Section::librdkafka_producer:
       return "producers.NAME.config";
     case Section::consumer:
+    case Section::librdkafka_consumer:
     case Section::group:
       return "consumers.NAME.config";
   }
@@ -50,8 +54,8 @@ void unknown_setting(Context& context, const Field& field, Section section) {
     context.warning(field.place, in_quotes(field.key) + " was removed in Kafka 4.0: it has no effect");
     return;
   }
-  const std::string what =
-      "Kafka 4.3 has no " + std::string(section_name(section)) + " setting " + in_quotes(field.key);
+  const std::string what = (is_librdkafka(section) ? "librdkafka 2.15 has no " : "Kafka 4.3 has no ") +
+                           std::string(section_name(role_of(section))) + " setting " + in_quotes(field.key);
   if (field.value.kind == Node::Kind::nothing) {
     context.error(
         field.place,
@@ -88,9 +92,9 @@ std::optional<std::string> setting_text(Context& context, const Field& field, co
 
 template <class Config>
 void read_setting(Context& context, const Field& field, Section section, Config& config, bool may_be_refused,
-                  UserSettings& settings, std::vector<const Field*>& surroundings) {
+                  bool from_file, UserSettings& settings, std::vector<const Field*>& surroundings) {
   const KafkaSetting* setting = find_setting(section, field.key);
-  if (setting == nullptr && section == Section::consumer) setting = find_setting(Section::group, field.key);
+  if (setting == nullptr && role_of(section) == Section::consumer) setting = find_setting(Section::group, field.key);
   if (setting == nullptr && is_listener_setting(field.key)) {
     surroundings.push_back(&field);
     return;
@@ -101,7 +105,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     return;
   }
   if (setting == nullptr) {
-    unknown_setting(context, field, section);
+    if (!report_foreign_setting(context, field, section, from_file)) unknown_setting(context, field, section);
     return;
   }
   const bool modelled = is_modelled(setting->section, field.key);
@@ -116,7 +120,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   }
   if (!problem.empty()) {
     context.error(field.value.place,
-                  in_quotes(field.key) + (modelled ? ": " + problem : " cannot have this value in Kafka"));
+                  in_quotes(field.key) + (modelled                 ? ": " + problem
+                                          : is_librdkafka(section) ? " cannot have this value in librdkafka"
+                                                                   : " cannot have this value in Kafka"));
     return;
   }
   const std::string unfit = apply_setting(config, field.key, *text);
@@ -124,9 +130,10 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     context.error(field.value.place, unfit);
     return;
   }
-  settings.places[field.key] = field.place;
-  settings.texts[field.key] = *text;
-  if (section == Section::consumer && field.key == "group.id") {
+  const std::string name{is_librdkafka(section) ? canonical_name(field.key) : field.key};
+  settings.places[name] = field.place;
+  settings.texts[name] = *text;
+  if (role_of(section) == Section::consumer && field.key == "group.id") {
     context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
     return;
   }
@@ -150,6 +157,10 @@ void check_unmodelled_client_settings(Context& context, const Node& map, const U
                   "two-phase commit does not allow 'transaction.timeout.ms': the client refuses to start");
 }
 
+bool is_in_properties_file(const Field& field, const Node& map) {
+  return field.value.quoted && field.place.file != map.place.file && !field.place.file.starts_with("--set");
+}
+
 /// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.
 int fineness(std::string_view setting) {
   return setting.ends_with(".hours") ? 0 : setting.ends_with(".minutes") ? 1 : 2;
@@ -161,11 +172,14 @@ template <class Config>
 UserSettings read_config(Context& context, const Node* node, Section section, Config& config, bool may_be_refused) {
   UserSettings settings;
   if (node == nullptr) return settings;
+  if constexpr (std::is_same_v<Config, ProducerConfig> || std::is_same_v<Config, ConsumerConfig>)
+    section = section_of(section, config.client.kind);
   std::vector<const Field*> surroundings;
   for (const int unit : {0, 1, 2})
     for (const Field& field : node->fields)
       if (fineness(field.key) == unit)
-        read_setting(context, field, section, config, may_be_refused, settings, surroundings);
+        read_setting(context, field, section, config, may_be_refused, is_in_properties_file(field, *node), settings,
+                     surroundings);
   sum_up(context, surroundings);
   if (section == Section::producer || section == Section::consumer)
     check_unmodelled_client_settings(context, *node, settings);

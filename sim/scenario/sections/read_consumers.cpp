@@ -7,6 +7,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
@@ -225,9 +226,12 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   read_listener(section, "on.revoked", member.on_revoked);
   if (section.has("on.lost")) read_listener(section, "on.lost", member.on_lost.emplace());
   read_listener(section, "on.assigned", member.on_assigned);
-  if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
+  const bool java = !member.config.client.is_librdkafka();
+  if (!java) finish_librdkafka(context, user, section.place(), member.config);
+  if (java && user.has("reconnect.backoff.ms") &&
+      !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     member.config.client.reconnect_backoff_max = member.config.client.reconnect_backoff;
-  if (member.config.group_protocol == GroupProtocol::classic &&
+  if (java && member.config.group_protocol == GroupProtocol::classic &&
       member.config.heartbeat_interval >= member.config.session_timeout)
     context.error(
         user.place(user.has("session.timeout.ms") ? "session.timeout.ms" : "heartbeat.interval.ms", section.place()),
@@ -251,6 +255,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     GroupSpec group;
     group.name = field.key;
     group.place = field.place;
+    group.prototype.config = default_consumer_config(read_client(context, section, field.key));
     read_subscription(context, section, group);
     section.read("share", group.prototype.share);
     std::string on_error;
@@ -259,7 +264,6 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     read_record_work(context, section, group);
     check_share_group(section, group.prototype);
     group.topics = group.prototype.topics;
-    read_client(context, section);
     group.bootstrap = read_bootstrap(context, section);
     read_members(context, section, group);
     context.groups[field.key] = static_cast<int>(group.members.size());

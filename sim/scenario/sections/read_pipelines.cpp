@@ -10,7 +10,9 @@
 
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -40,12 +42,13 @@ Node text_at(const Place& place, std::string text) {
 }
 
 /// Returns the settings of the pipeline's consumer or producer. Its own settings override those in the shared `config`.
-Node settings_of_client(const SectionReader& section, Section client) {
-  const bool consumer = client == Section::consumer;
+Node settings_of_client(const SectionReader& section, Section role, ClientKind kind) {
+  const bool consumer = role == Section::consumer;
+  const Section client = section_of(role, kind);
   Node settings = map_at(section.place());
   if (const Node* shared = section.map("config"))
     for (const Field& field : shared->fields) {
-      const bool is_producer_setting = find_setting(Section::producer, field.key) != nullptr;
+      const bool is_producer_setting = find_setting(section_of(Section::producer, kind), field.key) != nullptr;
       // An unknown setting goes only to the consumer, so it is reported once.
       if (find_setting(client, field.key) != nullptr || (consumer && !is_producer_setting))
         settings.fields.push_back(field);
@@ -113,12 +116,14 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
                          const std::vector<std::string>& from) {
   Node node = map_at(section.place());
   copy_keys(section, {"process", "start", "rack"}, node);
-  Node settings = settings_of_client(section, Section::consumer);
+  const ClientKind kind = read_client(context, section, pipeline.name);
+  Node settings = settings_of_client(section, Section::consumer, kind);
   // A transactional pipeline must not consume aborted records.
   if (pipeline.transactional() && settings.find("isolation.level") == nullptr)
     add_field(settings, "isolation.level", text_at(section.place(), "read_committed"));
   add_field(node, "config", settings);
   MemberSpec member;
+  member.config = default_consumer_config(kind);
   member.pipeline = pipeline;
   member.topics = from;
   member.commit = pipeline.transactional()                      ? CommitMode::none
@@ -139,7 +144,10 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
                          const Place& place) {
   Node node = map_at(section.place());
   if (!pipeline.to.empty()) add_field(node, "topic", text_at(section.place(), pipeline.to));
-  Node settings = settings_of_client(section, Section::producer);
+  const bool librdkafka = context.librdkafka_clients.contains(pipeline.name);
+  if (librdkafka) copy_keys(section, {"client"}, node);
+  Node settings =
+      settings_of_client(section, Section::producer, librdkafka ? ClientKind::librdkafka : ClientKind::java);
   const Node* id = settings.find("transactional.id");
   if (pipeline.transactional() && id == nullptr)
     add_field(settings, "transactional.id", text_at(section.place(), pipeline.name));
@@ -256,6 +264,7 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     std::string name = field.key + "-group";
     section.read("group", name);
     GroupSpec& group = group_of(context, section, name, member, scenario);
+    if (group.prototype.config.client.is_librdkafka()) context.librdkafka_clients.insert(group.name);
     add_topics(group, member);
     context.usage.add(InputLimit::members, std::max(1, instances), field.place);
     count_member_copies(context, member, std::max(1, instances), field.place);

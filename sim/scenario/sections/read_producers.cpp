@@ -2,6 +2,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
+#include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -34,15 +35,6 @@ std::optional<DurationRange> read_start(Context& context, const SectionReader& s
   if (value.ok()) return value.value;
   context.error(node->place, value.problem + "; write manual to start the client from the timeline");
   return std::nullopt;
-}
-
-void read_client(Context& context, const SectionReader& section) {
-  const Node* node = section.text("client");
-  if (node == nullptr || node->text == "java") return;
-  const std::string shown = "'" + node->text + "'";
-  context.error(node->place, node->text == "librdkafka"
-                                 ? not_modelled("client " + shown)
-                                 : shown + " is not a known client library; only java is supported");
 }
 
 void check_rack(Context& context, const SectionReader& section, const std::string& rack) {
@@ -179,6 +171,16 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
   }
 }
 
+void read_library(Context& context, const SectionReader& section, ProducerSpec& producer) {
+  producer.config = default_producer_config(read_client(context, section, producer.name));
+  std::string reaction;
+  if (!section.read("on.queue.full", reaction)) return;
+  producer.config.librdkafka.waits_for_room = reaction == "wait";
+  if (!producer.config.client.is_librdkafka())  // only a warning, so that variants can change the client
+    context.warning(section.field("on.queue.full")->place,
+                    "'on.queue.full' has no effect on the Java client, whose send() blocks for up to max.block.ms");
+}
+
 void check_partition(Context& context, const SectionReader& section, const ProducerSpec& producer) {
   if (producer.partition.kind != PartitionChoice::Kind::fixed) return;
   for (const std::string& topic : producer.topics) {
@@ -211,13 +213,17 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   check_partition(context, section, producer);
   section.read("timestamps", producer.timestamp_offset);
   if (section.read("rack", producer.rack)) check_rack(context, section, producer.rack);
-  read_client(context, section);
+  read_library(context, section, producer);
   producer.bootstrap = read_bootstrap(context, section);
   const bool paced = producer.rate.kind == RateSpec::Kind::even || producer.rate.kind == RateSpec::Kind::poisson ||
                      producer.rate.kind == RateSpec::Kind::on_off || producer.rate.kind == RateSpec::Kind::steps;
   if (section.has("burst") && !paced)
     section.error("burst", "'burst' needs a 'rate' other than max or await, such as 200/s");
   const UserSettings user = read_config(context, section.map("config"), Section::producer, producer.config);
+  if (producer.config.client.is_librdkafka()) {
+    finish_librdkafka(context, user, section.place(), producer.config);
+    return read_transaction(context, section, user, producer);
+  }
   if (user.has("partitioner.class") && !section.has("partition"))
     producer.partition.kind = PartitionChoice::Kind::round_robin;
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow

@@ -119,9 +119,6 @@ std::vector<int> read_bootstrap(Context& context, const SectionReader& section);
 /// `start: 10s`, `start: 5s..10s` or `start: manual`; none where no instant is said.
 std::optional<DurationRange> read_start(Context& context, const SectionReader& section, bool& manual);
 
-/// `client: java`.
-void read_client(Context& context, const SectionReader& section);
-
 void check_rack(Context& context, const SectionReader& section, const std::string& rack);
 
 }  // namespace kafkasim::sim

@@ -94,24 +94,32 @@ std::optional<Section> settings_of(const Context& context, const Target& target,
   return settings_of(context, of->second.front(), depth + 1);
 }
 
+ClientKind library_of(const Context& context, const Target& target, int depth = 0) {
+  const auto entry = context.entry_targets.find(target.name);
+  if (target.kind == TargetKind::entry && entry != context.entry_targets.end() && !entry->second.empty() && depth <= 10)
+    return library_of(context, entry->second.front(), depth + 1);
+  const bool librdkafka = context.librdkafka_clients.contains(target.name.substr(0, target.name.find('/')));
+  return target.kind == TargetKind::client && librdkafka ? ClientKind::librdkafka : ClientKind::java;
+}
+
 /// `transactional`: one of the producers is.
-UserSettings check_settings(Context& context, const Node& map, Section section, bool transactional) {
+UserSettings check_settings(Context& context, const Node& map, Section section, ClientKind kind, bool transactional) {
   UserSettings user;
   if (section == Section::broker) {
     BrokerConfig config;
     user = read_config(context, &map, section, config);
   } else if (section == Section::producer) {
-    ProducerConfig config;
+    ProducerConfig config = default_producer_config(kind);
     user = read_config(context, &map, section, config);
     if (user.has("transactional.id"))
       context.error(user.place("transactional.id", map.place),
                     "'transactional.id' cannot change; define a second producer for the other id");
     const bool idempotent =
         config.enable_idempotence && config.acks == Acks::all && config.retries > 0 && config.max_in_flight <= 5;
-    if (transactional && !idempotent)
+    if (transactional && !idempotent && kind == ClientKind::java)
       context.error(map.place, "a transactional.id needs the idempotent producer: the client refuses to start");
   } else {
-    ConsumerConfig config;
+    ConsumerConfig config = default_consumer_config(kind);
     user = read_config(context, &map, section, config);
   }
   return user;
@@ -337,11 +345,15 @@ void verbs::ProcessStart::read(ActionReader& in) {
     in.section.error("config", "'config' needs targets of one kind: brokers, a producer, or a consumer group");
     return;
   }
+  const ClientKind kind = library_of(context, targets.front());
+  if (std::any_of(targets.begin(), targets.end(),
+                  [&](const Target& target) { return library_of(context, target) != kind; }))
+    return in.section.error("config", "'config' needs targets with the same client library");
   const bool transactional = std::any_of(targets.begin(), targets.end(), [&](const Target& target) {
     return context.transactional.contains(target.name.substr(0, target.name.find('/')));
   });
   in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] =
-      check_settings(in.context, *map, *whose, transactional);
+      check_settings(in.context, *map, *whose, kind, transactional);
   for (const Field& field : map->fields) {
     if (is_unmodelled_key(field.key)) continue;
     std::string text = field.value.text;

@@ -10,8 +10,13 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::array kSections = {Section::broker, Section::topic, Section::producer, Section::consumer,
-                                  Section::group};
+constexpr std::array kSections = {Section::broker,
+                                  Section::topic,
+                                  Section::producer,
+                                  Section::consumer,
+                                  Section::group,
+                                  Section::librdkafka_producer,
+                                  Section::librdkafka_consumer};
 
 // Whether any section models the setting. Returns nullopt if Kafka has no such setting.
 std::optional<bool> is_modelled_anywhere(std::string_view name) {

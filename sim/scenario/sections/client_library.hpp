@@ -1,0 +1,22 @@
+// The key `client`, and the messages for settings that belong to the other client library.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/scenario/sections/section.hpp"
+
+namespace kafkasim::sim {
+
+/// Reads the key `client` of a producer, a consumer group or a pipeline. `name` is remembered for the timeline.
+ClientKind read_client(Context& context, const SectionReader& section, const std::string& name);
+
+/// Reports a setting that `section` lacks, if it belongs to the other library or to librdkafka's other client. Returns
+/// whether it did. `from_file`: the setting is in a properties file, where Java ignores unknown names.
+bool report_foreign_setting(Context& context, const Field& field, Section section, bool from_file);
+
+/// Completes the settings of a librdkafka client, and reports the combinations that the library rejects.
+void finish_librdkafka(Context& context, const UserSettings& user, const Place& place, ProducerConfig& config);
+void finish_librdkafka(Context& context, const UserSettings& user, const Place& place, ConsumerConfig& config);
+
+}  // namespace kafkasim::sim
