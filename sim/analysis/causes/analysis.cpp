@@ -17,6 +17,8 @@ namespace {
 std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
   const std::optional<HostIndex> host = finding.explanation.host;
   if (host && index.host_fact(*host).kind == HostFact::Kind::consumer) return index.variant_of(*host, finding.from);
+  for (const ProducerSpec& producer : index.view.scenario().producers)
+    if (producer.name == finding.client && producer.config.client.is_librdkafka()) return kLibrdkafkaVariant;
   const GroupHistory* group = index.view.history().group(finding.client);
   if (group == nullptr) return {};
   bool consumer_protocol = false;

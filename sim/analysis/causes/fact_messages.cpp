@@ -55,6 +55,8 @@ Message FactIndex::describe_min_isr(TopicPartition tp, std::int64_t effective) c
 }
 
 std::string_view FactIndex::variant_of(HostIndex host, Instant at) const {
+  if (host_fact(host).kind == HostFact::Kind::producer && producer_spec(host).config.client.is_librdkafka())
+    return kLibrdkafkaVariant;
   if (host_fact(host).kind != HostFact::Kind::consumer) return {};
   const GroupHistory* group = view.history().group(group_spec(host_fact(host).spec).name);
   if (group == nullptr) return {};

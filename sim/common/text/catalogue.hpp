@@ -31,6 +31,7 @@ const Template* find_template(std::string_view id);
 std::string variant_id(std::string id, std::string_view variant);
 /// The variant for members with group.protocol=consumer, and for their groups.
 inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
+inline constexpr std::string_view kLibrdkafkaVariant = "librdkafka";
 
 /// All templates, sorted by id.
 const std::vector<Template>& templates();

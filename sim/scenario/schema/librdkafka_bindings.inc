@@ -15,7 +15,8 @@
 {Users::both, "connections.max.idle.ms", "connections.max.idle.ms", Shares::member,
  "The time without requests after which the client closes a connection. The value 0 keeps it open."},
 {Users::both, "topic.metadata.refresh.interval.ms", "metadata.max.age.ms", Shares::member,
- "The interval at which the client refreshes its metadata even if no request has failed. The value -1 turns this off."},
+ "The interval at which the client refreshes its metadata even if no request has failed. The value -1 turns this "
+ "off."},
 {Users::both, "socket.send.buffer.bytes", "send.buffer.bytes", Shares::member,
  "The size of the socket's send buffer. The value 0 is the default of the operating system."},
 {Users::both, "metadata.recovery.strategy", "metadata.recovery.strategy", Shares::member,
@@ -79,11 +80,9 @@
 {Users::consumer, "max.poll.interval.ms", "max.poll.interval.ms", Shares::member,
  "The maximum time between two calls of poll(). After it, the member leaves the group. It must be at least "
  "session.timeout.ms."},
-{Users::consumer, "max.poll.records", "max.poll.records", Shares::member,
- "In kafkasim, the number of records that the application takes at once, as with consume(n) in Python. Without it, the "
- "application takes one record with each poll(). librdkafka itself reads this setting only in a share consumer."},
 {Users::consumer, "enable.auto.commit", "enable.auto.commit", Shares::member,
- "Whether a background timer commits the stored offsets. The scenario key `commit` sets it too, and the two must agree."},
+ "Whether a background timer commits the stored offsets. The scenario key `commit` sets it too, and the two must "
+ "agree."},
 {Users::consumer, "auto.commit.interval.ms", "auto.commit.interval.ms", Shares::member, ""},
 {Users::consumer, "auto.offset.reset", "auto.offset.reset", Shares::member,
  "The position at which the consumer starts if there is no committed offset or its offset is out of range: earliest "

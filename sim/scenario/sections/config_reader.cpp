@@ -137,6 +137,10 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
     return;
   }
+  if (section == Section::librdkafka_consumer && field.key == "max.poll.records")
+    return context.warning(field.place,
+                           "'max.poll.records' has no effect: librdkafka reads it only in a share consumer; "
+                           "write the key 'consume' to take several records at once");
   if (!modelled && is_deployment_setting(field.key))
     surroundings.push_back(&field);
   else if (!modelled)
