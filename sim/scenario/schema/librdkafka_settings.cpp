@@ -17,14 +17,14 @@ bool includes(Users users, Section role) {
   return users == Users::both || (users == Users::producer) == (role == Section::producer);
 }
 
-struct Property {
+struct LibrdkafkaProperty {
   Users users;
   std::string_view name;
   SettingType type;
   std::string_view fallback, valid;
 };
 
-constexpr Property kProperties[] = {
+constexpr LibrdkafkaProperty kProperties[] = {
 #include "sim/scenario/schema/librdkafka_settings.inc"
 };
 
@@ -228,7 +228,7 @@ std::span<const KafkaSetting> librdkafka_settings() {
   static const std::vector<KafkaSetting> kAll = [] {
     std::vector<KafkaSetting> all;
     for (const Section role : {Section::producer, Section::consumer})
-      for (const Property& property : kProperties)
+      for (const LibrdkafkaProperty& property : kProperties)
         if (includes(property.users, role))
           all.push_back({section_of(role, ClientKind::librdkafka), property.name, property.type, property.fallback,
                          property.valid});
