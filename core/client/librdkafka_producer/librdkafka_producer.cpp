@@ -157,18 +157,18 @@ void LibrdkafkaProducer::arm(Turn& turn) {
 }
 
 std::vector<std::pair<TopicPartition, RecordRun>> LibrdkafkaProducer::unsent() const {
-  std::vector<std::pair<TopicPartition, RecordRun>> all;
-  const auto add = [&all](const RingBuffer<ProducerBatch>& batches) {
+  std::vector<std::pair<TopicPartition, RecordRun>> records;
+  const auto add = [&records](const RingBuffer<ProducerBatch>& batches) {
     for (const ProducerBatch& batch : batches)
       if (batch.serial == 0)
-        for (const RecordRun& run : batch.runs) all.emplace_back(batch.partition, run);
+        for (const RecordRun& run : batch.runs) records.emplace_back(batch.partition, run);
   };
   for (const auto& [node, broker] : brokers_) add(broker.built);
   for (const auto& [tp, partition] : partitions_) add(partition.queue.batches());
   for (const auto& [id, topic] : topics_)
-    for (const Unassigned& records : topic.unassigned) all.emplace_back(TopicPartition{id, -1}, records.run);
-  if (blocked_) all.emplace_back(TopicPartition{blocked_->topic, -1}, blocked_->run);
-  return all;
+    for (const Unassigned& entry : topic.unassigned) records.emplace_back(TopicPartition{id, -1}, entry.run);
+  if (blocked_) records.emplace_back(TopicPartition{blocked_->topic, -1}, blocked_->run);
+  return records;
 }
 
 const ProducerBatch* LibrdkafkaProducer::head(TopicPartition tp) const {

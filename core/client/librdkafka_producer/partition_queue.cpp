@@ -23,11 +23,11 @@ ProducerBatch empty_batch(TopicPartition tp, const RecordRun& first, std::int32_
 // Moves records from the run to the batch while it has room for them, until it holds `most`.
 void fill(ProducerBatch& batch, RecordRun& run, std::int32_t most) {
   while (run.count > 0 && batch.record_count < most) {
-    const ProducerBatch::Fit each = batch.fit(run);
-    if (!batch.has_room(each)) return;
-    const std::int32_t fitting = std::clamp((batch.write_limit - batch.size_bytes) / each.bytes, 1, each.alike);
+    const ProducerBatch::Fit fit = batch.fit(run);
+    if (!batch.has_room(fit)) return;
+    const std::int32_t fitting = std::clamp((batch.write_limit - batch.size_bytes) / fit.bytes, 1, fit.alike);
     const std::int32_t count = std::min(fitting, most - batch.record_count);
-    batch.append(run, count, each);
+    batch.append(run, count, fit);
     batch.pool_bytes += count * payload_bytes(run);
     run.pass(count);
   }

@@ -104,7 +104,7 @@ std::int32_t LibrdkafkaProducer::random_partition(TopicId topic, Turn& turn) con
   return metadata_.leader({topic, partition}).id.known() ? partition : draw();
 }
 
-// The partitioner runs when a record is handed over, but not before `earliest`.
+// The partitioner runs when a record is passed to produce(), but not before `earliest`.
 void LibrdkafkaProducer::assign(Unassigned records, Instant earliest, Turn& turn) {
   RecordRun& run = records.run;
   if (const auto partition = fixed_partition(records.topic, records.choice))

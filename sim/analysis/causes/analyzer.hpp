@@ -94,6 +94,7 @@ void find_lag(Analyzer& analyzer);
 void find_losses(Analyzer& analyzer);
 void find_duplicates(Analyzer& analyzer);
 void find_failures(Analyzer& analyzer);
+void find_split_keys(Analyzer& analyzer);
 void find_cleanup(Analyzer& analyzer);
 /// cleanup.cpp: explains why a leader deleted records.
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion);

@@ -107,12 +107,13 @@ class DuplicateAnalysis {
                           ? std::max(batch.trail->done, batch.trail->appends.front().stamp)
                           : batch.trail->appends.back().stamp;
     if (finding.kind == SymptomKind::uncertain) return explain_uncertain(explanation, batch);
+    const ProducerConfig& config = analyzer_.index.producer_spec(producer_).config;
     if (batch.resent) {
       const bool failed = batch.failure != ErrorCode::NONE;
       explanation.cause = !failed                                   ? Cause::sent_again_by_the_application
                           : finding.kind == SymptomKind::duplicated ? Cause::reported_failed_yet_stored
                                                                     : Cause::given_up_and_sent_again;
-      Analyzer::cite(explanation, {"copy.resent", {{"exception", failed ? exception_name(batch.failure) : ""}}});
+      Analyzer::cite(explanation, {"copy.resent", {{"exception", reported_name(config.client.kind, batch.failure)}}});
       const auto failure =
           std::find_if(analyzer_.findings.rbegin(), analyzer_.findings.rend(), [&](const Finding& earlier) {
             return earlier.kind == SymptomKind::failed && earlier.client == finding.client &&
@@ -121,9 +122,10 @@ class DuplicateAnalysis {
       if (failed && failure != analyzer_.findings.rend()) explanation.append(failure->explanation);
       return;
     }
-    const bool idempotent = analyzer_.index.producer_spec(producer_).config.enable_idempotence;
+    const bool idempotent = config.enable_idempotence;
     if (!idempotent)
       explanation.cause = finding.kind == SymptomKind::duplicated ? Cause::retry_after_lost_answer
+                          : config.client.is_librdkafka()         ? Cause::retry_overtaken
                                                                   : Cause::several_in_flight_without_idempotence;
     if (batch.appended_late())
       Analyzer::cite(explanation, {"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}},
@@ -133,7 +135,9 @@ class DuplicateAnalysis {
                      {"copy.appended-before", {{"broker", analyzer_.index.name(batch.trail->appends.front().broker)}}},
                      batch.trail->appends.front().stamp);
     cite_attempt(explanation, batch, finding.kind == SymptomKind::duplicated ? "copy.retried" : "copy.overtaken");
-    if (!idempotent) Analyzer::cite(explanation, {"copy.not-idempotent"});
+    if (!idempotent)
+      Analyzer::cite(explanation,
+                     {config.client.is_librdkafka() ? "copy.not-idempotent.librdkafka" : "copy.not-idempotent"});
   }
 
   void explain_uncertain(Explanation& explanation, const SentBatch& batch) const {
@@ -157,7 +161,7 @@ class DuplicateAnalysis {
     if (!id.empty()) Analyzer::cite(explanation, {id, {{"error", name(attempt->error)}}}, attempt->sent);
     analyzer_.cite_decision(explanation, attempt->rejection);
     analyzer_.cite(explanation, attempt->impairment);
-    if (attempt->impairment || attempt->error != ErrorCode::REQUEST_TIMED_OUT) return;
+    if (attempt->impairment || !is_call_timeout(attempt->error)) return;
     const Instant next = attempt == &batch.trail->attempts.back() ? batch.trail->done.at : std::next(attempt)->sent.at;
     Explanation waited = explain_waits(
         analyzer_, analyzer_.windows(WaitKind::produce, producer_, {batch.payload->partition}, attempt->sent.at, next));

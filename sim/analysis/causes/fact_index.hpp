@@ -53,6 +53,8 @@ class FactIndex {
   /// The variant of messages about the process that ran on the host at that time (see variant_id()). It is empty if the
   /// usual wording applies.
   std::string_view variant_of(HostIndex host, Instant at) const;
+  /// Whether the host runs a producer or a consumer of librdkafka.
+  bool uses_librdkafka(HostIndex host) const;
 
   /// A clause in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.
   Message describe(ImpairmentId impairment) const;

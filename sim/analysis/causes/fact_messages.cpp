@@ -54,9 +54,15 @@ Message FactIndex::describe_min_isr(TopicPartition tp, std::int64_t effective) c
   return {"setting.min-isr", {{"value", effective}}};
 }
 
+bool FactIndex::uses_librdkafka(HostIndex host) const {
+  if (static_cast<std::size_t>(host) >= facts.hosts.size()) return false;
+  const HostFact& fact = host_fact(host);
+  if (fact.kind == HostFact::Kind::producer) return producer_spec(host).config.client.is_librdkafka();
+  return fact.kind == HostFact::Kind::consumer && group_spec(fact.spec).prototype.config.client.is_librdkafka();
+}
+
 std::string_view FactIndex::variant_of(HostIndex host, Instant at) const {
-  if (host_fact(host).kind == HostFact::Kind::producer && producer_spec(host).config.client.is_librdkafka())
-    return kLibrdkafkaVariant;
+  if (host_fact(host).kind == HostFact::Kind::producer && uses_librdkafka(host)) return kLibrdkafkaVariant;
   if (host_fact(host).kind != HostFact::Kind::consumer) return {};
   const GroupHistory* group = view.history().group(group_spec(host_fact(host).spec).name);
   if (group == nullptr) return {};
@@ -115,6 +121,10 @@ Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
+  const bool librdkafka =
+      uses_librdkafka(wait.host) || (wait.group >= 0 && group_spec(wait.group).prototype.config.client.is_librdkafka());
+  if (librdkafka) id = variant_id(id, kLibrdkafkaVariant);
   if (find_template(id) == nullptr) return {};
   Message message{variant_id(id, wait.consumer_protocol ? kConsumerProtocolVariant : ""),
                   {{"host", name(wait.host)},
@@ -131,6 +141,7 @@ Message FactIndex::describe(const Wait& wait) const {
   }
   if (wait.kind == WaitKind::dead_connection)
     message.set({"setting", host_fact(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms"
+                            : librdkafka                                        ? "socket.timeout.ms"
                                                                                 : "request.timeout.ms"});
   if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
   return message;

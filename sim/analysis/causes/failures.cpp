@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -39,7 +40,8 @@ class FailureAnalysis {
  private:
   bool has_error(ErrorCode error) const { return failure_.error == error || failure_.broker_error == error; }
   bool timed_out() const {
-    return failure_.error == ErrorCode::REQUEST_TIMED_OUT || failure_.error == ErrorCode::BUFFER_EXHAUSTED ||
+    return is_call_timeout(failure_.error) || failure_.error == ErrorCode::BUFFER_EXHAUSTED ||
+           failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT || failure_.error == ErrorCode::LOCAL_QUEUE_FULL ||
            (failure_.source == FailureSource::commit &&
             (has_error(ErrorCode::REQUEST_TIMED_OUT) || has_error(ErrorCode::COORDINATOR_NOT_AVAILABLE)));
   }
@@ -52,7 +54,9 @@ class FailureAnalysis {
   }
 
   void explain_timeout() {
-    const bool records = failure_.source == FailureSource::batch;
+    if (failure_.error == ErrorCode::LOCAL_QUEUE_FULL) return explain_full_queue();
+    const bool records = failure_.source == FailureSource::batch ||
+                         (failure_.source == FailureSource::send && failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT);
     const Instant until = std::min(failure_.last, later(failure_.stamp.at, failure_.stamp.at - failure_.since));
     const Explanation waited =
         explain_waits(analyzer_, analyzer_.windows(records ? WaitKind::produce : WaitKind::call, failure_.host,
@@ -67,6 +71,12 @@ class FailureAnalysis {
     if (records && failover_outlasted_timeout(waited.cause)) explanation_.cause = Cause::delivery_timeout_too_short;
   }
 
+  // produce() does not wait, so the waits of the queued records are the reason.
+  void explain_full_queue() {
+    explanation_.append(explain_waits(
+        analyzer_, analyzer_.windows(WaitKind::produce, failure_.host, {}, failure_.stamp.at - 1s, failure_.last)));
+  }
+
   // Whether the cluster recovered by itself, and soon enough for a producer with the default delivery.timeout.ms.
   bool failover_outlasted_timeout(Cause cause) const {
     const bool temporary = cause == Cause::leader_dead_until_session_ends || cause == Cause::leader_silent_not_reset ||
@@ -74,11 +84,13 @@ class FailureAnalysis {
                            cause == Cause::all_replicas_away || cause == Cause::only_one_copy ||
                            cause == Cause::leader_out_of_reach;
     if (!temporary || explanation_.impairments.empty()) return false;
+    const ClientKind kind = analyzer_.index.producer_spec(failure_.host).config.client.kind;
     for (const Finding& outage : analyzer_.findings)
       if (outage.kind == SymptomKind::outage && outage.client == analyzer_.index.host_fact(failure_.host).name &&
           outage.from <= failure_.stamp.at && failure_.stamp.at <= outage.to &&
           outage.partitions.front() == explanation_.partition)
-        return outage.to < analyzer_.facts.end.at && Duration{outage.amount} < ProducerConfig{}.delivery_timeout;
+        return outage.to < analyzer_.facts.end.at &&
+               Duration{outage.amount} < default_producer_config(kind).delivery_timeout;
     return false;
   }
 
@@ -181,10 +193,17 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
                                                    "finding.call-threw",   "finding.commit-failed"};
   const HostFact& host_fact = analyzer.index.host_fact(failure.host);
   const bool split = failure.source == FailureSource::retried && failure.broker_error == ErrorCode::MESSAGE_TOO_LARGE;
+  std::string_view symptom = split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)];
+  if (failure.source == FailureSource::send &&
+      analyzer.index.variant_of(failure.host, failure.stamp.at) == kLibrdkafkaVariant) {
+    // Records that have waited for their topic fail in the delivery report.
+    const bool reported_later = failure.since < failure.stamp.at - 1ms;
+    symptom = reported_later ? "finding.batch-failed" : "finding.produce-failed";
+  }
   Finding finding{.kind = failure.drops_records() ? SymptomKind::failed : SymptomKind::errors,
                   .client = host_fact.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(host_fact.spec).name
                                                                        : host_fact.name,
-                  .symptom = {split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)],
+                  .symptom = {symptom,
                               {{"client", analyzer.index.name(failure.host)},
                                {"exception", failure.exception},
                                {"error", name(failure.broker_error)}}},
@@ -235,11 +254,14 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
              analyzer.wait(chain[1]).partition.partition >= 0;
     });
     const bool full = call == BlockingCall::send && for_memory;
-    Analyzer::cite(explanation, {full                                     ? "reason.backpressure"
+    const bool librdkafka = analyzer.index.producer_spec(producer).config.client.is_librdkafka();
+    Analyzer::cite(explanation, {call == BlockingCall::send && librdkafka ? "reason.waited-for-queue"
+                                 : full                                   ? "reason.backpressure"
                                  : call == BlockingCall::open_transaction ? "reason.idle-in-transaction"
                                                                           : "reason.blocked-in-call"});
     explanation.append(finding.explanation);
-    if (full && explanation.impairments.empty()) explanation.cause = Cause::buffer_full;
+    if (full && explanation.impairments.empty())
+      explanation.cause = librdkafka ? Cause::queue_full : Cause::buffer_full;
     if (call != BlockingCall::send && explanation.cause == Cause::unknown)
       explanation.cause = Cause::application_stood_still;
   }

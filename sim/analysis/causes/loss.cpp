@@ -13,7 +13,7 @@ namespace {
 // The history of one lost batch.
 struct LostBatch {
   const AckSpan* ack = nullptr;
-  const BatchTrail::Attempt* undelivered = nullptr;  // acks=0: no broker appended it
+  const BatchTrail::Attempt* undelivered = nullptr;  // no broker appended it: acks=0, or L-20
   const LeaderTerm* successor = nullptr;             // the first leader without it
   std::vector<const LogLoss*> copies{};              // how each copy ended
 
@@ -42,7 +42,7 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   if (trail != facts.trails.end() && !trail->second.appends.empty()) {
     offset = trail->second.appends.back().offset;
     epoch = trail->second.appends.back().epoch;
-  } else if (has_trail && batch.ack->acks == 0) {
+  } else if (has_trail && (batch.ack->acks == 0 || trail->second.attempts.back().error != ErrorCode::NONE)) {
     batch.undelivered = &trail->second.attempts.back();
     return batch;
   }
@@ -79,6 +79,7 @@ class LossAnalysis {
   }
 
   Explanation explain() {
+    if (batch_.undelivered != nullptr && ack_.acks != 0) return explain_implicit_acknowledgement();
     cite_acknowledgement();
     const HostIndex next = batch_.successor != nullptr ? batch_.successor->broker : ack_.broker;
     const auto leader_loss = std::find_if(batch_.copies.begin(), batch_.copies.end(), [&](const LogLoss* copy) {
@@ -107,6 +108,16 @@ class LossAnalysis {
         {id,
          {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.describe_min_isr(tp_, ack_.min_isr)}}},
         ack_.first);
+  }
+
+  Explanation explain_implicit_acknowledgement() {
+    const BatchTrail::Attempt& attempt = *batch_.undelivered;
+    explanation_.cause = Cause::acked_implicitly;
+    Analyzer::cite(explanation_, {"loss.attempt-failed", {{"error", name(attempt.error)}}}, attempt.sent);
+    analyzer_.cite_decision(explanation_, attempt.rejection);
+    analyzer_.cite(explanation_, attempt.impairment);
+    Analyzer::cite(explanation_, {"loss.implicit-acknowledgement", {{"broker", broker()}}}, ack_.first);
+    return explanation_;
   }
 
   void explain_never_appended() {

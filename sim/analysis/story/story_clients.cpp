@@ -22,8 +22,10 @@ void narrate_disconnects(Narration& story) {
     const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
                           {{"clients", index.names(std::vector<HostIndex>{clients.begin(), clients.end()})},
                            {"broker", index.name(first.broker)}}};
-    const Message timeout =
-        timed_out ? Message{"story.no-response-in", {{"timeout", first.request_timeout}}} : Message{};
+    const Message timeout = timed_out ? Message{index.uses_librdkafka(first.client) ? "story.no-response-in.librdkafka"
+                                                                                    : "story.no-response-in",
+                                                {{"timeout", first.request_timeout}}}
+                                      : Message{};
     story
         .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, timed_out ? 72 : 40, message,
              clauses({timeout, index.describe(first.impairment)}))
@@ -65,7 +67,10 @@ void narrate_growth(Narration& story, HostIndex producer, const PartitionGrowthF
               {"topic", index.view.names().topic(growth.topic)},
               {"partitions", growth.partitions},
               {"delay", delay}}},
-            delay < 1s ? Message{} : Message{"story.metadata-max-age", {{"age", max_age}}});
+            delay < 1s ? Message{}
+                       : Message{index.uses_librdkafka(producer) ? "story.metadata-max-age.librdkafka"
+                                                                 : "story.metadata-max-age",
+                                 {{"age", max_age}}});
 }
 
 void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort) {

@@ -180,6 +180,46 @@ std::span<const Template> rule_templates() {
       {"rule.sequence-gap",
        "a leader accepts the batches of an idempotent producer only in the order of their sequence numbers"},
       {"rule.topic-missing", "send() waits up to max.block.ms for the metadata of its topic"},
+      {"rule.queue-full",
+       "a record counts against librdkafka's local queue until its delivery report. When the queue is full, "
+       "produce() returns _QUEUE_FULL at once, and the application must wait or drop the record"},
+      {"rule.retry-overtaken",
+       "without idempotence, librdkafka sends later batches while an earlier one can still fail, even with "
+       "max.in.flight = 1. Only enable.idempotence = true keeps the order"},
+      {"rule.acked-implicitly",
+       "librdkafka assumes that a broker accepts no gap in the sequence numbers. A broker that has no state of the "
+       "producer for the partition accepts any sequence number, so the producer's first batch can be lost"},
+      {"rule.batch-not-split",
+       "max.message.bytes limits the whole batch. librdkafka does not split a rejected batch, so all its records "
+       "fail. Keep batch.size below the topic's limit"},
+      {"rule.fatal-producer-error",
+       "after a fatal error, librdkafka fails all queued records and accepts no new ones. The application must "
+       "create a new producer"},
+      {"rule.partitioners-differ",
+       "the Java client hashes keys with murmur2, and librdkafka by default with CRC32. Kafka orders records only "
+       "within a partition, so all producers of a topic need the same hash (partitioner = murmur2_random)"},
+      {"rule.leader-silent-not-reset.librdkafka",
+       "a broker that does not respond does not close its connections either. librdkafka finds the new leader only "
+       "after socket.timeout.ms"},
+      {"rule.former-leader.librdkafka",
+       "a former leader that has not heard of the failover returns no error. The client keeps using it until it "
+       "refreshes its metadata (topic.metadata.refresh.interval.ms)"},
+      {"rule.one-round-trip-at-a-time.librdkafka",
+       "librdkafka sends one batch in each request, up to max.in.flight requests per broker. With idempotence, a "
+       "partition sends only while fewer than 5 of its records are unacknowledged, so usually one batch per round "
+       "trip"},
+      {"rule.fetch-waits-for-bytes.librdkafka",
+       "a broker answers a fetch when it has fetch.min.bytes or when fetch.wait.max.ms has passed"},
+      {"rule.delivery-timeout-too-short.librdkafka",
+       "the producer retries only until message.timeout.ms has passed. Here the outage was longer than that"},
+      {"rule.record-too-large.librdkafka",
+       "a record must fit message.max.bytes in the producer, and its batch must fit max.message.bytes and "
+       "segment.bytes in the topic. A retry does not help"},
+      {"rule.topic-missing.librdkafka",
+       "records wait in the local queue for a topic that does not exist, and fail after "
+       "topic.metadata.propagation.max.ms"},
+      {"rule.client-ended.librdkafka",
+       "records in the producer's local queue exist only in its memory. Call flush() before the process ends"},
       {"rule.client-ended",
        "records in the producer's buffer exist only in its memory. Call flush() or close() before the process ends"},
       {"rule.retry-after-lost-answer", "without idempotence a broker cannot tell a retry from a new record"},

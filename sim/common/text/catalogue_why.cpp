@@ -22,6 +22,7 @@ std::span<const Template> why_templates() {
       {"total.aborted", "{of} receives {amount} of aborted transactions"},
       {"total.errors", "{of} gets {amount} in all"},
       {"total.blocked", "the longest blocked call of {of} takes {amount}"},
+      {"total.split", "{of} writes {amount} to other partitions than another producer"},
       {"total.retained", "cleanup has not removed {amount} from {of}"},
       {"why.largest", "This is the largest of several incidents with this cause. Their sum is {share}."},
       {"why.check-failed", "the check '{check}' failed: the value is {value}"},

@@ -31,6 +31,7 @@ constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
     {"errors", SymptomSeverity::delay, false},
     {"blocked", SymptomSeverity::delay, true},
     {"retained", SymptomSeverity::delay, false},
+    {"split", SymptomSeverity::reordering, false},
 }};
 const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
 
@@ -165,6 +166,7 @@ std::int64_t amount(const Result& result, SymptomKind kind, std::string_view fil
 Message amount_message(SymptomKind kind, std::int64_t amount) {
   const std::string_view id = is_time(kind)                 ? "amount.time"
                               : kind == SymptomKind::errors ? "amount.errors"
+                              : kind == SymptomKind::split  ? "amount.keys"
                                                             : "amount.records";
   return {id, {{"time", Duration{amount}}, {"count", amount}}};
 }

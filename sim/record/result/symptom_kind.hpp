@@ -32,8 +32,9 @@ enum class SymptomKind : std::uint8_t {
   errors,    // calls that threw, and requests that were rejected
   blocked,   // the time that a call blocked
   retained,  // records that retention or compaction has not removed yet
+  split,     // keys of a producer that another producer's partitioner puts into another partition
 };
-inline constexpr std::size_t kSymptomKinds = 16;
+inline constexpr std::size_t kSymptomKinds = 17;
 
 /// Classes of symptoms, the most serious first. A fix must not cause a problem that is as serious as the one that it
 /// prevents.

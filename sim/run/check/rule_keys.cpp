@@ -3,6 +3,7 @@
 #include <map>
 #include <vector>
 
+#include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -34,11 +35,14 @@ bool may_differ(const View& view, const ProducerDriver& driver, const ProducerVe
   return reordered > 0 || keys_can_split(view.scenario(), spec);
 }
 
+// The partitions of each key, with the time of the key's first record there.
+using KeyPartitions = std::map<std::pair<TopicId, std::string>, std::map<std::int32_t, Instant>>;
+
 struct Keys {
   const View& view;
   const ProducerDriver& driver;
   ProducerVerdict& verdict;
-  std::map<std::pair<TopicId, std::string>, std::map<std::int32_t, Instant>> partitions{};  // with the first record
+  KeyPartitions partitions{};
   std::map<std::string, std::int64_t> latest{};  // of the partition being read
 
   void read(TopicPartition tp, const core::Log& log) {
@@ -77,32 +81,75 @@ struct Keys {
   }
 };
 
+void merge_firsts(std::map<std::int32_t, Instant>& into, const std::map<std::int32_t, Instant>& firsts) {
+  for (const auto& [partition, date] : firsts) {
+    Instant& first = into.try_emplace(partition, date).first->second;
+    first = std::min(first, date);
+  }
+}
+
+core::KeyHash hash_of(const ProducerSpec& producer) {
+  return producer.partition.kind == PartitionChoice::Kind::partitioner ? core::key_hash_of(producer.config)
+                                                                       : core::KeyHash::none;
+}
+
 }  // namespace
+
+const ProducerSpec* other_partitioner(const Scenario& scenario, const ProducerSpec& producer) {
+  const core::KeyHash own_hash = hash_of(producer);
+  if (own_hash == core::KeyHash::none) return nullptr;
+  for (const ProducerSpec& other : scenario.producers)
+    if (hash_of(other) != core::KeyHash::none && hash_of(other) != own_hash &&
+        std::find_first_of(other.topics.begin(), other.topics.end(), producer.topics.begin(), producer.topics.end()) !=
+            other.topics.end())
+      return &other;
+  return nullptr;
+}
 
 bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer) {
   // A new version of the application may have another mind.
   const bool changes = std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [](const Entry& entry) {
     const std::span<const SettingText> settings = entry.action().new_settings();
-    return std::any_of(settings.begin(), settings.end(),
-                       [](const SettingText& one) { return one.name == "partitioner.ignore.keys"; });
+    return std::any_of(settings.begin(), settings.end(), [](const SettingText& one) {
+      return one.name == "partitioner.ignore.keys" || one.name == "partitioner";
+    });
   });
-  return asks_for_partitions(scenario) || changes || producer.config.partitioner_ignore_keys ||
+  return asks_for_partitions(scenario) || changes || core::key_hash_of(producer.config) == core::KeyHash::none ||
+         other_partitioner(scenario, producer) != nullptr ||
          producer.partition.kind != PartitionChoice::Kind::partitioner;
 }
 
 void judge_keys(const View& view, Verdict& verdict) {
+  std::map<HostIndex, KeyPartitions> by_producer;
+  std::map<core::KeyHash, KeyPartitions> by_hash;
+  const auto spec_of = [&view](HostIndex host) -> const ProducerSpec& {
+    return view.scenario().producers[view.producer_driver(host)->spec];
+  };
   for (auto& [host, producer] : verdict.producers) {
     const ProducerDriver* driver = view.producer_driver(host);
     if (driver == nullptr || !may_differ(view, *driver, producer)) continue;
     Keys keys{view, *driver, producer};
     for (const auto& [tp, part] : producer.by_partition)
       if (const core::Log* log = authoritative_log(view, tp)) keys.read(tp, *log);
-    for (const auto& [key, firsts] : keys.partitions) {
+    if (other_partitioner(view.scenario(), spec_of(host)) != nullptr)
+      for (const auto& [key, firsts] : keys.partitions) merge_firsts(by_hash[hash_of(spec_of(host))][key], firsts);
+    by_producer[host] = std::move(keys.partitions);
+  }
+  for (auto& [host, partitions] : by_producer) {
+    ProducerVerdict& producer = verdict.producers.at(host);
+    const core::KeyHash own_hash = hash_of(spec_of(host));
+    for (auto& [key, firsts] : partitions) {
+      const bool split_alone = firsts.size() > 1;
+      for (const auto& [hash, others] : by_hash)
+        if (const auto found = others.find(key);
+            found != others.end() && hash != own_hash && own_hash != core::KeyHash::none)
+          merge_firsts(firsts, found->second);
       if (firsts.size() < 2) continue;
       std::vector<Instant> dates;
       for (const auto& [partition, date] : firsts) dates.push_back(date);
       std::sort(dates.begin(), dates.end());
       producer.split_dates.add(dates[1], 1);
+      if (!split_alone) producer.split_by_partitioner.add(dates[1], 1);
     }
     producer.split_keys = producer.split_dates.total();
   }

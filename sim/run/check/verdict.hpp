@@ -37,10 +37,11 @@ struct ProducerVerdict {
   std::map<TopicPartition, RecordVerdict> by_partition;
   IntervalSet lost_records;  // indices, to name them
   IntervalSet duplicated_records;
-  DatedCount reordered_by_key;  // stored after a later one of the same key, in the same partition
-  std::int64_t split_keys = 0;  // keys with records in several partitions: nothing orders those
-  DatedCount split_dates;       // the same, dated by the first record in a second partition
-  std::int64_t under_way = 0;   // of lost_unacked: their process runs and may yet send them
+  DatedCount reordered_by_key;      // stored after a later one of the same key, in the same partition
+  std::int64_t split_keys = 0;      // keys with records in several partitions: nothing orders those
+  DatedCount split_by_partitioner;  // those of them that a producer with another partitioner has put elsewhere
+  DatedCount split_dates;           // the same, dated by the first record in a second partition
+  std::int64_t under_way = 0;       // of lost_unacked: their process runs and may yet send them
 };
 
 struct DeliveryVerdict {
@@ -119,6 +120,9 @@ void judge_lost(const View& view, Verdict& verdict, const StoredRecords& stored)
 void judge_keys(const View& view, Verdict& verdict);
 /// Records of one key may lie in several partitions: each record is looked at.
 bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer);
+/// A producer that writes to one of this producer's topics and hashes keys with another function; null if there is
+/// none.
+const ProducerSpec* other_partitioner(const Scenario& scenario, const ProducerSpec& producer);
 /// rule_pipelines.cpp: each input of a pipeline has one effect on its committed output.
 void judge_effects(const View& view, Verdict& verdict);
 /// rule_delivery.cpp: skipped, out of order, unread.

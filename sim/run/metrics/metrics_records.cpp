@@ -234,7 +234,8 @@ constexpr Name kRecordsNames[] = {
      reordered_by_key, reordered_by_key_dates},
     {"split_keys", "P", Measure::final, Dimension::count, domain::producers,
      "The number of the producer's keys that have records in more than one partition of a topic at the end of the "
-     "run. With a time scope, a key counts when its first record in a second partition is acknowledged.",
+     "run. Records of producers that hash keys with another function count too. With a time scope, a key counts when "
+     "its first record in a second partition is acknowledged.",
      split_keys, split_keys_dates},
 };
 

@@ -226,13 +226,13 @@ void check_idempotence(const ProducerConfig& config, std::vector<SettingConflict
 
 std::span<const KafkaSetting> librdkafka_settings() {
   static const std::vector<KafkaSetting> kAll = [] {
-    std::vector<KafkaSetting> all;
+    std::vector<KafkaSetting> settings;
     for (const Section role : {Section::producer, Section::consumer})
       for (const LibrdkafkaProperty& property : kProperties)
         if (includes(property.users, role))
-          all.push_back({section_of(role, ClientKind::librdkafka), property.name, property.type, property.fallback,
-                         property.valid});
-    return all;
+          settings.push_back({section_of(role, ClientKind::librdkafka), property.name, property.type, property.fallback,
+                              property.valid});
+    return settings;
   }();
   return kAll;
 }
