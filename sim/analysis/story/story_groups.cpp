@@ -148,8 +148,8 @@ class GroupNarrator {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     if (rebalance.members > 0 && rebalance.was_empty) return narrate_formation(number);
     std::vector<std::size_t> decisions = is_long(rebalance) ? std::vector<std::size_t>{} : triggers_of(rebalance);
-    const auto later =
-        decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end()) - decisions.begin();
+    const auto later = std::ssize(decisions);
+    decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
     decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
     std::sort(decisions.begin() + later, decisions.end());
     if (rebalance.members == 0)
