@@ -1,14 +1,14 @@
 # A worker crashes with unacknowledged messages. When do Kafka, RabbitMQ, SQS and Redis redeliver them?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: visibility timeout, unacknowledged messages, redelivery, worker crash, Kafka vs SQS, Kafka vs RabbitMQ
-# keywords: Redis Streams, XAUTOCLAIM, pending entries list, requeue, task queue
+# keywords: Redis Streams, XAUTOCLAIM, pending entries list, requeue, task queue, share group
 name: A crashed worker's messages are redelivered at once, after a timeout, or never
 about: |
   Each worker takes ten orders, needs 20 ms for each, and acknowledges them together. One worker crashes after six
   orders of its third batch, so a redelivery repeats those six. RabbitMQ detects the closed connection and requeues the
-  ten orders immediately. SQS waits for the visibility timeout (30 s). Kafka waits for session.timeout.ms (45 s), and
-  its second worker is idle until then, because a partition has only one consumer in a group. Redis Streams keeps the
-  orders pending until another consumer claims them (XAUTOCLAIM).
+  ten orders immediately, and so does a Kafka share group. SQS waits for the visibility timeout (30 s). A Kafka consumer
+  group waits for session.timeout.ms (45 s), and its second worker is idle until then, because a partition has only one
+  consumer. Redis Streams keeps the orders pending until another consumer claims them (XAUTOCLAIM).
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]], preload: { records: 1000, spacing: 1ms } } }
 queues: { rabbit: {}, sqs: { kind: sqs }, stream: { kind: redis }, claimed: { kind: redis } }
@@ -25,9 +25,16 @@ timeline:
   - { id: begun, wait: delivered(kafka) > 0 }
   - { id: kill-kafka, after: begun, delay: 538ms, crash: kafka/1 }
   - { id: kill, at: 10.533s, crash: [rabbit-work/1, sqs-work/1, stream-work/1, claimed-work/1] }
+variants:
+  consumer-group: {}
+  share-group:
+    consumers.kafka:
+      { topics: [orders], share: true, members: 2, start: 0s, process: 20ms, commit: sync,
+        config: { max.poll.records: 10, share.auto.offset.reset: earliest, share.acquire.mode: record_limit } }
 expect:
   - processed(kafka) == 1006
-  - elapsed(kill-kafka, redelivered(kafka) > 0) between 42s and 50s
+  - consumer-group: ["elapsed(kill-kafka, redelivered(kafka) > 0) between 42s and 50s", delivered(kafka) == 30 at kill-kafka]
+  - share-group: ["elapsed(kill-kafka, redelivered(kafka) > 0) < 0.5s"]
   - processed(rabbit-work) == 1006
   - elapsed(kill, redelivered(rabbit-work) > 0) < 0.3s
   - processed(sqs-work) == 1006
@@ -35,7 +42,6 @@ expect:
   - processed(stream-work) == 996
   - processed(claimed-work) == 1006
   - elapsed(kill, redelivered(claimed-work) > 0) between 59s and 60s
-  - delivered(kafka) == 30 at kill-kafka
 show:
   - time until redelivery, Kafka: elapsed(kill-kafka, redelivered(kafka) > 0)
   - ... RabbitMQ: elapsed(kill, redelivered(rabbit-work) > 0)

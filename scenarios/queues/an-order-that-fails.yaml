@@ -1,10 +1,11 @@
 # One message always fails. What happens to it and to later messages in Kafka, RabbitMQ, SQS and Redis?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: poison message, Kafka vs RabbitMQ, Kafka vs SQS, head-of-line blocking, requeue loop, maxReceiveCount
-# keywords: delivery limit, quorum queue, SQS dead-letter queue, redrive policy, Redis Streams
-name: A poison message blocks a Kafka partition, while a queue keeps redelivering it
+# keywords: delivery limit, quorum queue, SQS dead-letter queue, redrive policy, Redis Streams, share group
+name: A poison message blocks a Kafka consumer group, while a queue keeps redelivering it
 about: |
-  In a Kafka partition, all later orders wait until the application skips the failing one. A classic RabbitMQ queue
+  In a Kafka consumer group, all later orders of the partition wait until the application skips the failing one. A share
+  group redelivers it, archives it after 5 deliveries, and delivers the other orders. A classic RabbitMQ queue
   redelivers it forever but also delivers the other orders. The exception is a single worker with a prefetch of 1, which
   always receives the failing order first. A quorum queue dead-letters it after 21 deliveries (delivery limit 20), and
   SQS after maxReceiveCount (10 here). A Redis stream keeps it pending until a consumer claims it. A direct call fails
@@ -26,8 +27,15 @@ consumers:
   sqs-work: { queue: sqs, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
   stream-work: { queue: stream, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
   called: { queue: service, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
+variants:
+  consumer-group: {}
+  share-group:
+    consumers.kafka:
+      { topics: [orders], share: true, on.failure: { fail.keys: [k499], then: release },
+        config: { share.auto.offset.reset: earliest, share.acknowledgement.mode: explicit } }
 expect:
-  - processed(kafka) == 499
+  - consumer-group: [processed(kafka) == 499]
+  - share-group: [processed(kafka) == 999, "deliveries(kafka, k499) == 5", archived(kafka) == 1]
   - processed(alone-work) == 499
   - processed(classic-work) == 999
   - deliveries(classic-work, k499) > 1000

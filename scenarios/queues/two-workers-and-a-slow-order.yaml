@@ -1,15 +1,15 @@
 # Two workers share the messages, and one message is slow. Do Kafka, RabbitMQ and SQS keep the order?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: ordering with competing consumers, Kafka vs RabbitMQ ordering, prefetch, SQS FIFO, single active consumer
-# keywords: message group ID, Kafka vs SQS, work queue, slow message, Redis Streams
-name: With two workers, a Kafka partition keeps the order but a plain queue does not
+# keywords: message group ID, Kafka vs SQS, work queue, slow message, Redis Streams, share group
+name: With two workers, a Kafka consumer group keeps the order but a plain queue does not
 about: |
-  Five customers place orders in turn. One order takes 995 ms, and all others take 1 ms. In Kafka a customer's orders
-  are in one partition with one consumer, so later orders wait and stay in sequence. A RabbitMQ queue delivers the next
-  order to any worker with free capacity. Later orders overtake the slow one and all orders that its worker has
-  prefetched, so the prefetch limit determines how many are late. A single active consumer keeps the sequence but leaves
-  the second worker idle. An SQS FIFO queue keeps it per customer (message group); a standard queue does not guarantee
-  it.
+  Five customers place orders in turn. One order takes 995 ms, and all others take 1 ms. In a Kafka consumer group a
+  customer's orders are in one partition with one consumer, so later orders wait and stay in sequence. In a share group
+  both workers can receive them, so they do not. A RabbitMQ queue delivers the next order to any worker with free
+  capacity. Later orders overtake the slow one and all orders that its worker has prefetched, so the prefetch limit
+  determines how many are late. A single active consumer keeps the sequence but leaves the second worker idle. An SQS
+  FIFO queue keeps it per customer (message group); a standard queue does not guarantee it.
 duration: 40s
 topics: { orders: { partitions: 2 } }
 queues: { one: {}, ten: {}, unlimited: {}, single: { single.active.consumer: true }, fifo: { kind: sqs, fifo: true }, stream: { kind: redis } }
@@ -28,16 +28,21 @@ timeline:
   - { id: hard, at: 19s, slow: kafka, process: 995ms }
   - { when: delivered(kafka) > 0, undo: hard }
   - { at: 20s, slow: [prefetch-1, prefetch-10, no-limit, single-active, by-customer, redis-group], process: 995ms, for: 9ms }
+variants:
+  consumer-group: {}
+  share-group:
+    topics.orders.partitions: 1
+    consumers.kafka: { topics: [orders], share: true, members: 2, process: 1ms }
 expect:
   - processed(kafka) == 1000
-  - processed_out_of_order(kafka) == 0
+  - consumer-group: [processed_out_of_order(kafka) == 0, "end_to_end(kafka, max) > 900ms"]
+  - share-group: [processed_out_of_order(kafka) > 0]
   - processed_out_of_order(prefetch-1) == 1
   - processed_out_of_order(prefetch-10) == 10
   - processed_out_of_order(no-limit) == 50
   - processed_out_of_order(single-active) == 0
   - processed_out_of_order(by-customer) == 0
   - processed_out_of_order(redis-group) == 1
-  - end_to_end(kafka, max) > 900ms  # later orders wait for the slow one
 show:
   - orders processed out of sequence, Kafka keyed by customer: processed_out_of_order(kafka)
   - ... RabbitMQ, prefetch 1: processed_out_of_order(prefetch-1)

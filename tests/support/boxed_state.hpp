@@ -8,5 +8,4 @@
 #include "core/client/share/client.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "sim/run/history/share_history.hpp"
-#include "core/group/consumer_groups.hpp"
 #include "core/client/librdkafka_producer/librdkafka_producer.hpp"

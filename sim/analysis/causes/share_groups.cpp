@@ -9,6 +9,21 @@ namespace {
 
 Stamp stamp_of(const NoteSource& source) { return {source.at, source.event}; }
 
+std::string_view reason_id(ShareCause cause) {
+  switch (cause) {
+    case ShareCause::rejected:
+      return "reason.share.rejected";
+    case ShareCause::released:
+      return "reason.share.released";
+    case ShareCause::lock_expired:
+      return "reason.share.lock-expired";
+    case ShareCause::session_closed:
+      return "reason.share.session-closed";
+    default:
+      return "reason.share.connection-closed";
+  }
+}
+
 std::optional<HostIndex> host_named(const FactIndex& index, const std::string& name) {
   for (std::size_t host = 0; host < index.facts.hosts.size(); ++host)
     if (index.facts.hosts[host].name == name) return static_cast<HostIndex>(host);
@@ -190,10 +205,8 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
     explanation.cause = Cause::share_delivery_limit;
     Analyzer::cite(explanation, {"reason.share.delivery-limit", {{"limit", limit}}});
   }
-  Analyzer::cite(
-      explanation,
-      {"reason.share." + std::string{name(cause)}, {{"member", index.name(*member)}, broker, single, {"lock", lock}}},
-      stamp_of(incident.first));
+  Analyzer::cite(explanation, {reason_id(cause), {{"member", index.name(*member)}, broker, single, {"lock", lock}}},
+                 stamp_of(incident.first));
   if (cause == ShareCause::released || cause == ShareCause::rejected) {
     if (group.prototype.failure.given) Analyzer::cite(explanation, {"reason.share.processing-failed", {single}});
     return explanation;

@@ -17,7 +17,7 @@ producers:
   checkout: { topic: orders }
   shop: { topic: orders, config: { transactional.id: shop } }
   store: { queue: jobs, rate: 1/s }
-consumers: { billing: { topics: [orders] }, work: { queue: jobs } }
+consumers: { billing: { topics: [orders] }, work: { queue: jobs }, pool: { topics: [orders], share: true, process: manual } }
 pipelines: { biller: { from: [orders], to: bills, instances: 2 } }
 timeline:
   - { id: kept, hold: Fetch request, from: broker 1, count: 1 }
@@ -40,6 +40,9 @@ const std::vector<std::string> kLines = {
     "producer_epoch(checkout) == 0", "blocked(checkout, max) < 1s", "latency(checkout, p99) < 1s",
     "end_to_end(billing, p999) < 1s", "gap(checkout) < 1s", "gap(checkout, orders-0) < 1s", "gap(billing) < 1s",
     "gap(billing, orders-1) < 1s", "unavailable(orders-0) < 1s", "unavailable(orders) < 1s",
+    // share groups
+    "acquired(pool) == 0", "archived(pool, orders-0) == 0", "start_offset(pool, orders-0) == 0",
+    "deliveries(pool, k0) == 0", "delivered(pool/1) == 0", "lag(pool) == 0",
     // groups
     "redelivered(billing) == 0", "bytes_between_racks(billing) == 0B", "skipped(billing) == 0", "unread(billing) == 0",
     "out_of_order(billing) == 0", "out_of_order(billing, key) == 0", "out_of_order(billing, producer) == 0",
@@ -169,6 +172,7 @@ const std::vector<std::string> kEntries = {
     "{ abort_transaction: orders-0, offset: 3, gets: ok }",
     "{ send: shop, values: [a], transaction: commit, gets: ok }",
     "{ begin: shop, gets: ok }",
+    "{ acknowledge: pool/1, type: release, offsets: { orders-0: 20 }, gets: ok }",
     "{ send_offsets: shop, group: billing/1, offsets: { orders-0: 20 }, gets: ok }",
     "{ commit: shop, gets: ok }",
     "{ abort: shop, gets: ok }",
