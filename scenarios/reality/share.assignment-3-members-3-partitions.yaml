@@ -7,7 +7,7 @@ kafka: "4.3"
 settle: 0s
 cluster: { brokers: 3, controllers: 1 }
 topics:
-  s3: { assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2]], preload: { records: 60, spacing: 20ms, batch: 1, key: sequence(60) } }
+  s3: { assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2]], preload: { records: 20, spacing: 60ms, batch: 1, key: sequence(20) } }
 consumers:
   s:
     topics: [s3]

@@ -20,7 +20,7 @@ timeline:
   - wait: 25s
 expect:
   - elapsed(kill, leader(w0-0) == 2) between 6.9s and 10.2s  # last heartbeat up to 2.03 s old, + 9 s, + a check every 1.125 s
-  - gap(s) between 6.8s and 12.6s after kill  # fencing, then metadata refresh
+  - end_to_end(s, max) between 6.8s and 12.6s after kill  # the time without a delivery
   - redelivered(s) in [0, 1, 2]  # per member: the record whose acknowledgement was in flight
   - exceptions(s, UnknownServerException) <= 2
   - group_epoch(s) unchanged after kill

@@ -4,7 +4,7 @@ topics: { t: {} }
 producers:
   p: { topic: t, config: { transactional.id: p } }
 consumers:
-  all: { topics: [t], share: true }
+  any-record: { topics: [t], share: true }
   clean: { topics: [t], share: true, config: { share.isolation.level: read_committed } }
 timeline:
   - { at: 12s, send: p, records: 5, transaction: commit }
@@ -13,11 +13,11 @@ timeline:
   - { abort: p }
   - { send: p, records: 2, transaction: commit }
 expect:
-  - delivered(all) == 10
-  - aborted_reads(all) == 3
+  - delivered(any-record) == 10
+  - aborted_reads(any-record) == 3
   - delivered(clean) == 7
   - skipped(clean) == 0
   - archived(clean) == 0
-  - lag(all) == 0
+  - lag(any-record) == 0
   - lag(clean) == 0
   - gap(clean) < 1s
