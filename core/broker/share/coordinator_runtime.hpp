@@ -49,8 +49,9 @@ class CoordinatorRuntime {
     for (const auto& [partition, epoch] : log_.take_loaded(context.turn.now)) {
       Shard* const shard = shards_.loading_in(partition, epoch);
       if (shard == nullptr) continue;
-      for (const Batch& batch : context.replicas.partition(log_.partition(partition))->log().batches())
-        if (batch.contents) replay(*shard, *batch.contents);
+      const Log& stored = context.replicas.partition(log_.partition(partition))->log();
+      for (const Batch& batch : stored.batches())
+        if (batch.contents && batch.last_offset() >= stored.log_start()) replay(*shard, *batch.contents);
       shard->loading = false;
       loaded.push_back(partition);
     }

@@ -66,7 +66,9 @@ Invariants::Match Invariants::match(const core::Log& a, const core::Log& b, Topi
   std::size_t one = batch_with(ones, from);
   std::size_t other = batch_with(others, from);
   if (one == ones.size() || other == others.size()) return Match::in_part;
-  if (one > 0 && other > 0 && ones[one].leader_epoch == others[other].leader_epoch)
+  // A leader cannot tell where epochs below its log start offset end, so a follower may keep diverging records there.
+  const bool deleted_before = from <= std::max(a.log_start(), b.log_start());
+  if (one > 0 && other > 0 && !deleted_before && ones[one].leader_epoch == others[other].leader_epoch)
     if (const Batch& before = ones[one - 1]; !core::same_batch(before, others[other - 1]))
       return differ(before.leader_epoch);
   for (; one < ones.size() && other < others.size(); ++one, ++other) {
