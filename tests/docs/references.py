@@ -107,11 +107,17 @@ class References:
             sections[metric["subject"]] += item(f"{calls} ({metric['kind']}, {metric['value']})", metric["doc"])
         return "\n".join(f"### {subject}\n\n{items}" for subject, items in sections.items())
 
-    def settings(self, section):
+    def settings(self, *section):
+        rows = [row for row in self.tables["settings"] if row["section"] == " ".join(section) and row["modelled"]]
+
+        def names(row):
+            aliases = [other["name"] for other in rows if other["alias_of"] == row["name"]]
+            return " or ".join(f"**`{name}`**" for name in [row["name"], *aliases])
+
         return "".join(
-            item(f"**`{setting['name']}`** (default `{setting['default'] or 'none'}`)", setting["doc"])
-            for setting in self.tables["settings"]
-            if setting["section"] == section and setting["modelled"]
+            item(f"{names(row)} (default `{row['default'] or 'none'}`)", row["doc"])
+            for row in rows
+            if not row["alias_of"]
         )
 
     def ignored_settings(self):

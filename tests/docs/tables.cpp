@@ -10,6 +10,7 @@
 #include "sim/run/expect/type_check.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 
 namespace kafkasim::sim {
@@ -123,10 +124,15 @@ void write_metrics(JsonWriter& json) {
 
 void write_settings(JsonWriter& json) {
   json.key("settings").begin_array();
-  for (const KafkaSetting& setting : kafka_settings()) {
+  std::vector<KafkaSetting> settings{kafka_settings().begin(), kafka_settings().end()};
+  settings.insert(settings.end(), librdkafka_settings().begin(), librdkafka_settings().end());
+  for (const KafkaSetting& setting : settings) {
     begin_row(json, {{"section", section_name(setting.section)},
                      {"name", setting.name},
                      {"default", setting.fallback},
+                     {"alias_of", is_librdkafka(setting.section) && canonical_name(setting.name) != setting.name
+                                      ? canonical_name(setting.name)
+                                      : ""},
                      {"doc", setting_doc(setting.section, setting.name)}});
     json.key("modelled").boolean(is_modelled(setting.section, setting.name));
     json.end_object();

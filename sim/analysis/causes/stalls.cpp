@@ -164,6 +164,14 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
                                                 "abortTransaction()",
                                                 "sendOffsetsToTransaction()",
                                                 ""};
+  static constexpr std::string_view kLibrdkafkaCalls[] = {"produce()",
+                                                          "flush()",
+                                                          "commit()",
+                                                          "init_transactions()",
+                                                          "commit_transaction()",
+                                                          "abort_transaction()",
+                                                          "send_offsets_to_transaction()",
+                                                          ""};
   const Wait& call = analyzer.wait(root.wait);
   const HostFact& host_fact = analyzer.index.host_fact(call.host);
   const std::string client =
@@ -181,9 +189,12 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
                     .from = end - last.age,
                     .to = end};
     finding.explanation = explain_waits(analyzer, {{&root, finding.from, end}});
-    const std::string_view method = kCalls[static_cast<std::size_t>(call.limit)];
+    const std::string_view method =
+        (analyzer.index.uses_librdkafka(call.host) ? kLibrdkafkaCalls : kCalls)[static_cast<std::size_t>(call.limit)];
     finding.symptom = {method.empty() ? "finding.idle-in-transaction" : "finding.blocked",
                        {{"client", analyzer.index.name(call.host)}, {"call", method}}};
+    if (analyzer.index.uses_librdkafka(call.host) && static_cast<BlockingCall>(call.limit) == BlockingCall::send)
+      finding.symptom = {"finding.waits-for-queue", {{"client", analyzer.index.name(call.host)}}};
     if (method.empty()) finding.explanation.cause = Cause::application_stood_still;
     finding.stamp = stall_stamp(analyzer, finding.explanation, finding.from, end);
     finding.weight = finding.explanation.cause == Cause::client_not_running ? 0 : last.age >= kLongStall ? 87 : 55;

@@ -14,6 +14,7 @@
 #include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -100,6 +101,7 @@ class Placeholders {
   std::string topic_value(std::string_view placeholder) const {
     if (topic_ == nullptr) return "";
     if (placeholder == "t") return topic_->name;
+    if (placeholder == "max batch") return std::to_string(topic_->config.max_message_bytes);
     if (placeholder == "2p") return std::to_string(partitions() * 2);
     if (placeholder == "all") return std::to_string(partitions());
     if (placeholder == "10r") return std::to_string(topic_->config.retention / 1ms * 10);
@@ -107,7 +109,7 @@ class Placeholders {
     return "";
   }
   bool has_no_classic_settings() const {
-    const ConsumerConfig defaults;
+    const ConsumerConfig defaults = default_consumer_config(group_->prototype.config.client.kind);
     return std::all_of(group_->members.begin(), group_->members.end(), [&](const MemberSpec& member) {
       return member.config.session_timeout == defaults.session_timeout &&
              member.config.heartbeat_interval == defaults.heartbeat_interval &&
@@ -224,6 +226,24 @@ std::string pipeline_path(const std::string& set, const Scenario& scenario) {
   return set;
 }
 
+// The rows have Java's names, except for the settings that only librdkafka has. Returns the change with the name of the
+// client's library, or "" if that library has no such setting.
+std::string for_library(const std::string& set, const Scenario& scenario) {
+  constexpr std::string_view kConfig = ".config.";
+  const std::size_t config = set.find(kConfig), sign = set.find_first_of("=<>");
+  const ClientConfig* client = config < sign ? client_at(std::string_view{set}.substr(0, config), scenario) : nullptr;
+  if (client == nullptr) return set;
+  const std::size_t start = config + kConfig.size();
+  const std::string name = set.substr(start, sign - start);
+  const Section role = set.starts_with("producers.") ? Section::producer : Section::consumer;
+  if (find_setting(role, name) == nullptr)
+    return client->is_librdkafka() || !is_modelled(section_of(role, ClientKind::librdkafka), name) ? set : "";
+  if (!client->is_librdkafka()) return set;
+  if (name == "max.poll.records") return set.substr(0, config) + ".consume" + set.substr(sign);
+  if (!has_same_value_in_librdkafka(role, name)) return "";
+  return set.substr(0, start) + std::string{librdkafka_equivalent(role, name)} + set.substr(sign);
+}
+
 // Whether a row applies. A row with < or > does not apply if the setting is at or beyond the row's value already.
 enum class Applicability : std::uint8_t { none, already_set, change };
 
@@ -253,7 +273,7 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
   for (const FixRow& row : fix_rows()) {
     const Cause cause = finding.explanation.cause;
     if (cause == Cause::unknown || std::find(row.causes.begin(), row.causes.end(), cause) == row.causes.end()) continue;
-    std::string set = expand(row.set, placeholders);
+    std::string set = for_library(expand(row.set, placeholders), scenario);
     if (!follow_timeline(set, scenario)) continue;
     if (set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3) continue;
     const Applicability applicability = resolve_comparison(set, scenario);

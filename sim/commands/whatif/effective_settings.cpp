@@ -96,6 +96,11 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
     if (path == "topics." + topic.name + ".assignment") return assignment_text(topic.assignment);
   for (const Entry& entry : scenario.timeline)
     if (!entry.id.empty() && path.starts_with("timeline." + entry.id + ".")) return value_in(entry, path);
+  for (const ProducerSpec& producer : scenario.producers)
+    if (path == "producers." + producer.name.substr(0, producer.name.find('/')) + ".on.queue.full")
+      return producer.config.librdkafka.waits_for_room ? "wait" : "fail";
+  for (const GroupSpec& group : scenario.consumers)
+    if (path == "consumers." + group.name + ".consume") return std::to_string(group.prototype.config.max_poll_records);
   const std::size_t config = path.find(".config.");
   if (config == std::string_view::npos) return "";
   const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
@@ -111,6 +116,15 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
     for (const GroupSpec& group : scenario.consumers)
       if (group.name == client) return group_value(group, name, scenario);
   return "";
+}
+
+const ClientConfig* client_at(std::string_view owner, const Scenario& scenario) {
+  const std::string_view name = owner.substr(owner.find('.') + 1);
+  for (const ProducerSpec& producer : scenario.producers)
+    if (owner.starts_with("producers.") && matches_client(producer.name, name)) return &producer.config.client;
+  for (const GroupSpec& group : scenario.consumers)
+    if (owner.starts_with("consumers.") && group.name == name) return &group.prototype.config.client;
+  return nullptr;
 }
 
 }  // namespace kafkasim::sim

@@ -17,4 +17,7 @@ bool follow_timeline(std::string& set, const Scenario& scenario);
 /// A replica assignment as a scenario writes it: "[[1, 2], [2, 3]]".
 std::string assignment_text(const std::vector<std::vector<int>>& partitions);
 
+/// The settings of the producer or group that `owner` names, as in "producers.checkout". Null for other owners.
+const ClientConfig* client_at(std::string_view owner, const Scenario& scenario);
+
 }  // namespace kafkasim::sim

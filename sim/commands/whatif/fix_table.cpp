@@ -73,6 +73,18 @@ std::span<const FixRow> fix_rows() {
       {{record_too_large}, "producers.{p}.config.max.request.size>5242880"},
       {{record_too_large}, "topics.{t}.config.max.message.bytes>10485760"},
 
+      {{queue_full}, "producers.{p}.config.queue.buffering.max.messages>10000000"},
+      {{queue_full}, "producers.{p}.config.queue.buffering.max.kbytes>1048576"},
+      {{queue_full}, "producers.{p}.on.queue.full=wait"},
+      {{topic_missing}, "producers.{p}.config.topic.metadata.propagation.max.ms>300000"},
+      {{batch_not_split}, "producers.{p}.config.batch.size<{max batch}"},
+      {{batch_not_split}, "topics.{t}.config.max.message.bytes>1048588"},
+      {{retry_overtaken}, "producers.{p}.config.enable.idempotence=true"},
+      {{retry_overtaken, acked_implicitly}, "producers.{p}.config.max.in.flight.requests.per.connection=1"},
+      {{retry_overtaken}, "producers.{p}.config.retries=0"},
+      {{fatal_producer_error}, "topics.{t}.config.unclean.leader.election.enable=false"},
+      {{partitioners_differ}, "producers.{p}.config.partitioner=murmur2_random"},
+
       {{client_not_running, client_cut_off}, "producers.{p}.config.delivery.timeout.ms>120000"},
       {{key_missing}, "producers.{p}.key=sequence(1000)"},
       {{key_missing}, "topics.{t}.config.cleanup.policy=delete"},

@@ -25,6 +25,7 @@ namespace kafkasim::sim {
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
+///   {max batch}                 the topic's max.message.bytes
 ///   {unused} {calm}             a topic without a producer, and negligible disk stalls
 struct FixRow {
   std::array<Cause, 10> causes;  // the row applies to these; the unused elements are Cause::unknown

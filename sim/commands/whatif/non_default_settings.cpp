@@ -10,6 +10,7 @@
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -20,6 +21,16 @@ constexpr std::array<std::string_view, 3> kGuaranteeSettings = {"min.insync.repl
 
 bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   return std::find_first_of(a.begin(), a.end(), b.begin(), b.end()) != a.end();
+}
+
+// Some defaults of librdkafka follow from the other settings. These keep their values.
+ProducerConfig defaults_for(const ProducerConfig& config) {
+  ProducerConfig defaults = default_producer_config(config.client.kind);
+  if (!config.client.is_librdkafka()) return defaults;
+  defaults.enable_idempotence = config.enable_idempotence;  // off by default, which is a weaker guarantee
+  defaults.transactional_id = config.transactional_id;
+  finalize_librdkafka(defaults);
+  return defaults;
 }
 
 class NonDefaultSettings {
@@ -40,10 +51,11 @@ class NonDefaultSettings {
     for (const ProducerSpec& producer : scenario_.producers)
       if (producer.pipeline.empty() && share_a_topic(producer.topics, topics))
         add("producers." + producer.name.substr(0, producer.name.find('/')), setting_values(producer.config),
-            setting_values(ProducerConfig{}));
+            setting_values(defaults_for(producer.config)));
     for (const GroupSpec& group : scenario_.consumers)
       if (group.name == symptom.client && group.prototype.pipeline.name.empty())
-        add("consumers." + group.name, setting_values(group.prototype.config), setting_values(ConsumerConfig{}));
+        add("consumers." + group.name, setting_values(group.prototype.config),
+            setting_values(default_consumer_config(group.prototype.config.client.kind)));
     for (const TopicSpec& topic : scenario_.topics)
       if (topics_.contains(topic.name))
         add("topics." + topic.name, setting_values(topic.config), setting_values(TopicConfig{}));
@@ -72,9 +84,9 @@ class NonDefaultSettings {
   std::vector<ConfigChange> changes_;
 };
 
-Section section_of(std::string_view path) {
-  if (path.starts_with("producers.")) return Section::producer;
-  if (path.starts_with("consumers.")) return Section::consumer;
+Section section_at(std::string_view path, const Scenario& scenario) {
+  if (const ClientConfig* client = client_at(path.substr(0, path.find(".config.")), scenario))
+    return section_of(path.starts_with("producers.") ? Section::producer : Section::consumer, client->kind);
   return path.starts_with("topics.") ? Section::topic : Section::broker;
 }
 
@@ -96,7 +108,7 @@ Explanation cause_of_setting(const Remedy& remedy, const Scenario& scenario) {
                         {"owner", dot == std::string::npos ? owner : owner.substr(dot + 1)},
                         {"value", effective_value(path, scenario)},
                         {"default", set.substr(sign + 1)},
-                        {"meaning", setting_doc(section_of(path), name)}}}}};
+                        {"meaning", setting_doc(section_at(path, scenario), name)}}}}};
 }
 
 }  // namespace kafkasim::sim

@@ -82,7 +82,9 @@ bool noticeably_more(std::int64_t amount_before, std::int64_t amount_after) {
 std::int64_t growth_of(const std::string& set, const Scenario& scenario) {
   const std::string_view path = std::string_view{set}.substr(0, set.find('='));
   if (path == "cluster.disk.capacity") return 10;
-  if (!path.ends_with(".ms") && !path.ends_with(".buffer.memory")) return 0;
+  if (!path.ends_with(".ms") && !path.ends_with(".buffer.memory") &&
+      path.find(".queue.buffering.max.") == std::string_view::npos)
+    return 0;
   const std::string before = effective_value(path, scenario), after = set.substr(path.size() + 1);
   if (!is_count(before) || !is_count(after) || std::stoll(before) <= 0) return 0;
   return std::stoll(after) / std::stoll(before);

@@ -305,7 +305,8 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
         {SymptomKind::outage, SymptomKind::pause, SymptomKind::errors, SymptomKind::lag, SymptomKind::blocked}, kLong);
   if (!found) found = failed_expectation(result, client, false);
   if (!found)
-    found = notable(result, client, {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed}, 75);
+    found = notable(result, client,
+                    {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed, SymptomKind::split}, 75);
   if (!found)
     found =
         measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});

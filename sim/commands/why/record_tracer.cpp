@@ -16,6 +16,10 @@ namespace {
 
 std::string name_of(const World& world, HostIndex host_index) { return world.hosts[host_index].name; }
 
+ClientKind library_of(const World& world, HostIndex producer) {
+  return world.scenario().producers[View{world}.producer_driver(producer)->spec].config.client.kind;
+}
+
 // The position of a record in a batch that consists of `runs`. Returns nothing if the batch does not contain it.
 std::optional<std::int64_t> position_in_batch(const RecordRuns& runs, std::int64_t index) {
   std::int64_t before = 0;
@@ -78,17 +82,19 @@ void RecordTracer::on(const World&, HostIndex, const BatchError& note) {
     add({note.retried ? "journey.retriable-error" : "journey.error", {{"error", name(note.error)}}});
 }
 
-void RecordTracer::on(const World&, HostIndex, const BatchFailed& note) {
+void RecordTracer::on(const World& world, HostIndex host_index, const BatchFailed& note) {
   if (!is_traced_batch(note.payload)) return;
   const auto records_to_check = static_cast<std::int32_t>(delta_ + 1);
   note.each_outcome(records_to_check, [&](std::int32_t first, std::int32_t count, ErrorCode error) {
-    if (first <= delta_ && delta_ < first + count) add({"journey.failed", {{"exception", exception_name(error)}}});
+    if (first <= delta_ && delta_ < first + count)
+      add({"journey.failed", {{"exception", reported_name(library_of(world, host_index), error)}}});
   });
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const RecordsRejected& note) {
   if (name_of(world, host_index) == record_.producer && position_in_batch({note.run}, record_.index))
-    add({"journey.threw", {{"exception", exception_name(note.error)}}});
+    add({library_of(world, host_index) == ClientKind::java ? "journey.threw" : "journey.failed",
+         {{"exception", reported_name(library_of(world, host_index), note.error)}}});
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const LogAppended& note) {

@@ -80,6 +80,7 @@ std::span<const Template> finding_templates() {
       {"finding.pause", "group {group} does not consume {part:partition} for {part?|up to }{time}"},
       {"finding.long-rebalance", "the rebalance of group {group} takes {time}"},
       {"finding.blocked", "{client} {client?blocks|block} in {call} for {time}"},
+      {"finding.waits-for-queue", "{client} {client?gets|get} _QUEUE_FULL and {client?waits|wait} for room for {time}"},
       {"finding.idle-in-transaction", "{client} is idle inside a transaction for {time}"},
       {"finding.produce-median", "over the whole run, the median produce latency of {client} is {time}"},
       {"finding.produce-p99", "over the whole run, the p99 produce latency of {client} is {time}"},

@@ -26,10 +26,21 @@ Message setting_fact(const std::string& name, const std::string& value) {
   return {"drill.setup.setting", {{"name", name}, {"value", value}}};
 }
 
+template <class Config>
+SettingValues default_values(const Config& config) {
+  if constexpr (std::is_same_v<Config, ProducerConfig>)
+    return setting_values(default_producer_config(config.client.kind));
+  if constexpr (std::is_same_v<Config, ConsumerConfig>)
+    return setting_values(default_consumer_config(config.client.kind));
+  return setting_values(Config{});
+}
+
 // Settings that differ from their default, and defaults that matter: acks, and those that the file mentions anywhere.
 template <class Config>
 void add_settings(const Config& config, std::string_view source, std::vector<Message>& facts) {
-  static const SettingValues kDefaults = setting_values(Config{});
+  const SettingValues defaults = default_values(config);
+  if constexpr (requires { config.client; })
+    if (config.client.is_librdkafka()) facts.push_back(setting_fact("client", "librdkafka"));
   const auto is_mentioned = [source](const std::string& name) {
     // A mention of request.timeout.ms or min.insync.replicas means the client's or the topic's setting.
     if (std::is_same_v<Config, BrokerConfig> && other_section(Section::broker, name)) return false;
@@ -38,7 +49,7 @@ void add_settings(const Config& config, std::string_view source, std::vector<Mes
     return false;
   };
   for (const auto& setting : setting_values(config))
-    if (std::find(kDefaults.begin(), kDefaults.end(), setting) == kDefaults.end() || setting.first == "acks" ||
+    if (std::find(defaults.begin(), defaults.end(), setting) == defaults.end() || setting.first == "acks" ||
         is_mentioned(setting.first))
       facts.push_back(setting_fact(setting.first, setting.second));
 }

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -55,8 +56,19 @@ const Node* at_path(const Node& node, std::string_view path) {
   return nullptr;
 }
 
+// The library of a client's map, which may be null.
+ClientKind library_of(const Node* client) {
+  const Node* library = client == nullptr ? nullptr : client->find("client");
+  return library != nullptr && library->text == "librdkafka" ? ClientKind::librdkafka : ClientKind::java;
+}
+
+// The map of the client or topic that a path such as "producers.p.config.acks" belongs to.
+const Node* owner_of(const Node& tree, std::string_view path) {
+  return at_path(tree, path.substr(0, path.find('.', path.find('.') + 1)));
+}
+
 // Returns the value that applies if the file does not set `path`. The name of a client or topic in it may be `*`.
-std::optional<std::string> default_value(const std::string& path) {
+std::optional<std::string> default_value(const std::string& path, ClientKind kind) {
   const std::string_view section = std::string_view{path}.substr(0, path.find('.'));
   if (const std::size_t at = path.find("config."); at != std::string::npos) {
     const bool of_producer = section == "producers" || path.find(".producer.config.") != std::string::npos;
@@ -64,7 +76,8 @@ std::optional<std::string> default_value(const std::string& path) {
                           : section == "consumers" || section == "pipelines" ? Section::consumer
                           : section == "topics"                              ? Section::topic
                                                                              : Section::broker;
-    const KafkaSetting* setting = find_setting(owner, std::string_view{path}.substr(at + 7));
+    const KafkaSetting* setting =
+        find_setting(kind == ClientKind::java ? owner : section_of(owner, kind), std::string_view{path}.substr(at + 7));
     if (setting == nullptr || setting->fallback.empty()) return std::nullopt;
     return std::string{setting->fallback};
   }
@@ -195,7 +208,8 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
     for (const Node& tree : trees) {
       const Node* node = at_path(tree, path);
       if (node == nullptr) node = at_path(tree, group_level_path(path));
-      values.push_back(node == nullptr ? default_value(group_level_path(path)) : value_text(*node));
+      values.push_back(node == nullptr ? default_value(group_level_path(path), library_of(owner_of(tree, path)))
+                                       : value_text(*node));
     }
     table.row(path, values);
   }
@@ -217,7 +231,9 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
       if (node != nullptr)
         values.push_back(value_text(*node));
       else
-        values.push_back(goes_with(client.value, path) ? default_value(section + ".*." + path) : std::nullopt);
+        values.push_back(goes_with(client.value, path)
+                             ? default_value(section + ".*." + path, library_of(&client.value))
+                             : std::nullopt);
     }
     table.row(path, values);
   }

@@ -270,6 +270,11 @@ std::string_view java_equivalent(Section role, std::string_view librdkafka_setti
   return {};
 }
 
+bool has_same_value_in_librdkafka(Section role, std::string_view java_setting) {
+  const ModelledProperty* property = find_modelled(role, librdkafka_equivalent(role, java_setting));
+  return property != nullptr && property->shares == Shares::member && property->java == java_setting;
+}
+
 std::string_view librdkafka_setting_doc(Section role, std::string_view name) {
   const ModelledProperty* property = find_modelled(role, name);
   if (property == nullptr) return {};

@@ -27,6 +27,9 @@ std::string_view canonical_name(std::string_view librdkafka_setting);
 std::string_view librdkafka_equivalent(Section role, std::string_view java_setting);
 std::string_view java_equivalent(Section role, std::string_view librdkafka_setting);
 
+/// Whether librdkafka's equivalent of a Java setting is modelled and takes the same values.
+bool has_same_value_in_librdkafka(Section role, std::string_view java_setting);
+
 /// The implementations of setting_doc(), apply_setting() and setting_values() for librdkafka.
 std::string_view librdkafka_setting_doc(Section role, std::string_view name);
 std::string apply_librdkafka_setting(ProducerConfig& config, std::string_view name, std::string_view text);

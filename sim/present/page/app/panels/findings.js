@@ -4,7 +4,7 @@ import { isInstanceOf } from "../model/state.js";
 import { pluralize, formatDuration, sentence, keepUnitsAttached } from "../model/text.js";
 
 /** The kinds of problems, the most serious first. */
-const HARMS = ["lost", "failed", "removed", "passed over", "skipped", "reordered", "uncertain", "duplicated", "outage", "pause", "lag", "latency", "errors", "retained"];
+const HARMS = ["lost", "failed", "removed", "passed over", "skipped", "reordered", "uncertain", "duplicated", "outage", "pause", "lag", "latency", "errors", "retained", "split"];
 /** These problems last for a period. The others affect records, and their result remains. */
 const LASTING = new Set(["outage", "pause", "lag", "latency", "errors", "retained"]);
 

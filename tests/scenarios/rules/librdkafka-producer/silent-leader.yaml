@@ -1,0 +1,16 @@
+# L-14.
+name: a leader that does not respond is left after socket.timeout.ms
+duration: 90s
+topics: { t: { assignment: [[1, 2, 3]] } }
+producers: { p: { topic: t, client: librdkafka, rate: 100/s } }
+timeline:
+  - { at: 5s, power_off: broker 1 }
+variants:
+  default: {}
+  idempotent: { producers.p.config.enable.idempotence: true }
+  shorter: { producers.p.config.socket.timeout.ms: 15000 }
+expect:
+  - acked(p) == 9000
+  - default: gap(p) in 60s..62s
+  - idempotent: [gap(p) in 60s..62s, duplicated(p) == 0, reordered(p) == 0]
+  - shorter: gap(p) in 15s..17s
