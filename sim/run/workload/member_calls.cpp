@@ -1,6 +1,7 @@
 // Calls that the timeline makes on a member: poll, commit, seek, pause, subscribe.
 #include <algorithm>
 
+#include "core/client/consumer/librdkafka/errors.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
@@ -18,6 +19,12 @@ constexpr std::string_view kIllegalState = "IllegalStateException";
 
 core::Consumer& consumer_of(World& world, const ConsumerDriver& driver) {
   return std::get<core::Consumer>(world.hosts[driver.host].program);
+}
+
+// What a call for a partition that is not assigned throws.
+std::string_view not_assigned(World& world, const ConsumerDriver& driver) {
+  const bool librdkafka = consumer_of(world, driver).config().client.is_librdkafka();
+  return librdkafka ? core::consumer::librdkafka_error::kUnknownPartition : kIllegalState;
 }
 
 template <class Call>
@@ -95,14 +102,14 @@ void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
       if (call.to == SeekTarget::To::end) assigned = assigned && consumer.seek_to(tp, OffsetSpec::latest);
     }
   });
-  goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
+  goes_on(world, driver, assigned ? std::string_view{} : not_assigned(world, driver));
 }
 
 void pause_call(World& world, ConsumerDriver& driver, const verbs::FlowControl& call, bool paused) {
   bool assigned = true;
   for (const TopicPartition tp : seeked(world, driver, call.partitions))
     assigned = consumer_of(world, driver).pause(tp, paused) && assigned;
-  goes_on(world, driver, assigned ? std::string_view{} : kIllegalState);
+  goes_on(world, driver, assigned ? std::string_view{} : not_assigned(world, driver));
 }
 
 void subscribe_call(World& world, ConsumerDriver& driver, const verbs::Subscribe& call) {
