@@ -173,6 +173,11 @@ constexpr std::string_view kExceptions[] = {
     "WakeupException",
 };
 
+// The errors of librdkafka's consumer that ErrorCode lacks. The list must stay sorted.
+constexpr std::string_view kLibrdkafkaConsumerErrors[] = {"_ASSIGNMENT_LOST",   "_AUTO_OFFSET_RESET", "_LOG_TRUNCATION",
+                                                          "_MAX_POLL_EXCEEDED", "_NO_OFFSET",         "_UNKNOWN_GROUP",
+                                                          "_WAIT_COORD"};
+
 // The error codes of Kafka 4.3's protocol, modelled or not. The list must stay sorted.
 constexpr std::string_view kProtocolErrors[] = {
     "BROKER_ID_NOT_REGISTERED",
@@ -320,7 +325,8 @@ bool sorted_contains(const std::string_view (&names)[N], std::string_view name) 
 
 bool is_exception(std::string_view name) {
   ErrorCode code{};  // librdkafka reports errors by their names
-  return sorted_contains(kExceptions, name) || (parse_error_code(name, code) && librdkafka_name(code) == name);
+  return sorted_contains(kExceptions, name) || sorted_contains(kLibrdkafkaConsumerErrors, name) ||
+         (parse_error_code(name, code) && librdkafka_name(code) == name);
 }
 std::vector<std::string> exception_names() { return {std::begin(kExceptions), std::end(kExceptions)}; }
 

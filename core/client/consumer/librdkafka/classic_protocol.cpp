@@ -74,7 +74,7 @@ void Consumer::Librdkafka::join(Consumer& self, Turn& turn) {
     joined_partitions_ = partition_counts(self.metadata_, self.topics_);
   if (next.change) return queue_callback(self, std::move(*next.change));
   if (next.thrown.error == ErrorCode::FENCED_INSTANCE_ID) return fail(self, next.thrown.error, turn);
-  if (next.thrown) errors_.push_back({next.thrown.error, name(next.thrown.error)});
+  if (next.thrown) errors_.push_back({next.thrown.error, librdkafka_name(next.thrown.error)});
   if (was_joining && self.member_.step() == JoinStep::none) next_pass_ = Instant::min();  // the next attempt
 }
 

@@ -25,7 +25,7 @@ bool means_lost_coordinator(ErrorCode error) {
 
 Thrown outcome_of(ErrorCode error) {
   if (error == ErrorCode::NONE) return {};
-  return {error, error == ErrorCode::NETWORK_EXCEPTION ? errors::kTransport : name(error)};
+  return {error, error == ErrorCode::NETWORK_EXCEPTION ? errors::kTransport : librdkafka_name(error)};
 }
 
 }  // namespace
