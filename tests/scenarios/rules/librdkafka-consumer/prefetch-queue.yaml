@@ -8,9 +8,9 @@ topics:
   t: { assignment: [[1]], preload: { records: 5000, batch: 100 } }
   __consumer_offsets: { assignment: [[2]] }
 consumers:
-  ahead: { client: librdkafka, assign: [t-0], consume: 5000, process: manual, start: 0s, config: &small { auto.offset.reset: earliest, max.partition.fetch.bytes: 1 } }
+  ahead: { client: librdkafka, assign: [t-0], consume: 5000, process: manual, start: 0s, config: { auto.offset.reset: earliest, max.partition.fetch.bytes: 1 } }
   limited: { client: librdkafka, assign: [t-0], consume: 5000, process: manual, start: 0s, config: { auto.offset.reset: earliest, max.partition.fetch.bytes: 1, queued.min.messages: 250 } }
-  paused: { client: librdkafka, assign: [t-0], consume: 5000, process: manual, start: 0s, config: *small }
+  paused: { client: librdkafka, assign: [t-0], consume: 5000, process: manual, start: 0s, config: { auto.offset.reset: earliest, max.partition.fetch.bytes: 1 } }
 timeline:
   - { at: 5s, crash: broker 1 }
   - { at: 6s, pause: paused/1 }
