@@ -22,7 +22,7 @@ timeline:
   - { id: join3, at: 30s..35s, join: m }
   - wait: 14s
 expect:
-  - moved(m, 2) == 2
+  - moved(m, 4) == 2
   - callbacks(m/1, revoked) == 2  # at the second and the third join
   - callbacks(m/2, revoked) == 1
   - count(assignment(m/3)) == 2

@@ -21,7 +21,7 @@ expect:
   - elapsed(grow, count(assignment(m/2)) in [4, 5]) < 5.4s
   - callbacks(m/1, revoked) unchanged after grow
   - callbacks(m/2, revoked) unchanged after grow
-  - reason(m, 2) == metadata
-  - moved(m, 2) == 0  # the new partitions had no owner
+  - reason(m, 4) == metadata
+  - moved(m, 4) == 0  # the new partitions had no owner
   - member_epoch(m/1) == 4
   - member_epoch(m/2) == 4

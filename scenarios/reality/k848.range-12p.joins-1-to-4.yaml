@@ -18,7 +18,7 @@ timeline:
   - wait: 14s
   - expect:
       - group_epoch(m) == 3
-      - moved(m, 1) == 6
+      - moved(m, 3) == 6
       - callbacks(m/1, revoked) == 1
       - assignment(m/1) in [[t-0, t-1, t-2, t-3, t-4, t-5], [t-6, t-7, t-8, t-9, t-10, t-11]]
       - assignment(m/2) in [[t-0, t-1, t-2, t-3, t-4, t-5], [t-6, t-7, t-8, t-9, t-10, t-11]]
@@ -26,7 +26,7 @@ timeline:
   - wait: 14s
   - expect:
       - group_epoch(m) == 4
-      - moved(m, 2) in [4, 6]  # by the position of the new member id
+      - moved(m, 4) in [4, 6]  # by the position of the new member id
       - assignment(m/3) in [[t-0, t-1, t-2, t-3], [t-4, t-5, t-6, t-7], [t-8, t-9, t-10, t-11]]
   - { id: join4, at: 60s..65s, join: m }
   - wait: 14s
@@ -47,7 +47,7 @@ expect:
       - elapsed(join4, count(assignment(m/4)) == 3) between 10s and 10.9s
   - rebalance_pause(m) < 5.3s
   - group_epoch(m) == 5
-  - moved(m, 3) in [4, 6]
+  - moved(m, 5) in [4, 6]
   - assignment(m/1) in [[t-0, t-1, t-2], [t-3, t-4, t-5], [t-6, t-7, t-8], [t-9, t-10, t-11]]
   - assignment(m/2) in [[t-0, t-1, t-2], [t-3, t-4, t-5], [t-6, t-7, t-8], [t-9, t-10, t-11]]
   - assignment(m/3) in [[t-0, t-1, t-2], [t-3, t-4, t-5], [t-6, t-7, t-8], [t-9, t-10, t-11]]

@@ -32,9 +32,9 @@ expect:
   - elapsed(close, count(assignment(m/3)) == 4) < 10.8s
   - elapsed(close, count(assignment(m/4)) == 4) < 10.8s
   - rebalance_pause(m) < 5.4s after close
-  - reason(m, 4) == leave
+  - reason(m, 6) == leave
   - group_epoch(m) == 6
-  - moved(m, 4) in [4, 6]  # by the position of the member id
+  - moved(m, 6) in [4, 6]  # by the position of the member id
   - assignment(m/1) in [[t-0, t-1, t-2, t-3], [t-4, t-5, t-6, t-7], [t-8, t-9, t-10, t-11]]
   - assignment(m/3) in [[t-0, t-1, t-2, t-3], [t-4, t-5, t-6, t-7], [t-8, t-9, t-10, t-11]]
   - assignment(m/4) in [[t-0, t-1, t-2, t-3], [t-4, t-5, t-6, t-7], [t-8, t-9, t-10, t-11]]

@@ -14,7 +14,10 @@ producers:
 consumers:
   m: { topics: [t6], members: { 1: { start: 0s }, 2: { start: 8s..13s } }, poll.every: 100ms, commit: none, config: { group.protocol: consumer, auto.offset.reset: earliest, max.poll.interval.ms: 8000 } }
 timeline:
-  - { id: asleep, at: 30s..35s, sleep: m/2, for: 15s }
+  # As in the recordings, m/1 must send a heartbeat between the leave and the rejoin. The sleep therefore begins soon
+  # after a heartbeat of m/2, which then leaves at least 5 s before it rejoins.
+  - { id: assigned, wait: count(assignment(m/2)) == 3 }
+  - { id: asleep, after: assigned, delay: 15.4s..16.8s, sleep: m/2, for: 15s }
   - { after: asleep, delay: 7.5s, id: late, note: the limit is near }
   - { id: woken, after: late, commit: m/2, gets: CommitFailedException }  # runs when the sleep ends
   - id: lost

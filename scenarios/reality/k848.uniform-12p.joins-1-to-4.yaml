@@ -24,7 +24,7 @@ timeline:
       - group_epoch(m) == 3
       - member_epoch(m/1) == 3
       - member_epoch(m/2) == 3
-      - moved(m, 1) == 6
+      - moved(m, 3) == 6
       - callbacks(m/1, revoked) == 1
       - callbacks(m/1, assigned) == 2  # the second one has no partitions
       - count(assignment(m/2)) == 6
@@ -32,7 +32,7 @@ timeline:
   - wait: 14s
   - expect:
       - group_epoch(m) == 4
-      - moved(m, 2) == 4
+      - moved(m, 4) == 4
       - callbacks(m/1, revoked) == 2
       - callbacks(m/2, revoked) == 1
       - count(assignment(m/3)) == 4
@@ -54,7 +54,7 @@ expect:
       - elapsed(join4, count(assignment(m/4)) == 3) between 10s and 11s
   - rebalance_pause(m) < 5.3s
   - group_epoch(m) == 5
-  - moved(m, 3) == 3
+  - moved(m, 5) == 3
   - count(assignment(m/1)) == 3
   - count(assignment(m/2)) == 3
   - count(assignment(m/3)) == 3

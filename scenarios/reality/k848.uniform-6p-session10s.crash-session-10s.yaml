@@ -34,7 +34,7 @@ expect:
   - rebalance_pause(m) between 4.9s and 15.5s after kill
   - callbacks(m/1, revoked) unchanged after kill
   - callbacks(m/2, revoked) unchanged after kill
-  - moved(m, 3) == 2
-  - reason(m, 3) == expired
+  - moved(m, 5) == 2
+  - reason(m, 5) == expired
   - group_epoch(m) == 5
   - skipped(m) == 0

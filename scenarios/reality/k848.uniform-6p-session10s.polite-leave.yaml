@@ -22,21 +22,20 @@ timeline:
       - group_epoch(m) == 5
       - state(m) == Stable
   - { id: close, at: 50s..55s, leave: m/2 }
-  - wait: 16s
+  - wait: 5.3s
+  - expect: ["count(assignment(m/1)) == 2", "count(assignment(m/3)) == 2", "count(assignment(m/4)) == 2"]
+  - wait: 10.7s
 expect:
   - callbacks(m/2, revoked) in [2, 3]  # close() is the last one
   - elapsed(close, group_epoch(m) == 6) < 0.4s
   - elapsed(close, state(m) == Assigning) < 0.4s
   - elapsed(close, state(m) == Reconciling) < 5.3s
-  - elapsed(close, count(assignment(m/1)) == 2) < 5.3s
-  - elapsed(close, count(assignment(m/3)) == 2) < 5.3s
-  - elapsed(close, count(assignment(m/4)) == 2) < 5.3s
   - callbacks(m/1, revoked) unchanged after close
   - callbacks(m/3, revoked) unchanged after close
   - callbacks(m/4, revoked) unchanged after close
   - rebalance_pause(m) < 5.4s after close
-  - reason(m, 4) == leave
+  - reason(m, 6) == leave
   - group_epoch(m) == 6
-  - moved(m, 4) in [1, 2]
+  - moved(m, 6) in [1, 2]
   - skipped(m) == 0
   - redelivered(m) == 0

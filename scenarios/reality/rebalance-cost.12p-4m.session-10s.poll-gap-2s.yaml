@@ -27,9 +27,9 @@ expect:
   - kip848: rebalance_pause(m) between 4.9s and 17.6s after kill
   - range: rebalance_pause(m) < 7.5s after join
   - coop: rebalance_pause(m) between 2.75s and 7.6s after join
-  - coop: paused_partition_seconds(m) between 8.3 and 22.8 after join
+  - coop: paused_partition_seconds(m) between 8.3s and 22.8s after join
   - kip848: rebalance_pause(m) < 12.5s after join  # recorded: up to 10.69 s
-  - kip848: paused_partition_seconds(m) < 37.5 after join
+  - kip848: paused_partition_seconds(m) < 37.5s after join
   - coop: redelivered(m) between 50 and 450 after join
   - skipped(m) == 0
   - range: redelivered(m) == 0 after join

@@ -25,14 +25,14 @@ expect:
   - range: rebalance_pause(m) between 41.8s and 48.7s after kill
   - coop: rebalance_pause(m) between 41.8s and 48.7s after kill
   - kip848: rebalance_pause(m) between 39.9s and 50.9s after kill
-  - range: paused_partition_seconds(m) between 125 and 216 after kill
-  - coop: paused_partition_seconds(m) between 133 and 157 after kill
-  - kip848: paused_partition_seconds(m) between 119 and 169 after kill
-  - range: paused_partition_seconds(m) between 0.2 and 39 after join
+  - range: paused_partition_seconds(m) between 125s and 216s after kill
+  - coop: paused_partition_seconds(m) between 133s and 157s after kill
+  - kip848: paused_partition_seconds(m) between 119s and 169s after kill
+  - range: paused_partition_seconds(m) between 0.2s and 39s after join
   - range: rebalance_pause(m) < 3.4s after join
-  - coop: paused_partition_seconds(m) between 8.3 and 10.8 after join
+  - coop: paused_partition_seconds(m) between 8.3s and 10.8s after join
   - coop: rebalance_pause(m) between 2.75s and 3.6s after join
-  - kip848: paused_partition_seconds(m) < 15.9 after join
+  - kip848: paused_partition_seconds(m) < 15.9s after join
   - kip848: rebalance_pause(m) < 5.3s after join
   - coop: redelivered(m) < 170 after join
   - range: generation(m) == 3  # one round for each change

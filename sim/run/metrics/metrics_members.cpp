@@ -93,6 +93,29 @@ Value group_gap_within(const Asked& asked, Instant from, Instant to) {
   });
 }
 
+Value member_delivered(const Asked& asked) {
+  const Host* host = asked.view.find(asked.subject.member);
+  std::int64_t records = 0;
+  for (const Delivery& one : of_group(asked).deliveries)
+    if (host != nullptr && one.member == host->index) records += one.count;
+  return Value::integer(records);
+}
+
+Value member_gap_within(const Asked& asked, Instant from, Instant to) {
+  const Host* host = asked.view.find(asked.subject.member);
+  Duration longest{};
+  Instant previous = kNever;
+  for (const Delivery& one : of_group(asked).deliveries) {
+    if (host == nullptr || one.member != host->index) continue;
+    if (previous != kNever) longest = std::max(longest, std::min(one.at, to) - std::max(previous, from));
+    previous = one.at;
+  }
+  if (previous == kNever) return Value::none();
+  return Value::duration(std::max(longest, std::min(asked.view.now(), to) - std::max(previous, from)));
+}
+
+Value member_gap(const Asked& asked) { return member_gap_within(asked, kStart, asked.view.now()); }
+
 Value group_throughput(const Asked& asked) {
   const GroupHistory& group = of_group(asked);
   return per_second(group.delivered, group.reads_since, group.last_delivery);
@@ -202,6 +225,13 @@ constexpr Name kMembersNames[] = {
      "the group's position. For a topic, the value is the maximum over its partitions. With a time scope, gaps "
      "shorter than 1 s are ignored.",
      group_gap, nullptr, Past::none, group_gap_within},
+    {"gap", "M", Measure::statistic, Dimension::duration, domain::consumers,
+     "The longest time after the member's first record in which poll() returned no record to it, whether or not "
+     "records were available. It is `none` before the first record.",
+     member_gap, nullptr, Past::deliveries, member_gap_within},
+    {"delivered", "M", Measure::counter, Dimension::count, domain::consumers,
+     "The number of records that poll() returned to the member, including redeliveries.", member_delivered, nullptr,
+     Past::deliveries},
     {"throughput", "G", Measure::statistic, Dimension::rate, domain::consumers,
      "The number of records that poll() returned per second, from the group's first assignment to its last "
      "delivery. It is `none` if no record was delivered.",

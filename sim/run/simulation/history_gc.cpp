@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -58,9 +60,18 @@ LeastOffsets named_in_messages(const World& world) {
   return named;
 }
 
-bool reads(const World& world, const GroupSpec& group, TopicPartition tp) {
+// The topics that a `subscribe` of the timeline names, for any group.
+std::set<std::string> subscribed_later(const Scenario& scenario) {
+  std::set<std::string> topics;
+  for (const Entry& entry : scenario.timeline)
+    if (const auto* call = entry.get_if<verbs::Subscribe>()) topics.insert(call->topics.begin(), call->topics.end());
+  return topics;
+}
+
+bool reads(const World& world, const GroupSpec& group, TopicPartition tp, const std::set<std::string>& later_topics) {
   const std::string& topic = world.plan->names->topic(tp.topic);
-  return std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end() ||
+  return later_topics.contains(topic) ||
+         std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end() ||
          std::any_of(group.assign.begin(), group.assign.end(),
                      [&](const AssignedPartition& one) { return one.topic == topic && one.partition == tp.partition; });
 }
@@ -99,7 +110,8 @@ std::set<PayloadId> under_way(const World& world) {
 
 // Where the slowest reader is or could begin again: where its group has committed, or the start of the log (none). None
 // also while one is being told where to begin.
-std::optional<Offset> behind_readers(const World& world, TopicPartition tp, Offset bound) {
+std::optional<Offset> behind_readers(const World& world, TopicPartition tp, Offset bound,
+                                     const std::set<std::string>& later_topics) {
   for (const Host& host : world.hosts) {
     const core::Consumer* consumer = host.consumer();
     if (consumer == nullptr) continue;
@@ -107,7 +119,7 @@ std::optional<Offset> behind_readers(const World& world, TopicPartition tp, Offs
     if (consumer->position(tp).known()) bound = std::min(bound, consumer->position(tp));
   }
   for (const GroupSpec& group : world.scenario().consumers) {
-    if (!reads(world, group, tp)) continue;
+    if (!reads(world, group, tp, later_topics)) continue;
     const Reach begins = may_begin(world.scenario(), group);
     if (begins == Reach::at_start) return std::nullopt;
     const auto& committed = world.history.group(group.name)->committed;
@@ -194,9 +206,10 @@ class Retirement {
   /// Below it no replica has anything. Unknown while one is down.
   Offset gone() const { return logs_.size() < replicas_.size() ? Offset{} : start_; }
 
-  void run(const LeastOffsets& named, std::optional<Unanswered>& unanswered) {
+  void run(const LeastOffsets& named, const std::set<std::string>& later_topics,
+           std::optional<Unanswered>& unanswered) {
     if (logs_.size() < replicas_.size()) return;
-    std::optional<Offset> upto = behind_readers(world_, tp_, stored_);
+    std::optional<Offset> upto = behind_readers(world_, tp_, stored_, later_topics);
     if (!upto) return;
     if (const auto at = named.find(tp_); at != named.end()) *upto = std::min(*upto, at->second);
     if (*upto < world_.history.retired(tp_).end() + kWorthIt) return;
@@ -257,6 +270,7 @@ void retire_verified(World& world) {
   if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
   const LeastOffsets named = named_in_messages(world);
   std::optional<Unanswered> unanswered;  // asked for seldom
+  const std::set<std::string> later_topics = subscribed_later(world.scenario());
   LeastOffsets gone;
   for (const auto& [tp, registration] : View{world}.metadata().partitions) {
     const Catalogue& names = *world.plan->names;
@@ -267,7 +281,7 @@ void retire_verified(World& world) {
       continue;
     }
     lower(gone, tp, partition.gone());
-    partition.run(named, unanswered);
+    partition.run(named, later_topics, unanswered);
   }
   const auto& producers = world.history.producers();
   const bool removed = std::any_of(producers.begin(), producers.end(),

@@ -6,9 +6,9 @@ consumers:
   g:
     topics: [t]
     start: 0s
-    config: { group.protocol: consumer, auto.commit.interval.ms: 600000, request.timeout.ms: 3000 }
+    config: { group.protocol: consumer, auto.commit.interval.ms: 600000 }
 timeline:
-  - { at: 7s, drop: OffsetCommit request, from: g/1, count: 2 }
+  - { at: 7s, drop: OffsetCommit request, from: g/1, for: 9s }
   - { id: joined, at: 8s, join: g }
   - { at: 15s, expect: "callbacks(g/1, revoked) == 0" }
 duration: 30s

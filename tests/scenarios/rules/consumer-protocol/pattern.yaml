@@ -6,9 +6,9 @@ topics:
 consumers:
   g: { pattern: "logs-.*", start: 0s, config: { group.protocol: consumer } }
 timeline:
-  - { at: 1s, expect: ["members(g) == 1", "count(assignment(g/1)) == 0"] }
   - { at: 6s, expect: "assignment(g/1) == [logs-a-0, logs-a-1]" }
   - { at: 20s, create_topic: logs-b, partitions: 1 }
   - { at: 35s, expect: "assignment(g/1) == [logs-a-0, logs-a-1, logs-b-0]" }
 expect:
+  - first(member_epoch(g/1)) == 1
   - callbacks(g/1, revoked) == 0
