@@ -14,7 +14,9 @@ producers:
 consumers:
   m: { topics: [t2], members: { 1: { on.revoked: 12s, on.lost: 0s } }, poll.every: 100ms, config: { group.protocol: consumer, max.poll.interval.ms: 8000 } }
 timeline:
-  - { id: join2, at: 20s..25s, join: m }
+  # As in the recordings, m/2 must send a heartbeat in the 4 s between the removal of m/1 and its rejoin. That excludes
+  # a join 2 to 3 s before a heartbeat of m/1.
+  - { id: join2, at: 23.3s..26.7s, join: m }
   - id: told
     when: callbacks(m/1, revoked) == 1
     note: m/1 must revoke one partition

@@ -12,6 +12,7 @@ timeline:
   - { id: joined, at: 8s, join: g }
   - { at: 15s, expect: "callbacks(g/1, revoked) == 0" }
 duration: 30s
+settle: 0s
 expect:
   - elapsed(joined, callbacks(g/1, revoked) == 1) between 8s and 9.5s
   - gap(g/1) < 1s after joined

@@ -10,5 +10,5 @@ timeline:
   - { at: 20s, create_topic: logs-b, partitions: 1 }
   - { at: 35s, expect: "assignment(g/1) == [logs-a-0, logs-a-1, logs-b-0]" }
 expect:
-  - first(member_epoch(g/1)) == 1
+  - time(member_epoch(g/1) == 1) < 1s
   - callbacks(g/1, revoked) == 0
