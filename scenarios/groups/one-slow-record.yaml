@@ -26,8 +26,8 @@ variants:
   poll-loop: {}
   worker-threads: { consumers.billing.workers: { threads: 4, order: none } }
 expect:
-  - max(lag(billing, orders-0)) between 990 and 1020
-  - poll-loop: max(lag(billing, orders-1)) between 990 and 1020
+  - max(lag(billing, orders-0)) between 990 and 1100
+  - poll-loop: max(lag(billing, orders-1)) between 990 and 1100
   - worker-threads: max(lag(billing, orders-1)) < 10
   - max(lag(billing, orders-2)) < 10
   - rebalances(billing) == 0

@@ -163,7 +163,7 @@ std::string librdkafka_producer(Producer& producer, const std::string& topic, Dr
   producer.idempotent = producer.acks == "all" && draws.one_in(2);
   return text(
       {"  ", producer.name, ": { client: librdkafka, topic: ", topic,
-       ", rate: ", draws.word({"20/s", "100/s", "400/s", "poisson(100/s)"}), draws.word({"", "", ", key: uniform(20)"}),
+       ", rate: ", draws.word({"20/s", "100/s", "40/s", "poisson(30/s)"}), draws.word({"", "", ", key: uniform(20)"}),
        ", config: { acks: ", producer.acks, ", enable.idempotence: ", producer.idempotent ? "true" : "false",
        sometimes("linger.ms: " + draws.word({"0", "20", "100"}), draws), sometimes("batch.num.messages: 3", draws),
        sometimes("message.timeout.ms: " + draws.word({"6000", "20000"}), draws),

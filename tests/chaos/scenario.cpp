@@ -83,8 +83,9 @@ class Writer {
     maybe("max.in.flight.requests.per.connection: " + draws_.word({"1", "3"}));
     maybe("retries: " + draws_.word({"1", "5"}));
     maybe("buffer.memory: 40000, max.block.ms: 500");
-    return text({"  ", made.name, ": { topic: ", draws_.of(topics_),
-                 ", rate: ", draws_.word({"20/s", "100/s", "400/s", "poisson(100/s)"}),
+    const std::vector<std::string> rates{"20/s", "100/s", all_clients_ ? "40/s" : "400/s",
+                                         all_clients_ ? "poisson(30/s)" : "poisson(100/s)"};
+    return text({"  ", made.name, ": { topic: ", draws_.of(topics_), ", rate: ", draws_.word(rates),
                  draws_.word({"", "", ", key: uniform(20)"}), ", config: { ", config, " } }\n"});
   }
 

@@ -71,15 +71,20 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
   if (lag.max > 4 * records && !analyzer.index.group_spec(group).share())
     finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
-  Duration slowest{};
-  if (lag.max > 2 * records)
-    slowest = explain_blocked_commits(analyzer, group, lag.max, kStart, analyzer.facts.end.at, finding.explanation);
+  const Instant end = analyzer.facts.end.at;
+  if (const SlowAttempt* slowest =
+          lag.max > 2 * records ? explain_blocked_commits(analyzer, group, lag.max, kStart, end, finding.explanation)
+                                : nullptr) {
+    finding.symptom = {"finding.peak-lag", {{"group", name}}};
+    finding.from = slowest->begin;
+    finding.to = std::min(slowest->end(), end);
+    finding.stamp = {finding.to, 0};
+  }
   const Cause cause = finding.explanation.cause;
   const bool expected = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
                         cause == Cause::share_assignment_delay || cause == Cause::worked_through_first ||
                         cause == Cause::not_yet_committed;
-  finding.weight =
-      expected || finding.amount < 10 || std::max({age, slowest, finding.to - finding.from}) < kNotable ? 0 : 86;
+  finding.weight = expected || finding.amount < 10 || std::max(age, finding.to - finding.from) < kNotable ? 0 : 86;
   analyzer.add(std::move(finding));
 }
 

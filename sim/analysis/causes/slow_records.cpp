@@ -142,11 +142,12 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
   Analyzer::cite(explanation, {"slow.backlog"});
 }
 
-Duration explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, std::int64_t lag, Instant from,
-                                 Instant to, Explanation& explanation) {
+const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, std::int64_t lag, Instant from,
+                                           Instant to, Explanation& explanation) {
   const GroupSpec& spec = analyzer.index.group_spec(group);
   const CommitMode commit = spec.prototype.commit;
-  if (spec.prototype.workers.threads == 0 || (commit != CommitMode::sync && commit != CommitMode::async)) return {};
+  if (spec.prototype.workers.threads == 0 || (commit != CommitMode::sync && commit != CommitMode::async))
+    return nullptr;
   const std::vector<HostIndex> consumers = slow_consumers(analyzer.index, spec.name);
   std::map<TopicPartition, const PartitionProgress*> partitions;
   for (const PartitionProgress& progress : analyzer.facts.waits.progress)
@@ -159,12 +160,12 @@ Duration explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, s
         blocked += log_end_at(*progress->second, std::min(end, to)) - log_end_at(*progress->second, attempt.begin);
     });
   const SlowWork work = slow_work(analyzer.index, consumers, from, to);
-  if (work.attempts == 0 || 2 * blocked < lag) return {};
+  if (work.attempts == 0 || 2 * blocked < lag) return nullptr;
   explanation = {
       .cause = Cause::slow_record_blocks_commit, .host = work.consumer, .partition = work.longest->record.partition};
   cite_slow_work(analyzer.index, slow_work(analyzer.index, {work.consumer}, from, to), explanation);
   Analyzer::cite(explanation, {"slow.commit-waits"});
-  return work.longest->time;
+  return work.longest;
 }
 
 }  // namespace kafkasim::sim

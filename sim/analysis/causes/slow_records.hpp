@@ -42,8 +42,8 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
                              Explanation& explanation);
 
 /// With worker threads, the committed offset cannot pass an unfinished record. Replaces `explanation` and returns the
-/// longest processing time if slow records between two times account for a consumer lag of `lag`. Otherwise returns 0.
-Duration explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, std::int64_t lag, Instant from,
-                                 Instant to, Explanation& explanation);
+/// longest attempt if slow records between two times account for a consumer lag of `lag`. Otherwise returns null.
+const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, std::int64_t lag, Instant from,
+                                           Instant to, Explanation& explanation);
 
 }  // namespace kafkasim::sim

@@ -88,6 +88,7 @@ std::span<const Template> finding_templates() {
       {"finding.end-to-end-median", "over the whole run, the median end-to-end latency of group {client} is {time}"},
       {"finding.end-to-end-p99", "over the whole run, the p99 end-to-end latency of group {client} is {time}"},
       {"finding.end-to-end-max", "the slowest record reaches group {client} after {time}"},
+      {"finding.peak-lag", "the consumer lag of group {group} peaks at {count:record}"},
       {"finding.max-lag", "the backlog of group {group} peaks at about {part:record} (max consumer lag: {count})"},
       {"finding.max-backlog", "the backlog of group {group} peaks at about {count:record}"},
       {"finding.lag", "the consumer lag of group {group} is {count} at {at}"},

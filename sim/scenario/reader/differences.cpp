@@ -96,6 +96,17 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
   return std::string{option->fallback};
 }
 
+// The consumer protocol does not allow these settings, so their defaults do not apply to its members.
+bool is_excluded_by_protocol(const Node& tree, const std::string& path) {
+  const std::size_t at = path.find("config.");
+  if (at == std::string::npos) return false;
+  const std::string name = path.substr(at + 7);
+  if (name != "partition.assignment.strategy" && name != "session.timeout.ms" && name != "heartbeat.interval.ms")
+    return false;
+  const Node* protocol = at_path(tree, path.substr(0, at) + "config.group.protocol");
+  return protocol != nullptr && protocol->text == "consumer";
+}
+
 // Members inherit the keys of their group, so this maps "consumers.g.members.2.process" to "consumers.g.process".
 std::string group_level_path(std::string path) {
   const std::size_t members = path.find(".members.");
@@ -208,8 +219,12 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
     for (const Node& tree : trees) {
       const Node* node = at_path(tree, path);
       if (node == nullptr) node = at_path(tree, group_level_path(path));
-      values.push_back(node == nullptr ? default_value(group_level_path(path), library_of(owner_of(tree, path)))
-                                       : value_text(*node));
+      if (node != nullptr)
+        values.push_back(value_text(*node));
+      else if (is_excluded_by_protocol(tree, path))
+        values.emplace_back();
+      else
+        values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path))));
     }
     table.row(path, values);
   }

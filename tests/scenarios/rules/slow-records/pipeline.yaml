@@ -18,4 +18,4 @@ variants:
 expect:
   - effects(pipe, once) == 100
   - in-time: processed_again(pipe-group) == 0
-  - too-slow: processed_again(pipe-group) between 5 and 7
+  - too-slow: processed_again(pipe-group) == 10  # the transaction with the slow record
