@@ -21,6 +21,7 @@ kafkasim_unit_tests(core
     client/consumer/static_membership_test.cpp controller/admin_requests_test.cpp controller/alter_partition_test.cpp
     controller/controlled_shutdown_test.cpp controller/controller_test.cpp controller/elr_test.cpp
     controller/fencing_test.cpp controller/metadata_fetch_test.cpp controller/sessions_test.cpp
+  SOURCES client/consumer/consumer_membership_test.cpp
   SOURCES client/producer/accumulator_test.cpp client/producer/bench.cpp client/producer/endings_test.cpp
     client/producer/flush_test.cpp client/producer/freeze_test.cpp client/producer/murmur2_test.cpp
     client/producer/orders_test.cpp client/producer/retry_test.cpp client/producer/sequences_test.cpp
