@@ -15,8 +15,7 @@ queues: { rabbit: {}, sqs: { kind: sqs }, stream: { kind: redis }, claimed: { ki
 producers:
   store: { queue: [rabbit, sqs, stream, claimed], rate: 1000/s, burst: 1000, count: 1000 }
 consumers:
-  kafka:
-    { topics: [orders], members: 2, process: 20ms, commit: sync, config: { max.poll.records: 10, auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  kafka: { topics: [orders], members: 2, process: 20ms, commit: sync, config: { max.poll.records: 10 } }
   rabbit-work: { queue: rabbit, members: 2, process: 20ms, prefetch: 10, confirm: together, start: 10s }
   sqs-work: { queue: sqs, members: 2, process: 20ms, prefetch: 10, confirm: together, start: 10s }
   stream-work: { queue: stream, members: 2, process: 20ms, prefetch: 10, confirm: together, start: 10s }
@@ -26,11 +25,8 @@ timeline:
   - { id: kill-kafka, after: begun, delay: 538ms, crash: kafka/1 }
   - { id: kill, at: 10.533s, crash: [rabbit-work/1, sqs-work/1, stream-work/1, claimed-work/1] }
 variants:
-  consumer-group: {}
-  share-group:
-    consumers.kafka:
-      { topics: [orders], share: true, members: 2, start: 0s, process: 20ms, commit: sync,
-        config: { max.poll.records: 10, share.auto.offset.reset: earliest, share.acquire.mode: record_limit } }
+  consumer-group: { consumers.kafka.config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  share-group: { consumers.kafka: { share: true, start: 0s, config: { share.auto.offset.reset: earliest, share.acquire.mode: record_limit } } }
 expect:
   - processed(kafka) == 1006
   - consumer-group: ["elapsed(kill-kafka, redelivered(kafka) > 0) between 42s and 50s", delivered(kafka) == 30 at kill-kafka]

@@ -20,7 +20,7 @@ producers:
   store: { queue: [classic, alone, quorum, sqs, stream], rate: 100/s, count: 1000, key: sequence(1000) }
   caller: { queue: service, rate: 100/s, count: 1000, key: sequence(1000) }
 consumers:
-  kafka: { topics: [orders], on.failure: { fail.keys: [k499], then: retry }, config: { auto.offset.reset: earliest } }
+  kafka: { topics: [orders], on.failure: { fail.keys: [k499], then: retry } }
   classic-work: { queue: classic, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
   alone-work: { queue: alone, process: 1ms, prefetch: 1, on.failure: { fail.keys: [k499] } }
   quorum-work: { queue: quorum, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
@@ -28,11 +28,9 @@ consumers:
   stream-work: { queue: stream, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
   called: { queue: service, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
 variants:
-  consumer-group: {}
+  consumer-group: { consumers.kafka.config.auto.offset.reset: earliest }
   share-group:
-    consumers.kafka:
-      { topics: [orders], share: true, on.failure: { fail.keys: [k499], then: release },
-        config: { share.auto.offset.reset: earliest, share.acknowledgement.mode: explicit } }
+    consumers.kafka: { share: true, on.failure: { then: release }, config: { share.auto.offset.reset: earliest, share.acknowledgement.mode: explicit } }
 expect:
   - consumer-group: [processed(kafka) == 499]
   - share-group: [processed(kafka) == 999, "deliveries(kafka, k499) == 5", archived(kafka) == 1]

@@ -16,25 +16,18 @@ topics:
 producers:
   shop: { topic: jobs, rate: 30/s, key: uniform(5) }
 consumers:
-  workers:
-    topics: [jobs]
-    share: true
-    members: 4
-    process: 100ms
-    config: { share.auto.offset.reset: earliest, share.acquire.mode: record_limit, max.poll.records: 1 }
+  workers: { topics: [jobs], members: 4, process: 100ms }
 variants:
-  consumer-group:
-    consumers.workers:
-      { topics: [jobs], members: 4, process: 100ms, deduplicate: id, config: { auto.offset.reset: earliest, max.poll.records: 1 } }
-  share-group: {}
-  share-defaults: { consumers.workers.config: { share.acquire.mode: batch_optimized, max.poll.records: 500 } }
+  consumer-group: { consumers.workers.config: { auto.offset.reset: earliest, max.poll.records: 1 } }
+  share-group:
+    consumers.workers: { share: true, config: { share.auto.offset.reset: earliest, share.acquire.mode: record_limit, max.poll.records: 1 } }
+  share-defaults: { consumers.workers: { share: true, config: { share.auto.offset.reset: earliest } } }
 expect:
-  - consumer-group: [lag(workers) > 1900 at 80s, processed_out_of_order(workers) == 0]
+  - consumer-group: [lag(workers) > 1900 at 80s, out_of_order(workers) == 0]
   - share-group: [lag(workers) < 20 at 80s, processed_out_of_order(workers) > 0, redelivered(workers) == 0]
   - share-defaults: [processed_again(workers) > 0]
 show:
   - jobs processed after 80 s: processed(workers) at 80s
-  - jobs processed out of sequence: processed_out_of_order(workers)
   - jobs processed again: processed_again(workers)
 ask:
   - question: >-
@@ -42,7 +35,7 @@ ask:
       receive jobs?
     variant: share-group
     answers:
-      - one, because a partition has one consumer: delivered(workers/1) in [0, 2800]
+      - one, because a partition has one consumer: delivered(workers/4) in [0, 2800]
       - all four, and the jobs of a customer stay in order: [delivered(workers/4) > 500, processed_out_of_order(workers) == 0]
       - all four, and the order is lost: [delivered(workers/4) > 500, processed_out_of_order(workers) > 0]
     overlooked: A share group locks single records instead of assigning a partition to one consumer.

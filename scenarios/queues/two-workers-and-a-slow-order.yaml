@@ -6,10 +6,10 @@ name: With two workers, a Kafka consumer group keeps the order but a plain queue
 about: |
   Five customers place orders in turn. One order takes 995 ms, and all others take 1 ms. In a Kafka consumer group a
   customer's orders are in one partition with one consumer, so later orders wait and stay in sequence. In a share group
-  both workers can receive them, so they do not. A RabbitMQ queue delivers the next order to any worker with free
-  capacity. Later orders overtake the slow one and all orders that its worker has prefetched, so the prefetch limit
-  determines how many are late. A single active consumer keeps the sequence but leaves the second worker idle. An SQS
-  FIFO queue keeps it per customer (message group); a standard queue does not guarantee it.
+  with one partition, both workers receive them, so they do not. A RabbitMQ queue delivers the next order to any worker
+  with free capacity. Later orders overtake the slow one and all orders that its worker has prefetched, so the prefetch
+  limit determines how many are late. A single active consumer keeps the sequence but leaves the second worker idle. An
+  SQS FIFO queue keeps it per customer (message group); a standard queue does not guarantee it.
 duration: 40s
 topics: { orders: { partitions: 2 } }
 queues: { one: {}, ten: {}, unlimited: {}, single: { single.active.consumer: true }, fifo: { kind: sqs, fifo: true }, stream: { kind: redis } }
@@ -30,9 +30,7 @@ timeline:
   - { at: 20s, slow: [prefetch-1, prefetch-10, no-limit, single-active, by-customer, redis-group], process: 995ms, for: 9ms }
 variants:
   consumer-group: {}
-  share-group:
-    topics.orders.partitions: 1
-    consumers.kafka: { topics: [orders], share: true, members: 2, process: 1ms }
+  share-group: { topics.orders.partitions: 1, consumers.kafka.share: true }
 expect:
   - processed(kafka) == 1000
   - consumer-group: [processed_out_of_order(kafka) == 0, "end_to_end(kafka, max) > 900ms"]

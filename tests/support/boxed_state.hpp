@@ -5,7 +5,7 @@
 #include "core/broker/share/share_host.hpp"
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"
+#include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "core/client/share/client.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "sim/run/history/share_history.hpp"
-#include "core/client/librdkafka_producer/librdkafka_producer.hpp"

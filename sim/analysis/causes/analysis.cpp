@@ -21,6 +21,7 @@ std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
     if (producer.name == finding.client && producer.config.client.is_librdkafka()) return kLibrdkafkaVariant;
   const GroupHistory* group = index.view.history().group(finding.client);
   if (group == nullptr) return {};
+  if (index.view.share_history(group->name) != nullptr) return kShareVariant;
   bool consumer_protocol = false;
   for (const Rebalance& rebalance : group->rebalances)
     if (rebalance.begin <= finding.to) consumer_protocol = rebalance.first_epoch.known();

@@ -157,7 +157,9 @@ void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupH
                     .partitions = {tp},
                     .weight = read_committed ? 95 : 70};
     if (!read_committed)
-      finding.explanation = {.cause = Cause::aborted_input_was_read, .reasons = {{"reason.read-uncommitted"}}};
+      finding.explanation = {
+          .cause = Cause::aborted_input_was_read,
+          .reasons = {{group.share() ? "reason.read-uncommitted.share" : "reason.read-uncommitted"}}};
     for (const MissedMarkerFact& replica : analyzer.facts.missed_markers)
       if (read_committed && replica.partition == tp) {
         finding.explanation.cause = Cause::missed_abort_marker;

@@ -60,7 +60,7 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
     story.add({total.first, total.event}, StoryKind::bad, weight, message, reason);
   };
   const Message restart = failure.restart ? Message{"story.restarted-after", {{"delay", *failure.restart}}} : Message{};
-  const Message blocks = member.workers.threads == 0 ? Message{"story.later-records-wait"} : Message{};
+  const Message blocks = member.workers.threads == 0 && !member.share ? Message{"story.later-records-wait"} : Message{};
   if (act == WorkAct::failed && failure.then == OnRecordFailure::retry)
     add(94, "story.retries-in-place", total.distinct, clauses({first_failure, blocks}));
   if (act == WorkAct::crashed) add(94, "story.crashes-on-record", total.distinct, restart);

@@ -32,6 +32,7 @@ std::string variant_id(std::string id, std::string_view variant);
 /// The variant for members with group.protocol=consumer, and for their groups.
 inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
 inline constexpr std::string_view kLibrdkafkaVariant = "librdkafka";
+inline constexpr std::string_view kShareVariant = "share";
 
 /// All templates, sorted by id.
 const std::vector<Template>& templates();

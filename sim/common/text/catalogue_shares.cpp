@@ -19,8 +19,8 @@ std::span<const Template> share_templates() {
        "{host} held several records while other members were idle (max.poll.records = {limit})"},
       {"wait.share_commit", "{host} waited in commitSync()"},
       {"finding.share.redelivered",
-       "share group {group} receives {count:record} of {partitions#partition} again[, {part} of them already "
-       "processed][, until {until}]"},
+       "share group {group} gets {count} {count?redelivery|redeliveries} from {partitions#partition}[, including "
+       "{part:record} that it had already processed][, until {until}]"},
       {"finding.share.archived",
        "share group {group} archives {count:record} of {partitions#partition} that it has not processed[, until "
        "{until}]"},
@@ -42,7 +42,7 @@ std::span<const Template> share_templates() {
       {"reason.share.accepted-first", "{member} had accepted the records before processing them"},
       {"reason.share.reset", "the group had no start offset, and share.auto.offset.reset is {policy}"},
       {"reason.share.deleted", "the log start offset passed the records before the group acquired them"},
-      {"reason.share.parallel", "{members} members of the share group received records"},
+      {"reason.share.parallel", "the records went to {members} members of the share group"},
       {"reason.share.redelivery-order", "records were redelivered after later ones"},
       {"reason.share.rates", "the group completed about {consumed}, and its partitions received {written}"},
       {"story.share.joined", "{members#consumer} {members?joins|join} share group {group}"},
@@ -86,6 +86,23 @@ std::span<const Template> share_templates() {
       {"state.share.records", "{state}[ by {holder}], delivery count {count}[, locked until {until}]"},
       {"state.share.omitted", "further ranges, not shown"},
       {"drill.setup.share-group", "share group {name}"},
+      {"rule.failing-record.share",
+       "a share consumer that retries a record in place delays the other records that it has acquired, and their locks "
+       "keep running"},
+      {"rule.ended-by-a-record.share",
+       "a share group redelivers the records of a consumer that has ended, until they reach "
+       "share.delivery.count.limit"},
+      {"rule.given-up-by-the-application.share",
+       "a share group never redelivers a record that the application has skipped and accepted. A dead letter topic "
+       "would keep it"},
+      {"rule.slow-record.share",
+       "a share consumer processes its records one after another, so a slow record delays the others that it has "
+       "acquired"},
+      {"rule.aborted-input-was-read.share",
+       "share.isolation.level = read_uncommitted, the default, delivers records before their transaction ends. Use "
+       "read_committed to skip aborted records"},
+      {"reason.read-uncommitted.share", "the group used share.isolation.level = read_uncommitted"},
+      {"summary.note.accepted-first", "accepted before processing"},
   };
   return kTemplates;
 }

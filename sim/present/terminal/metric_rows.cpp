@@ -208,7 +208,11 @@ class RowBuilder {
     if (processed_differs(client)) count("summary.row.processed", &DeliveryFigures::processed, {0, 72, {"processed"}});
     count("summary.row.redelivered", &DeliveryFigures::redelivered, {0, 91, {"redelivered"}, kProblem});
     count("summary.row.never-processed", &DeliveryFigures::unworked,
-          {0, 95, {"never_processed", "processed"}, kProblem, "summary.note.never-processed"});
+          {0,
+           95,
+           {"never_processed", "processed"},
+           kProblem,
+           is_share_group(client) ? "summary.note.accepted-first" : "summary.note.never-processed"});
     // This row matters less if it only repeats the number of redelivered records.
     count("summary.row.processed-again", &DeliveryFigures::processed_again,
           {0, reprocessed_differs(client) ? 93 : 40, {"processed_again"}, kProblem});

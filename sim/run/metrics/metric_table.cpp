@@ -295,7 +295,8 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   if (asks({"part"}))
     for (std::size_t i = 0; i < kLatencyParts; ++i) words.emplace_back(name(static_cast<LatencyPart>(i)));
   if (asks({"P", "R", "X"})) add_all(scenario.producers);
-  if (asks({"G", "M", "X", "share_group", "share_member"})) add_all(scenario.consumers);
+  for (const GroupSpec& group : scenario.consumers)
+    if (asks({"G", "M", "X"}) || (group.share() && asks({"share_group", "share_member"}))) words.push_back(group.name);
   if (asks({"queue"})) add_all(scenario.queues);
   if (asks({"sender"})) add_all(scenario.senders);
   if (asks({"receivers"})) add_all(scenario.receivers);

@@ -121,7 +121,9 @@ Value share_member_epoch(const Asked& asked) {
 
 Value share_group_epoch(const Asked& asked) {
   const auto group = share_group_of(asked.view, asked.subject.group);
-  return group ? Value::integer(group->epoch) : Value::none();
+  if (group) return Value::integer(group->epoch);
+  const auto& changes = share_history_of(asked).changes;
+  return changes.empty() ? Value::none() : Value::integer(changes.back().note.epoch);
 }
 
 Value share_group_size(const Asked& asked) {
@@ -172,7 +174,9 @@ constexpr Name kShareMetrics[] = {
      "The number of members of the share group at its coordinator. It is `none` when `state` is `none`.",
      share_group_size},
     {"group_epoch", "share_group", Measure::state, Dimension::count, kShareState,
-     "The epoch of the share group at its coordinator. It is `none` when `state` is `none`.", share_group_epoch},
+     "The epoch of the share group. While there is no coordinator, it is the last one. It is `none` before the first "
+     "member joins.",
+     share_group_epoch},
     {"member_epoch", "share_member", Measure::state, Dimension::count, domain::consumers,
      "The epoch that the share consumer holds. It is `none` while it is not a member or is not running.",
      share_member_epoch},

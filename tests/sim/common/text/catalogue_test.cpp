@@ -93,6 +93,7 @@ TEST_CASE("every template is used", "[text]") {
   for (int i = 0; i <= static_cast<int>(WaitKind::share_commit); ++i)  // a kind of wait may lack a template
     used.insert("wait." + std::string{name(static_cast<WaitKind>(i))});
   for (const std::string& id : Ids{used}) used.insert(variant_id(id, kConsumerProtocolVariant));
+  for (const std::string& id : Ids{used}) used.insert(variant_id(id, kShareVariant));
   CHECK(lacking_in(used, catalogue_ids()) == "");
 }
 
