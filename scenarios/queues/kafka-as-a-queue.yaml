@@ -11,23 +11,24 @@ about: |
   so use a small value for slow jobs. With the default of 500, one worker acquires the whole backlog. Its locks expire
   after 30 s, and other workers repeat jobs.
 duration: 80s
+settle: 0s
 topics:
   jobs: { partitions: 1, preload: { records: 400, batch: 1 } }
 producers:
   shop: { topic: jobs, rate: 30/s, key: uniform(5) }
 consumers:
-  workers: { topics: [jobs], members: 4, process: 100ms }
+  workers: { topics: [jobs], members: 4, process: "uniform(20ms, 180ms)" }
 variants:
   consumer-group: { consumers.workers.config: { auto.offset.reset: earliest, max.poll.records: 1 } }
   share-group:
-    consumers.workers: { share: true, config: { share.auto.offset.reset: earliest, share.acquire.mode: record_limit, max.poll.records: 1 } }
+    consumers.workers: { share: true, config: { max.poll.records: 1, share.auto.offset.reset: earliest, share.acquire.mode: record_limit } }
   share-defaults: { consumers.workers: { share: true, config: { share.auto.offset.reset: earliest } } }
 expect:
-  - consumer-group: [lag(workers) > 1900 at 80s, out_of_order(workers) == 0]
-  - share-group: [lag(workers) < 20 at 80s, processed_out_of_order(workers) > 0, redelivered(workers) == 0]
+  - consumer-group: [lag(workers) > 1900, out_of_order(workers) == 0]
+  - share-group: [lag(workers) < 100, processed_out_of_order(workers) > 0, redelivered(workers) == 0]
   - share-defaults: [processed_again(workers) > 0]
 show:
-  - jobs processed after 80 s: processed(workers) at 80s
+  - jobs processed after 80 s: processed(workers)
   - jobs processed again: processed_again(workers)
 ask:
   - question: >-
@@ -35,7 +36,7 @@ ask:
       receive jobs?
     variant: share-group
     answers:
-      - one, because a partition has one consumer: delivered(workers/4) in [0, 2800]
+      - one, because a partition has one consumer: delivered(workers/4) == 0
       - all four, and the jobs of a customer stay in order: [delivered(workers/4) > 500, processed_out_of_order(workers) == 0]
       - all four, and the order is lost: [delivered(workers/4) > 500, processed_out_of_order(workers) > 0]
     overlooked: A share group locks single records instead of assigning a partition to one consumer.

@@ -64,6 +64,7 @@ bool FactIndex::uses_librdkafka(HostIndex host) const {
 std::string_view FactIndex::variant_of(HostIndex host, Instant at) const {
   if (host_fact(host).kind == HostFact::Kind::producer && uses_librdkafka(host)) return kLibrdkafkaVariant;
   if (host_fact(host).kind != HostFact::Kind::consumer) return {};
+  if (group_spec(host_fact(host).spec).share()) return kShareVariant;
   const GroupHistory* group = view.history().group(group_spec(host_fact(host).spec).name);
   if (group == nullptr) return {};
   const auto member = group->members.find(host);

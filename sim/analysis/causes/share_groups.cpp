@@ -247,7 +247,7 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   }
   if (span < kMinSpan || completed <= 0) return;
   // Acknowledgements arrive in steps, so a small difference is no growth.
-  if (written * 10 <= completed * 11) {
+  if (written * 4 <= completed * 5) {
     if (backlog * 10 < completed) explanation.cause = Cause::worked_through_first;
     return;
   }

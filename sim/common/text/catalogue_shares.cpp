@@ -34,7 +34,7 @@ std::span<const Template> share_templates() {
       {"reason.share.connection-closed",
        "the connection between {member} and {broker} closed before the {single?record was|records were} acknowledged"},
       {"reason.share.new-leader",
-       "{broker} took over the partition and loaded its stored state at {at}, which has no acquisitions"},
+       "{broker} began a new leader epoch and loaded the stored state at {at}, without the acquisitions"},
       {"reason.share.state-lost",
        "{broker} found no stored start offset at {at} and applied share.auto.offset.reset again"},
       {"reason.share.delivery-limit", "the delivery count reached the limit (share.delivery.count.limit = {limit})"},

@@ -208,7 +208,9 @@ void WaitReader::expand_share_wait(const Wait& wait) {
   } else if (!runs(host)) {
     blame_process(host);
   } else if (wait.kind == WaitKind::share_session) {
-    blame(last_stop(wait.host, now_ - 2 * Duration{wait.limit}));
+    // A process that shuts down leaves the group, so an earlier process of this host has the session.
+    const ImpairmentId stop = last_stop(wait.host, now_ - 2 * Duration{wait.limit});
+    if (stop && impairments_->at(*stop).kind != ImpairmentKind::shut_down) blame(stop);
   } else if (!blame(network_partition_between(
                  wait.host, leader_of(wait.partition) == nullptr ? wait.host : leader_of(wait.partition)->index)) &&
              wait.kind == WaitKind::share_lock) {

@@ -14,12 +14,14 @@ const DeliveredPartition& deliveries_in(const GroupHistory& group, TopicPartitio
 // Returns the index of a recent incident that is like this one, or else adds it.
 std::size_t merge_incident(SharePartitionHistory& partition, const ShareIncident& incident) {
   constexpr std::size_t kCandidates = 32;
-  constexpr Duration kWindow = 5s;
+  // Each closed session has its own reason, such as a crash.
+  const bool closed = incident.cause == ShareCause::session_closed || incident.cause == ShareCause::connection_closed;
+  const Duration window = closed ? 500ms : 5s;
   std::vector<ShareIncident>& incidents = partition.incidents;
   for (std::size_t i = incidents.size(); i > 0 && incidents.size() - i < kCandidates; --i) {
     ShareIncident& earlier = incidents[i - 1];
     if (earlier.cause != incident.cause || earlier.archived != incident.archived || earlier.member != incident.member ||
-        earlier.first.host != incident.first.host || earlier.last + kWindow < incident.last)
+        earlier.first.host != incident.first.host || earlier.last + window < incident.last)
       continue;
     earlier.last = incident.last;
     earlier.delivery_count = std::max(earlier.delivery_count, incident.delivery_count);

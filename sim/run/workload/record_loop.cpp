@@ -213,8 +213,10 @@ void finish_poll_round(World& world, ConsumerDriver& driver) {
 bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
   if (driver.member.share) {
     const bool acknowledged = std::exchange(driver.work.acknowledged, false);
-    if (acknowledged) ask_commit(world, driver, std::nullopt, wait);
-    return acknowledged;
+    if (!acknowledged) return false;
+    driver.work.work_pending = driver.work.unprocessed > 0;  // without a share session, the call returns at once
+    ask_commit(world, driver, std::nullopt, wait);
+    return true;
   }
   std::vector<OffsetCommitRequest::Partition> offsets;
   const std::vector<TopicPartition> owned = client_of(world, driver).assignment();

@@ -7,6 +7,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -208,6 +209,15 @@ class DifferenceTable {
   std::vector<Row> rows_;
 };
 
+// Whether `path` is a setting that this group's kind of consumer does not have, so that no default applies.
+bool is_foreign_setting(const Node* group, std::string_view path) {
+  const std::size_t config = path.find("config.");
+  if (group == nullptr || config == std::string_view::npos) return false;
+  const Node* share = group->find("share");
+  const std::string_view name = path.substr(config + 7);
+  return share != nullptr && share->text == "true" ? is_refused_by_share_consumers(name) : name.starts_with("share.");
+}
+
 void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
                        const std::vector<const Field*>& variants) {
   std::vector<std::string> paths;
@@ -246,7 +256,7 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
       if (node != nullptr)
         values.push_back(value_text(*node));
       else
-        values.push_back(goes_with(client.value, path)
+        values.push_back(goes_with(client.value, path) && !is_foreign_setting(&client.value, path)
                              ? default_value(section + ".*." + path, library_of(&client.value))
                              : std::nullopt);
     }
