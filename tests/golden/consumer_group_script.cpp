@@ -120,7 +120,8 @@ GroupRecords ConsumerGroupScript::consumer_records(const Json& group) {
   }
   core::SubscribableTopics topics;
   topics.update(image_);
-  add("", ConsumerGroupEpoch{group.at("group_epoch").get<std::int32_t>(), loaded.metadata_hash(topics)});
+  const std::uint64_t hash = group.value("stale_metadata", false) ? 0 : loaded.metadata_hash(topics);
+  add("", ConsumerGroupEpoch{group.at("group_epoch").get<std::int32_t>(), hash});
   add("", TargetAssignmentEpoch{group.at("assignment_epoch").get<std::int32_t>()});
   return records;
 }

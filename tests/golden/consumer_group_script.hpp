@@ -20,6 +20,7 @@ class ConsumerGroupScript {
   /// The log accepts and commits each write at once.
   void perform(const Json& step);
   /// Starts a new coordinator from a log that holds this group, which has the form of group().
+  /// With "stale_metadata": true, the log does not have the current metadata of the topics.
   void set_group(const Json& group);
 
   /// The response to the last request.

@@ -20,6 +20,11 @@ bool has_offset_gaps(const Scenario& scenario) {
                      [](const TopicSpec& topic) { return topic.config.compacts; });
 }
 
+bool owns(const core::Consumer& consumer, TopicPartition tp) {
+  const auto owned = consumer.assignment();
+  return std::find(owned.begin(), owned.end(), tp) != owned.end();
+}
+
 }  // namespace
 
 std::vector<TopicPartition> partitions_read(const View& view, const GroupSpec& group) {
@@ -32,14 +37,19 @@ std::vector<TopicPartition> partitions_read(const View& view, const GroupSpec& g
 }
 
 const core::Consumer* owner_of(const View& view, std::string_view group, TopicPartition tp) {
+  // In a consumer group, the member that got the partition last has priority. That spares a search of all members.
+  if (const GroupHistory* history = view.history().group(group); history != nullptr && history->consumer_protocol)
+    if (const auto last = history->last_owner.find(tp); last != history->last_owner.end())
+      if (const core::Consumer* consumer = view.hosts()[last->second].consumer();
+          consumer != nullptr && owns(*consumer, tp))
+        return consumer;
   const core::Consumer* latest = nullptr;
   for (const Host& host : view.hosts()) {
     const core::Consumer* consumer = host.consumer();
     const std::string_view name = host.name;
     if (consumer == nullptr || name.size() <= group.size() || name[group.size()] != '/' || !name.starts_with(group))
       continue;
-    const auto owned = consumer->assignment();
-    if (std::find(owned.begin(), owned.end(), tp) == owned.end()) continue;
+    if (!owns(*consumer, tp)) continue;
     if (latest == nullptr || latest->generation() < consumer->generation()) latest = consumer;
   }
   return latest;

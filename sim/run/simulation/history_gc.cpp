@@ -208,7 +208,7 @@ class Retirement {
 
   void run(const LeastOffsets& named, const std::set<std::string>& later_topics,
            std::optional<Unanswered>& unanswered) {
-    if (logs_.size() < replicas_.size()) return;
+    if (logs_.size() < replicas_.size() || stored_ < world_.history.retired(tp_).end() + kWorthIt) return;
     std::optional<Offset> upto = behind_readers(world_, tp_, stored_, later_topics);
     if (!upto) return;
     if (const auto at = named.find(tp_); at != named.end()) *upto = std::min(*upto, at->second);
