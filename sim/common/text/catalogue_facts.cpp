@@ -198,7 +198,7 @@ std::span<const Template> fact_templates() {
        "the target assignment of group {group} did not contain {partition} yet"},
       {"wait.rejoin.consumer-protocol", "{host} had to join the group"},
       {"wait.target_assignment",
-       "the coordinator computes the new target assignment at the next heartbeat of any member "
+       "the coordinator computes the new target assignment at the next ConsumerGroupHeartbeat of any member "
        "(consumer.heartbeat.interval.ms = {time})"},
       {"wait.member_heartbeat",
        "{host} {host?learns of its|learn of their} new assignment with the next heartbeat "
