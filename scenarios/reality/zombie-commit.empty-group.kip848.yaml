@@ -14,6 +14,7 @@ producers:
 consumers:
   m: { topics: [t2], poll.every: 100ms, commit: none, config: { group.protocol: consumer, consumer.session.timeout.ms: 6000 } }
 timeline:
+  - { at: 20s, commit: m/1 }  # the coordinator may delete an empty group that has no offsets
   - { id: pause, at: 30s..35s, freeze: m/1, for: 12s }
   - after: pause
     delay: 11.9s
