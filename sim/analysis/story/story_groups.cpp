@@ -126,7 +126,9 @@ class GroupNarrator {
   }
 
   static bool is_long(const RebalanceFact& rebalance) {
-    return rebalance.end.known() && !rebalance.was_empty && rebalance.end.at - rebalance.begin.at >= kLongPause;
+    // A normal rebalance of the consumer protocol takes up to three heartbeat intervals of 5 s.
+    const Duration limit = rebalance.consumer_protocol ? 15s : kLongPause;
+    return rebalance.end.known() && !rebalance.was_empty && rebalance.end.at - rebalance.begin.at >= limit;
   }
 
   bool is_awaited(const RebalanceFact& rebalance) const {

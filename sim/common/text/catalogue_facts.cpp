@@ -151,7 +151,7 @@ std::span<const Template> fact_templates() {
       {"decision.member_subscription_changed", "{subject} changed its subscription"},
       {"decision.member_fenced",
        "the coordinator fenced {subject}, which sent member epoch {observed} instead of {limit}"},
-      {"decision.static_member_left", "the static member {subject} left the group temporarily"},
+      {"decision.static_member_left", "{subject}, a static member, left the group temporarily"},
       {"decision.instance_id_unreleased", "an earlier join still held the group.instance.id of {subject}"},
       {"decision.topic_metadata_changed",
        "the coordinator noticed a change of the subscribed topics or their partitions"},
@@ -192,7 +192,7 @@ std::span<const Template> fact_templates() {
       {"wait.session.consumer-protocol",
        "the coordinator waited for the session of {host} to expire (consumer.session.timeout.ms = {time})"},
       {"wait.static_session.consumer-protocol",
-       "the coordinator kept the partitions for the static member {host} until its return or the end of its session "
+       "{host} {host?is a static member and|are static members and} kept {host?its|their} partitions "
        "(consumer.session.timeout.ms = {time})"},
       {"wait.partition_unknown.consumer-protocol",
        "the target assignment of group {group} did not contain {partition} yet"},

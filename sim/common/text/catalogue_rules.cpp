@@ -319,10 +319,14 @@ std::span<const Template> rule_templates() {
        "a static member keeps its partitions until its session expires. That avoids a rebalance, and no other member "
        "reads them meanwhile"},
       {"rule.assigned-with-the-next-heartbeat",
+       "a classic member in a group of the consumer protocol learns of a change from its next heartbeat. It then "
+       "rejoins without waiting for the other members"},
+      {"rule.assigned-with-the-next-heartbeat.consumer-protocol",
        "in the consumer protocol, a member learns of its assignment only from a heartbeat response. A partition that "
-       "moves therefore waits for heartbeats, and all other partitions are consumed without a pause"},
+       "moves therefore waits for heartbeats, while the members keep consuming their other partitions"},
       {"rule.busy-member-delays-reconciliation",
-       "a member revokes and takes over partitions only inside poll(). Only the partitions that move wait for it"},
+       "a member revokes and takes over partitions only inside poll(). The other members keep consuming their own "
+       "partitions meanwhile"},
       {"rule.revocation-timed-out",
        "the coordinator removes a member that does not revoke its partitions within max.poll.interval.ms. The next "
        "owner starts at the last commit"},
@@ -347,8 +351,8 @@ std::span<const Template> rule_templates() {
        "a process that has the group.instance.id of a closed static member takes over its partitions without a "
        "rebalance"},
       {"rule.listener-takes-long.consumer-protocol",
-       "a rebalance listener runs inside poll(). A partition moves to its new owner only after onPartitionsRevoked() "
-       "has returned"},
+       "a rebalance listener runs inside poll(), so the member consumes nothing until it returns. A revoked partition "
+       "moves to its new owner only after that"},
       {"rule.uneven-assignment.consumer-protocol",
        "an assignor ignores the load of partitions and never divides one. The range assignor also assigns each topic "
        "separately, so its first members can get more partitions"},

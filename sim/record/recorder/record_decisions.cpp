@@ -20,6 +20,13 @@ bool has_activity(Decision decision) {
   return decision == Decision::poll_interval_exceeded || removes_member(decision);
 }
 
+ImpairmentId first_process_end(const Facts& facts, HostIndex host, Instant since) {
+  ImpairmentId first;
+  for (std::size_t id = facts.impairments.size(); id > 0 && facts.impairments[id - 1].begin.at >= since; --id)
+    if (facts.impairments[id - 1].host == host && ends_process(facts.impairments[id - 1].kind)) first = id - 1;
+  return first;
+}
+
 }  // namespace
 
 void Recording::on(HostIndex origin, const Decided& decided) {
@@ -121,6 +128,10 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
   const auto since = [&] { return now_.at - Duration{fact.decided.limit}; };
   switch (fact.decided.decision) {
     case Decision::member_session_expired:
+      // A later process of a static member cannot take over the session, so only the first failure counts.
+      if (fact.decided.consumer_protocol && !concerns_running_process(fact))
+        if (const ImpairmentId first = first_process_end(facts_, subject, since() - 1s)) return first;
+      [[fallthrough]];
     case Decision::member_rejoin_timed_out:
     case Decision::member_sync_timed_out:
     case Decision::member_revocation_timed_out:

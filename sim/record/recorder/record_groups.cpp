@@ -55,7 +55,8 @@ void Recording::follow_group_decision(std::size_t id) {
   const Decided& decided = facts_.decisions[id].decided;
   const std::size_t index = *group_of(decided.group);
   GroupState& group = groups_[index];
-  group.last_decision = id;
+  // A downgrade follows from the previous decision, which stays the trigger of the rebalance.
+  if (decided.decision != Decision::group_downgraded) group.last_decision = id;
   if (decided.decision == Decision::committed_offset_lowered) group.partitions[decided.partition].lowered = id;
   if (decided.decision == Decision::offsets_expired) group.partitions[decided.partition].erased = id;
   if (decided.decision == Decision::offsets_deleted)

@@ -42,6 +42,22 @@ TEST_CASE("state shows the findings that are in force at that time", "[cli][stat
   }
 }
 
+TEST_CASE("state shows the epochs and assignments of a group of the consumer protocol", "[cli][state]") {
+  const testing::Scratch scratch;
+  const std::string file = scratch.write(R"(name: a member joins
+duration: 30s
+topics: { t: { partitions: 2 } }
+consumers: { g: { topics: [t], on.revoked: 10s, config: { group.protocol: consumer } } }
+timeline: [{ at: 10s, join: g }]
+)");
+  const std::string beliefs = testing::run_cli({"state", file, "--at", "16s"}).out;
+  for (const char* fact : {"Reconciling, group epoch 3", "has to revoke t-1", "target: t-1"})
+    CHECK_THAT(beliefs, Catch::Contains(fact));
+  const std::string described = testing::run_cli({"state", file, "--at", "16s", "--group", "g", "--json"}).out;
+  for (const char* fact : {R"("group_epoch": 3)", R"("epoch": 2)", R"("target": ["t-1"])"})
+    CHECK_THAT(described, Catch::Contains(fact));
+}
+
 TEST_CASE("the screen of state after a failover", "[cli][state]") {
   const testing::Scratch scratch;
   testing::check_snapshot("state", testing::run_cli({"state", scratch.write(kLeaderFreezes), "--at", "25s"}).out);

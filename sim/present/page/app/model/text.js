@@ -150,7 +150,7 @@ function describeGroup(run, name, group, t) {
     const member = /** @type {string} */ (ownerOf(group, stalled[0], t)), owned = stalled.filter(p => ownerOf(group, p, t) === member);
     return [`Consumer ${member}, the last owner of ${partitionList(owned)}, ${statePredicate(ownerState(run, group, owned[0], t))}.${machineState(run, member, t).state === "stopped" ? "" : describeHeartbeat(run, member, t)}`];
   }
-  if (state && ["assigning", "reconciling"].includes(state[1])) return [`Group ${name} is ${state[1]} at epoch ${state[2]}. Only partitions that move are paused.`];
+  if (state && ["assigning", "reconciling"].includes(state[1])) return [`Group ${name} is ${state[1]} at epoch ${state[2]}.`];
   const behind = sum(consumed.map(p => consumerProgress(run, name, p, t).behind));
   return behind > 1000 ? [`Group ${name} is ${formatCount(behind)} records behind the high watermark.`] : [];
 }
