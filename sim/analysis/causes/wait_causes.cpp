@@ -209,13 +209,7 @@ class ChainAnalysis {
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
       case WaitKind::listener:
-        if (const DecisionId removal = decision(wait.host, {Decision::member_revocation_timed_out}, at_, kNever);
-            removal && analyzer_.facts.decisions[*removal].activity &&
-            analyzer_.facts.decisions[*removal].activity_since <= at_) {
-          explanation_.cause = Cause::revocation_timed_out;
-          analyzer_.cite_decision(explanation_, removal);
-        }
-        return;
+        return refine_listener(wait);
       case WaitKind::heartbeat:
         return refine_heartbeat(wait);
       case WaitKind::processing:
@@ -298,6 +292,24 @@ class ChainAnalysis {
       }
   }
 
+  // The coordinator removes a member whose listener outlasts the rebalance timeout.
+  void refine_listener(const Wait& wait) {
+    const DecisionId removal = decision(wait.host, {Decision::member_revocation_timed_out}, at_, kNever);
+    if (!removal) return;
+    const DecisionFact& fact = analyzer_.facts.decisions[*removal];
+    if (!fact.activity || fact.activity_since > at_) return;
+    explanation_.cause = Cause::revocation_timed_out;
+    cite_without_activity(*removal);
+  }
+
+  // The chain has the member's activity already.
+  void cite_without_activity(std::size_t id) {
+    explanation_.evidence.insert(analyzer_.facts.decisions[id].stamp.event);
+    const Message described = analyzer_.index.describe_decision(id);
+    const MessageArgument* parts = described.find("parts");
+    Analyzer::cite(explanation_, parts == nullptr ? described : parts->messages.front());
+  }
+
   // A busy member is a different cause if the group waits for it or has removed it.
   void refine_application(const Wait& wait) {
     if (wait.kind == WaitKind::between_polls && (wait.limit == 0 || fault_ != nullptr))
@@ -320,10 +332,7 @@ class ChainAnalysis {
       if (fact.stamp.at < at_ && !has_not_rejoined(wait.host, fact.stamp.at)) continue;
       if (fact.stamp.at >= at_ && !awaited && cause != Cause::poll_interval_exceeded) continue;
       explanation_.cause = cause;
-      explanation_.evidence.insert(fact.stamp.event);
-      const Message described = analyzer_.index.describe_decision(id);
-      const MessageArgument* parts = described.find("parts");
-      return Analyzer::cite(explanation_, parts == nullptr ? described : parts->messages.front());
+      return cite_without_activity(id);
     }
   }
 

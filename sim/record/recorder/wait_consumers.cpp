@@ -181,6 +181,10 @@ void WaitReader::expand_consume(const Wait& wait) {
   const ConsumerDriver& owner = *consumption.owner;
   const auto& state = *host_at(owner.host).consumer()->subscriptions().find(wait.partition);
   if (is_revoking(owner, state)) {
+    if (group.consumer_protocol) {  // the coordinator may have removed the member meanwhile
+      const MemberId* holder = running_coordinator(group)->owner(group.id, wait.partition);
+      if (holder == nullptr || *holder != host_at(owner.host).consumer()->member_id()) return expand_unowned(wait);
+    }
     if (group.rebalancing_since != kNever && !group.consumer_protocol)
       return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
     if (owner.step == ConsumerDriver::Step::closing) return static_cast<void>(blame_process(host_at(owner.host)));
