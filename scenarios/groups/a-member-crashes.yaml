@@ -1,7 +1,7 @@
 # A consumer crashes and restarts 10 s later. Which consumers stop, and for how long?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: consumer restart, static membership, group.instance.id, eager vs cooperative, rebalance after crash
-# keywords: session.timeout.ms, pod restart, OOM kill, stuck rebalance, KIP-345
+# keywords: session.timeout.ms, pod restart, OOM kill, stuck rebalance, KIP-345, KIP-848
 name: A consumer restart stops an eager group; static membership avoids the rebalance
 about: |
   The group coordinator removes a crashed member only after session.timeout.ms (45 s). The restarted consumer joins with
@@ -9,6 +9,8 @@ about: |
   all their partitions, so the whole group stops for about 33 s. Cooperative members keep consuming, and only the
   crashed member's partitions pause, for about 43 s. A static member (group.instance.id) gets its old assignment back
   without a rebalance. Its partitions pause only for the 10 s of the restart, and the other members are not affected.
+  With the consumer protocol (KIP-848), the other members also keep consuming. The crashed member's partitions still
+  wait for its session to expire, and then for a heartbeat of their new owner.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -32,6 +34,11 @@ expect:
   - redelivered(billing) < 1100  # 5 s of the crashed member's traffic, plus its last poll
   - unread(billing) == 0
   - static: rebalance_pause(billing, orders-0) == 0s
+  - kip-848: rebalance_pause(billing) between 40s and 51s after kill
+  - kip-848: paused_partition_seconds(billing) between 80s and 105s after kill  # two partitions
+  - kip-848: rebalances(billing) == 1 after kill
+show:
+  - pause after the crash, summed over all partitions: paused_partition_seconds(billing) after kill
 ask:
   - question: >-
       A group uses eager rebalancing. One of its three consumers crashes and restarts after 10 s. How long do the other

@@ -1,14 +1,16 @@
 # A consumer joins while another is busy with a record for 30 s. Does the rebalance wait for the busy one?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: slow rebalance, long rebalance, rebalance timeout, busy consumer, PreparingRebalance, eager vs cooperative
-# keywords: JoinGroup, stop the world, duplicates after rebalance
-name: A rebalance waits for the slowest member; only cooperative members keep consuming
+# keywords: JoinGroup, stop the world, duplicates after rebalance, KIP-848
+name: A classic rebalance waits for the slowest member, and an eager group stops until then
 about: |
-  Yes. A member rejoins only inside poll(), so the rebalance completes when the last member has polled. Eager members
-  have revoked their partitions and consume nothing until then, here for almost 30 s. Cooperative members keep
-  consuming, but they cannot commit while they wait for the rebalance. A partition that then moves to another member is
-  redelivered from its last committed offset, here almost 3,000 records. Static membership does not help, because the
-  busy member has not left the group.
+  In the classic protocol it does. A member rejoins only inside poll(), so the rebalance completes when the last member
+  has polled. Eager members have revoked their partitions and consume nothing until then, here for almost 30 s.
+  Cooperative members keep consuming, but they cannot commit while they wait for the rebalance. A partition that then
+  moves to another member is redelivered from its last committed offset, here almost 3,000 records. Static membership
+  does not help, because the busy member has not left the group. The consumer protocol (KIP-848) has no such barrier.
+  The new member waits only if its partition comes from the busy member. The other members keep consuming and
+  committing, and nothing is redelivered.
 duration: 80s
 topics:
   orders: { partitions: 6 }
@@ -31,6 +33,10 @@ expect:
   - cooperative: rebalance_pause(billing, orders-0) == 0s
   - cooperative: redelivered(billing) between 2000 and 3500
   - unread(billing) == 0
+  - kip-848: [rebalance_pause(billing) < 5.2s after busy, redelivered(billing) == 0]
+  - kip-848: paused_partition_seconds(billing) < 5.2s after busy  # only the partition that moves
+show:
+  - pause after the join, summed over all partitions: paused_partition_seconds(billing) after busy
 ask:
   - question: >-
       A group uses eager rebalancing. One of its three consumers is busy with a record for 30 s, and a fourth consumer

@@ -1,7 +1,7 @@
 # What happens to the running consumers when I add a consumer to the group?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: add a consumer, rebalance, eager vs cooperative, incremental cooperative rebalancing
-# keywords: CooperativeStickyAssignor, scale out, heartbeat.interval.ms, revoked partitions, KIP-429
+# keywords: CooperativeStickyAssignor, scale out, heartbeat.interval.ms, revoked partitions, KIP-429, KIP-848
 name: Adding a consumer pauses all partitions briefly (eager) or some for 3 s (cooperative)
 about: |
   The group rebalances. Eager members revoke all their partitions. Here their heartbeats are aligned, so they rejoin
@@ -9,7 +9,9 @@ about: |
   rebalance has two rounds. The first revokes only the partitions that move, and all others are still consumed. The
   second assigns them to the new member, one heartbeat.interval.ms (3 s) later. The old owner does not commit the
   records that it polled from them in the first round, so these are redelivered. Static membership changes nothing for a
-  new member.
+  new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner commits and
+  revokes them at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Nothing
+  is redelivered.
 duration: 50s
 topics:
   orders: { partitions: 6 }
@@ -35,6 +37,11 @@ expect:
   - redelivered(billing) < 150
   - unread(billing) == 0
   - static: [rebalances(billing) == 1, rebalance_pause(billing) < 1s]
+  - kip-848: rebalance_pause(billing) < 5.2s after newcomer
+  - kip-848: [rebalances(billing) == 1 after newcomer, "moved(billing, 4) == 2", redelivered(billing) == 0]
+  - kip-848: elapsed(newcomer, count(assignment(billing/3)) == 2) between 4.9s and 10.3s  # one or two heartbeats
+show:
+  - pause after the join, summed over all partitions: paused_partition_seconds(billing) after newcomer
 ask:
   - question: A third consumer joins a cooperative group. How long are the partitions that move to it paused?
     until: newcomer

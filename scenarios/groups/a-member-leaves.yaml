@@ -1,13 +1,14 @@
 # One of three consumers shuts down gracefully. When do the others take over its partitions?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: graceful shutdown, LeaveGroup, consumer close, scale down, remove a consumer, static membership drawback
-# keywords: group.instance.id, session.timeout.ms, partition takeover
-name: A closed consumer's partitions move within 3 s, a static member's only after 45 s
+# keywords: group.instance.id, session.timeout.ms, partition takeover, KIP-848
+name: A closed consumer's partitions move at the next heartbeat, a static member's after 45 s
 about: |
   close() sends a LeaveGroup request. The other members learn of the rebalance from their next heartbeat, within
   heartbeat.interval.ms (3 s), and take over the free partitions. A static member (group.instance.id) sends no
   LeaveGroup, because it is expected to return. Its partitions are not consumed until session.timeout.ms (45 s) has
-  expired.
+  expired. With the consumer protocol (KIP-848), the member leaves with a last heartbeat. The others revoke nothing and
+  get the free partitions with their next heartbeat, within 5 s.
 duration: 90s
 topics:
   orders: { partitions: 6 }
@@ -27,9 +28,14 @@ expect:
   - cooperative: rebalance_pause(billing, orders-5) < 3.5s
   - cooperative: rebalance_pause(billing, orders-0) == 0s
   - static: rebalance_pause(billing, orders-5) between 42s and 48.5s
-  - rebalances(billing) == 1
+  - rebalances(billing) == 1 after goodbye
   - members(billing) == 2
   - unread(billing) == 0
+  - kip-848: rebalance_pause(billing) < 5.2s after goodbye
+  - kip-848: callbacks(billing/1, revoked) unchanged after goodbye
+  - kip-848: redelivered(billing) == 0
+show:
+  - pause after the shutdown, summed over all partitions: paused_partition_seconds(billing) after goodbye
 ask:
   - question: A static member of a group is shut down permanently. When does another member take over its partitions?
     until: goodbye

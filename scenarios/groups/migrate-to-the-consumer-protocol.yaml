@@ -4,8 +4,13 @@
 # keywords: group.consumer.migration.policy, new consumer rebalance protocol
 name: One rolling restart moves a group to the consumer protocol
 about: |
-  Yes.
-duration: 110s
+  Yes. Restart the consumers one at a time with group.protocol=consumer, and remove partition.assignment.strategy,
+  session.timeout.ms and heartbeat.interval.ms, which that protocol does not allow. The coordinator converts the group
+  when the first such member joins. From then on it computes the assignment itself, also for the remaining classic
+  members. The committed offsets stay. The group converts back when its last member of the new protocol leaves, so a
+  rollback is one rolling restart, too. With group.consumer.migration.policy=disabled, the coordinator rejects the new
+  members while a classic member is in the group, and those consumers fail.
+duration: 60s
 topics:
   orders: { partitions: 6 }
 producers:
@@ -14,13 +19,32 @@ consumers:
   billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
   - { id: upgrade, at: 15s, restart: billing, one_by_one: true, down: 2s, between: 12s, config: { group.protocol: consumer } }
-  - at: 28s
+  - at: 28s  # one member has been restarted
     expect:
-      - online: [protocol(billing) == consumer, members(billing) == 3]
-  - { id: rollback, at: 65s, restart: billing, one_by_one: true, down: 2s, between: 12s, config: { group.protocol: classic } }
+      - online: [protocol(billing) == consumer, members(billing) == 3, state(billing) == Stable]
+      - disabled: [protocol(billing) == classic, members(billing) == 2]
 variants:
   online: {}
   disabled: { cluster.config.group.consumer.migration.policy: disabled }
 expect:
-  - protocol(billing) == classic
+  - online: [members(billing) == 3, exceptions(billing) == 0, rebalance_pause(billing) < 5.2s]
+  - online: elapsed(upgrade, protocol(billing) == consumer) between 2s and 2.2s  # at the first restarted member's join
+  - disabled: [members(billing) == 1, "exceptions(billing, GroupIdNotFoundException) == 2"]
+  - protocol(billing) == consumer
+  - redelivered(billing) == 0
+  - skipped(billing) == 0
   - unread(billing) == 0
+show:
+  - members at the end: members(billing)
+ask:
+  - question: >-
+      A group has three classic consumers. You restart them with group.protocol=consumer, one every 14 s. When does the
+      group change to the consumer protocol?
+    until: upgrade
+    variant: online
+    answers:
+      - when the first restarted consumer joins: elapsed(upgrade, protocol(billing) == consumer) < 5s
+      - when the last classic consumer has left: elapsed(upgrade, protocol(billing) == consumer) > 25s
+      - never, because the new consumers are rejected: exceptions(billing) > 0
+    overlooked: A group of the consumer protocol can have classic members. The coordinator translates their requests.
+    next: What happens if you roll the deployment back?

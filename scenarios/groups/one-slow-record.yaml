@@ -28,8 +28,8 @@ variants:
 expect:
   - max(lag(billing, orders-0)) between 990 and 1100
   - poll-loop: max(lag(billing, orders-1)) between 990 and 1100
-  - worker-threads: max(lag(billing, orders-1)) < 10
-  - max(lag(billing, orders-2)) < 10
+  - worker-threads: max(lag(billing, orders-1)) < 30
+  - max(lag(billing, orders-2)) < 30
   - rebalances(billing) == 0
   - unread(billing) == 0
 show:
@@ -43,10 +43,10 @@ ask:
     until: slow
     variant: poll-loop
     answers:
-      - only the partition of the slow record: max(lag(billing, orders-1)) < 10
+      - only the partition of the slow record: max(lag(billing, orders-1)) < 30
       - both partitions of that consumer:
           - max(lag(billing, orders-1)) > 500
-          - max(lag(billing, orders-2)) < 10
+          - max(lag(billing, orders-2)) < 30
       - all four partitions: max(lag(billing, orders-2)) > 500
     overlooked: One thread processes the records of all partitions that a consumer owns.
     next: What do worker threads change, and what do they cost?

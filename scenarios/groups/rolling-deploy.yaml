@@ -1,15 +1,16 @@
 # How many rebalances does a rolling deployment of ten consumers cause, and how long do partitions pause?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: rolling deployment, rebalance storm, static membership, group.instance.id, consumer rolling restart
-# keywords: Kubernetes, StatefulSet, eager vs cooperative, avoid rebalances, frequent rebalances
+# keywords: Kubernetes, StatefulSet, eager vs cooperative, avoid rebalances, frequent rebalances, KIP-848
 name: Redeploying ten consumers takes 20 rebalances (eager), 30 (cooperative) or 0 (static)
 about: |
   In each restart, one member leaves and a new one joins. An eager group pauses briefly for both: 20 rebalances. A
   cooperative group never stops as a whole, but each join needs a second round, 3 s later: 30 rebalances. Static members
   (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves. Their own
   partitions pause during the restart. Static membership pays off if restarts are short or moving a partition is
-  expensive (caches, state stores). With restarts of 5 s, the eager group has the least total pause: about 40
-  partition-seconds, against about 100 for the other two.
+  expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions that
+  move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the eager group has the least total pause:
+  about 40 partition-seconds, against about 100 for the other three.
 duration: 180s
 topics:
   orders: { partitions: 20 }
@@ -31,6 +32,9 @@ expect:
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 25s and 65s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s
+  - kip-848: rebalances(billing) between 18 and 20 after deploy
+  - kip-848: [rebalance_pause(billing) < 5.3s after deploy, redelivered(billing) == 0]
+  - kip-848: paused_partition_seconds(billing) between 95s and 125s after deploy
 ask:
   - question: >-
       Ten consumers each have a group.instance.id. They are restarted one at a time, and each is down for 5 s. How many
@@ -44,5 +48,5 @@ ask:
     overlooked: A static member that returns within its session timeout gets its old assignment back.
     next: Which partitions pause instead?
 show:
-  - rebalances: rebalances(billing)
-  - pause, summed over all partitions: paused_partition_seconds(billing)
+  - rebalances: rebalances(billing) after deploy
+  - pause, summed over all partitions: paused_partition_seconds(billing) after deploy

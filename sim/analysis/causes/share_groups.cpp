@@ -154,7 +154,12 @@ class ShareAnalysis {
   void explain_error(Finding& finding) const {
     const auto failure = std::find_if(index_.facts.failures.begin(), index_.facts.failures.end(),
                                       [&](const FailureFact& fact) { return fact.stamp == finding.stamp; });
-    if (failure == index_.facts.failures.end() || failure->error != ErrorCode::INVALID_RECORD_STATE) return;
+    if (failure == index_.facts.failures.end()) return;
+    // In the implicit mode, a poll loop has no other reason for this exception.
+    if (failure->error == ErrorCode::ILLEGAL_STATE && !group_.prototype.manual &&
+        !group_.prototype.config.share.explicit_acknowledgement)
+      Analyzer::cite(finding.explanation, {"reason.share.unexpected-fetch-error"});
+    if (failure->error != ErrorCode::INVALID_RECORD_STATE) return;
     Instant latest = kStart;
     for (const auto& [tp, partition] : history_.partitions)
       for (const ShareIncident& incident : partition.incidents) {

@@ -58,6 +58,10 @@ const Finding* select_lag(const Result& result, const std::vector<const Finding*
   if (with_traffic != nullptr && !keeps_up(result, with_traffic->client, with_traffic->amount)) return with_traffic;
   const Finding* peak = by_scope(findings, {Scope::maximum});
   const Finding* at_end = result.cut_off ? nullptr : by_scope(findings, {Scope::end_of_run});
+  // A few records that await their commit at the end are less important than a large peak.
+  const bool negligible = at_end != nullptr && at_end->explanation.cause == Cause::not_yet_committed &&
+                          peak != nullptr && peak->weight > 0 && at_end->amount * 100 < peak->amount;
+  if (negligible) return peak;
   if (at_end != nullptr) return at_end;
   return peak != nullptr && (peak->weight > 0 || with_traffic == nullptr) ? peak : with_traffic;
 }

@@ -38,6 +38,8 @@ std::span<const Template> share_templates() {
       {"reason.share.state-lost",
        "{broker} found no stored start offset at {at} and applied share.auto.offset.reset again"},
       {"reason.share.delivery-limit", "the delivery count reached the limit (share.delivery.count.limit = {limit})"},
+      {"reason.share.unexpected-fetch-error",
+       "a ShareFetch response had an error code that the Java share consumer does not handle"},
       {"reason.share.processing-failed", "the application failed to process the {single?record|records}"},
       {"reason.share.accepted-first", "{member} had accepted the records before processing them"},
       {"reason.share.reset", "the group had no start offset, and share.auto.offset.reset is {policy}"},

@@ -218,7 +218,8 @@ std::span<const Template> story_templates() {
       {"story.request-timeout",
        "{clients#client} {clients?times out and disconnects|time out and disconnect} from {broker}"},
       {"story.no-response-in.librdkafka",
-       "no response within socket.timeout.ms = {timeout}, or before a record expired"},
+       "no response within socket.timeout.ms = {timeout}, or within the shorter timeout of a record or a group "
+       "request"},
       {"story.metadata-max-age.librdkafka",
        "librdkafka refreshes its metadata every topic.metadata.refresh.interval.ms = {age}"},
       {"story.no-response-in", "no response within request.timeout.ms = {timeout}"},
