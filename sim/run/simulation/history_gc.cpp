@@ -264,9 +264,16 @@ class Retirement {
   Offset start_{std::numeric_limits<std::int64_t>::max()};
 };
 
+// A share group disables the rest of the collection. No check needs the pruned records of its state, though.
+void retire_share_state(World& world) {
+  for (const auto& [tp, registration] : View{world}.metadata().partitions)
+    if (tp.topic == world.plan->names->share_state_topic) Retirement{world, tp, registration.replicas}.retire_pruned();
+}
+
 }  // namespace
 
 void retire_verified(World& world) {
+  if (world.plan->names->share_state_topic.known() && world.plan->no_broker_faults) retire_share_state(world);
   if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
   const LeastOffsets named = named_in_messages(world);
   std::optional<Unanswered> unanswered;  // asked for seldom
@@ -276,10 +283,6 @@ void retire_verified(World& world) {
     const Catalogue& names = *world.plan->names;
     if (tp.topic == names.offsets_topic || tp.topic == names.transactions_topic) continue;  // coordinators load all
     Retirement partition{world, tp, registration.replicas};
-    if (tp.topic == names.share_state_topic) {
-      partition.retire_pruned();
-      continue;
-    }
     lower(gone, tp, partition.gone());
     partition.run(named, later_topics, unanswered);
   }
