@@ -33,7 +33,7 @@ enum class ShareCause : std::uint8_t {
   renewed,   // acquired, with a new lock
   accepted,  // acknowledged
   rejected,  // archived
-  // These four make the records available. At the delivery count limit, or below the log start offset, they archive.
+  // These four make the records available. At the delivery count limit, they archive them instead.
   released,
   lock_expired,
   session_closed,     // the member closed its share session
