@@ -17,7 +17,7 @@ variants:
   defaults: {}
   murmur2: { producers.support.config.partitioner: murmur2_random }
 expect:
-  - defaults: split_keys(support) in 85..97
+  - defaults: split_keys(support) between 85 and 97
   - murmur2: split_keys(support) == 0
 ask:
   - question: >-
@@ -26,7 +26,7 @@ ask:
     variant: defaults
     answers:
       - none, a key always has one partition: split_keys(support) == 0
-      - a few, by hash collisions: split_keys(support) in 1..20
+      - a few, by hash collisions: split_keys(support) between 1 and 20
       - most of them: split_keys(support) > 20
     overlooked: The client computes the partition, and the two libraries use different hash functions.
     next: What happens to the existing keys if you change the partitioner of a running service?

@@ -9,13 +9,13 @@ about: |
   the later ones. Even max.in.flight=1 does not help, because librdkafka builds the next request while the first is in
   flight and sends it before the retry. Only enable.idempotence=true keeps the order.
 duration: 20s
-cluster: { network: { clients: 25ms } }
 topics: { orders: { assignment: [[1, 2]] } }
 producers: { checkout: { topic: orders, rate: 50/s, start: 10s, client: librdkafka } }
 timeline:
+  - { at: 0s, degrade: checkout, latency: 100ms }
   - { at: 1s, shutdown: broker 2 }
   - { id: reject, at: 15s, alter_config: orders, set: { min.insync.replicas: 2 } }
-  - { at: 15.06s, alter_config: orders, set: { min.insync.replicas: 1 } }
+  - { when: "errors(checkout) > 0", alter_config: orders, set: { min.insync.replicas: 1 } }
 variants:
   java: { producers.checkout.client: java }
   librdkafka: {}

@@ -97,13 +97,14 @@ Message FactIndex::describe_decision(DecisionId decision) const {
   if (subject.empty()) subject = say("name.member");
   const std::string_view variant =
       decided.consumer_protocol ? kConsumerProtocolVariant : variant_of(fact.host, fact.stamp.at);
-  Message message{variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant),
-                  {{"host", name(fact.host)},
-                   {"subject", subject},
-                   {"other", fact.other ? name(*fact.other) : ""},
-                   {"partition", name(decided.partition)},
-                   {"error", kafkasim::name(decided.error)},
-                   {"at", fact.stamp.at}}};
+  Message message{
+      variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant),
+      {{"host", name(fact.host)},
+       {"subject", subject},
+       {"other", fact.other ? name(*fact.other) : ""},
+       {"partition", name(decided.partition)},
+       {"error", variant == kLibrdkafkaVariant ? librdkafka_name(decided.error) : kafkasim::name(decided.error)},
+       {"at", fact.stamp.at}}};
   set_values(message, decided.limit, decided.observed);
   if (decided.decision == Decision::not_enough_replicas)
     message.set({"minimum", describe_min_isr(decided.partition, decided.limit)});

@@ -97,7 +97,9 @@ class FailureAnalysis {
   void explain_error() {
     cite_broker_error();
     if (has_error(ErrorCode::PRODUCER_FENCED) || has_error(ErrorCode::INVALID_PRODUCER_EPOCH) ||
-        has_error(ErrorCode::INVALID_TXN_STATE))
+        has_error(ErrorCode::INVALID_TXN_STATE) ||
+        (failure_.decision &&
+         analyzer_.facts.decisions[*failure_.decision].decided.error == ErrorCode::PRODUCER_FENCED))
       explain_fencing();
     if (has_error(ErrorCode::TRANSACTION_ABORTED)) {
       explanation_.cause = Cause::transaction_aborted;

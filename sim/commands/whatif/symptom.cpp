@@ -178,6 +178,9 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
     for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
       for (const auto& [client, latency] : *latencies)
         if (matches_client(client, symptom.client)) return latency.p50.count();
+  if (symptom.kind == SymptomKind::split && !symptom.unrelated)
+    for (const auto& [producer, figures] : result.records)
+      if (matches_client(producer, symptom.client) && figures.split_keys > 0) return figures.split_keys;
   return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.client);
 }
 

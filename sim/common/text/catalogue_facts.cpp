@@ -81,7 +81,7 @@ std::span<const Template> fact_templates() {
       {"decision.queue_full", "the local queue was full (queue.buffering.max.messages = {limit})"},
       {"decision.queue_bytes_full", "the local queue was full (queue.buffering.max.kbytes = {limit})"},
       {"decision.topic_not_found", "the topic still did not exist after {time} (topic.metadata.propagation.max.ms)"},
-      {"decision.batch_not_split", "librdkafka did not split a batch of {observed} records (batch.size = {size})"},
+      {"decision.batch_not_split", "the producer did not split a batch of {observed} records (batch.size = {size})"},
       {"decision.producer_failed", "the producer had the fatal error {error} at {at}"},
       {"decision.transaction_failed", "the transaction had failed with {error} and had to be aborted"},
       {"decision.batch_split", "the producer split a batch of {observed_size} (batch.size = {size})"},

@@ -187,7 +187,8 @@ std::span<const Template> rule_templates() {
        "without idempotence, librdkafka sends later batches while an earlier one can still fail, even with "
        "max.in.flight = 1. Only enable.idempotence = true keeps the order"},
       {"rule.acked-implicitly",
-       "librdkafka assumes that a broker accepts no gap in the sequence numbers. A broker that has no state of the "
+       "in librdkafka, the producer assumes that a broker accepts no gap in the sequence numbers. A broker that has no "
+       "state of the "
        "producer for the partition accepts any sequence number, so the producer's first batch can be lost"},
       {"rule.batch-not-split",
        "max.message.bytes limits the whole batch. librdkafka does not split a rejected batch, so all its records "
@@ -205,7 +206,7 @@ std::span<const Template> rule_templates() {
        "a former leader that has not heard of the failover returns no error. The client keeps using it until it "
        "refreshes its metadata (topic.metadata.refresh.interval.ms)"},
       {"rule.one-round-trip-at-a-time.librdkafka",
-       "librdkafka sends one batch in each request, up to max.in.flight requests per broker. With idempotence, a "
+       "with librdkafka, each request has one batch, up to max.in.flight requests per broker. With idempotence, a "
        "partition sends only while fewer than 5 of its records are unacknowledged, so usually one batch per round "
        "trip"},
       {"rule.fetch-waits-for-bytes.librdkafka",

@@ -19,7 +19,7 @@ std::optional<BlockingCall> public_call(const std::optional<ProducerCall>& calli
 // The error that put a transactional producer into an error state, unless the producer made that error itself.
 ErrorCode transaction_broker_error(const core::Producer& producer) {
   const ErrorCode error = producer.transactions().last_error();
-  if (producer.librdkafka() != nullptr) return error == ErrorCode::PRODUCER_FENCED ? error : ErrorCode::NONE;
+  if (producer.librdkafka() != nullptr) return ErrorCode::NONE;  // its decisions name the error
   const bool made_by_client = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::ILLEGAL_STATE ||
                               error == ErrorCode::ILLEGAL_ARGUMENT || error == ErrorCode::BUFFER_EXHAUSTED ||
                               error == ErrorCode::KAFKA_EXCEPTION || error == ErrorCode::MESSAGE_TOO_LARGE;

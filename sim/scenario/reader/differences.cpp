@@ -80,6 +80,7 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
     const KafkaSetting* setting =
         find_setting(kind == ClientKind::java ? owner : section_of(owner, kind), std::string_view{path}.substr(at + 7));
     if (setting == nullptr || setting->fallback.empty()) return std::nullopt;
+    if (kind == ClientKind::librdkafka && has_derived_default(setting->name)) return std::nullopt;
     return std::string{setting->fallback};
   }
   if (section == "cluster")

@@ -255,6 +255,11 @@ std::string_view canonical_name(std::string_view librdkafka_setting) {
   return librdkafka_setting;
 }
 
+bool has_derived_default(std::string_view librdkafka_setting) {
+  const std::string_view name = canonical_name(librdkafka_setting);
+  return written_bit(name) != 0 && name != "enable.idempotence" && name != "linger.ms";
+}
+
 std::string_view librdkafka_equivalent(Section role, std::string_view java_setting) {
   for (const ModelledProperty& property : kModelledProperties)
     if (includes(property.users, role) && property.java == java_setting) return property.name;

@@ -23,6 +23,9 @@ Section role_of(Section section);
 /// The one name under which kafkasim keeps a setting that has an alias.
 std::string_view canonical_name(std::string_view librdkafka_setting);
 
+/// Whether the default of a setting follows from other settings in common configurations.
+bool has_derived_default(std::string_view librdkafka_setting);
+
 /// The closest equivalent of a setting in the other client library, which may have the same name. Empty if it has none.
 std::string_view librdkafka_equivalent(Section role, std::string_view java_setting);
 std::string_view java_equivalent(Section role, std::string_view librdkafka_setting);

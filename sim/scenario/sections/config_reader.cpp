@@ -141,12 +141,17 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     return context.warning(field.place,
                            "'max.poll.records' has no effect: librdkafka reads it only in a share consumer; "
                            "write the key 'consume' to take several records at once");
+  if (is_librdkafka(section) && field.key == "metadata.max.age.ms")
+    return context.warning(field.place,
+                           "'metadata.max.age.ms' has no effect: it is not librdkafka's refresh interval; "
+                           "write 'topic.metadata.refresh.interval.ms'");
   if (!modelled && is_deployment_setting(field.key))
     surroundings.push_back(&field);
   else if (!modelled)
     context.warning(field.place,
                     in_quotes(field.key) +
-                        " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
+                        (is_librdkafka(section) ? " is a valid librdkafka setting" : " is a valid Kafka setting") +
+                        ", but it is not modelled and has no effect (see docs/accuracy.md)");
 }
 
 /// Rules of ProducerConfig and ConsumerConfig that involve unmodelled settings.

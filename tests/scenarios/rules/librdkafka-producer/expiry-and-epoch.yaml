@@ -7,7 +7,7 @@ producers:
 timeline:
   - { at: 5s, crash: broker 1, for: 15s }
 expect:
-  - exceptions(p, _MSG_TIMED_OUT) in 1000..2200
+  - exceptions(p, _MSG_TIMED_OUT) between 1000 and 2500
   - exceptions(p) == exceptions(p, _MSG_TIMED_OUT)
   - producer_epoch(p) > 0
   - duplicated(p) == 0

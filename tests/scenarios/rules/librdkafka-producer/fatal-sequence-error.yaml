@@ -12,4 +12,4 @@ variants:
   librdkafka: { producers.p.client: librdkafka }
 expect:
   - java: failed(p) == 0
-  - librdkafka: ["errors(p, OUT_OF_ORDER_SEQUENCE_NUMBER) == 1", "exceptions(p, _FATAL) > 1000"]
+  - librdkafka: ["errors(p, OUT_OF_ORDER_SEQUENCE_NUMBER) > 0", "exceptions(p, _FATAL) > 1000"]

@@ -9,6 +9,6 @@ variants:
   librdkafka: { producers.p.client: librdkafka }
   idempotent: { producers.p.client: librdkafka, producers.p.config.enable.idempotence: true }
 expect:
-  - java: throughput(p) in 300/s..420/s
-  - librdkafka: ["latency(p, p50) in 200ms..215ms", batches(p) in 1300..1800]
-  - idempotent: ["latency(p, p50) in 290ms..345ms", batches(p) in 38..50]
+  - java: throughput(p) between 300/s and 420/s
+  - librdkafka: ["latency(p, p50) between 200ms and 215ms", batches(p) between 1300 and 1800]
+  - idempotent: ["latency(p, p50) between 290ms and 345ms", batches(p) between 38 and 50]

@@ -9,9 +9,9 @@ variants:
   crc32: {}
   murmur2: { producers.p.config.partitioner: murmur2_random }
   fnv1a: { producers.p.config.partitioner: fnv1a }
-  random: { producers.p.config.partitioner: random }
+  keys-ignored: { producers.p.config.partitioner: random }
 expect:
-  - crc32: [split_keys(p) in 80..100, split_keys(java) == split_keys(p)]
+  - crc32: [split_keys(p) between 80 and 100, split_keys(java) == split_keys(p)]
   - murmur2: split_keys(p) == 0
-  - fnv1a: split_keys(p) in 80..100
-  - random: [split_keys(p) > 90, split_keys(java) == 0]
+  - fnv1a: split_keys(p) between 80 and 100
+  - keys-ignored: [split_keys(p) > 90, split_keys(java) == 0]

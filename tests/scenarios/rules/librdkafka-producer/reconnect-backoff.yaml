@@ -12,4 +12,4 @@ variants:
 expect:
   - failed(p) == 0
   - java: gap(p) < 36s
-  - librdkafka: gap(p) in 36s..45s
+  - librdkafka: gap(p) between 36s and 45s
