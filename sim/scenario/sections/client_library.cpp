@@ -35,7 +35,7 @@ ClientKind read_client(Context& context, const SectionReader& section, const std
   return ClientKind::librdkafka;
 }
 
-bool report_foreign_setting(Context& context, const Field& field, Section section, bool from_file) {
+bool report_foreign_setting(Context& context, const Field& field, Section section) {
   const Section role = role_of(section);
   if (role != Section::producer && role != Section::consumer) return false;
   const std::string name = in_quotes(field.key);
@@ -45,7 +45,8 @@ bool report_foreign_setting(Context& context, const Field& field, Section sectio
     if (equivalent.empty() && other_section(section, field.key)) return false;  // more likely in the wrong section
     const std::string text = name + " is a setting of librdkafka; write 'client: librdkafka'" +
                              (equivalent.empty() ? "" : ", or Java's equivalent " + in_quotes(equivalent));
-    if (from_file)
+    // Java ignores unknown names in a properties file. Its values are quoted, or omitted in a saved scenario.
+    if (field.value.quoted || field.value.kind == Node::Kind::nothing)
       context.warning(field.place, text + "; the Java client ignores it");
     else
       context.error(field.place, text);

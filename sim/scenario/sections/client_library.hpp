@@ -12,8 +12,8 @@ namespace kafkasim::sim {
 ClientKind read_client(Context& context, const SectionReader& section, const std::string& name);
 
 /// Reports a setting that `section` lacks, if it belongs to the other library or to librdkafka's other client. Returns
-/// whether it did. `from_file`: the setting is in a properties file, where Java ignores unknown names.
-bool report_foreign_setting(Context& context, const Field& field, Section section, bool from_file);
+/// whether it did.
+bool report_foreign_setting(Context& context, const Field& field, Section section);
 
 /// Completes the settings of a librdkafka client, and reports the combinations that the library rejects.
 void finish_librdkafka(Context& context, const UserSettings& user, const Place& place, ProducerConfig& config);

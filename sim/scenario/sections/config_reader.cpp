@@ -92,7 +92,7 @@ std::optional<std::string> setting_text(Context& context, const Field& field, co
 
 template <class Config>
 void read_setting(Context& context, const Field& field, Section section, Config& config, bool may_be_refused,
-                  bool from_file, UserSettings& settings, std::vector<const Field*>& surroundings) {
+                  UserSettings& settings, std::vector<const Field*>& surroundings) {
   const KafkaSetting* setting = find_setting(section, field.key);
   if (setting == nullptr && role_of(section) == Section::consumer) setting = find_setting(Section::group, field.key);
   if (setting == nullptr && is_listener_setting(field.key)) {
@@ -105,7 +105,7 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     return;
   }
   if (setting == nullptr) {
-    if (!report_foreign_setting(context, field, section, from_file)) unknown_setting(context, field, section);
+    if (!report_foreign_setting(context, field, section)) unknown_setting(context, field, section);
     return;
   }
   const bool modelled = is_modelled(setting->section, field.key);
@@ -166,10 +166,6 @@ void check_unmodelled_client_settings(Context& context, const Node& map, const U
                   "two-phase commit does not allow 'transaction.timeout.ms': the client refuses to start");
 }
 
-bool is_in_properties_file(const Field& field, const Node& map) {
-  return field.value.quoted && field.place.file != map.place.file && !field.place.file.starts_with("--set");
-}
-
 /// The same thing in a finer unit has the last word, wherever it stands: ms before minutes before hours.
 int fineness(std::string_view setting) {
   return setting.ends_with(".hours") ? 0 : setting.ends_with(".minutes") ? 1 : 2;
@@ -187,8 +183,7 @@ UserSettings read_config(Context& context, const Node* node, Section section, Co
   for (const int unit : {0, 1, 2})
     for (const Field& field : node->fields)
       if (fineness(field.key) == unit)
-        read_setting(context, field, section, config, may_be_refused, is_in_properties_file(field, *node), settings,
-                     surroundings);
+        read_setting(context, field, section, config, may_be_refused, settings, surroundings);
   sum_up(context, surroundings);
   if (section == Section::producer || section == Section::consumer)
     check_unmodelled_client_settings(context, *node, settings);

@@ -20,6 +20,7 @@ constexpr std::array kSections = {Section::broker,
 
 // Whether any section models the setting. Returns nullopt if Kafka has no such setting.
 std::optional<bool> is_modelled_anywhere(std::string_view name) {
+  if (name == "log.queue") return std::nullopt;  // librdkafka has it, but it also ends the path producers.log.queue
   std::optional<bool> found;
   for (const Section section : kSections)
     if (find_setting(section, name) != nullptr) found = found.value_or(false) || is_modelled(section, name);

@@ -10,4 +10,5 @@ variants:
   too-late: { timeline.create.at: 40s }
 expect:
   - in-time: acked(p) == 600
-  - too-late: ["exceptions(p, UNKNOWN_TOPIC_OR_PART) between 299 and 311", "exceptions(p, _UNKNOWN_TOPIC) between 85 and 115"]
+  - too-late: exceptions(p, UNKNOWN_TOPIC_OR_PART) between 299 and 311
+  - too-late: exceptions(p, _UNKNOWN_TOPIC) between 85 and 115
