@@ -144,6 +144,8 @@ std::span<const Template> fact_templates() {
        "another client with the same transactional.id[, {other},] fenced the producer at {at}"},
       {"decision.member_session_expired.consumer-protocol",
        "the coordinator removed {subject} after {time} without a heartbeat (consumer.session.timeout.ms)"},
+      {"decision.member_joined.consumer-protocol", "{subject#consumer} joined the group"},
+      {"decision.member_left.consumer-protocol", "{subject#consumer} left the group"},
       {"decision.member_rejected.consumer-protocol", "the group was full (group.consumer.max.size = {limit})"},
       {"decision.rejoin_after_removal.consumer-protocol", "{host} learned that the coordinator had fenced it"},
       {"decision.member_revocation_timed_out",

@@ -91,14 +91,6 @@ void add_processing_time(const DistributionSpec& process, const char* id, std::v
     facts.push_back({id, {{"time", Duration{process.first}}}});
 }
 
-// The file may mention them for a variant with the classic protocol.
-void remove_classic_settings(const ConsumerConfig& config, std::vector<Message>& facts) {
-  if (config.group_protocol != GroupProtocol::consumer) return;
-  for (const auto& [name, value] : setting_values(config))
-    if (name == "session.timeout.ms" || name == "heartbeat.interval.ms" || name == "partition.assignment.strategy")
-      std::erase(facts, setting_fact(name, value));
-}
-
 SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::string_view source) {
   static constexpr const char* kModes[] = {"drill.setup.at-least-once", "drill.setup.at-most-once",
                                            "drill.setup.transactional"};
@@ -111,7 +103,6 @@ SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::str
   facts.emplace_back(kModes[static_cast<std::size_t>(member.pipeline.mode)]);
   add_settings(member.config, source, facts);
   std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
-  remove_classic_settings(member.config, facts);
   return pipeline;
 }
 
@@ -146,7 +137,6 @@ SetupItem group_of(const GroupSpec& spec, const ShareBrokerConfig& broker, std::
   }
   add_settings(member.config, source, facts);
   if (commits != nullptr) std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
-  remove_classic_settings(member.config, facts);
   return group;
 }
 

@@ -67,7 +67,9 @@ void LagMeter::hear_commits(const World& world, TopicPartition kept) {
         offsets_partition_of(view, name) == kept ? view.coordinator(id) : nullptr;
     if (coordinator == nullptr) continue;
     for (const auto& [tp, committed] : coordinator->committed(id)) {
-      std::int64_t& known = group.committed.try_emplace(tp, -1).first->second;
+      // Unlike try_emplace(), find() needs no search in a dense map.
+      const auto found = group.committed.find(tp);
+      std::int64_t& known = found != group.committed.end() ? found->second : (group.committed[tp] = -1);
       if (known == committed.offset.value()) continue;
       known = committed.offset.value();
       update(group, tp);
