@@ -92,7 +92,6 @@ class Placeholders {
   std::string group_value(std::string_view placeholder) const {
     if (group_ == nullptr) return "";
     if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
-    if (placeholder == "upgradable") return !consumer_protocol_ && has_no_classic_settings() ? group_->name : "";
     if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
     if (placeholder == "s/4") return shorter_slow_time();
     if (placeholder == "w/4") return shorter_processing_time();
@@ -107,14 +106,6 @@ class Placeholders {
     if (placeholder == "10r") return std::to_string(topic_->config.retention / 1ms * 10);
     if (placeholder == "c/4" && capacity_ != 0) return retention_bytes();
     return "";
-  }
-  bool has_no_classic_settings() const {
-    const ConsumerConfig defaults = default_consumer_config(group_->prototype.config.client.kind);
-    return std::all_of(group_->members.begin(), group_->members.end(), [&](const MemberSpec& member) {
-      return member.config.session_timeout == defaults.session_timeout &&
-             member.config.heartbeat_interval == defaults.heartbeat_interval &&
-             member.config.partition_assignment_strategy == defaults.partition_assignment_strategy;
-    });
   }
   bool shares_topic(const ProducerSpec& producer) const {
     return std::any_of(producer.topics.begin(), producer.topics.end(), [&](const std::string& topic) {

@@ -189,7 +189,6 @@ std::span<const FixRow> fix_rows() {
       {{heard_with_the_next_heartbeat, two_step_hand_over, dead_member_until_session_ends,
         two_members_with_one_instance_id, rebalance_before_the_next_commit},
        "consumers.{g}.static=true"},
-      {{busy_member_holds_the_rebalance}, "consumers.{upgradable}.config.group.protocol=consumer"},
       {{dead_member_until_session_ends, static_member_away, instance_id_not_released},
        "consumers.{kip848}.config.consumer.session.timeout.ms<10000",
        {},

@@ -14,7 +14,6 @@ namespace kafkasim::sim {
 ///
 ///   {p} {t} {g} {pipe} {q} {r}  the producer, topic, group, pipeline, queue and the queue's consumers
 ///   {classic} {kip848}          the group, if the deciding member uses the classic protocol, or the consumer protocol
-///   {upgradable}                the group, if its settings are all valid with group.protocol=consumer
 ///   {size limit}                the broker's setting for the size of a group with that protocol
 ///   {loop}                      the producer, if it groups its records into transactions
 ///   {successor}                 a later producer

@@ -70,14 +70,24 @@ Duration time_assigning(const GroupHistory& group, Instant from, Instant to) {
   return total;
 }
 
-// When the coordinator stopped waiting for a previous owner that failed or closed. It is the start of the pause if the
-// owner revoked the partition and stayed in the group.
-Instant release_time(const GroupHistory& group, const Takeover& takeover) {
+// The times at which a coordinator removed any member, in order.
+std::vector<Instant> removals_of(const GroupHistory& group) {
+  std::vector<Instant> removals;
+  for (const auto& [member, history] : group.members)
+    removals.insert(removals.end(), history.removals.begin(), history.removals.end());
+  std::sort(removals.begin(), removals.end());
+  return removals;
+}
+
+// When the coordinator stopped waiting for a member that failed or closed: the previous owner, or else a member that
+// was to get the partition. It is the start of the pause if no member was removed.
+Instant release_time(const GroupHistory& group, const std::vector<Instant>& all_removals, const Takeover& takeover) {
   const auto previous = group.members.find(takeover.previous);
   if (previous == group.members.end()) return takeover.since;
-  const std::vector<Instant>& removals = previous->second.removals;
-  const auto removal = std::lower_bound(removals.begin(), removals.end(), takeover.since);
-  if (removal != removals.end() && *removal <= takeover.assigned) return *removal;
+  for (const std::vector<Instant>* removals : {&previous->second.removals, &all_removals}) {
+    const auto removal = std::lower_bound(removals->begin(), removals->end(), takeover.since);
+    if (removal != removals->end() && *removal <= takeover.assigned) return *removal;
+  }
   return takeover.previous == takeover.member ? takeover.assigned : takeover.since;
 }
 
@@ -90,8 +100,8 @@ void add_waiting(const GroupHistory& group, Instant released, Instant begin, Ins
   duration_of(split.parts, PausePart::heartbeat) += end - free - assigning;
 }
 
-PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, const Takeover& takeover, Instant now,
-                    Instant from, Instant to) {
+PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, const Takeover& takeover,
+                    Instant released, Instant now, Instant from, Instant to) {
   const Instant finished = std::max(takeover.assigned, std::min({takeover.caught_up, takeover.lost, now}));
   const Instant first = std::clamp(std::clamp(takeover.first_poll, takeover.assigned, finished), from, to);
   PauseSplit split{.partition = takeover.partition,
@@ -102,7 +112,6 @@ PauseSplit split_of(const GroupHistory& group, const ListenerStarts& listeners, 
                    .end = std::clamp(finished, from, to),
                    .caught_up = takeover.caught_up != kNever,
                    .consumer_protocol = takeover.consumer_protocol};
-  const Instant released = release_time(group, takeover);
   const std::vector<JoinStepChange>& joins = group.members.at(takeover.member).joins;
   const auto previous_owner = listeners.find(takeover.since);
   for_each_step(joins, split.begin, split.assigned, [&](JoinStep step, Instant begin, Instant end) {
@@ -141,8 +150,9 @@ std::optional<PausePart> pause_part_named(std::string_view name) {
 std::vector<PauseSplit> pause_splits(const GroupHistory& group, Instant now, Instant from, Instant to) {
   std::vector<PauseSplit> splits;
   const ListenerStarts listeners = listener_starts(group);
+  const std::vector<Instant> removals = removals_of(group);
   for (const Takeover& takeover : group.takeovers)
-    splits.push_back(split_of(group, listeners, takeover, now, from, to));
+    splits.push_back(split_of(group, listeners, takeover, release_time(group, removals, takeover), now, from, to));
   for (const auto& [tp, since] : group.ownerless_since) {
     const Instant end = std::clamp(now, from, to);
     PauseSplit split{.partition = tp, .begin = std::clamp(since, from, to), .assigned = end, .end = end};
