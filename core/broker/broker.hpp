@@ -102,7 +102,7 @@ class Broker {
   FIELDS(id_, file_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_, coordinators_, verifier_,
          transaction_version_, verifies_, heartbeat_phase_, recovery_time_, formed_, caught_up_, load_time_over_,
          published_, terminated_, shares_)
-  NOT_STATE(catalogue_)
+  NOT_STATE(catalogue_, shared_metadata_)
 
  private:
   /// Producer ids for the transaction coordinator, from the block that the whole broker shares.
@@ -150,6 +150,14 @@ class Broker {
   bool load_time_over_ = false;  // logs and publishers are ready
   bool published_ = false;       // replicas follow the image from now on
   bool terminated_ = false;
+  /// The last MetadataResponse::shared_partitions, for these topics and this end offset of the metadata.
+  struct SharedMetadata {
+    std::int64_t end = -1;
+    std::vector<TopicId> topics;
+    SharedValue<std::vector<MetadataResponse::Partition>> partitions;
+    friend bool operator==(const SharedMetadata&, const SharedMetadata&) { return true; }
+  };
+  mutable SharedMetadata shared_metadata_;
 };
 
 }  // namespace kafkasim::core

@@ -79,6 +79,19 @@ void Broker::publish(const std::vector<TopicPartition>& changed, bool long_ago, 
   if (shares_) shares_->apply(transitions, long_ago, replicas_, turn);
 }
 
+namespace {
+
+bool is_shareable(const MetadataResponse& response) {
+  constexpr std::size_t kMinSharedPartitions = 1000;
+  const auto has_leader = [&response](const MetadataResponse::Partition& partition) {
+    return std::binary_search(response.brokers.begin(), response.brokers.end(), partition.leader);
+  };
+  return response.partitions.size() >= kMinSharedPartitions &&
+         std::all_of(response.partitions.begin(), response.partitions.end(), has_leader);
+}
+
+}  // namespace
+
 MetadataResponse Broker::metadata(const MetadataRequest& request) const {
   MetadataResponse response;
   for (const auto& [broker, registration] : image().brokers) {
@@ -91,8 +104,12 @@ MetadataResponse Broker::metadata(const MetadataRequest& request) const {
   }
   std::sort(topics.begin(), topics.end());
   topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
+  const bool may_share = request.accepts_shared && !request.racks;
+  if (may_share && shared_metadata_.end == image().end && shared_metadata_.topics == topics)
+    response.shared_partitions = shared_metadata_.partitions;
   for (const TopicId topic : topics) {
     if (!image().topics.contains(topic)) response.unknown.push_back(topic);
+    if (response.shared_partitions) continue;
     const auto& all = image().partitions;
     for (auto at = all.lower_bound({topic, 0}); at != all.end() && at->first.topic == topic; ++at) {
       const PartitionRegistration& known = at->second;
@@ -108,6 +125,10 @@ MetadataResponse Broker::metadata(const MetadataRequest& request) const {
           if (!broker->fenced && !broker->has_offline(at->first)) online.push_back(replica);
         }
     }
+  }
+  if (may_share && is_shareable(response)) {
+    response.shared_partitions = SharedValue{std::exchange(response.partitions, {})};
+    shared_metadata_ = {image().end, std::move(topics), response.shared_partitions};
   }
   return response;
 }

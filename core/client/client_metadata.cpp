@@ -11,6 +11,12 @@ template <class T>
 bool contains(const std::vector<T>& values, const T& value) {
   return std::find(values.begin(), values.end(), value) != values.end();
 }
+
+using PartitionList = std::vector<MetadataResponse::Partition>;
+
+PartitionList::const_iterator first_from(const PartitionList& list, TopicPartition tp) {
+  return std::partition_point(list.begin(), list.end(), [tp](const auto& entry) { return entry.partition < tp; });
+}
 }  // namespace
 
 ClientMetadata::ClientMetadata(const ClientConfig& config, std::vector<NodeId> bootstrap)
@@ -98,7 +104,8 @@ bool ClientMetadata::update(NetworkClient& network, std::int64_t tag, Turn& turn
   }
   if (!node) return false;
   if (!network.ready(*node, turn)) return false;
-  network.send(*node, MetadataRequest{topics_, wants_racks_, wants_all_}, config_.request_timeout, tag, turn);
+  network.send(*node, MetadataRequest{topics_, wants_racks_, wants_all_, accepts_shared_}, config_.request_timeout, tag,
+               turn);
   in_flight_ = true;
   topics_added_ = false;
   return true;
@@ -112,6 +119,7 @@ void ClientMetadata::rebootstrap(Turn& turn) {
   nodes_ = bootstrap_;
   if (partition_counts_.empty()) return;
   partition_counts_.clear();
+  copy_shared();
   ++version_;
   for (auto& [tp, leader] : leaders_) {
     if (!leader.id.known()) continue;
@@ -131,6 +139,7 @@ std::vector<Disconnection> ClientMetadata::give_up_all(NetworkClient& network, T
 
 /// True: brought a newer epoch than any seen (progress, P-46).
 bool ClientMetadata::learn(TopicPartition tp, Leader seen, Turn& turn) {
+  if (shared_) copy_shared();
   const auto [it, is_new] = leaders_.try_emplace(tp, Leader{});
   Leader& believed = it->second;
   if (!is_new && seen.epoch < believed.epoch) return false;  // older news is ignored (P-47)
@@ -141,6 +150,28 @@ bool ClientMetadata::learn(TopicPartition tp, Leader seen, Turn& turn) {
     turn.out.note(LeaderLearned{tp, seen.id, seen.epoch});
   }
   return progress;
+}
+
+/// Returns false if the client must look at each partition of the response.
+bool ClientMetadata::keep_shared(const MetadataResponse& response) {
+  if (!response.shared_partitions || !leaders_.empty() || (shared_ && shared_ != response.shared_partitions))
+    return false;
+  if (!shared_) no_progress_ = 0;
+  shared_ = response.shared_partitions;
+  for (const TopicId topic : topics_) {
+    const auto end = first_from(*shared_, {TopicId{topic.value() + 1}, 0});
+    if (end != shared_->begin() && std::prev(end)->partition.topic == topic)
+      partition_counts_[topic] = std::prev(end)->partition.partition + 1;
+  }
+  return true;
+}
+
+void ClientMetadata::copy_shared() {
+  if (!shared_) return;
+  for (const MetadataResponse::Partition& entry : *shared_)
+    if (contains(topics_, entry.partition.topic))
+      leaders_.emplace_hint(leaders_.end(), entry.partition, Leader{entry.leader, entry.leader_epoch});
+  shared_.reset();
 }
 
 void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
@@ -158,12 +189,15 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
     partition_counts_.erase(topic);
     if (contains(topics_, topic)) request_update();  // it may be created any moment
   }
-  if (wants_all_)  // what is not there any more is not named
+  const bool kept = keep_shared(response);
+  const PartitionList& partitions =
+      response.shared_partitions && !kept ? *response.shared_partitions : response.partitions;
+  if (wants_all_ && !kept)  // what is not there any more is not named
     for (const TopicId topic : topics_)
-      if (std::none_of(response.partitions.begin(), response.partitions.end(),
+      if (std::none_of(partitions.begin(), partitions.end(),
                        [topic](const auto& one) { return one.partition.topic == topic; }))
         partition_counts_.erase(topic);
-  for (const MetadataResponse::Partition& partition : response.partitions) {
+  for (const MetadataResponse::Partition& partition : partitions) {
     const TopicPartition tp = partition.partition;
     if (!contains(topics_, tp.topic)) continue;
     std::int32_t& count = partition_counts_[tp.topic];
@@ -198,9 +232,10 @@ bool ClientMetadata::apply_hint(TopicPartition tp, const CurrentLeader& hint, Tu
 }
 
 void ClientMetadata::raise_epoch(TopicPartition tp, LeaderEpoch seen, Turn& turn) {
-  const auto it = leaders_.find(tp);
-  if (it == leaders_.end() || !it->second.epoch.known() || seen <= it->second.epoch) return;
-  it->second = Leader{BrokerId{}, seen};
+  const LeaderEpoch believed = leader(tp).epoch;
+  if (!believed.known() || seen <= believed) return;
+  copy_shared();
+  leaders_.at(tp) = Leader{BrokerId{}, seen};
   near_.leads.clear();
   request_update();
   turn.out.note(LeaderLearned{tp, BrokerId{}, seen});
@@ -220,6 +255,11 @@ Instant ClientMetadata::next_chance(const NetworkClient& network, Instant now) c
 }
 
 ClientMetadata::Leader ClientMetadata::leader(TopicPartition tp) const {
+  if (shared_) {
+    const auto entry = first_from(*shared_, tp);
+    const bool known = entry != shared_->end() && entry->partition == tp && knows(tp.topic);
+    return known ? Leader{entry->leader, entry->leader_epoch} : Leader{};
+  }
   if (near_.leader < leaders_.size()) {
     const auto next = leaders_.nth(near_.leader);
     if (next->first == tp) {

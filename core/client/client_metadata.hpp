@@ -45,6 +45,9 @@ class ClientMetadata {
   void add_matching(const std::vector<TopicId>& topics);
   /// The client now looks at replicas and their racks: a refresh is due at once when it did not before.
   void want_racks();
+  /// The client keeps MetadataResponse::shared_partitions until a leader changes, and reports no LeaderLearned for that
+  /// first list. available() and led_by() do not work then, so only a consumer may call it.
+  void accept_shared() { accepts_shared_ = true; }
   /// Something was stale (an "M" error of P-34, an unknown leader): a refresh is due as soon as the back-off allows.
   /// `afresh`: earlier replies that brought nothing new do not lengthen it.
   void request_update(bool afresh = false) {
@@ -119,7 +122,7 @@ class ClientMetadata {
   friend bool operator==(const ClientMetadata&, const ClientMetadata&) = default;
   FIELDS(config_, bootstrap_, nodes_, topics_, partition_counts_, leaders_, update_requested_, topics_added_,
          in_flight_, last_success_, last_refresh_, look_at_, tried_at_, trying_since_, failures_, no_progress_,
-         version_, wants_racks_, racks_, wants_all_, online_)
+         version_, wants_racks_, racks_, wants_all_, online_, accepts_shared_, shared_)
   NOT_STATE(near_)  // what was found lately
 
  private:
@@ -132,6 +135,8 @@ class ClientMetadata {
   bool update(NetworkClient& network, std::int64_t tag, Turn& turn);
   std::vector<Disconnection> give_up_all(NetworkClient& network, Turn& turn);
   bool learn(TopicPartition tp, Leader seen, Turn& turn);
+  bool keep_shared(const MetadataResponse& response);
+  void copy_shared();
   void on_failure(Turn& turn);
   void rebootstrap(Turn& turn);
   Instant start_over_at() const {
@@ -169,6 +174,8 @@ class ClientMetadata {
   boost::container::flat_map<TopicPartition, std::vector<std::string>> racks_;
   bool wants_all_ = false;  // topics, for a pattern
   boost::container::flat_map<TopicPartition, std::vector<BrokerId>> online_;
+  bool accepts_shared_ = false;
+  SharedValue<std::vector<MetadataResponse::Partition>> shared_;  // `leaders_` is empty while this is set
 };
 
 }  // namespace kafkasim::core

@@ -39,7 +39,9 @@ Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerCo
   }
   for (const TopicId topic : topics_) metadata_.add_topic(topic);
   if (!config_.client_rack.empty()) metadata_.want_racks();
-  if (protocol() == GroupProtocol::consumer) network_thread_.emplace(std::move(pattern));
+  if (protocol() != GroupProtocol::consumer) return;
+  network_thread_.emplace(std::move(pattern));
+  metadata_.accept_shared();
 }
 
 Consumer::Consumer(NodeId self, std::string client_id, GroupId group, ConsumerConfig config, CataloguePtr catalogue,

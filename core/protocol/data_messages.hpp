@@ -191,10 +191,11 @@ struct OffsetForLeaderEpochResponse {
 
 struct MetadataRequest {
   std::vector<TopicId> topics;
-  bool racks = false;  // the asker looks at replicas and their racks, which Kafka always tells
-  bool all = false;    // every topic there is: for a subscription by pattern
+  bool racks = false;           // the asker looks at replicas and their racks, which Kafka always tells
+  bool all = false;             // every topic there is: for a subscription by pattern
+  bool accepts_shared = false;  // see MetadataResponse::shared_partitions
   friend bool operator==(const MetadataRequest&, const MetadataRequest&) = default;
-  FIELDS(topics, racks, all)
+  FIELDS(topics, racks, all, accepts_shared)
 };
 
 struct MetadataResponse {
@@ -212,8 +213,11 @@ struct MetadataResponse {
   std::vector<std::pair<TopicPartition, std::vector<std::string>>>
       racks{};  // of each one's replicas; "" = unknown or fenced
   std::vector<std::pair<TopicPartition, std::vector<BrokerId>>> online{};  // with `racks`: its replicas in service
+  /// It replaces a long list in `partitions` if all have a leader in `brokers`. The members of a large group share this
+  /// list, so that time and memory do not grow with the product of members and partitions.
+  SharedValue<std::vector<Partition>> shared_partitions{};
   friend bool operator==(const MetadataResponse&, const MetadataResponse&) = default;
-  FIELDS(brokers, unknown, partitions, racks, online)
+  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions)
 };
 
 /// What a client asks first on a new connection; until it is answered nothing else is sent there. Every broker speaks

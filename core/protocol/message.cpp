@@ -35,6 +35,8 @@ std::int64_t size_of(const T& message) {
   if constexpr (std::is_same_v<T, WriteTxnMarkersRequest> || std::is_same_v<T, WriteTxnMarkersResponse>)
     for (const auto& one : message.markers)
       bytes += kPerTransaction + kPerPartition * static_cast<std::int64_t>(one.partitions.size());
+  if constexpr (std::is_same_v<T, MetadataResponse>)
+    bytes += message.shared_partitions ? kPerPartition * std::ssize(*message.shared_partitions) : 0;
   if constexpr (std::is_same_v<T, ConsumerGroupHeartbeatRequest>)
     bytes += kPerPartition * (message.topics ? std::ssize(*message.topics) : 0) +
              kPerPartitionNumber * (message.owned ? std::ssize(*message.owned) : 0);

@@ -34,7 +34,7 @@ constexpr std::array<LimitRow, kInputLimits> kLimitRows{{
      "write fewer 'records', or no 'key'"},
     {InputLimit::producers, 10'000, 40'000, "producer instances", ""},
     {InputLimit::members, 20'000, 20'000, "members in all groups", ""},
-    {InputLimit::client_partitions, 5'000'000, 0, "pairs of a client and a partition of its topics",
+    {InputLimit::client_partitions, 12'000'000, 0, "pairs of a client and a partition of its topics",
      "use fewer clients or partitions"},
     {InputLimit::worker_threads, 1'000'000, 100, "worker threads in all members", ""},
     {InputLimit::await_loops, 1'000'000, 130, "await loops in all producers", ""},
