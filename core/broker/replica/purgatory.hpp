@@ -42,6 +42,7 @@ class Purgatory {
 
   void park(Operation&& operation, Turn& turn) {
     arm(operation.deadline, turn);
+    by_deadline_ = parked_.empty() || (by_deadline_ && parked_.back().operation.deadline <= operation.deadline);
     const std::uint64_t mask = mask_of_all(operation.partitions);
     parked_.emplace_back(next_++, mask, std::move(operation));
   }
@@ -79,17 +80,7 @@ class Purgatory {
   /// The timer rang: those whose time is over, oldest deadline first. Arms the timer again.
   std::vector<Operation> expire(Turn& turn) {
     std::vector<Operation> expired;
-    Instant next = kNever;
-    for (Parked& parked : parked_) {
-      if (parked.operation.deadline <= turn.now)
-        expired.push_back(std::move(parked.operation));  // its deadline stays
-      else
-        next = std::min(next, parked.operation.deadline);
-    }
-    parked_.erase_if([&](const Parked& parked) { return parked.operation.deadline <= turn.now; });
-    if (expired.size() > 1)
-      std::stable_sort(expired.begin(), expired.end(),
-                       [](const Operation& a, const Operation& b) { return a.deadline < b.deadline; });
+    const Instant next = by_deadline_ ? take_due_from_front(turn.now, expired) : take_due(turn.now, expired);
     armed_ = kNever;
     arm(next, turn);
     return expired;
@@ -108,7 +99,7 @@ class Purgatory {
   }
 
   friend bool operator==(const Purgatory&, const Purgatory&) = default;
-  FIELDS(timer_, parked_, next_, armed_)
+  FIELDS(timer_, parked_, next_, armed_, by_deadline_)
 
  private:
   struct Parked {
@@ -127,6 +118,32 @@ class Purgatory {
     return at != parked_.end() && at->number == number ? at : parked_.end();
   }
 
+  // These move the due operations to `expired`, and return the next deadline.
+  Instant take_due_from_front(Instant now, std::vector<Operation>& expired) {
+    for (; !parked_.empty() && parked_.front().operation.deadline <= now; parked_.pop_front())
+      expired.push_back(std::move(parked_.front().operation));
+    return parked_.empty() ? kNever : parked_.front().operation.deadline;
+  }
+  Instant take_due(Instant now, std::vector<Operation>& expired) {
+    Instant next = kNever, previous = Instant::min();
+    by_deadline_ = true;
+    for (Parked& parked : parked_) {
+      const Instant deadline = parked.operation.deadline;
+      if (deadline <= now) {
+        expired.push_back(std::move(parked.operation));  // its deadline stays
+        continue;
+      }
+      next = std::min(next, deadline);
+      by_deadline_ = by_deadline_ && previous <= deadline;
+      previous = deadline;
+    }
+    parked_.erase_if([now](const Parked& parked) { return parked.operation.deadline <= now; });
+    if (expired.size() > 1)
+      std::stable_sort(expired.begin(), expired.end(),
+                       [](const Operation& a, const Operation& b) { return a.deadline < b.deadline; });
+    return next;
+  }
+
   void arm(Instant at, Turn& turn) {
     if (at < armed_) turn.out.timer(timer_, armed_ = at);
   }
@@ -134,7 +151,8 @@ class Purgatory {
   TimerKey timer_;
   RingBuffer<Parked> parked_;  // by number
   Number next_ = 0;
-  Instant armed_ = kNever;  // no deadline lies before
+  Instant armed_ = kNever;   // no deadline lies before
+  bool by_deadline_ = true;  // `parked_` is also ordered by deadline, as it is when all clients wait equally long
 };
 
 }  // namespace kafkasim::core

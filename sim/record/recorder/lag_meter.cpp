@@ -1,6 +1,7 @@
 #include "sim/record/recorder/lag_meter.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
@@ -66,16 +67,46 @@ void LagMeter::hear_commits(const World& world, TopicPartition kept) {
     const core::GroupCoordinator* coordinator =
         offsets_partition_of(view, name) == kept ? view.coordinator(id) : nullptr;
     if (coordinator == nullptr) continue;
-    for (const auto& [tp, committed] : coordinator->committed(id)) {
-      // Unlike try_emplace(), find() needs no search in a dense map.
-      const auto found = group.committed.find(tp);
-      std::int64_t& known = found != group.committed.end() ? found->second : (group.committed[tp] = -1);
-      if (known == committed.offset.value()) continue;
-      known = committed.offset.value();
-      update(group, tp);
-    }
+    const core::Partition* leader = view.leader_replica(kept);
+    const bool leads = leader != nullptr && leader->is_leader() && !coordinator->loading(kept.partition);
+    if (!leads || !read_new_commits(group, id, *coordinator, *leader))
+      for (const auto& [tp, committed] : coordinator->committed(id)) set_committed(group, tp, committed.offset);
+    group.commits_until = leads ? leader->high_watermark() : Offset{};
+    group.commits_epoch = leads ? leader->leader_epoch() : LeaderEpoch{};
     look(world, group);
   }
+}
+
+// In a group with many partitions, the new records of the log tell faster which offsets have changed. Returns false if
+// the caller must compare all offsets.
+bool LagMeter::read_new_commits(Group& group, GroupId id, const core::GroupCoordinator& coordinator,
+                                const core::Partition& leader) {
+  constexpr std::size_t kManyPartitions = 256;
+  const core::CommittedOffsets& committed = coordinator.committed(id);
+  const Offset end = leader.high_watermark();
+  if (committed.size() < kManyPartitions || group.commits_epoch != leader.leader_epoch() || group.commits_until > end)
+    return false;
+  const auto& batches = leader.log().batches();
+  auto batch = std::partition_point(batches.begin(), batches.end(), [&group](const Batch& candidate) {
+    return candidate.next_offset() <= group.commits_until;
+  });
+  for (; batch != batches.end() && batch->base_offset < end; ++batch) {
+    const auto* records = batch->contents ? std::get_if<GroupRecords>(&*batch->contents) : nullptr;
+    if (records == nullptr) return false;  // a transaction marker
+    for (const GroupRecord& record : *records) {
+      const auto* commit = std::get_if<OffsetCommitRecord>(&record.value);
+      const auto found = commit != nullptr && commit->group == id ? committed.find(commit->partition) : committed.end();
+      if (found != committed.end()) set_committed(group, found->first, found->second.offset);
+    }
+  }
+  return true;
+}
+
+void LagMeter::set_committed(Group& group, TopicPartition tp, Offset offset) {
+  // Unlike try_emplace(), find() needs no search in a dense map.
+  const auto found = group.committed.find(tp);
+  std::int64_t& known = found != group.committed.end() ? found->second : (group.committed[tp] = -1);
+  if (std::exchange(known, offset.value()) != offset.value()) update(group, tp);
 }
 
 // For a share group, the number of complete offsets takes the place of the committed offset.

@@ -11,6 +11,11 @@
 #include "core/base/time.hpp"
 #include "sim/run/world/observer.hpp"
 
+namespace kafkasim::core {
+class GroupCoordinator;
+class Partition;
+}  // namespace kafkasim::core
+
 namespace kafkasim::sim {
 
 class LagMeter : public EventObserver {
@@ -23,6 +28,9 @@ class LagMeter : public EventObserver {
     std::int64_t with_traffic = 0;  // when the traffic ended
     Instant drained = kNever;       // since the maximum
     bool at_first_commit = false;   // ... which was there already when lag began to count
+    // `committed` covers the log of the coordinator up to this offset, in this leader epoch.
+    Offset commits_until;
+    LeaderEpoch commits_epoch;
   };
 
   explicit LagMeter(const World& world);
@@ -35,6 +43,9 @@ class LagMeter : public EventObserver {
 
  private:
   void hear_commits(const World& world, TopicPartition kept);
+  static bool read_new_commits(Group& group, GroupId id, const core::GroupCoordinator& coordinator,
+                               const core::Partition& leader);
+  static void set_committed(Group& group, TopicPartition tp, Offset offset);
   void count_completed(const World& world, SharePartitionKey key);
   static void update(Group& group, TopicPartition tp);
   static void look(const World& world, Group& group);

@@ -314,6 +314,8 @@ class History {
   void reachable_again(HostIndex member, Instant since, Instant now);
   /// A partition that is there at time 0: who leads it, and where its log ends.
   void from_the_start(TopicPartition tp, BrokerId leader, Offset log_end);
+  /// Adding the partitions of time 0 in ascending order is much faster than in the order in which brokers lead them.
+  void add_partition(TopicPartition tp) { partitions_[tp]; }
   /// send() was called for these records (their hand-over instants are in the run; sizes too).
   void handed_over(HostIndex producer, TopicId topic, const RecordRun& run, Instant now);
   /// The rest of a run that send() did not take: it comes again later.

@@ -404,6 +404,8 @@ struct Builder {
       world.scheduler.schedule(kStart + drawn(host, Choice::timer_phase, Disk::kScan), host.index,
                                event_kind::writeback, 0);
     }
+    for (const auto& [tp, registration] : image.partitions)
+      if (registration.leader.known()) world.history.add_partition(tp);
     std::map<BrokerId, Duration> first_heartbeat;
     for (Host& host : world.hosts) {
       if (host.role != Role::broker) continue;
