@@ -93,7 +93,8 @@ class Properties {
     }
     for (const auto& [group, metrics] : result.delivery) {
       adds_up(result, SymptomKind::duplicated, group, metrics.redelivered);
-      adds_up(result, SymptomKind::skipped, group, metrics.skipped + metrics.unworked + metrics.abandoned);
+      adds_up(result, SymptomKind::skipped, group,
+              metrics.skipped + metrics.unworked + metrics.abandoned + metrics.archived_unprocessed);
     }
   }
 

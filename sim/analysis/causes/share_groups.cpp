@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/slow_records.hpp"
+#include "sim/run/check/share_groups.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -76,6 +77,7 @@ class ShareAnalysis {
     std::vector<Finding> found;
     for (const auto& [tp, partition] : history_.partitions) {
       find_skipped(tp, partition, found);
+      found.push_back(reused_offsets_finding(tp));
       for (const ShareIncident& incident : partition.incidents)
         found.push_back(incident_finding(tp, partition, incident));
     }
@@ -139,6 +141,23 @@ class ShareAnalysis {
                      .host = records.member};
       cite_fault(index_, explanation, index_.outage_of(records.member, records.at - 1ns, records.at));
     }
+  }
+
+  Finding reused_offsets_finding(TopicPartition tp) const {
+    Finding finding =
+        make_finding(SymptomKind::skipped, "finding.skipped", tp,
+                     records_at_reused_offsets(index_.view, group_.name, tp), {index_.facts.end.at, 0}, 96);
+    finding.explanation = {
+        .cause = Cause::share_offsets_reused, .reasons = {{"reason.share.offsets-reused"}}, .partition = tp};
+    for (const Finding& loss : analyzer_.findings) {
+      if (loss.kind != SymptomKind::lost ||
+          std::find(loss.partitions.begin(), loss.partitions.end(), tp) == loss.partitions.end())
+        continue;
+      finding.stamp = loss.stamp;
+      finding.explanation.append(loss.explanation);
+      break;
+    }
+    return finding;
   }
 
   void explain_order(Finding& finding) const {

@@ -105,6 +105,10 @@ std::span<const Template> share_templates() {
        "read_committed to skip aborted records"},
       {"reason.read-uncommitted.share", "the group used share.isolation.level = read_uncommitted"},
       {"summary.note.accepted-first", "accepted before processing"},
+      {"reason.share.offsets-reused",
+       "the log had lost records that the group had completed, and new records got their offsets"},
+      {"rule.share-offsets-reused",
+       "a share group stores its state by offset, and its start offset does not move back when the log is truncated"},
   };
   return kTemplates;
 }

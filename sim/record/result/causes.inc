@@ -188,6 +188,7 @@ KAFKASIM_CAUSE(share_batch_held, consumer_busy)
 KAFKASIM_CAUSE(share_commit_wait, consumer_busy)
 KAFKASIM_CAUSE(share_group_too_slow, consumer_busy)
 KAFKASIM_CAUSE(share_member_slowed, consumer_busy)
+KAFKASIM_CAUSE(share_offsets_reused, none)
 
 // librdkafka's producer.
 KAFKASIM_CAUSE(queue_full, none)

@@ -73,6 +73,22 @@ std::vector<const Host*> share_members(const View& view, std::string_view group)
   return members;
 }
 
+std::int64_t records_at_reused_offsets(const View& view, std::string_view group, TopicPartition tp) {
+  const auto& partitions = view.history().group(group)->partitions;
+  const auto deliveries = partitions.find(tp);
+  const core::Log* log = authoritative_log(view, tp);
+  if (deliveries == partitions.end() || log == nullptr) return 0;
+  const IntervalSet& completed = view.share_history(group)->find(tp)->completed;
+  std::int64_t records = 0;
+  for (const Batch& batch : log->batches()) {
+    const std::int64_t end =
+        std::min(batch.next_offset().value(), replaced_below(deliveries->second, batch.leader_epoch));
+    if (batch.kind != Batch::Kind::control && batch.base_offset.value() < end)
+      records += completed.count(batch.base_offset.value(), end);
+  }
+  return records;
+}
+
 void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict) {
   static const IntervalSet kNone;
   const GroupHistory& history = *view.history().group(group.name);
@@ -80,6 +96,8 @@ void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict
     const auto deliveries = history.partitions.find(tp);
     const IntervalSet& delivered = deliveries == history.partitions.end() ? kNone : deliveries->second.handed_out;
     DatedCount& skipped = verdict.by_partition[tp].skipped = partition.deleted;
+    if (const std::int64_t records = records_at_reused_offsets(view, group.name, tp); records > 0)
+      skipped.add(view.now(), records);
     for (const ShareIncident& incident : partition.incidents)
       for (const auto& [begin, end] : incident.offsets.intervals())
         if (const std::int64_t records = end - begin - delivered.count(begin, end);

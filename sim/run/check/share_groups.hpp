@@ -34,7 +34,11 @@ std::int64_t share_backlog(const View& view, std::string_view group, TopicPartit
 /// The hosts of the group's members, in the order of their numbers.
 std::vector<const Host*> share_members(const View& view, std::string_view group);
 
-/// Finds the records that the start offset passed, after a deletion or a reset, although poll() never returned them.
+/// The records of the log that the group never receives, because it had completed other records at their offsets
+/// before the log lost those.
+std::int64_t records_at_reused_offsets(const View& view, std::string_view group, TopicPartition tp);
+
+/// Finds the records that the start offset passed, although poll() never returned them.
 void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict);
 
 /// The work of the group that a settling run waits for.

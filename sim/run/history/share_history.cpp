@@ -164,9 +164,10 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
     share_group.delivered[member] += range.count;
     const DeliveredPartition& before = deliveries_in(*history.group(share_group.name), range.partition);
     SharePartitionHistory& partition = share_group.partitions.at(range.partition);
+    const std::int64_t replaced = replaced_below(before, range.batch->leader_epoch);
     auto entry = partition.returned.lower_bound(range.first.value());
     while (entry != partition.returned.end() && entry->first < range.first.value() + range.count) {
-      if (before.handed_out.contains(entry->first)) {
+      if (entry->first >= replaced && before.handed_out.contains(entry->first)) {
         ShareIncident& incident = partition.incidents[entry->second];
         ++incident.redelivered;
         incident.processed += before.worked.contains(entry->first) ? 1 : 0;
@@ -178,6 +179,13 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
   history.polled(member, returned, now);
   for (const PolledRecords& range : returned.records)
     history.share_group_reached(share_group.name, range.partition, range.first.value() + range.count, now);
+}
+
+std::int64_t replaced_below(const DeliveredPartition& deliveries, LeaderEpoch epoch) {
+  std::int64_t end = 0;
+  for (const auto& [earlier, reached] : deliveries.reached)
+    if (earlier < epoch) end = std::max(end, reached);
+  return end;
 }
 
 std::vector<Unworked> accepted_unprocessed(const GroupHistory& group, TopicPartition tp,
