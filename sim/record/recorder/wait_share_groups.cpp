@@ -125,6 +125,14 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
     if (idle == members.end()) return static_cast<void>(add_share_activity(wait, *members.front()));
     const HostIndex member = (*idle)->host;
     if (blame(network_partition_between(member, leader.index))) return;
+    for (const auto& [channel, id] : host_at(member).channels)
+      if (const Connection& connection = world_->network.connection(id);
+          connection.server == leader.index && connection.established &&
+          connection.server_generation != leader.generation)
+        return add(Wait{.kind = WaitKind::dead_connection,
+                        .host = member,
+                        .peer = leader.index,
+                        .limit = (*idle)->member.config.client.request_timeout.count()});
     const BrokerId known = host_at(member).share_consumer()->metadata().leader(wait.partition).id;
     if (!known.known() || known == leader.node) return;
     return add(Wait{

@@ -24,7 +24,7 @@ bool is_refused_by_share_consumers(std::string_view name);
 
 /// The settings of a consumer. For a share consumer, those of its group follow, with the broker's values as defaults.
 SettingValues member_setting_values(const MemberSpec& member, const ShareBrokerConfig& broker);
-/// The same for a share consumer that has only default values.
+/// The settings of a share consumer that has only default values.
 SettingValues default_share_member_values(const ShareBrokerConfig& broker);
 SettingValues share_setting_values(const ShareBrokerConfig& config);
 
