@@ -28,8 +28,7 @@ ErrorCode coordinator_error(const Response& response) {
 
 }  // namespace
 
-// --- idempotence without transactions
-// ---------------------------------------------------------------------------------
+// --- idempotence without transactions -------------------------------------------------------------------------------
 
 void LibrdkafkaProducer::serve_identity(Turn& turn) {
   if (bump_due_ && outstanding_ == 0 && fatal_error_ == ErrorCode::NONE) {
@@ -73,8 +72,7 @@ void LibrdkafkaProducer::fail_fatally(ErrorCode error) {
     transactions_.on_batch_failed(error == ErrorCode::PRODUCER_FENCED ? error : ErrorCode::ILLEGAL_STATE);
 }
 
-// --- transactions
-// -----------------------------------------------------------------------------------------------------
+// --- transactions ---------------------------------------------------------------------------------------------------
 
 void LibrdkafkaProducer::fail_transaction(ErrorCode error) {
   if (!transactions_.enabled() || fatal_error_ != ErrorCode::NONE) return;

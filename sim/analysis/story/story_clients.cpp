@@ -9,6 +9,17 @@
 namespace kafkasim::sim {
 namespace {
 
+// librdkafka also gives up a produce request when its first record expires (L-14).
+Message describe_timeout(const FactIndex& index, const DisconnectFact& disconnect) {
+  const Duration timeout = disconnect.request_timeout;
+  if (!index.uses_librdkafka(disconnect.client)) return {"story.no-response-in", {{"timeout", timeout}}};
+  if (index.host_fact(disconnect.client).kind != HostFact::Kind::producer)
+    return {"story.no-response-in.librdkafka", {{"timeout", timeout}}};
+  const Duration expiry = index.producer_spec(disconnect.client).config.delivery_timeout;
+  if (expiry < timeout) return {"story.no-response-before-expiry", {{"timeout", expiry}}};
+  return {"story.no-response-or-expiry", {{"timeout", timeout}}};
+}
+
 void narrate_disconnects(Narration& story) {
   const FactIndex& index = story.index;
   const auto similar = [](const DisconnectFact& a, const DisconnectFact& b) {
@@ -22,10 +33,7 @@ void narrate_disconnects(Narration& story) {
     const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
                           {{"clients", index.names(std::vector<HostIndex>{clients.begin(), clients.end()})},
                            {"broker", index.name(first.broker)}}};
-    const Message timeout = timed_out ? Message{index.uses_librdkafka(first.client) ? "story.no-response-in.librdkafka"
-                                                                                    : "story.no-response-in",
-                                                {{"timeout", first.request_timeout}}}
-                                      : Message{};
+    const Message timeout = timed_out ? describe_timeout(index, first) : Message{};
     story
         .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, timed_out ? 72 : 40, message,
              clauses({timeout, index.describe(first.impairment)}))

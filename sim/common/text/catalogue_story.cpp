@@ -220,6 +220,8 @@ std::span<const Template> story_templates() {
       {"story.no-response-in.librdkafka",
        "no response within socket.timeout.ms = {timeout}, or within the shorter timeout of a record or a group "
        "request"},
+      {"story.no-response-before-expiry", "no response before a record expired (message.timeout.ms = {timeout})"},
+      {"story.no-response-or-expiry", "no response within socket.timeout.ms = {timeout}, or before a record expired"},
       {"story.metadata-max-age.librdkafka",
        "librdkafka refreshes its metadata every topic.metadata.refresh.interval.ms = {age}"},
       {"story.no-response-in", "no response within request.timeout.ms = {timeout}"},
