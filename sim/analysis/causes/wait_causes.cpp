@@ -7,6 +7,7 @@
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -111,6 +112,7 @@ class ChainAnalysis {
       refine(*deciding);
     }
     if (fault_ != nullptr) blame_fault();
+    cite_abandoned_membership();
     if (fault_ != nullptr && find(WaitKind::retransmission) && fault_->end.at <= at_)
       Analyzer::cite(explanation_, {"reason.healed", {{"at", fault_->end.at}}}, fault_->end);
     if (const Wait* coordinator = find(WaitKind::coordinator);
@@ -269,6 +271,36 @@ class ChainAnalysis {
           std::any_of(registration->adding.begin(), registration->adding.end(), on_link))
         return Analyzer::cite(explanation_, {"reason.reassignment", {{"partition", analyzer_.index.name(tp)}}});
     }
+  }
+
+  // A running librdkafka member can end its membership without telling the coordinator (L-37, L-46).
+  void cite_abandoned_membership() {
+    const Wait* session = find(WaitKind::session) ? find(WaitKind::session) : find(WaitKind::static_session);
+    const Wait* wait = session != nullptr ? session : find(WaitKind::rejoin);
+    if (wait == nullptr || (session != nullptr && fault_ != nullptr)) return;
+    const ConsumerDriver* driver = analyzer_.index.view.consumer_driver(wait->host);
+    if (driver == nullptr || !driver->member.config.client.is_librdkafka()) return;
+    DecisionId latest;
+    for (const std::size_t id : analyzer_.decisions_about(wait->host)) {
+      const DecisionFact& fact = analyzer_.facts.decisions[id];
+      const bool abandons = fact.decided.decision == Decision::client_session_expired ||
+                            (session != nullptr && fact.decided.decision == Decision::poll_interval_exceeded);
+      if (abandons && fact.stamp.at <= at_) latest = id;
+    }
+    if (!latest) return;
+    const DecisionFact& fact = analyzer_.facts.decisions[*latest];
+    if (session != nullptr) {
+      explanation_.cause = cause_of(analyzer_.facts, latest);
+      analyzer_.cite_decision(explanation_, latest);
+      const bool expired = fact.decided.decision == Decision::client_session_expired;
+      return Analyzer::cite(explanation_, {expired ? "reason.new-member-id" : "reason.no-leave"});
+    }
+    for (const RebalanceFact& rebalance : analyzer_.facts.groups[static_cast<std::size_t>(wait->group)].rebalances)
+      if (fact.stamp.at < rebalance.end.at && rebalance.end.at <= at_) return;
+    const Message described = analyzer_.index.describe_decision(latest);
+    const MessageArgument* parts = described.find("parts");
+    explanation_.evidence.insert(fact.stamp.event);
+    explanation_.reasons.insert(explanation_.reasons.begin(), parts == nullptr ? described : parts->messages.front());
   }
 
   void refine_session(const Wait& wait) {

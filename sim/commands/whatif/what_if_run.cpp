@@ -64,9 +64,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
 }
 
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed) {
-  std::vector<std::string> sets = plan.sets;
-  if (!set.empty()) sets.push_back(set);
-  Loaded loaded = load_scenario_file(plan.file, {std::move(sets), seed});
+  Loaded loaded = load_scenario_file(plan.file, {plan.sets, seed, set, plan.variant});
   for (Scenario& scenario : loaded.scenarios)
     if (scenario.variant == plan.variant) return std::move(scenario);
   return std::nullopt;

@@ -191,8 +191,10 @@ std::span<const Template> finding_templates() {
       {"split.purgatory", "on average, a record waited {time} for the other partitions of its request"},
       {"reason.failing-offset", "it could not process offset {offset} of {partition}"},
       {"reason.offset-stored",
-       "librdkafka stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
+       "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
        "committed them before the records were processed"},
+      {"reason.new-member-id", "the consumer joined with a new member ID, and the coordinator still knew the old one"},
+      {"reason.no-leave", "the client stopped its heartbeats without leaving the group"},
       {"reason.auto-commit", "auto-commit committed everything that poll() had returned, before it was processed"},
       {"reason.rebalance-trigger", "the rebalance started at {at} because {trigger}"},
       {"reason.not-rejoined", "{broker} had not rejoined the ISR yet"},

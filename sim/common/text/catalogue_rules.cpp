@@ -246,14 +246,15 @@ std::span<const Template> rule_templates() {
       {"rule.committed-before-processing",
        "a commit before processing gives at-most-once delivery. The next consumer starts after the committed offset"},
       {"rule.offset-stored-before-processing",
-       "librdkafka stores a record's offset when poll() returns it, and a background timer commits the stored offsets. "
-       "For at-least-once delivery, set enable.auto.offset.store=false and store each offset after processing"},
+       "by default, librdkafka stores a record's offset when poll() returns it, and a timer commits the stored "
+       "offsets. For at-least-once delivery, set enable.auto.offset.store=false and store each offset after "
+       "processing"},
       {"rule.client-session-expired",
        "after session.timeout.ms without a successful heartbeat, librdkafka stops consuming and rejoins as a new "
        "member. The Java consumer keeps consuming"},
       {"rule.prefetch-queue-full",
-       "librdkafka stops fetching for fetch.queue.backoff.ms when its queue holds queued.min.messages records or "
-       "queued.max.messages.kbytes"},
+       "when its queue holds queued.min.messages records or queued.max.messages.kbytes, librdkafka stops fetching for "
+       "fetch.queue.backoff.ms"},
       {"rule.fetch-error-backoff",
        "after a failed fetch, librdkafka waits for fetch.error.backoff.ms, even if it knows the new leader"},
       {"rule.killed-before-the-next-commit",

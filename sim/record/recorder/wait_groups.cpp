@@ -12,6 +12,9 @@ bool is_open(const Host& host, const ConsumerDriver& driver) {
 
 // Whether the process that runs on the member's host is the one that the coordinator knows under this id.
 bool is_same_process(const core::Consumer& consumer, const core::GroupMember& member) {
+  // librdkafka abandons its member id when it loses its partitions, and joins with a new one.
+  if (consumer.librdkafka() != nullptr && !member.is_static() && !consumer.member_id().empty())
+    return consumer.member_id() == member.id;
   if (consumer.member_id() == member.id || consumer.group_metadata().member_id == member.id) return true;
   // A static member learns its id only from the JoinGroup response.
   return member.is_static() && consumer.protocol() == GroupProtocol::classic &&

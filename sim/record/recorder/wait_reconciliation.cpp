@@ -65,7 +65,11 @@ void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDe
                             (consumer->member_id() == member.id || consumer->group_metadata().member_id == member.id);
   const bool classic = member.protocol == GroupType::classic;
   Wait next{.kind = WaitKind::reconciliation, .host = host.index, .group = group};
-  if (!same_process || network_partition_between(host.index, leader_of(state.offsets_partition)->index)) {
+  // librdkafka stops its heartbeats after max.poll.interval.ms, and leaves only in its next poll (L-46).
+  const bool silent = same_process && !classic && consumer->librdkafka() != nullptr && consumer->subscribed() &&
+                      member_at(host.index).step != ConsumerDriver::Step::closing &&
+                      consumer->membership_status().state == core::consumer::MembershipState::prepare_leaving;
+  if (!same_process || silent || network_partition_between(host.index, leader_of(state.offsets_partition)->index)) {
     next.kind = member.instance_id.empty() ? WaitKind::session : WaitKind::static_session;
     next.limit = member.session_timeout.count();
     next.consumer_protocol = !classic;

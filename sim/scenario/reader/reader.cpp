@@ -218,6 +218,8 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
     if (variant != nullptr) apply_variant(diagnostics, root, *variant);
     for (const std::string& setting : options.sets) apply_set(diagnostics, root, setting, folder_of(path));
+    if (!options.change.empty() && (variant == nullptr || variant->key == options.changed_variant))
+      apply_set(diagnostics, root, options.change, folder_of(path));
     Context context{.diagnostics = diagnostics,
                     .folder = folder_of(path),
                     .variants = several ? variants : kNoVariants,

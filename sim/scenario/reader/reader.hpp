@@ -16,6 +16,8 @@ namespace kafkasim::sim {
 struct LoadOptions {
   std::vector<std::string> sets;      // PATH=VALUE, applied in order after the variant's own settings
   std::optional<std::uint64_t> seed;  // outranks the file and `sets`
+  /// One more PATH=VALUE for the variant `changed_variant` alone. Other variants may have a client that rejects it.
+  std::string change{}, changed_variant{};
 };
 
 struct Loaded {

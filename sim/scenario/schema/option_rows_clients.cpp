@@ -157,9 +157,9 @@ constexpr Option kClientsRows[] = {
      "only at `poll` entries in the timeline.", "2ms"},
     {"consumers/*/process.poll", K::duration_distribution, "0s",
      "Additional processing time for each `poll()` that returns records, such as one database write per batch.", "20ms"},
-    {"consumers/*/consume", K::count, "1",
+    {"consumers/*/consume", K::count, "",
      "Only with `client: librdkafka`. The application calls `consume(n)`, which waits until it has this many records "
-     "or 100 ms have passed. With 1 it calls `poll()`.", "500", "", 1, kMillion},
+     "or 100 ms have passed. Without this key, it calls `poll()`, which returns one record.", "500", "", 1, kMillion},
     {"consumers/*/poll.every", K::duration, "0s",
      "The minimum time from the start of one `poll()` to the start of the next.", "1s"},
     {"consumers/*/commit", K::words, "auto",

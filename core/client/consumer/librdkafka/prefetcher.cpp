@@ -198,6 +198,10 @@ void Prefetcher::on_partition(FetchResponse::Partition& data, const PrefetchCont
   if (data.preferred_read_replica.known()) {
     partition.preferred_replica = data.preferred_read_replica;
     partition.preferred_until = later(context.turn.now, kPreferredReplicaLease);
+    if (!context.metadata.online(tp, partition.preferred_replica)) {
+      context.metadata.request_update();
+      backoffs_[tp] = error_backoff(context);
+    }
   }
   if (data.records.empty()) return;
   CompletedFetch fetch;
