@@ -184,6 +184,8 @@ void WaitReader::expand_consume(const Wait& wait) {
     if (group.consumer_protocol) {  // the coordinator may have removed the member meanwhile
       const MemberId* holder = running_coordinator(group)->owner(group.id, wait.partition);
       if (holder == nullptr || *holder != host_at(owner.host).consumer()->member_id()) return expand_unowned(wait);
+      const core::Consumer::Librdkafka* librdkafka = host_at(owner.host).consumer()->librdkafka();
+      if (librdkafka != nullptr && librdkafka->stopped_heartbeats()) return expand_unowned(wait);
     }
     if (group.rebalancing_since != kNever && !group.consumer_protocol)
       return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});

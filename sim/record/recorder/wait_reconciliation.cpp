@@ -1,6 +1,7 @@
 // The waits of partitions that move between the members of a group of the consumer protocol (KIP-848).
 #include <algorithm>
 
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/group/consumer/consumer_group.hpp"
 #include "sim/record/recorder/wait_reader.hpp"
 
@@ -66,9 +67,8 @@ void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDe
   const bool classic = member.protocol == GroupType::classic;
   Wait next{.kind = WaitKind::reconciliation, .host = host.index, .group = group};
   // librdkafka stops its heartbeats after max.poll.interval.ms, and leaves only in its next poll (L-46).
-  const bool silent = same_process && !classic && consumer->librdkafka() != nullptr && consumer->subscribed() &&
-                      member_at(host.index).step != ConsumerDriver::Step::closing &&
-                      consumer->membership_status().state == core::consumer::MembershipState::prepare_leaving;
+  const bool silent =
+      same_process && !classic && consumer->librdkafka() != nullptr && consumer->librdkafka()->stopped_heartbeats();
   if (!same_process || silent || network_partition_between(host.index, leader_of(state.offsets_partition)->index)) {
     next.kind = member.instance_id.empty() ? WaitKind::session : WaitKind::static_session;
     next.limit = member.session_timeout.count();

@@ -169,7 +169,8 @@ constexpr Option kClientsRows[] = {
      "commits. `enable.auto.commit: false` in `config` changes the default to `none`.", "sync", kCommits},
     {"consumers/*/on.error", K::words, "stop",
      "What the application does when `poll()` throws an exception. `stop` ends the poll loop and closes the "
-     "consumer. `retry` polls again.", "retry", "stop retry"},
+     "consumer. `retry` polls again. With librdkafka, the loop always continues after `_MAX_POLL_EXCEEDED`.",
+     "retry", "stop retry"},
     {"consumers/*/on.failure", K::section, "",
      "Makes the processing of some records fail, and sets how the application reacts. A record fails if `fail`, "
      "`fail.keys` or `fail.offsets` selects it. Without those three keys, every record fails. With `queue`, only "
