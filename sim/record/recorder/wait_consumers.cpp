@@ -183,7 +183,10 @@ void WaitReader::expand_consume(const Wait& wait) {
   if (is_revoking(owner, state)) {
     if (group.consumer_protocol) {  // the coordinator may have removed the member meanwhile
       const MemberId* holder = running_coordinator(group)->owner(group.id, wait.partition);
-      if (holder == nullptr || *holder != host_at(owner.host).consumer()->member_id()) return expand_unowned(wait);
+      const core::Consumer& consumer = *host_at(owner.host).consumer();
+      // A static member that has left is still the holder, but has no epoch.
+      const bool left = consumer.protocol() == GroupProtocol::consumer && !consumer.generation().known();
+      if (holder == nullptr || *holder != consumer.member_id() || left) return expand_unowned(wait);
       const core::Consumer::Librdkafka* librdkafka = host_at(owner.host).consumer()->librdkafka();
       if (librdkafka != nullptr && librdkafka->stopped_heartbeats()) return expand_unowned(wait);
     }
