@@ -121,6 +121,7 @@ struct Rebalance {
 /// What one member went through.
 struct MemberHistory {
   std::int64_t assigned = 0, revoked = 0, lost = 0;  // calls of its rebalance listener
+  std::int64_t delivered = 0;                        // records that poll() returned
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
   std::vector<JoinStepChange> joins;
@@ -129,7 +130,7 @@ struct MemberHistory {
   /// Whether its latest process at that time had group.protocol=consumer.
   bool uses_consumer_protocol(Instant at = kNever) const;
   friend bool operator==(const MemberHistory&, const MemberHistory&) = default;
-  FIELDS(assigned, revoked, lost, errors, exceptions, joins, removals, protocol_changes)
+  FIELDS(assigned, revoked, lost, delivered, errors, exceptions, joins, removals, protocol_changes)
 };
 
 /// Committed records that nobody will work through.

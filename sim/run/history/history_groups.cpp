@@ -129,6 +129,7 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
     if (!at.dropped.empty()) at.take_up(begin, end);
     if (range.batch->transactional) count_aborted(at, partition(range.partition), range, now);
     group->delivered += range.count;
+    group->members[member].delivered += range.count;
     group->redelivered += at.handed_out.insert(begin, end);
     at.delivered += range.count;
     at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));

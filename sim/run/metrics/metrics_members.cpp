@@ -93,13 +93,7 @@ Value group_gap_within(const Asked& asked, Instant from, Instant to) {
   });
 }
 
-Value member_delivered(const Asked& asked) {
-  const Host* host = asked.view.find(asked.subject.member);
-  std::int64_t records = 0;
-  for (const Delivery& one : of_group(asked).deliveries)
-    if (host != nullptr && one.member == host->index) records += one.count;
-  return Value::integer(records);
-}
+Value member_delivered(const Asked& asked) { return Value::integer(of_member(asked).delivered); }
 
 Value member_gap_within(const Asked& asked, Instant from, Instant to) {
   const Host* host = asked.view.find(asked.subject.member);
@@ -230,8 +224,7 @@ constexpr Name kMembersNames[] = {
      "records were available. It is `none` before the first record.",
      member_gap, nullptr, Past::deliveries, member_gap_within},
     {"delivered", "M", Measure::counter, Dimension::count, domain::consumers,
-     "The number of records that poll() returned to the member, including redeliveries.", member_delivered, nullptr,
-     Past::deliveries},
+     "The number of records that poll() returned to the member, including redeliveries.", member_delivered},
     {"throughput", "G", Measure::statistic, Dimension::rate, domain::consumers,
      "The number of records that poll() returned per second, from the group's first assignment to its last "
      "delivery. It is `none` if no record was delivered.",
