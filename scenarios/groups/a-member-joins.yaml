@@ -9,9 +9,9 @@ about: |
   rebalance has two rounds. The first revokes only the partitions that move, and all others are still consumed. The
   second assigns them to the new member, one heartbeat.interval.ms (3 s) later. The old owner does not commit the
   records that it polled from them in the first round, so these are redelivered. Static membership changes nothing for a
-  new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner commits and
-  revokes them at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Nothing
-  is redelivered.
+  new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner revokes them
+  at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Auto-commit commits
+  them before they are revoked, so nothing is redelivered.
 duration: 50s
 topics:
   orders: { partitions: 6 }

@@ -7,8 +7,8 @@ about: |
   close() sends a LeaveGroup request. The other members learn of the rebalance from their next heartbeat, within
   heartbeat.interval.ms (3 s), and take over the free partitions. A static member (group.instance.id) sends no
   LeaveGroup, because it is expected to return. Its partitions are not consumed until session.timeout.ms (45 s) has
-  expired. With the consumer protocol (KIP-848), the member leaves with a last heartbeat. The others revoke nothing and
-  get the free partitions with their next heartbeat, within 5 s.
+  expired. With the consumer protocol (KIP-848), the member leaves with a last heartbeat. With the default uniform
+  assignor, the others revoke nothing and get the free partitions with their next heartbeat, within 5 s.
 duration: 90s
 topics:
   orders: { partitions: 6 }

@@ -4,12 +4,13 @@
 # keywords: group.consumer.migration.policy, new consumer rebalance protocol
 name: One rolling restart moves a group to the consumer protocol
 about: |
-  Yes. Restart the consumers one at a time with group.protocol=consumer, and remove partition.assignment.strategy,
-  session.timeout.ms and heartbeat.interval.ms, which that protocol does not allow. The coordinator converts the group
-  when the first such member joins. From then on it computes the assignment itself, also for the remaining classic
-  members. The committed offsets stay. The group converts back when its last member of the new protocol leaves, so a
-  rollback is one rolling restart, too. With group.consumer.migration.policy=disabled, the coordinator rejects the new
-  members while a classic member is in the group, and those consumers fail.
+  Yes. Restart the consumers one at a time with group.protocol=consumer, and remove the client's settings for the
+  assignor, the session timeout and the heartbeat interval, which that protocol does not allow. The coordinator converts
+  the group when the first such member joins. From then on it computes the assignment itself, also for the remaining
+  classic members. The committed offsets stay. The group converts back when its last member of the new protocol leaves,
+  so a rollback is one rolling restart, too. With group.consumer.migration.policy=disabled, the coordinator rejects the
+  new members while a classic member is in the group, and those consumers fail. Only the last one succeeds, because it
+  finds an empty group.
 duration: 60s
 topics:
   orders: { partitions: 6 }

@@ -37,10 +37,11 @@ void each_slow_attempt(const FactIndex& index, HostIndex consumer, Instant from,
       if (const Instant end = end_of_attempt(index, consumer, *attempt); end > from) visit(*attempt, end);
 }
 
-std::int64_t log_end_at(const PartitionProgress& progress, Instant at) {
+// The first point at or after a time, or the last point.
+const ProgressPoint& point_at(const PartitionProgress& progress, Instant at) {
   const auto next = std::partition_point(progress.points.begin(), progress.points.end(),
                                          [&](const ProgressPoint& point) { return point.at < at; });
-  return next == progress.points.end() ? progress.points.back().log_end : next->log_end;
+  return next == progress.points.end() ? progress.points.back() : *next;
 }
 
 bool blames_usual_speed(Cause cause) {
@@ -149,15 +150,18 @@ const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_
   if (spec.prototype.workers.threads == 0 || (commit != CommitMode::sync && commit != CommitMode::async))
     return nullptr;
   const std::vector<HostIndex> consumers = slow_consumers(analyzer.index, spec.name);
-  std::map<TopicPartition, const PartitionProgress*> partitions;
-  for (const PartitionProgress& progress : analyzer.facts.waits.progress)
-    if (progress.group == group && !progress.points.empty()) partitions[progress.partition] = &progress;
-  std::int64_t blocked =
-      0;  // the records that were written to a partition while one of its slow records was unfinished
+  // With `order`, records of the consumer's other partitions can wait for the same thread.
+  const bool shares_thread = spec.prototype.workers.order != WorkerSpec::Order::none;
+  std::int64_t blocked = 0;  // the records that were written behind a slow record while it was unfinished
   for (const HostIndex consumer : consumers)
     each_slow_attempt(analyzer.index, consumer, from, to, [&](const SlowAttempt& attempt, Instant end) {
-      if (const auto progress = partitions.find(attempt.record.partition); progress != partitions.end())
-        blocked += log_end_at(*progress->second, std::min(end, to)) - log_end_at(*progress->second, attempt.begin);
+      if (2 * blocked >= lag) return;
+      for (const PartitionProgress& progress : analyzer.facts.waits.progress) {
+        if (progress.group != group || progress.points.empty()) continue;
+        const ProgressPoint& first = point_at(progress, attempt.begin);
+        if (progress.partition == attempt.record.partition || (shares_thread && first.owner == consumer))
+          blocked += point_at(progress, std::min(end, to)).log_end - first.log_end;
+      }
     });
   const SlowWork work = slow_work(analyzer.index, consumers, from, to);
   if (work.attempts == 0 || 2 * blocked < lag) return nullptr;
