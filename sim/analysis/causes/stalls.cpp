@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr Duration kLongStall = 5s;
+constexpr Duration kLongReconciliation = 16s;  // more than three heartbeat intervals of the consumer protocol
 
 // A stall is shown after the fault that it blames, even if its oldest record is a little older.
 Stamp stall_stamp(const Analyzer& analyzer, const Explanation& explanation, Instant from, Instant to) {
@@ -18,6 +19,15 @@ Stamp stall_stamp(const Analyzer& analyzer, const Explanation& explanation, Inst
   for (const std::size_t impairment : explanation.impairments)
     at = std::min(at, analyzer.facts.impairments[impairment].begin.at);
   return {at > from && at < std::min(to, from + 1s) ? at : from, 0};
+}
+
+Message describe_trigger(const Analyzer& analyzer, const RebalanceFact& rebalance) {
+  if (!rebalance.member_reason) return analyzer.index.describe_decision(rebalance.trigger);
+  const DecisionFact& reason = analyzer.facts.decisions[*rebalance.member_reason];
+  if (rebalance.consumer_protocol && reason.decided.decision == Decision::poll_interval_exceeded &&
+      analyzer.facts.decisions[*rebalance.trigger].decided.decision == Decision::member_joined)
+    return {"story.late-poller-rejoins", {{"member", analyzer.index.name(reason.host)}}};
+  return analyzer.index.describe_decision(rebalance.member_reason);
 }
 
 // The elections, ISR changes, aborts or rebalances of that time show how the stall began and ended.
@@ -39,8 +49,7 @@ void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32
     if (rebalance.begin.at > to || rebalance.end.at < from) continue;
     explanation.evidence.insert({rebalance.begin.event, rebalance.end.event});
     if (std::exchange(triggered, true) || !rebalance.trigger) continue;
-    const Message trigger =
-        analyzer.index.describe_decision(rebalance.member_reason ? rebalance.member_reason : rebalance.trigger);
+    const Message trigger = describe_trigger(analyzer, rebalance);
     Analyzer::cite(explanation, {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", trigger}}});
   }
 }
@@ -132,8 +141,8 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
     for (const Rebalance::Pause& pause : pauses)
       if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
     const Instant end = std::min(rebalance.end, analyzer.facts.end.at);
-    // In the consumer protocol, only the partitions that move wait for a rebalance, however long it takes.
-    const bool long_rebalance = !rebalance.first_epoch.known() && end - rebalance.begin >= kLongStall &&
+    const bool reconciles = rebalance.first_epoch.known();
+    const bool long_rebalance = end - rebalance.begin >= (reconciles ? kLongReconciliation : kLongStall) &&
                                 end - rebalance.begin > longest.length() + 1s;
     if (longest.length() > Duration{}) {
       Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);

@@ -305,6 +305,8 @@ class ChainAnalysis {
 
   void refine_session(const Wait& wait) {
     if (fault_ == nullptr) return;
+    if (wait.consumer_protocol && wait.kind == WaitKind::session && fault_->kind == ImpairmentKind::shut_down)
+      Analyzer::cite(explanation_, {"reason.leave-not-stored"});
     const LeaderTerm* latest = nullptr;
     for (const LeaderTerm& term :
          analyzer_.index.partition_facts(analyzer_.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition)
@@ -352,7 +354,9 @@ class ChainAnalysis {
                                : Cause::member_slowed;
     if (slow_record_of(wait).attempts > 0) explanation_.cause = Cause::slow_record;
     if (wait.kind == WaitKind::retrying_record) cite_failed_send(wait);
-    const bool reconciles = find(WaitKind::revocation) || find(WaitKind::reconciliation);
+    const Wait* rejoin = find(WaitKind::rejoin);
+    const bool reconciles = find(WaitKind::revocation) || find(WaitKind::reconciliation) ||
+                            (rejoin != nullptr && rejoin->consumer_protocol && find(WaitKind::rebalance));
     const bool awaited = reconciles || find(WaitKind::rebalance);
     if (awaited)
       explanation_.cause =

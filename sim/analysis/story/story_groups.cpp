@@ -149,7 +149,9 @@ class GroupNarrator {
   void narrate_rebalance_end(std::size_t number) {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     if (rebalance.members > 0 && rebalance.was_empty) return narrate_formation(number);
-    std::vector<std::size_t> decisions = is_long(rebalance) ? std::vector<std::size_t>{} : triggers_of(rebalance);
+    // The start of a long rebalance has its own line. Later triggers alone would read as the complete reason.
+    const bool repeats_trigger = !is_long(rebalance) || !rebalance.later_triggers.empty();
+    std::vector<std::size_t> decisions = repeats_trigger ? triggers_of(rebalance) : std::vector<std::size_t>{};
     const auto later = std::ssize(decisions);
     decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
     decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());

@@ -236,6 +236,7 @@ std::span<const Template> finding_templates() {
       {"reason.aborted-before-sending", "the transaction was aborted before the records were sent"},
       {"reason.rebalance-in-progress", "the member had rejoined, and the rebalance was not complete"},
       {"reason.assignor-not-supported", "the coordinator did not have the assignor in group.remote.assignor"},
+      {"reason.leave-not-stored", "no coordinator had recorded that it left the group"},
       {"reason.member-epoch-outdated", "the request had a member epoch that the coordinator no longer accepted"},
       {"reason.no-common-assignor",
        "the member had no assignor in common with the group (partition.assignment.strategy)"},

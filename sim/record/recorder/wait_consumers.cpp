@@ -57,8 +57,7 @@ void WaitReader::read_group(std::int32_t number) {
   if (summary &&
       (summary->state == GroupStateChanged::State::stable || summary->state == GroupStateChanged::State::empty))
     group.rebalancing_since = kNever;
-  // In the consumer protocol, only single partitions wait for a rebalance.
-  if (group.rebalancing_since != kNever && !group.consumer_protocol)
+  if (group.rebalancing_since != kNever)
     roots_.push_back({{.kind = WaitKind::rebalance, .group = number}, group.rebalancing_since});
   read_owners(group);
   for (auto& [tp, consumption] : group.partitions) {

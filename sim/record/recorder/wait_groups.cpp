@@ -112,6 +112,7 @@ void WaitReader::expand_no_members(const Wait& wait) {
 
 void WaitReader::expand_rebalance(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
+  if (group.consumer_protocol) return expand_unreconciled_group(wait);
   const core::ClassicGroup* state = classic_group(group);
   if (state == nullptr) {
     for (const std::size_t index : group.members)

@@ -145,6 +145,7 @@ class WaitReader {
   const ConsumerGroup& consumer_group(Group& group);
   Duration heartbeat_interval(const Group& group) const;
   void expand_moving_partition(const Wait& wait);
+  void expand_unreconciled_group(const Wait& wait);
   void add_reconciling_member(std::int32_t group, const core::MemberDescription& member);
   void expand_member_heartbeat(const Wait& wait);
   void expand_membership(const Wait& wait);

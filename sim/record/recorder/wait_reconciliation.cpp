@@ -55,7 +55,23 @@ void WaitReader::expand_moving_partition(const Wait& wait) {
              .consumer_protocol = true});
 }
 
-// The member holds a partition that it does not consume, or it is the partition's next owner.
+// Members that are behind the target epoch may hold partitions for which the others wait, so they come first.
+void WaitReader::expand_unreconciled_group(const Wait& wait) {
+  Group& group = groups_[static_cast<std::size_t>(wait.group)];
+  const core::GroupDescription& description = consumer_group(group).description;
+  if (description.state == GroupStateChanged::State::assigning)
+    return add(
+        Wait{.kind = WaitKind::target_assignment, .group = wait.group, .limit = heartbeat_interval(group).count()});
+  const auto is_behind = [&](const core::MemberDescription& member) {
+    return member.epoch != description.assignment_epoch;
+  };
+  const std::vector<core::MemberDescription>& members = description.member_descriptions;
+  const bool any_behind = std::any_of(members.begin(), members.end(), is_behind);
+  for (const core::MemberDescription& member : members)
+    if (any_behind ? is_behind(member) : member.assigned != member.target) add_reconciling_member(wait.group, member);
+}
+
+// The member has not reached its target assignment, or it holds a partition that it does not consume.
 void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDescription& member) {
   const auto named = members_by_name_.find(member.client);
   if (named == members_by_name_.end()) return;
