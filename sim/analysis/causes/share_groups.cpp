@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/slow_records.hpp"
+#include "sim/record/recorder/activity.hpp"
 #include "sim/run/check/share_groups.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -57,6 +59,27 @@ void cite_leader_change(const FactIndex& index, Explanation& explanation, Instan
   explanation.evidence.insert(lost->stamp.event);
   cite_fault(index, explanation,
              index.outage_of(index.host_of(lost->change.before.leader), lost->stamp.at - 1ns, lost->stamp.at));
+}
+
+// Cites what kept a member from acknowledging its records before their lock expired.
+void cite_lock_holder(const FactIndex& index, Explanation& explanation, const ShareIncident& incident, HostIndex member,
+                      Duration lock) {
+  const Instant at = incident.first.at, from = at - lock;
+  const std::size_t known = explanation.reasons.size();
+  // A short fault that ended well before the expiry only overlaps the lock.
+  const auto cite_if_decisive = [&](ImpairmentId id) {
+    if (!id) return;
+    const Impairment& fault = index.facts.impairments[*id];
+    if (fault.end.at >= at - 1s || 2 * (fault.end.at - std::max(fault.begin.at, from)) >= lock)
+      cite_fault(index, explanation, id);
+  };
+  cite_if_decisive(index.outage_of(member, from, at));
+  Analyzer::cite(explanation, slow_activity(index, member, from, at));
+  for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
+    cite_if_decisive(fault_between(index, kind, member, from, at));
+  const Duration per_record = mean_time(index.view.consumer_driver(member)->member.process);
+  if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
+    Analyzer::cite(explanation, {"reason.share.too-many-records", {{"time", per_record}}});
 }
 
 class ShareAnalysis {
@@ -235,12 +258,10 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
     if (group.prototype.failure.given) Analyzer::cite(explanation, {"reason.share.processing-failed", {single}});
     return explanation;
   }
-  const Instant from = at - (cause == ShareCause::lock_expired ? lock : 1s);
-  cite_fault(index, explanation, index.outage_of(*member, from, at));
-  if (cause != ShareCause::lock_expired) return explanation;
-  Analyzer::cite(explanation, slow_activity(index, *member, from, at));
-  for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
-    cite_fault(index, explanation, fault_between(index, kind, *member, from, at));
+  if (cause == ShareCause::lock_expired)
+    cite_lock_holder(index, explanation, incident, *member, lock);
+  else
+    cite_fault(index, explanation, index.outage_of(*member, at - 1s, at));
   return explanation;
 }
 

@@ -25,8 +25,10 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
   };
   for (const std::vector<StampedChange>& burst : bursts_of(changes, 3s, same_reason)) {
     std::vector<std::string> members;
-    for (const StampedChange& stamped : burst)
-      members.push_back(say("name.consumer", {{"name", stamped.change->member}}));
+    for (const StampedChange& stamped : burst) {
+      std::string name = say("name.consumer", {{"name", stamped.change->member}});
+      if (std::find(members.begin(), members.end(), name) == members.end()) members.push_back(std::move(name));
+    }
     const Reason reason = burst.front().change->reason;
     const bool expired = reason == Reason::session_expired;
     const std::string_view id = expired                  ? "story.share.expired"

@@ -27,6 +27,7 @@ std::span<const Template> share_templates() {
       {"finding.share.lag", "share group {group} has {count:record} that {count?is|are} not acknowledged at {at}"},
       {"reason.share.lock-expired",
        "the acquisition lock of {member} expired (share.record.lock.duration.ms = {lock})"},
+      {"reason.share.too-many-records", "it had acquired more than it could process in that time ({time} per record)"},
       {"reason.share.released", "{member} released the {single?record|records}"},
       {"reason.share.rejected", "{member} rejected the {single?record|records}"},
       {"reason.share.session-closed",

@@ -148,14 +148,23 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
   if (others_idle && blocked) return add(share_wait(WaitKind::share_lock_limit, wait, holder.host, limit));
   if (others_idle && runs(host_at(holder.host)) && holder.work.unprocessed > 1)
     return add(share_wait(WaitKind::share_held_batch, wait, holder.host, holder.member.config.max_poll_records));
+  // A lock stops no other delivery, so the available records wait for the members that still work.
+  const bool stalled = !runs(host_at(holder.host)) || holder.step == ConsumerDriver::Step::waiting ||
+                       network_partition_between(holder.host, leader.index);
+  if (stalled && !blocked && !others_idle && window.end_offset < leading(leader, wait.partition)->high_watermark())
+    for (const ConsumerDriver* member : members)
+      if (member != &holder && add_share_activity(wait, *member)) return;
   add_share_holder(wait, holder.host);
 }
 
 void WaitReader::add_share_holder(const Wait& wait, HostIndex holder) {
   const ConsumerDriver& driver = member_at(holder);
-  const bool reachable = runs(host_at(holder)) && !network_partition_between(holder, leader_of(wait.partition)->index);
-  if (reachable && (driver.step == ConsumerDriver::Step::polling ||
-                    (driver.step != ConsumerDriver::Step::waiting && add_share_activity(wait, driver))))
+  // A network partition does not delay the processing of records.
+  const bool unhindered =
+      runs(host_at(holder)) && (driver.step == ConsumerDriver::Step::processing ||
+                                !network_partition_between(holder, leader_of(wait.partition)->index));
+  if (unhindered && (driver.step == ConsumerDriver::Step::polling ||
+                     (driver.step != ConsumerDriver::Step::waiting && add_share_activity(wait, driver))))
     return;
   const Duration lock = driver.member.share_group.record_lock_duration.value_or(
       world_->scenario().cluster.config.share.record_lock_duration);
