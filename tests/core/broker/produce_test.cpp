@@ -2,6 +2,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "tests/core/broker/cluster.hpp"
 #include "tests/core/broker/requests.hpp"
+#include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::core::test {

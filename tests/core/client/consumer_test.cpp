@@ -2,6 +2,7 @@
 #include "core/client/consumer.hpp"
 
 #include "tests/core/client/consumer/fake_cluster.hpp"
+#include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::core::test {
@@ -29,7 +30,7 @@ TEST_CASE("a new dynamic member starts in Kafka's order (C-36, C-20)") {
   cluster.append(orders(0), 3, 2);
   CHECK(cluster.poll(1s) == "orders-0 0..1 orders-0 2..3 orders-0 4..5");
   CHECK(cluster.take() ==
-        "1 FindCoordinator->5001\n"       // the bootstrap server is a node of its own
+        "1 FindCoordinator->5001\n"  // the bootstrap server is a node of its own
         "4 JoinGroup->2 member= range cooperative-sticky\n"
         "6 error JoinGroup MEMBER_ID_REQUIRED\n"
         "6 JoinGroup->2 member=m1 range cooperative-sticky\n"

@@ -1,5 +1,6 @@
 // What waits for the offsets topic, and what a successor reads from it (R5.2, R5.4, R5.11, R5.17, S-15).
 #include "tests/core/group/group_bench.hpp"
+#include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
