@@ -34,12 +34,12 @@ class Figure:
     def __init__(self, line):
         self.experiment, self.name, self.measure = line["experiment"], line["figure"], line["measure"]
         self.recorded = [float(value) for value in line["recorded"].split()]
-        self.is_time = bool(re.search(r"\b(elapsed|gap|latency)\(", self.measure))
+        self.is_time = bool(re.search(r"\b(elapsed|end_to_end|gap|latency)\(", self.measure))
         self.values = []
 
     def probe(self):
         """An expectation that always holds, whose value is the measure."""
-        left, when = re.fullmatch(r"(.*?)((?: at \w+| during \w+)?)", self.measure).groups()
+        left, when = re.fullmatch(r"(.*?)((?: (?:at|after|during) \w+)?)", self.measure).groups()
         zero = "0s" if self.is_time else "0"
         return f"{left} >= {zero}{when}", f"{left} < {zero}{when}"
 
