@@ -112,11 +112,13 @@ void LibrdkafkaProducer::write_request(NodeId node, Broker& broker, Turn& turn) 
   part.partition = batch.partition;
   describe(batch, payload(batch), transactions_.enabled(), part.batch);
   turn.out.note(BatchSent{payload(batch), batch.partition, node, batch.attempts});
-  // L-14. A batch that has expired since the last scan gets another 100 ms.
+  // L-14. A batch that has expired since the last scan gets another 100 ms. Only a scan notices a timeout, so a request
+  // whose first record is about to expire usually gets its response.
   const Instant expiry = later(batch.created, config_.delivery_timeout);
   const Duration timeout =
       std::min<Duration>(config_.client.request_timeout, expiry > turn.now ? expiry - turn.now : 100ms);
-  network_.send(node, std::move(request), timeout, kProduceRequestTag, turn, config_.acks != Acks::none);
+  network_.send(node, std::move(request), next_scan(turn.now + timeout) - turn.now, kProduceRequestTag, turn,
+                config_.acks != Acks::none);
 }
 
 }  // namespace kafkasim::core

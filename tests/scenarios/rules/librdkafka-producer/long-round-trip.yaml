@@ -11,4 +11,4 @@ variants:
 expect:
   - java: throughput(p) between 300/s and 420/s
   - librdkafka: ["latency(p, p50) between 200ms and 215ms", batches(p) between 1300 and 1800]
-  - idempotent: ["latency(p, p50) between 290ms and 345ms", batches(p) between 38 and 50]
+  - idempotent: ["latency(p, p50) between 290ms and 360ms", batches(p) between 38 and 50]
