@@ -92,7 +92,7 @@ void GroupCoordinator::on_timer(Turn& turn) {
     group_wrote(*to.shard, to.partition, step);
   }
   for (auto& [partition, shard] : shards_) {
-    expire_waits(shard, partition, turn);
+    if (shard.next_limit() <= turn.now) expire_waits(shard, partition, turn);
     if (shard.sweep_at <= turn.now) sweep(shard, partition, turn);
   }
   arm(turn);

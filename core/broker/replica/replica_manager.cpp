@@ -50,6 +50,10 @@ std::vector<ReplicaManager::Transition> ReplicaManager::apply(const std::vector<
     remove(tp, turn);
     transitions.push_back({tp, Partition::Role::none, {}, false});
   }
+  // The table of partitions grows in linear time only in ascending order, so the stored logs are opened first.
+  for (const TopicPartition tp : changed)
+    if (disk_.replicas.contains(tp) && !disk_.offline(tp) && holds(image().partitions.at(tp).replicas, self_))
+      hosted(tp, turn);
   for (const bool leading : {true, false}) {
     for (const TopicPartition tp : changed) {
       const PartitionRegistration* registration = image().partition(tp);

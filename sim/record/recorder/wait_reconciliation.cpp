@@ -81,6 +81,13 @@ void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDe
   const bool same_process = consumer != nullptr && !consumer->closed() &&
                             (consumer->member_id() == member.id || consumer->group_metadata().member_id == member.id);
   const bool classic = member.protocol == GroupType::classic;
+  // This runs for each waiting partition, so it does not compare the long lists of a member that has its target.
+  const std::int32_t target_epoch =
+      consumer_group(groups_[static_cast<std::size_t>(group)]).description.assignment_epoch;
+  const auto differs_from_target = [target_epoch](const core::MemberDescription& known) {
+    const bool reconciled = known.state == MemberState::stable && known.epoch == target_epoch;
+    return reconciled ? known.assigned.size() != known.target.size() : known.assigned != known.target;
+  };
   Wait next{.kind = WaitKind::reconciliation, .host = host.index, .group = group};
   // librdkafka stops its heartbeats after max.poll.interval.ms, and leaves only in its next poll (L-46).
   const bool silent =
@@ -96,7 +103,7 @@ void WaitReader::add_reconciling_member(std::int32_t group, const core::MemberDe
     next.consumer_protocol = true;
   } else if (!member.pending_revocation.empty()) {
     next.kind = WaitKind::revocation;
-  } else if (!classic && (member.assigned != member.target || consumer->membership_settled())) {
+  } else if (!classic && (consumer->membership_settled() || differs_from_target(member))) {
     next.kind = WaitKind::member_heartbeat;
     next.limit = heartbeat_interval(state).count();
   }

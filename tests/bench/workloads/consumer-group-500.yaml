@@ -2,7 +2,7 @@
 name: a consumer group of 500 members on 5,000 partitions loses 5
 duration: 90s
 settle: 0s
-topics: { t: { partitions: 5000 } }
+topics: { t: { partitions: 5000, replication.factor: 1 } }
 producers: { p: { topic: t, rate: 50/s, partition: round_robin, config: { linger.ms: 100 } } }
 consumers:
   g: { topics: [t], members: 500, config: { group.protocol: consumer, auto.offset.reset: earliest } }
