@@ -7,7 +7,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 64/s, partition: round_robin }
 consumers:
-  # A member rejoins only in poll(), and each poll() with records takes about a second to process.
+  # A member rejoins or revokes only in poll(), and each poll() with records takes about a second to process.
   billing: { topics: [orders], members: 4, process.poll: "uniform(500ms, 1500ms)" }
 timeline:
   - { id: newcomer, at: 15s, join: billing }

@@ -81,6 +81,19 @@ def check_loss(study: Study) -> None:
         assert study.value("run.failed", "acks-all", min_isr, column="mean_high") < 3
 
 
+def check_consumer_protocol(study: Study, total: str, longest: str, sizes: tuple[int, ...]) -> None:
+    totals = [study.value(total, "kip-848", size) for size in sizes]
+    assert totals == sorted(totals, reverse=True)
+    assert near(study.value(total, "kip-848", 1), 32 * study.value(longest, "kip-848", 1))
+    assert all(2500 < study.value(longest, "kip-848", size) < 7500 for size in sizes)
+    assert all(study.value(total, "kip-848", size, column="difference_low") > 0 for size in (1, 2, 4))
+    assert all(study.value(total, "kip-848", size, column="difference_high") < 0 for size in (16, 32))
+    heartbeats = study.varied("--variant", "kip-848", "--vary", "consumers.billing.members=4",
+                              "--set", "consumers.billing.config.consumer.heartbeat.interval.ms=1000",
+                              "--set", "cluster.config.group.consumer.min.heartbeat.interval.ms=1000")
+    assert heartbeats.value(total, "kip-848", 4) < study.value(total, "kip-848", 4) * 2 / 3
+
+
 def check_rebalance(study: Study) -> None:
     total, longest, sizes = "Total pause of all partitions", "Longest pause of a partition", (1, 2, 4, 8, 16, 32)
     eager = [study.value(total, "eager", size) for size in sizes]
@@ -100,6 +113,7 @@ def check_rebalance(study: Study) -> None:
         assert (study.value("Rebalances", "eager", size), study.value("Rebalances", "cooperative", size)) == (1, 2)
     assert all(study.value(total, "cooperative", size, column="difference_low") > 0 for size in (1, 2))
     assert all(study.value(total, "cooperative", size, column="difference_high") < 0 for size in (16, 32))
+    check_consumer_protocol(study, total, longest, sizes)
 
 
 def check_freeze(study: Study) -> None:
