@@ -181,6 +181,7 @@ TEST_CASE("released: commands, flags and exit statuses", "[released]") {
            Row{0, "why acks-and-a-leader-crash lost --variant acks-1 --of checkout --seed 1 --seeds 0 --jobs 1 --json"},
            Row{0, "state a-member-crashes --at 5s --group billing --seed 2 --set duration=60s --json"},
            Row{1, "explore one-crash-three-promises --crash biller --variant at-least-once --seed 1 --jobs 2 --json"},
+           Row{0, "check a-member-crashes --set consumers.billing.config.session.timeout.ms=10000"},
            Row{0, "drill --list"},
            Row{0, "list acks"},
            Row{0, "assign sticky --topic t:3 --member a --join b"},

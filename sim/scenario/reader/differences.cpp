@@ -98,17 +98,6 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
   return std::string{option->fallback};
 }
 
-// The consumer protocol does not allow these settings, so their defaults do not apply to its members.
-bool is_excluded_by_protocol(const Node& tree, const std::string& path) {
-  const std::size_t at = path.find("config.");
-  if (at == std::string::npos) return false;
-  const std::string name = path.substr(at + 7);
-  if (name != "partition.assignment.strategy" && name != "session.timeout.ms" && name != "heartbeat.interval.ms")
-    return false;
-  const Node* protocol = at_path(tree, path.substr(0, at) + "config.group.protocol");
-  return protocol != nullptr && protocol->text == "consumer";
-}
-
 // Members inherit the keys of their group, so this maps "consumers.g.members.2.process" to "consumers.g.process".
 std::string group_level_path(std::string path) {
   const std::size_t members = path.find(".members.");
@@ -268,6 +257,16 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
 }
 
 }  // namespace
+
+bool is_excluded_by_protocol(const Node& tree, const std::string& path) {
+  const std::size_t at = path.find("config.");
+  if (at == std::string::npos) return false;
+  const std::string name = path.substr(at + 7);
+  if (name != "partition.assignment.strategy" && name != "session.timeout.ms" && name != "heartbeat.interval.ms")
+    return false;
+  const Node* protocol = at_path(tree, path.substr(0, at) + "config.group.protocol");
+  return protocol != nullptr && protocol->text == "consumer";
+}
 
 void describe_differences(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
                           const std::vector<const Field*>& variants) {

@@ -14,4 +14,8 @@ namespace kafkasim::sim {
 void describe_differences(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,
                           const std::vector<const Field*>& variants);
 
+/// Whether `path` names a setting of the classic group protocol in a `config` of `tree` that has
+/// `group.protocol: consumer`. That protocol does not allow the setting.
+bool is_excluded_by_protocol(const Node& tree, const std::string& path);
+
 }  // namespace kafkasim::sim

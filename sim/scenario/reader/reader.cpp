@@ -195,6 +195,17 @@ class ExpectLines {
   std::map<std::string, std::vector<std::size_t>> own_;  // by variant
 };
 
+/// A `--set` of a classic group setting skips a variant that selects the consumer protocol, so that it stays usable for
+/// the other variants. `root` is `common` with that variant's settings.
+bool applies_to_variant(Diagnostics& diagnostics, const std::string& setting, const Node& common, const Node& root,
+                        const std::string& variant) {
+  const std::string key = setting.substr(0, setting.find('='));
+  if (!is_excluded_by_protocol(root, key) || is_excluded_by_protocol(common, key)) return true;
+  diagnostics.warning({"--set " + setting, 0, 0}, "this setting does not apply to the variant '" + variant +
+                                                      "', which has group.protocol: consumer");
+  return false;
+}
+
 /// Reads one scenario for each variant. Throws InputTooLarge.
 void read_variants(Diagnostics& diagnostics, const Node& base, const std::string& path, std::string_view text,
                    const LoadOptions& options, Loaded& loaded) {
@@ -217,7 +228,9 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     Node root = common;
     expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
     if (variant != nullptr) apply_variant(diagnostics, root, *variant);
-    for (const std::string& setting : options.sets) apply_set(diagnostics, root, setting, folder_of(path));
+    for (const std::string& setting : options.sets)
+      if (variant == nullptr || applies_to_variant(diagnostics, setting, common, root, variant->key))
+        apply_set(diagnostics, root, setting, folder_of(path));
     if (!options.change.empty() && (variant == nullptr || variant->key == options.changed_variant))
       apply_set(diagnostics, root, options.change, folder_of(path));
     Context context{.diagnostics = diagnostics,
