@@ -17,7 +17,10 @@ class Boxed {
   Boxed() = default;
   Boxed(const Boxed& other) : value_{other ? std::make_unique<T>(*other) : nullptr} {}
   Boxed(Boxed&&) noexcept = default;
-  Boxed& operator=(const Boxed& other) { return *this = Boxed{other}; }
+  Boxed& operator=(const Boxed& other) {
+    if (this != &other) value_ = Boxed{other}.value_;
+    return *this;
+  }
   Boxed& operator=(Boxed&&) noexcept = default;
   ~Boxed() = default;
 

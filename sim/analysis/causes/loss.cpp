@@ -164,8 +164,8 @@ class LossAnalysis {
       if (election == nullptr && change.change.after.leader_epoch == successor.epoch) election = &change;
     const Instant elected = election != nullptr ? election->stamp.at : successor.stamp.at;
     if (election != nullptr) explanation_.evidence.insert(election->stamp.event);
-    if (ack_.stale && ack_.acks != 0) {
-      explanation_.cause = Cause::zombie_leader;
+    if (ack_.acks == 0 ? elected < acked_ && successor.broker != ack_.broker : ack_.stale) {
+      explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::zombie_leader;
       Analyzer::cite(explanation_, {"loss.former-leader",
                                     {{"broker", broker()},
                                      {"leader", analyzer_.index.name(successor.broker)},
@@ -202,7 +202,8 @@ class LossAnalysis {
   // The time of the controller's decision. A restarted broker can act as the leader of its old epoch without one.
   Instant elected_at() const {
     for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
-      if (fact.change.after.leader_epoch == batch_.successor->epoch && fact.stamp.at >= acked_) return fact.stamp.at;
+      if (fact.change.after.leader_epoch == batch_.successor->epoch)
+        return fact.stamp.at >= acked_ ? fact.stamp.at : kNever;
     return kNever;
   }
 

@@ -144,10 +144,16 @@ class Placeholders {
     const std::int64_t half = group_->members.front().config.max_poll_interval.count() / 2;
     return std::to_string(std::max<std::int64_t>(1, half / work));
   }
+  // A quarter of a time, in the largest unit that gives a whole number.
+  static std::string quarter_of(std::int64_t time_ns) {
+    const std::int64_t micros = std::max<std::int64_t>(1, time_ns / 4 / 1000);
+    if (micros % 1'000'000 == 0) return std::to_string(micros / 1'000'000) + "s";
+    return micros % 1000 == 0 ? std::to_string(micros / 1000) + "ms" : std::to_string(micros) + "us";
+  }
   std::string shorter_slow_time() const {
     const DistributionSpec& process = group_->prototype.slow.process;
     if (process.kind != DistributionSpec::Kind::constant || process.first == 0) return "";
-    return std::to_string(std::max<std::int64_t>(1, process.first / 4 / 1000)) + "us";
+    return quarter_of(process.first);
   }
   std::string shorter_processing_time() const {
     // A change of the group's processing time does not reach members that set their own.
@@ -155,7 +161,7 @@ class Placeholders {
       return member.process.first != group_->prototype.process.first;
     });
     const std::int64_t work = group_->members.empty() || overridden ? 0 : group_->members.front().process.first;
-    return work == 0 ? "" : std::to_string(std::max<std::int64_t>(1, work / 4 / 1000)) + "us";
+    return work == 0 ? "" : quarter_of(work);
   }
 
   // The topic's explicit replica assignment, either without the deciding broker or filled up to three replicas.

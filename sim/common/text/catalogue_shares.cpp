@@ -16,7 +16,8 @@ std::span<const Template> share_templates() {
       {"wait.share_lock_limit",
        "{partition} had reached the limit on records in flight (share.partition.max.record.locks = {limit})"},
       {"wait.share_held_batch",
-       "{host} held several records while other members were idle (max.poll.records = {limit})"},
+       "{host} held several records while other members were idle (a member acquires whole batches until it has "
+       "max.poll.records = {limit})"},
       {"wait.share_commit", "{host} waited in commitSync()"},
       {"finding.share.redelivered",
        "share group {group} gets {count} {count?redelivery|redeliveries} from {partitions#partition}[, including "
