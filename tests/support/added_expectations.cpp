@@ -116,6 +116,12 @@ std::vector<std::string> all_metric_calls(const Scenario& scenario) {
     }
   std::sort(lines.begin(), lines.end());
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
+  // A share group has only some of the metrics of a consumer group.
+  std::erase_if(lines, [&](const std::string& line) {
+    std::vector<Diagnostic> errors;
+    compile_condition(line, {}, scenario, errors, false);
+    return render(errors, false).find("not defined for the share group") != std::string::npos;
+  });
   return lines;
 }
 

@@ -119,7 +119,9 @@ TEST_CASE("nobody reads a clock or draws in a way that differs between platforms
 TEST_CASE("state has a fixed order and is made of integers", "[tidy]") {
   const auto state = files_below(kStateFolders, kCode);
   CHECK(hits(state, R"(std::unordered_|boost::unordered|absl::)") == "");
-  CHECK(hits(state, R"(std::function\s*<)") == "");
+  CHECK(hits(state, R"(std::function\s*<)",
+             {{"core/group/consumer/reconciliation.hpp", "std::function", "it is an argument and is never stored"}}) ==
+        "");
   CHECK(hits(state, R"(\b(float|double|long double)\b)") == "");
 }
 

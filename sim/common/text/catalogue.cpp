@@ -25,7 +25,8 @@ const std::vector<Template>& templates() {
 
 std::string variant_id(std::string id, std::string_view variant) {
   std::string special = id + "." + std::string{variant};
-  return find_template(special) == nullptr ? id : special;
+  if (find_template(special) != nullptr) id = std::move(special);
+  return id;
 }
 
 const Template* find_template(std::string_view id) {

@@ -147,6 +147,14 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
       return expand_transaction(wait);
     case hanging_transaction:
       return expand_hanging_transaction(wait);
+    default:
+      return expand_cluster_wait(wait);
+  }
+}
+
+void WaitReader::expand_cluster_wait(const Wait& wait) {
+  switch (wait.kind) {
+    using enum WaitKind;
     case coordinator:
       return expand_coordinator(wait);
     case WaitKind::stale_leader:

@@ -165,6 +165,7 @@ class WaitReader {
   TopicPartition state_partition(HostIndex producer) const;
   /// The state in which the client waits for the coordinator that it needs now.
   Wait coordinator_of(HostIndex client) const;
+  void expand_cluster_wait(const Wait& wait);
   void expand_coordinator(const Wait& wait);
   void expand_coordinator_log(const Wait& wait, const Host& leader);
   const core::TransactionMetadata* transaction_of(HostIndex producer) const;

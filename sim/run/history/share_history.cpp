@@ -62,8 +62,8 @@ ShareHistory::ShareHistory(const Scenario& scenario, const std::vector<std::stri
     if (!spec.share()) continue;
     const GroupId id{static_cast<std::int32_t>(i)};  // the catalogue numbers the groups in this order
     groups_[id].name = spec.name;
-    for (HostIndex host = 0; host < hosts.size(); ++host)
-      if (hosts[host].starts_with(spec.name + "/")) group_by_host_[host] = id;
+    for (std::size_t host = 0; host < hosts.size(); ++host)
+      if (hosts[host].starts_with(spec.name + "/")) group_by_host_[static_cast<HostIndex>(host)] = id;
   }
 }
 

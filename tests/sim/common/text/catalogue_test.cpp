@@ -59,6 +59,7 @@ Ids literal_ids() {
   for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
   Ids others{"run.failed", "run.not_taken", "run.throughput"};
   add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), others);
+  add_literals(test::read_text(test::source_path("sim/scenario/schema/librdkafka_settings.inc")), others);
   std::erase_if(literals, [&](const std::string& literal) {
     if (others.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
     const bool id = literal.find('.') != std::string::npos && prefixes.contains(first_word(literal));
@@ -92,8 +93,8 @@ TEST_CASE("every template is used", "[text]") {
   used.merge(composed_ids());
   for (int i = 0; i <= static_cast<int>(WaitKind::share_commit); ++i)  // a kind of wait may lack a template
     used.insert("wait." + std::string{name(static_cast<WaitKind>(i))});
-  for (const std::string& id : Ids{used}) used.insert(variant_id(id, kConsumerProtocolVariant));
-  for (const std::string& id : Ids{used}) used.insert(variant_id(id, kShareVariant));
+  for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant})
+    for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   CHECK(lacking_in(used, catalogue_ids()) == "");
 }
 
