@@ -22,6 +22,7 @@ const std::string kTenRecords = "topics: { t: { preload: { records: 10 } } }\n";
 const std::string kTraffic = kTopic + "producers: { p: { topic: t, rate: 10/s } }\n";
 const std::string kTransactions = kTopic + "producers: { p: { topic: t, config: { transactional.id: a } } }\n";
 const std::string kEarliest = "auto.offset.reset: earliest";
+const std::string kConsumerProtocol = "group.protocol: consumer";
 const std::string kPromptCleanup =
     "cluster: { config: { log.retention.check.interval.ms: 1000, log.cleaner.backoff.ms: 300 } }\n";
 
@@ -101,6 +102,46 @@ const std::vector<FactCase> kFactCases = {
      {"rejoin_for_metadata by=g/1", "rejoin_for_subscription by=g/1", "rebalance motive=rejoin_for_metadata",
       "rebalance motive=rejoin_for_subscription", "paused_partition_revoked partition=t-0",
       "unpaused member=g/1 partition=t-0", "growth producer=p partitions=2"}},
+
+    // The consumer rebalance protocol (KIP-848).
+    {"a listener outlasts the rebalance timeout",
+     "duration: 20s\ntopics: { t: { partitions: 2 } }\n" +
+         consumers("members: { 1: { on.revoked: 8s } }", kConsumerProtocol + ", max.poll.interval.ms: 4000") +
+         timeline("{ at: 6s, join: g }"),
+     {"member_revocation_timed_out subject=g/1 limit=4000ms"}},
+    {"the coordinator sees new partitions, a new subscription and a pattern",
+     "duration: 30s\ntopics: { t: {}, u: {} }\n"
+     "consumers:\n"
+     "  g: { topics: [t], config: { group.protocol: consumer } }\n"
+     "  h: { pattern: 'u.*', config: { group.protocol: consumer } }\n" +
+         timeline("{ at: 7s, add_partitions: t, to: 2 }, { at: 17s, subscribe: g/1, to: [u] }"),
+     {"topic_metadata_changed", "member_subscription_changed subject=g/1", "pattern_resolved"}},
+    {"a static member keeps its instance id until it leaves",
+     "duration: 15s\n" + kTenRecords +
+         consumers("members: { 1: {}, 2: { start: 5s } }", kConsumerProtocol + ", group.instance.id: a") +
+         timeline("{ at: 10s, shutdown: g/1 }"),
+     {"instance_id_unreleased subject=g/2 other=g/1", "static_member_left subject=g/1 impairment=shut_down:g/1"}},
+    {"the coordinator loses the latest member epoch",
+     "duration: 40s\n"
+     "cluster: { config: { offsets.topic.num.partitions: 1 } }\n"
+     "topics:\n  t: { assignment: [[3]] }\n"
+     "  __consumer_offsets: { assignment: [[1, 2]], config: { unclean.leader.election.enable: true } }\n" +
+         consumers("members: 1", kConsumerProtocol) +
+         timeline("{ at: 7s, shutdown: broker 2 }, { add_partitions: t, to: 2 }, "
+                  "{ at: 18s, shutdown: broker 1 }, { start: broker 2 }"),
+     {"member_fenced subject=g/1 limit=2 observed=3"}},
+    {"a group is upgraded and downgraded",
+     "duration: 20s\n" + kTenRecords + consumers("members: 2") +
+         timeline("{ at: 8s, join: g, config: { group.protocol: consumer } }, { at: 15s, leave: g/3 }"),
+     {"group_upgraded subject=g/3 observed=2", "group_downgraded observed=2"}},
+    {"the migration policy forbids an upgrade",
+     "duration: 10s\ncluster: { config: { group.consumer.migration.policy: disabled } }\n" + kTenRecords +
+         consumers("members: 1") + timeline("{ at: 6s, join: g, config: { group.protocol: consumer } }"),
+     {"migration_refused subject=g/2 error=GROUP_ID_NOT_FOUND"}},
+    {"an upgrade starts during the first rebalance",
+     "duration: 10s\n" + kTenRecords + consumers("start: 0s") +
+         timeline("{ at: 1s, join: g, config: { group.protocol: consumer } }"),
+     {"upgrade_failed subject=g/2 error=UNKNOWN_SERVER_ERROR"}},
 
     // Positions.
     {"a commit moves the offset back",
@@ -222,6 +263,39 @@ const std::vector<FactCase> kFactCases = {
          timeline("{ at: 2s, crash: broker 1 }, { at: 3s, lose_data: broker 1, all: true }"),
      {"trail appends=0 impairment=crashed:broker1", "trail appends=1",
       "loss kind=data_lost broker=broker1 from=0 impairment=data_lost:broker1"}},
+
+    // librdkafka.
+    {"a librdkafka consumer cannot reach its coordinator",
+     "duration: 20s\n" + kTenRecords + consumers("client: librdkafka", "session.timeout.ms: 6000") +
+         timeline("{ at: 8s, isolate: g/1, for: 10s }"),
+     {"client_session_expired by=g/1 limit=6000ms impairment=partitioned:g/1"}},
+    {"the queue of a librdkafka producer fills",
+     "duration: 6s\n" + kTopic +
+         "producers:\n"
+         "  p: { topic: t, client: librdkafka, rate: 10/s, on.queue.full: fail,\n"
+         "       config: { queue.buffering.max.messages: 5, message.timeout.ms: 2000 } }\n"
+         "  q: { topic: t, client: librdkafka, rate: 10/s, on.queue.full: fail, value.size: 1KB,\n"
+         "       config: { queue.buffering.max.kbytes: 4 } }\n" +
+         timeline("{ at: 1s, isolate: clients }"),
+     {"queue_full by=p limit=5", "queue_bytes_full by=q limit=4", "message_timed_out by=p limit=2000ms",
+      "failure host=p decision=queue_full", "failure host=p decision=message_timed_out"}},
+    {"librdkafka fails large records and records for a missing topic",
+     "duration: 5s\ntopics: { t: { config: { max.message.bytes: 1000 } } }\n"
+     "producers:\n"
+     "  p: { topic: t, client: librdkafka, value.size: 600B }\n"
+     "  q: { topic: t, client: librdkafka, value.size: 2MB }\n"
+     "  r: { topic: u, client: librdkafka, rate: 1/s, config: { topic.metadata.propagation.max.ms: 1000 } }\n" +
+         timeline("{ at: 1s, send: p, records: 2 }, { send: q, records: 1 }, { at: 4s, create_topic: u }"),
+     {"batch_not_split by=p observed=2", "message_too_large by=q limit=1000000", "topic_not_found by=r limit=1000ms",
+      "failure host=q decision=message_too_large"}},
+    {"librdkafka fails the records that follow a fatal or an abortable error",
+     "duration: 8s\ntopics: { t: {}, u: { config: { max.message.bytes: 1000 } } }\n"
+     "producers:\n"
+     "  p: { topic: t, client: librdkafka, config: { transactional.id: a } }\n"
+     "  q: { topic: u, client: librdkafka, value.size: 2KB, config: { transactional.id: b } }\n" +
+         timeline("{ at: 2s, begin: p }, { send: p, records: 1 }, { fence: p }, { send: p, records: 1 }, "
+                  "{ send: p, records: 1 }, { begin: q }, { send: q, records: 1 }, { send: q, records: 1 }"),
+     {"producer_failed by=p", "transaction_failed by=q error=MESSAGE_TOO_LARGE"}},
 
     // Logs.
     {"retention by size, and DeleteRecords",
