@@ -14,3 +14,4 @@ producers:
 consumers:
   billing: { topics: [orders], members: 2 }
   audit: { topics: [orders], process: manual }
+  jobs: { topics: [orders], share: true, process: manual, config: { share.acknowledgement.mode: explicit } }

@@ -76,10 +76,12 @@ class GroupNarrator {
 
   Decision decision_of(std::size_t decision) const { return index_.facts.decisions[decision].decided.decision; }
 
-  // Whether the member was removed although a new process of its host was running.
+  // Whether a dynamic member was removed although a new process of its host was running.
   bool was_restarted(const DecisionFact& removal) const {
     if (!removal.impairment || !evicts_member(removal.decided.decision)) return false;
     const Impairment& outage = index_.facts.impairments[*removal.impairment];
+    const ConsumerDriver* driver = index_.view.consumer_driver(outage.host);
+    if (driver == nullptr || driver->member.is_static) return false;
     return outage.host == removal.subject && outage.end < removal.stamp &&
            (outage.kind == ImpairmentKind::crashed || outage.kind == ImpairmentKind::power_lost);
   }
@@ -319,6 +321,8 @@ class GroupNarrator {
   // Adds a line if the backlog reached five seconds of traffic, and the group then consumed it down to one second, or
   // to 0 after the traffic.
   void narrate_catch_up_after_backlog() {
+    // The totals count delivered records, which says nothing about a group that holds slow ones.
+    if (index_.group_spec(number_).prototype.slow.given) return;
     const std::map<Instant, Totals> totals = totals_over_time();
     if (totals.empty()) return;
     const auto peak = std::max_element(

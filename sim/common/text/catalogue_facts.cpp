@@ -207,7 +207,7 @@ std::span<const Template> fact_templates() {
        "(consumer.heartbeat.interval.ms = {time})"},
       {"wait.revocation", "the coordinator waited for {host} to revoke partitions"},
       {"wait.reconciliation", "{host} had not taken over {host?its|their} new assignment yet"},
-      {"wait.rejoin", "the rebalance waited for {host} to rejoin"},
+      {"wait.rejoin", "the group waited for {host} to rejoin"},
       {"wait.heartbeat", "a member learns of a rebalance with its next heartbeat (heartbeat.interval.ms = {time})"},
       {"wait.initial_delay", "the coordinator waited for more members (group.initial.rebalance.delay.ms = {time})"},
       {"wait.listener", "{host} {host?was in its|were in their} rebalance listener"},

@@ -85,7 +85,7 @@ std::span<const Template> why_templates() {
       {"fix.no-help", "does not prevent it: {value}"},
       {"fix.other-harm", "causes another problem instead: {harm}, {amount}"},
       {"fix.postponed", "only postpones it: {left} in a run of {window}"},
-      {"fix.still-pending", "only postpones it: the records are still waiting when the run ends"},
+      {"fix.still-pending", "leaves the records waiting: they are still pending when the run ends"},
       {"fix.unfinished", "unknown: the rerun needed too many events and was stopped"},
       {"fix.no-test", "proves nothing: the rerun sent fewer records or injected fewer faults"},
       {"fix.in-force", "already set"},
