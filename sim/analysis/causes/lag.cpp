@@ -34,6 +34,25 @@ std::vector<WaitWindow> windows_of_backlog(const Analyzer& analyzer, std::int32_
   return windows;
 }
 
+// The records that the `preload` of their topics put into the partitions for which the group waited.
+std::int64_t preloaded_records(const Analyzer& analyzer, std::int32_t group) {
+  std::map<std::string, std::int64_t> per_partition;
+  for (const TopicSpec& topic : analyzer.index.view.scenario().topics)
+    if (topic.preload) per_partition[topic.name] = topic.preload->records;
+  std::int64_t records = 0;
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group))
+    records += per_partition[analyzer.index.view.names().topic(analyzer.wait(root->wait).partition.topic)];
+  return records;
+}
+
+// The group did not cause a backlog that was preloaded. `explanation` tells at most why that backlog lasted.
+void blame_preload(std::int64_t records, bool lasted, Explanation& explanation) {
+  if (!lasted || explanation.reasons.empty()) explanation = {.cause = Cause::reader_came_late};
+  if (!explanation.reasons.empty())
+    explanation.reasons.front() = {"reason.backlog-lasted", {{"reason", explanation.reasons.front()}}};
+  explanation.reasons.insert(explanation.reasons.begin(), Message{"reason.preloaded", {{"records", records}}});
+}
+
 void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag) {
   constexpr Duration kNotable = 5s;
   std::map<std::uint32_t, std::pair<std::int64_t, Duration>> totals;  // by sample: records, oldest age
@@ -60,7 +79,11 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
         analyzer.facts.waits.samples[drained == totals.end() ? totals.rbegin()->first : drained->first].at;
     const Finding draining = finding_over_windows(analyzer, SymptomKind::lag, name,
                                                   analyzer.windows(WaitKind::consume, group, {}, at, until));
-    if (until - at >= 2 * kNotable) finding = draining;
+    const bool lasted = until - at >= 2 * kNotable;
+    if (lasted) finding = draining;
+    if (const std::int64_t preloaded = preloaded_records(analyzer, group);
+        preloaded > 0 && preloaded <= records && 2 * preloaded >= records)
+      blame_preload(preloaded, lasted, finding.explanation);
   }
   finding.scope = Finding::Scope::maximum;
   finding.stamp = {at, 0};

@@ -1,5 +1,6 @@
 // Finds the bottleneck of a member that is busy all the time. All rates are measured.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "core/protocol/catalogue.hpp"
@@ -67,6 +68,35 @@ Instant steady_since(const WaitFacts& waits, std::int32_t group, HostIndex membe
   return from;
 }
 
+// Whether the difference is more than the variation of a member that keeps up.
+bool falls_behind(std::int64_t written, std::int64_t processed) {
+  constexpr std::int64_t kFewRecords = 20;
+  return processed > 0 && written - processed > std::max(kFewRecords, written / 20);
+}
+
+// Adds the other members that fell behind at the same speed to the clause that names the busy members.
+void name_busy_members(const Analyzer& analyzer, std::int32_t group, Instant from, Instant to,
+                       Explanation& explanation) {
+  std::map<HostIndex, GroupLoad> loads;
+  for (const PartitionProgress& progress : analyzer.facts.waits.progress) {
+    if (progress.group != group) continue;
+    const auto end = std::partition_point(progress.points.begin(), progress.points.end(),
+                                          [&](const ProgressPoint& point) { return point.at <= to; });
+    if (end == progress.points.begin() || !std::prev(end)->owner) continue;
+    const HostIndex owner = *std::prev(end)->owner;
+    auto first = std::prev(end);
+    while (first != progress.points.begin() && std::prev(first)->at > from && std::prev(first)->owner == owner &&
+           std::prev(first)->position >= 0)
+      --first;
+    add_partition(loads[owner], progress, owner, first->at - 1ns, to);
+  }
+  for (const Wait& wait : analyzer.facts.waits.waits) {
+    const auto load = wait.kind == WaitKind::processing ? loads.find(wait.host) : loads.end();
+    if (load != loads.end() && falls_behind(load->second.written, load->second.consumed))
+      explanation.reasons.front().absorb(analyzer.index.describe(wait));
+  }
+}
+
 bool has_keys(const FactIndex& index, TopicId topic) {
   const std::vector<ProducerSpec>& producers = index.view.scenario().producers;
   return std::any_of(producers.begin(), producers.end(), [&](const ProducerSpec& producer) {
@@ -118,14 +148,18 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
   GroupLoad load;
   for (const PartitionProgress& progress : analyzer.facts.waits.progress)
     if (progress.group == group) add_partition(load, progress, member, from, to);
-  // A position advances by a whole poll at a time, so a smaller difference is no growth.
-  const bool grows = load.span >= kMinSpan && load.consumed > 0 && load.written - load.consumed > per_poll;
+  // A member that spends its time once for each poll advances by a whole poll at a time.
+  const bool by_record = explanation.cause == Cause::reader_too_slow &&
+                         analyzer.index.view.consumer_driver(member)->member.process_poll.is_zero();
+  const bool grows = load.span >= kMinSpan && ((load.consumed > 0 && load.written - load.consumed > per_poll) ||
+                                               (by_record && falls_behind(load.written, load.consumed)));
   if (!grows) {
     if (load.backlog > per_poll) return;
     explanation.cause = explanation.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
     return;
   }
-  explanation.reasons.push_back({load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
+  if (by_record && !explanation.reasons.empty()) name_busy_members(analyzer, group, from, to, explanation);
+  explanation.reasons.push_back({by_record || load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
                                  {{"member", analyzer.index.name(member)},
                                   {"consumed", load.rate(load.consumed)},
                                   {"written", load.rate(load.written)}}});

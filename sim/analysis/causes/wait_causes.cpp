@@ -1,6 +1,7 @@
 // Finds the cause that a chain of waits shows. The deepest state that names a cause wins. Ordinary transport names a
 // cause only if no state above it does.
 #include <algorithm>
+#include <utility>
 
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
@@ -94,6 +95,11 @@ class ChainAnalysis {
   }
 
   Explanation explain() {
+    if (const SlowWork slow = slow_record_during_freeze(); slow.attempts > 0) {
+      explanation_ = {.cause = Cause::slow_record, .host = slow.consumer, .partition = slow.longest->record.partition};
+      cite_slow_work(analyzer_.index, slow, explanation_);
+      return explanation_;
+    }
     for (const WaitId id : chain_) {
       const Wait& wait = analyzer_.wait(id);
       if (wait.kind == WaitKind::impaired)
@@ -137,6 +143,18 @@ class ChainAnalysis {
   // The slow record that a member in the state `processing` has at this time.
   SlowWork slow_record_of(const Wait& wait) const {
     return wait.kind == WaitKind::processing ? slow_work(analyzer_.index, {wait.host}, at_, at_) : SlowWork{};
+  }
+
+  // The time of a slow record also passes during a freeze. Until it ends, the records of a member without worker
+  // threads would wait just as long without the freeze.
+  SlowWork slow_record_during_freeze() const {
+    if (fault_ == nullptr || fault_->kind != ImpairmentKind::frozen || find(WaitKind::rebalance)) return {};
+    const Wait& root = analyzer_.wait(chain_.front());
+    const ConsumerDriver* driver = analyzer_.index.view.consumer_driver(fault_->host);
+    if (root.kind != WaitKind::consume || driver == nullptr || std::cmp_not_equal(driver->group, root.group) ||
+        driver->member.workers.threads > 0 || driver->member.share)
+      return {};
+    return slow_work(analyzer_.index, {fault_->host}, at_, at_);
   }
 
   Message describe(Wait wait) const {

@@ -138,7 +138,9 @@ class WaitProfile {
     stable_order(seen, [](const SeenChain* a, const SeenChain* b) { return a->time > b->time; });
     Explanation explanation = seen.front()->explanation;
     const std::size_t length = explanation.reasons.size();
-    for (std::size_t i = 1; i < seen.size() && seen[i]->time * 2 >= seen.front()->time; ++i) {
+    // Busy members take turns, so a short chain names one too.
+    const std::int64_t shortest = has_property(explanation.cause, CauseProperty::consumer_busy) ? 10 : 2;
+    for (std::size_t i = 1; i < seen.size() && seen[i]->time * shortest >= seen.front()->time; ++i) {
       const Explanation& parallel = seen[i]->explanation;
       if (explanation.absorb(parallel) || length == 0 || parallel.reasons.size() != length ||
           parallel.impairments.empty())

@@ -288,7 +288,7 @@ class GroupNarrator {
         return position.partition == split.partition && position.skipped + position.deleted > 0 &&
                split.begin <= position.stamp.at && position.stamp.at <= split.end;
       };
-      if (!split.caught_up || split.assigned - split.begin < kLongPause ||
+      if (!split.caught_up || split.assigned - split.begin < kLongPause || !has_processed(split.partition, split.end) ||
           std::any_of(facts_.positions.begin(), facts_.positions.end(), skips))
         continue;
       PauseSplit& known = longest.try_emplace(split.generation, split).first->second;
@@ -303,16 +303,31 @@ class GroupNarrator {
           recovery_parts(split));
   }
 
+  // Whether the records that a partition had at a time were processed within about a second.
+  bool has_processed(TopicPartition tp, Instant at) const {
+    for (const PartitionProgress& progress : index_.facts.waits.progress) {
+      if (progress.group != number_ || progress.partition != tp) continue;
+      const auto next = std::partition_point(progress.points.begin(), progress.points.end(),
+                                             [&](const ProgressPoint& point) { return point.at <= at; });
+      if (next == progress.points.begin() || next == progress.points.end()) break;
+      return next->position >= std::prev(next)->log_end;
+    }
+    return true;
+  }
+
   struct Totals {
-    std::int64_t log_end = 0, backlog = 0;
+    std::int64_t log_end = 0, backlog = 0;  // the backlog includes the records that are polled and not processed
+    bool unowned = false;                   // a partition has no owner, so its unprocessed records are unknown
   };
 
   std::map<Instant, Totals> totals_over_time() const {
     std::map<Instant, Totals> totals;
+    const bool has_owners = !index_.group_spec(number_).share();
     for (const PartitionProgress& progress : index_.facts.waits.progress)
       for (std::size_t i = 0; progress.group == number_ && i < progress.points.size(); ++i) {
         const ProgressPoint& point = progress.points[i];
         totals[point.at].log_end += point.log_end;
+        if (has_owners && !point.owner) totals[point.at].unowned = true;
         if (point.position >= 0) totals[point.at].backlog += std::max<std::int64_t>(0, point.log_end - point.position);
       }
     return totals;
@@ -321,8 +336,6 @@ class GroupNarrator {
   // Adds a line if the backlog reached five seconds of traffic, and the group then consumed it down to one second, or
   // to 0 after the traffic.
   void narrate_catch_up_after_backlog() {
-    // The totals count delivered records, which says nothing about a group that holds slow ones.
-    if (index_.group_spec(number_).prototype.slow.given) return;
     const std::map<Instant, Totals> totals = totals_over_time();
     if (totals.empty()) return;
     const auto peak = std::max_element(
@@ -335,7 +348,7 @@ class GroupNarrator {
     if (rate == 0 || peak->second.backlog < 5 * rate) return;
     const Instant traffic_end = index_.facts.traffic_end.at;
     const auto done = std::find_if(peak, totals.end(), [&](const auto& point) {
-      return point.second.backlog <= (point.first <= traffic_end ? rate : 0);
+      return !point.second.unowned && point.second.backlog <= (point.first <= traffic_end ? rate : 0);
     });
     if (done == totals.end() || done->first - peak->first < kLongPause) return;
     for (const PositionFact& position : facts_.positions)

@@ -19,6 +19,14 @@
 namespace kafkasim::sim {
 namespace {
 
+// Whether a clause, or a clause inside it, says that a consumer was processing a slow record.
+bool names_slow_record(const Message& clause) {
+  if (clause.id() == "slow.one-record" || clause.id() == "slow.records") return true;
+  return std::any_of(clause.arguments().begin(), clause.arguments().end(), [](const MessageArgument& argument) {
+    return std::any_of(argument.messages.begin(), argument.messages.end(), names_slow_record);
+  });
+}
+
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
 class Placeholders {
  public:
@@ -59,6 +67,7 @@ class Placeholders {
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
     deciding_broker_ = finding.deciding_broker.value();
     consumer_protocol_ = finding.variant == kConsumerProtocolVariant;
+    slow_record_ = names_slow_record(finding.explanation.reason());
   }
 
   std::string value(std::string_view placeholder) const {
@@ -71,7 +80,7 @@ class Placeholders {
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
     if (placeholder == "unused") return unused_topic();
-    if (placeholder == "fit") return records_per_poll();
+    if (placeholder == "fit") return slow_record_ ? "" : records_per_poll();
     if (placeholder == "calm") return stalls_ ? "p99.99 1ms" : "";
     if (placeholder == "10c") return capacity_ == 0 ? "" : std::to_string(capacity_ * 10) + "B";
     if (placeholder == "without") return assignment(true);
@@ -93,8 +102,8 @@ class Placeholders {
     if (group_ == nullptr) return "";
     if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
     if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
-    if (placeholder == "s/4") return shorter_slow_time();
-    if (placeholder == "w/4") return shorter_processing_time();
+    if (placeholder == "s/4") return slow_record_ ? shorter_slow_time() : "";
+    if (placeholder == "w/4") return slow_record_ ? "" : shorter_processing_time();
     return "";
   }
   std::string topic_value(std::string_view placeholder) const {
@@ -188,6 +197,7 @@ class Placeholders {
   std::string unclean_election_;    // the id of the entry that requests an unclean election
   Duration visibility_timeout_{};   // of the SQS queue
   bool consumer_protocol_ = false;  // of the deciding member, or else of the group
+  bool slow_record_ = false;        // the finding blames a slow record, not the usual processing time
   bool stalls_ = false;             // whether disks stall at random
   std::int64_t capacity_ = 0;       // of a log directory, in bytes
   int brokers_ = 0, deciding_broker_ = 0;
@@ -276,10 +286,11 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
     const Applicability applicability = resolve_comparison(set, scenario);
     if (applicability == Applicability::none) continue;
     set = pipeline_path(set, scenario);
-    const bool known =
-        std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) { return change.set == set; });
-    std::string prerequisite{row.prerequisite};
+    std::string prerequisite = expand(row.prerequisite, placeholders);
     if (resolve_comparison(prerequisite, scenario) != Applicability::change) prerequisite.clear();
+    const bool known = std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) {
+      return change.set == set && change.prerequisite == prerequisite;
+    });
     if (!set.empty() && !known)
       changes.push_back({.set = std::move(set),
                          .tradeoff = row.tradeoff,

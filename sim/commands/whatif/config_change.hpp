@@ -17,7 +17,7 @@ struct ConfigChange {
   std::string_view tradeoff{};    // the id of the message that names the guarantee that it weakens
   bool already_set = false;       // the scenario has this value already, so the change is reported but not run
   bool restores_default = false;  // the change resets a setting of the scenario to Kafka's default
-  std::string prerequisite{};     // a second PATH=VALUE, without which Kafka rejects `set`; usually empty
+  std::string prerequisite{};     // a second PATH=VALUE that allows `set` or makes it effective; usually empty
 };
 
 /// The changes that fit the finding's cause, the most promising first. Only a what-if run shows whether one helps.

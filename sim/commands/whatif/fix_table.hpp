@@ -20,7 +20,8 @@ namespace kafkasim::sim {
 ///   {its id} {own id}           the first producer's transactional.id, and an unused id
 ///   {2p} {2m} {all}             twice the partitions, twice the members, one member for each partition
 ///   {fit} {w/4}                 the records of half a max.poll.interval.ms, a quarter of the processing time
-///   {s/4}                       a quarter of the processing time of a slow record
+///   {s/4}                       a quarter of the processing time of a slow record. It has a value only if the
+///                               finding names a slow record, and {fit} and {w/4} only if it names none
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
@@ -30,7 +31,7 @@ struct FixRow {
   std::array<Cause, 10> causes;  // the row applies to these; the unused elements are Cause::unknown
   std::string_view set;
   std::string_view tradeoff{};      // the id of the message that names the guarantee that the change weakens
-  std::string_view prerequisite{};  // a limit of the broker that has to allow the value, in the form of `set`
+  std::string_view prerequisite{};  // a second change that allows `set` or makes it effective, in the same form
 };
 
 std::span<const FixRow> fix_rows();

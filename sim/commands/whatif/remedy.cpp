@@ -383,6 +383,7 @@ bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::
     case SymptomSeverity::duplication:
       return remaining <= amount_before / 20;
     case SymptomSeverity::delay:
+      if (symptom.kind == SymptomKind::errors) return remaining == 0;
       return remaining <
              amount_before / (symptom.kind == SymptomKind::latency || symptom.kind == SymptomKind::lag ? 4 : 2);
   }

@@ -147,6 +147,19 @@ std::optional<Symptom> lagging_group(const Result& result, const std::string& cl
   return std::nullopt;
 }
 
+// The calls of a group's members that threw an exception. Unlike other errors, a what-if run can count them.
+std::int64_t failed_calls(const Result& result, const std::string& client) {
+  const bool is_group = std::any_of(result.delivery.begin(), result.delivery.end(),
+                                    [&](const auto& group) { return group.first == client; });
+  const Finding* selected = select(result, {SymptomKind::errors, client}).finding;
+  if (!is_group || selected == nullptr || selected->symptom.id() != "finding.call-threw") return 0;
+  std::int64_t calls = 0;
+  for (const Finding& finding : result.findings)
+    if (finding.symptom.id() == selected->symptom.id() && matches_client(finding.client, client))
+      calls += finding.amount;
+  return calls;
+}
+
 }  // namespace
 
 Selection select(const Result& result, const Symptom& symptom) {
@@ -181,6 +194,7 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
   if (symptom.kind == SymptomKind::split && !symptom.unrelated)
     for (const auto& [producer, figures] : result.records)
       if (matches_client(producer, symptom.client) && figures.split_keys > 0) return figures.split_keys;
+  if (symptom.kind == SymptomKind::errors && !symptom.unrelated) return failed_calls(result, symptom.client);
   return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.client);
 }
 

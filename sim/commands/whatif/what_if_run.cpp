@@ -8,6 +8,7 @@
 #include "sim/common/util/run_limits.hpp"
 #include "sim/record/recorder/lag_meter.hpp"
 #include "sim/run/expect/evaluate.hpp"
+#include "sim/run/history/history.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -18,6 +19,13 @@ namespace {
 
 // The amount of the symptom in this run. For a symptom that is one outage or pause, it is the longest that overlaps it.
 std::int64_t amount_in(const View& view, const Result& result, const Symptom& symptom) {
+  // A what-if run has no findings, so the history counts the exceptions of a group.
+  if (const GroupHistory* group = view.history().group(symptom.client);
+      group != nullptr && symptom.kind == SymptomKind::errors) {
+    std::int64_t calls = 0;
+    for (const auto& [exception, count] : group->exceptions) calls += count;
+    return calls;
+  }
   if (symptom.from == kNever) return amount(result, symptom);
   Duration longest{};
   const auto consider = [&](const std::string& partition, Instant begin, Instant end) {

@@ -46,6 +46,13 @@ std::vector<std::size_t> main_events(const std::vector<StoryLine>& story) {
   return heaviest(story, std::move(lines));
 }
 
+// The first exception that stopped an application, or null.
+const Finding* fatal_error(const Result& result) {
+  for (const Finding& finding : result.findings)
+    if (finding.kind == SymptomKind::errors && finding.symptom.find("fatal") != nullptr) return &finding;
+  return nullptr;
+}
+
 }  // namespace
 
 std::array<std::string, 2> Answer::cause_paragraphs() const {
@@ -87,7 +94,7 @@ Answer explain(const Result& result, Symptom symptom) {
     answer.share = selection.share;
     answer.total_affected = selection.total_affected;
     if (is_time(symptom.kind) || symptom.kind == SymptomKind::lag) answer.amount = finding->amount;
-    if (answer.amount == 0) answer.amount = selection.total_affected;
+    if (answer.amount == 0 || symptom.kind == SymptomKind::errors) answer.amount = selection.total_affected;
     // What-if runs measure only this one wait, because a group always has another wait when it starts.
     const bool of_group = std::any_of(result.delivery.begin(), result.delivery.end(),
                                       [&](const auto& group) { return group.first == symptom.client; });
@@ -120,6 +127,8 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
   constexpr Duration kLong = 5s;
   std::vector<std::pair<SymptomKind, Message>> others;
   const Finding* selected = select(result, symptom).finding;
+  if (const Finding* fatal = fatal_error(result); fatal != nullptr && symptom.kind != SymptomKind::errors)
+    others.emplace_back(SymptomKind::errors, fatal->symptom);
   for (const SymptomKind kind : {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
                                  SymptomKind::duplicated, SymptomKind::outage, SymptomKind::pause}) {
     const Symptom other{kind, most_affected_client(result, kind)};

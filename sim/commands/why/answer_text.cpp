@@ -48,6 +48,7 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
       return {"fix.other-harm",
               {{"harm", name(remedy.other_kind)}, {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
     case Remedy::Outcome::postponed:
+      if (kind == SymptomKind::skipped && remedy.remaining == 0) return {"fix.still-unread"};
       return {remedy.extended_duration > Duration{} ? "fix.postponed" : "fix.still-pending",
               {{"window", remedy.extended_duration}, {"left", left}}};
     case Remedy::Outcome::unfinished:
@@ -84,8 +85,11 @@ std::string remedies_text(const Answer& answer, std::size_t columns) {
     if (remedy.outcome != Remedy::Outcome::rejected) shown.push_back(&remedy);
   if (shown.empty()) return "";
   stable_order(shown, [](const Remedy* a, const Remedy* b) { return a->outcome < b->outcome; });
-  std::string text =
-      "\n  " + say(shown.front()->outcome <= Remedy::Outcome::sometimes ? "why.fixes" : "why.no-fix") + "\n";
+  // The other outcomes remove the problem at a price, or leave the question open.
+  const bool none_helps = std::all_of(shown.begin(), shown.end(), [](const Remedy* remedy) {
+    return remedy->outcome == Remedy::Outcome::no_help || remedy->outcome == Remedy::Outcome::already_set;
+  });
+  std::string text = "\n  " + say(none_helps ? "why.no-fix" : "why.fixes") + "\n";
   for (const Remedy* remedy : shown)
     text += "    " + remedy->change.set + "\n" +
             (remedy->change.prerequisite.empty()

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "sim/commands/whatif/non_default_settings.hpp"
 #include "sim/commands/why/answer.hpp"
@@ -14,12 +15,25 @@ bool helps(const Remedy& remedy) {
   return remedy.outcome <= Remedy::Outcome::sometimes && remedy.change.tradeoff.empty();
 }
 
+// A pair of changes is not worth reporting if one of them prevents the symptom alone.
+void drop_needless_pairs(std::vector<Remedy>& remedies) {
+  std::set<std::string> sufficient;
+  for (const Remedy& remedy : remedies)
+    if (remedy.change.prerequisite.empty() && helps(remedy)) sufficient.insert(remedy.change.set);
+  std::erase_if(remedies, [&](const Remedy& remedy) {
+    const ConfigChange& change = remedy.change;
+    return !change.prerequisite.empty() &&
+           (sufficient.contains(change.set) || sufficient.contains(change.prerequisite));
+  });
+}
+
 }  // namespace
 
 Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
                        Finding& finding) {
   Remedies found;
   found.remedies = try_changes(plan, before, symptom, candidate_changes(finding, symptom, scenario));
+  drop_needless_pairs(found.remedies);
   found.needed = required_entries(plan, before, symptom, finding);
   if (std::any_of(found.remedies.begin(), found.remedies.end(), helps)) return found;
   std::vector<ConfigChange> resets = resets_to_defaults(symptom, scenario);

@@ -200,7 +200,7 @@ std::span<const Template> story_templates() {
       {"story.unpaused", "{member} consumes {partitions#partition} again without a call of resume()"},
       {"story.pause-not-kept", "a rebalance revoked and reassigned the partitions, which clears pause()"},
       {"story.caught-up", "group {group} has caught up[, {span} after the traffic ended]"},
-      {"story.backlog-peak", "its backlog peaked at about {records:record} at {at}"},
+      {"story.backlog-peak", "its backlog peaked at about {records:unprocessed record} at {at}"},
       {"story.caught-up-after-pause", "{member} has caught up on {partition}, {span} after its consumption stopped"},
       {"story.recovery.notice", "{span} until the consumer began to join"},
       {"story.recovery.detection", "{span} until the group reacted"},
@@ -256,11 +256,11 @@ std::span<const Template> story_templates() {
        "group {group} fails to process {records:record} and retries in place[: {times} failed attempts][, until "
        "{until}]"},
       {"story.slow-record",
-       "{member} begins to process the slow record at {record}, which takes {time}[; the group has {times} such "
-       "attempts][, until {until}]"},
+       "{member} begins to process the slow record at {record}, which takes {time}[; the group tries it {times} times]"
+       "[, the last time at {until}]"},
       {"story.slow-message",
-       "{member} begins to process the slow {record}, which takes {time}[; the group has {times} such attempts][, "
-       "until {until}]"},
+       "{member} begins to process the slow {record}, which takes {time}[; the group tries it {times} times]"
+       "[, the last time at {until}]"},
       {"story.slow-records",
        "group {group} has {records:slow record}[ with key {key}] (up to {time} each)[, until {until}]"},
       {"story.slow-messages",
@@ -268,9 +268,9 @@ std::span<const Template> story_templates() {
       {"story.later-records-wait", "later records of the partition wait"},
       {"story.first-failure", "processing {single?failed|first failed} at {record}"},
       {"story.crashes-on-record",
-       "{member} crashes on the record at {record}[; the group has {times} such crashes][, until {until}]"},
+       "{member} crashes on the record at {record}[; members crash on a record {times} times][, until {until}]"},
       {"story.closes-on-record",
-       "{member} exits on an exception for the record at {record}[; the group has {times} such exits][, until "
+       "{member} exits on an exception for the record at {record}[; members exit this way {times} times][, until "
        "{until}]"},
       {"story.restarted-after", "it is restarted after {delay}"},
       {"story.to-retry-topic", "group {group} sends {records:record} to the retry topic {topic}[, until {until}]"},

@@ -43,6 +43,18 @@ std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex memb
               .limit = (backoff.queue_full ? config.fetch_queue_backoff : config.fetch_error_backoff).count()};
 }
 
+// The records of a partition that poll() has returned to a member and that its application has not finished.
+std::int64_t unprocessed_records(const Host& host, const ConsumerDriver& driver, TopicPartition tp, Instant now) {
+  if (const auto open = driver.work.open.find(tp); open != driver.work.open.end())
+    return std::ssize(open->second.offsets);
+  std::int64_t records = 0, counted = driver.done_of_front;
+  for (const PolledRecords& range : driver.to_process) {
+    if (range.partition == tp) records += range.count - counted;
+    counted = 0;
+  }
+  return records == 0 ? 0 : records - done_before(host, driver, now, tp);
+}
+
 }  // namespace
 
 void WaitReader::read_group(std::int32_t number) {
@@ -168,7 +180,12 @@ void WaitReader::add_progress(std::vector<PartitionProgress>& progress) {
         progress.push_back({static_cast<std::int32_t>(group), tp, {}});
       }
       ProgressPoint point{.at = now_, .log_end = consumption.log_end.value(), .position = consumption.position.value()};
-      if (consumption.owner != nullptr) point.owner = consumption.owner->host;
+      if (const ConsumerDriver* owner = consumption.owner) {
+        point.owner = owner->host;
+        // A record counts as progress only when it is processed.
+        if (point.position > 0)
+          point.position -= std::min(point.position, unprocessed_records(host_at(owner->host), *owner, tp, now_));
+      }
       progress[*consumption.progress].points.push_back(point);
     }
 }
