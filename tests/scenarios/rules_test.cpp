@@ -1,7 +1,9 @@
 // Runs the scenarios in tests/scenarios/rules. Each tests one rule of Kafka 4.3 and cites its place in Kafka's source.
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <memory>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -20,7 +22,13 @@ TEST_CASE("groups, transactions and logs keep Kafka's rules") {
   REQUIRE(files.size() > 30);
   for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.lexically_relative(rules).string()) {
       const Loaded loaded = load_scenario_file(file.string(), {});
-      for (const Diagnostic& diagnostic : loaded.diagnostics) CHECK(diagnostic.message == "");
+      // The comment "# warning: SETTING" allows the warnings that start with that setting.
+      std::ostringstream text;
+      text << std::ifstream{file}.rdbuf();
+      for (const Diagnostic& diagnostic : loaded.diagnostics) {
+        const std::string setting = diagnostic.message.substr(0, diagnostic.message.find(' '));
+        if (text.str().find("# warning: " + setting + "\n") == std::string::npos) CHECK(diagnostic.message == "");
+      }
       REQUIRE_FALSE(loaded.scenarios.empty());
       for (const Scenario& scenario : loaded.scenarios)
         CHECK(testing::run_and_judge(std::make_shared<const Scenario>(scenario)) == "");

@@ -1,5 +1,6 @@
 #include "sim/scenario/sections/group_protocol.hpp"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -43,6 +44,34 @@ void check_group_limits(Context& context, const UserSettings& user, const Consum
   }
 }
 
+// The settings of consumer groups in cluster.config.
+BrokerConfig coordinator_config(const Context& context) {
+  BrokerConfig broker;
+  for (const auto& [name, text] : context.cluster_settings.texts)
+    if (name.starts_with("group.consumer.") || name == "group.coordinator.rebalance.protocols")
+      apply_setting(broker, name, text);
+  return broker;
+}
+
+// These are only warnings, so that a scenario can show the rejection.
+void warn_of_rejection(Context& context, const UserSettings& user, const std::string& assignor) {
+  const BrokerConfig broker = coordinator_config(context);
+  if (user.has("group.protocol") && !broker.group_consumer_enable)
+    context.warning(user.place("group.protocol", {}),
+                    "group.coordinator.rebalance.protocols in cluster.config does not contain consumer, so the "
+                    "coordinator rejects the member with UNSUPPORTED_VERSION");
+  if (!user.has("group.remote.assignor") || assignor.empty()) return;
+  const std::vector<std::string>& assignors = broker.group_consumer_assignors;
+  if (assignor != "uniform" && assignor != "range")
+    context.warning(user.place("group.remote.assignor", {}),
+                    "the coordinator has only the assignors uniform and range, so poll() throws "
+                    "UnsupportedAssignorException");
+  else if (std::find(assignors.begin(), assignors.end(), assignor) == assignors.end())
+    context.warning(user.place("group.remote.assignor", {}),
+                    "group.consumer.assignors in cluster.config does not contain " + assignor +
+                        ", so the coordinator rejects the member with UNSUPPORTED_ASSIGNOR");
+}
+
 }  // namespace
 
 void check_group_protocol(Context& context, const UserSettings& user, const ConsumerConfig& config) {
@@ -61,18 +90,13 @@ void check_group_protocol(Context& context, const UserSettings& user, const Cons
   reject("session.timeout.ms", "consumer", "write the group setting consumer.session.timeout.ms");
   reject("heartbeat.interval.ms", "consumer", "write the group setting consumer.heartbeat.interval.ms");
   reject("partition.assignment.strategy", "consumer", "write group.remote.assignor: uniform or range");
-  if (user.has("group.remote.assignor") && !assignor.empty() && assignor != "uniform" && assignor != "range")
-    context.warning(user.place("group.remote.assignor", {}),
-                    "the coordinator has only the assignors uniform and range, so poll() throws "
-                    "UnsupportedAssignorException");
+  warn_of_rejection(context, user, assignor);
 }
 
 void check_group_settings(Context& context, const UserSettings& user, const ConsumerConfig& config) {
   const ConsumerGroupConfig& group = config.group;
   if (group == ConsumerGroupConfig{}) return;
-  BrokerConfig broker;
-  for (const auto& [name, text] : context.cluster_settings.texts)
-    if (name.starts_with("group.consumer.")) apply_setting(broker, name, text);
+  const BrokerConfig broker = coordinator_config(context);
   check_group_limits(context, user, group, broker);
   const bool has_session = user.has("consumer.session.timeout.ms");
   const bool has_interval = user.has("consumer.heartbeat.interval.ms");

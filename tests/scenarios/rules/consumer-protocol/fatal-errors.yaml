@@ -1,5 +1,7 @@
 name: poll() throws a fatal heartbeat error once, and the member never joins
 # AbstractHeartbeatRequestManager.handleFatalFailure.
+# warning: group.consumer.assignors
+# warning: group.coordinator.rebalance.protocols
 topics: { t: { partitions: 2 } }
 consumers:
   g:
