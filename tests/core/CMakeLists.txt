@@ -31,6 +31,7 @@ kafkasim_unit_tests(core
     group/rebalance_test.cpp group/refusals_test.cpp group/session_timeout_test.cpp group/static_members_test.cpp
   SOURCES group/consumer/consumer_group_test.cpp group/consumer/migration_test.cpp
     group/consumer/server_assignor_test.cpp
+  SOURCES group/consumer/reconciliation_test.cpp
   SOURCES log/cleaner_test.cpp log/compacted_log_test.cpp log/epoch_cache_test.cpp log/flush_test.cpp
     log/log_dir_test.cpp log/log_test.cpp log/producer_snapshot_test.cpp log/producer_state_test.cpp
     log/retention_test.cpp log/transactions_test.cpp network/network_client_test.cpp protocol/apis_test.cpp
