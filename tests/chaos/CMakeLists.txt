@@ -9,6 +9,7 @@ add_test(NAME chaos_clients_long COMMAND kafkasim_chaos --clients all --seeds 61
 set_tests_properties(chaos_long chaos_clients_long PROPERTIES LABELS long)
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 add_test(NAME chaos_explanations COMMAND kafkasim_chaos --explanations --seeds 1..20)
+add_test(NAME chaos_explanations_clients COMMAND kafkasim_chaos --explanations --clients all --seeds 1..20)
 # What failed once, reduced to what the failure needed.
 file(GLOB CHAOS_FOUND CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/*.yaml)
 add_test(NAME chaos_found COMMAND kafkasim_chaos ${CHAOS_FOUND})

@@ -153,8 +153,12 @@ class Properties {
     for (const char* entry : {"- { at: 1s, clock: bystander, by: +1ms }", "- { at: 2s, clock: broker 1, by: +1ms }",
                               "- { at: 3s, freeze: bystander, for: 1s }"})
       faulty = with_item(faulty, "timeline", entry);
-    const std::optional<Result> before = analyzed(first_variant(base)), after = analyzed(first_variant(faulty));
+    const ScenarioPtr original = first_variant(base);
+    const std::optional<Result> before = analyzed(original), after = analyzed(first_variant(faulty));
     if (!before || !after || metrics_of(*before) != metrics_of(*after)) return;
+    for (const Finding& finding : after->findings)
+      require("harmless", finding.entries.empty() || *finding.entries.rbegin() < original->timeline.size(),
+              "a harmless fault is blamed for " + described(finding));
     all_occur_in(*after, *before, "a harmless fault removes ");
     all_occur_in(*before, *after, "a harmless fault adds ");
   }
@@ -182,14 +186,37 @@ class Properties {
     });
   }
 
+  // Waits are sampled, and every timeline entry moves the samples. This is about their distance in a small scenario.
+  static constexpr Duration kSampleDistance = 100ms;
+
+  static std::int64_t sampling_error(const Finding& finding) {
+    if (finding.kind == SymptomKind::blocked) return std::max(finding.amount / 50, kSampleDistance.count());
+    return finding.kind == SymptomKind::lag ? finding.amount / 50 + 1 : 0;
+  }
+
+  // Whether the time of `finding` is divided among causes, and the two longest parts are within the sampling error.
+  static bool has_tied_causes(const Finding& finding) {
+    std::vector<std::int64_t> times;
+    for (const sim::Message& clause : finding.explanation.reasons)
+      if (clause.id() == "share.time") times.push_back(clause.find("time")->number);
+    std::sort(times.rbegin(), times.rend());
+    return times.size() > 1 && times[0] - times[1] <= 4 * kSampleDistance.count();
+  }
+
+  static bool samples_decide_cause(const Finding& finding) {
+    return has_tied_causes(finding) ||
+           (finding.kind == SymptomKind::lag && finding.to - finding.from < kSampleDistance);
+  }
+
   void all_occur_in(const Result& result, const Result& source, const std::string& problem) {
     for (const Finding& finding : source.findings) {
-      // A backlog and the length of a blocked call come from samples, and every timeline entry adds samples.
-      const std::int64_t tolerance =
-          finding.kind == SymptomKind::lag || finding.kind == SymptomKind::blocked ? finding.amount / 50 + 1 : 0;
+      const std::int64_t tolerance = sampling_error(finding);
+      // A call is a finding only if a sample shows it blocked for 1 s.
+      if (finding.kind == SymptomKind::blocked && Duration{finding.amount - tolerance} < 1s) continue;
       const auto is_same = [&](const Finding& other) {
         return other.kind == finding.kind && other.client == finding.client &&
-               other.explanation.cause == finding.explanation.cause &&
+               (other.explanation.cause == finding.explanation.cause ||
+                (samples_decide_cause(finding) && samples_decide_cause(other))) &&
                std::abs(other.amount - finding.amount) <= tolerance;
       };
       require("harmless", std::any_of(result.findings.begin(), result.findings.end(), is_same),
