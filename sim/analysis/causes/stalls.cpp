@@ -1,5 +1,6 @@
 // Finds times without progress: write outages, stalled consumers, partitions without a consumer, and blocked calls.
 #include <algorithm>
+#include <map>
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/outage_windows.hpp"
@@ -130,14 +131,33 @@ void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
   }
 }
 
+// The pauses of each partition, with the position of their rebalance in the group's history.
+using PausesByPartition = std::map<TopicPartition, std::vector<std::pair<std::size_t, Rebalance::Pause>>>;
+
+// Whether a pause of another rebalance contains this one. Of two equal pauses, the later rebalance counts.
+bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const Rebalance::Pause& pause) {
+  const auto& others = pauses.at(pause.partition);
+  return std::any_of(others.begin(), others.end(), [&](const auto& other) {
+    return other.second.begin <= pause.begin && pause.end <= other.second.end &&
+           (other.second != pause || other.first > rebalance);
+  });
+}
+
 // Adds one finding for each rebalance: its longest pause.
 void find_pauses(Analyzer& analyzer, std::int32_t group) {
   const std::string& name = analyzer.index.group_spec(group).name;
   const GroupHistory& history = *analyzer.index.view.history().group(name);
+  std::vector<std::vector<Rebalance::Pause>> by_rebalance;
+  PausesByPartition by_partition;
+  for (const Rebalance& rebalance : history.rebalances) {
+    for (const Rebalance::Pause& pause :
+         by_rebalance.emplace_back(pauses_of(history, rebalance, analyzer.facts.end.at)))
+      by_partition[pause.partition].emplace_back(by_rebalance.size() - 1, pause);
+  }
   for (std::size_t i = 0; i < history.rebalances.size(); ++i) {
     const Rebalance& rebalance = history.rebalances[i];
     OutageWindow longest;
-    const std::vector<Rebalance::Pause> pauses = pauses_of(history, rebalance, analyzer.facts.end.at);
+    const std::vector<Rebalance::Pause>& pauses = by_rebalance[i];
     for (const Rebalance::Pause& pause : pauses)
       if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
     const Instant end = std::min(rebalance.end, analyzer.facts.end.at);
@@ -153,6 +173,9 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
         if ((pause.end - pause.begin) * 2 >= longest.length()) paused.insert(pause.partition);
       finding.part = std::ssize(paused);
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
+      // A pause can last through several rebalances. The key events show it once.
+      const auto is_repeated = [&](const Rebalance::Pause& pause) { return is_contained(by_partition, i, pause); };
+      if (finding.weight > 0 && std::all_of(pauses.begin(), pauses.end(), is_repeated)) finding.weight = 0;
       analyzer.add(std::move(finding));
     }
     if (!long_rebalance || i == 0) continue;

@@ -161,6 +161,9 @@ class ChainAnalysis {
     if (wait.kind == WaitKind::controller && find(WaitKind::failover)) return {"reason.controller-unavailable"};
     if (wait.kind == WaitKind::follower && find(WaitKind::min_isr))
       return {"reason.not-rejoined", {{"broker", analyzer_.index.name(wait.peer)}}};
+    // Without a rebalance, the coordinator does not wait for the member.
+    if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !find(WaitKind::rebalance))
+      return {"reason.not-joined", {{"host", analyzer_.index.name(wait.host)}}};
     if (wait.kind == WaitKind::transaction && fault_ == nullptr)
       wait.limit = 0;  // its producer ends it, not the timeout
     return analyzer_.index.describe(wait);

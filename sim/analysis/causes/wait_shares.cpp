@@ -11,7 +11,7 @@ namespace {
 
 struct SeenChain {
   Explanation explanation;
-  std::size_t share = 0;
+  std::size_t share = 0, step = 0;  // in shares_ and steps_
   Duration time{};
 };
 
@@ -23,6 +23,17 @@ struct WaitShare {
   Duration time{};
   Instant first = kNever;
 };
+
+// The part of a share in which the chains went through the same step of a rebalance, or through none. One cause can
+// last through several steps, and the clause of a step is true only for its own time.
+struct WaitStep {
+  std::size_t share = 0;
+  std::optional<WaitKind> kind{};
+  Duration time{};
+  Instant first = kNever;
+};
+
+constexpr std::int64_t kShownPercent = 15;
 
 class WaitProfile {
  public:
@@ -44,24 +55,26 @@ class WaitProfile {
 
   Explanation explain() const {
     const bool timed = one_wait_ && windows_ == 1;
-    constexpr std::int64_t kShownPercent = 15, kDominantPercent = 85, kCausePercent = 25;
+    constexpr std::int64_t kDominantPercent = 85, kCausePercent = 25;
     constexpr std::size_t kMaxShown = 3;
     std::vector<std::size_t> shown;
     for (std::size_t i = 0; i < shares_.size(); ++i)
-      if (percent(shares_[i]) >= kShownPercent && !clauses_of(i).reasons.empty()) shown.push_back(i);
+      if (percent(shares_[i].time) >= kShownPercent && !clauses_of(i).reasons.empty()) shown.push_back(i);
     stable_order(shown, [&](std::size_t a, std::size_t b) { return shares_[a].time > shares_[b].time; });
     // If little waited during a stall, waiting did not cause it.
     if (shown.empty() || (timed && total_ < latency_ / 10)) return {};
     shown.resize(std::min(shown.size(), kMaxShown));
     Explanation explanation = clauses_of(shown.front());
-    if (percent(shares_[shown.front()]) < kCausePercent) explanation.cause = Cause::unknown;
-    if (shown.size() == 1 && percent(shares_[shown.front()]) >= kDominantPercent) return explanation;
+    if (percent(shares_[shown.front()].time) < kCausePercent) explanation.cause = Cause::unknown;
+    std::vector<Part> parts;
+    for (const std::size_t share : shown) add_parts(share, parts);
+    if (parts.size() == 1 && percent(shares_[shown.front()].time) >= kDominantPercent) return explanation;
     explanation.reasons.clear();
-    if (timed) stable_order(shown, [&](std::size_t a, std::size_t b) { return shares_[a].first < shares_[b].first; });
+    if (timed) stable_order(parts, [](const Part& a, const Part& b) { return a.first < b.first; });
     std::vector<Message> cited;
     Duration counted{};
-    for (const std::size_t i : shown) {
-      Explanation part = clauses_of(i);
+    for (const auto& [share, step, time, first] : parts) {
+      Explanation part = clauses_of(share, step);
       const std::vector<Message> whole = part.reasons;
       std::erase_if(part.reasons, [&](const Message& clause) {
         return std::find(cited.begin(), cited.end(), clause) != cited.end();
@@ -69,9 +82,9 @@ class WaitProfile {
       if (part.reasons.empty() || (part.reasons.size() == 1 && part.reasons.back() == whole.back()))
         part.reasons = whole;
       cited.insert(cited.end(), part.reasons.begin(), part.reasons.end());
-      part.reasons = {timed ? Message{"share.time", {{"time", shares_[i].time}, {"reason", part.reason()}}}
-                            : Message{"share.percent", {{"percent", percent(shares_[i])}, {"reason", part.reason()}}}};
-      counted += shares_[i].time;
+      part.reasons = {timed ? Message{"share.time", {{"time", time}, {"reason", part.reason()}}}
+                            : Message{"share.percent", {{"percent", percent(time)}, {"reason", part.reason()}}}};
+      counted += time;
       if (counted > total_ + total_ / 50) part.reasons = {Message{"share.meanwhile", {{"share", part.reason()}}}};
       part.cause = Cause::unknown;
       explanation.append(part);
@@ -80,11 +93,30 @@ class WaitProfile {
   }
 
  private:
+  // A share or one of its steps, which the explanation shows with its time.
+  struct Part {
+    std::size_t share = 0;
+    std::optional<std::size_t> step{};
+    Duration time{};
+    Instant first = kNever;
+  };
+
+  // Divides the share if several of its steps have a notable part of its time.
+  void add_parts(std::size_t share, std::vector<Part>& parts) const {
+    std::vector<Part> steps;
+    for (std::size_t i = 0; i < steps_.size(); ++i)
+      if (steps_[i].share == share && steps_[i].time >= shares_[share].time / 100 * kShownPercent &&
+          !clauses_of(share, i).reasons.empty())
+        steps.push_back({share, i, steps_[i].time, steps_[i].first});
+    if (steps.size() < 2) steps = {{share, std::nullopt, shares_[share].time, shares_[share].first}};
+    parts.insert(parts.end(), steps.begin(), steps.end());
+  }
+
   using BacklogRange = std::pair<std::vector<Backlog>::const_iterator, std::vector<Backlog>::const_iterator>;
 
   Instant begin_of(std::uint32_t sample) const { return sample == 0 ? kStart : end_of(sample - 1); }
   Instant end_of(std::uint32_t sample) const { return analyzer_.facts.waits.samples[sample].at; }
-  std::int64_t percent(const WaitShare& share) const { return share.time / std::max<Duration>(total_ / 100, 1ns); }
+  std::int64_t percent(Duration time) const { return time / std::max<Duration>(total_ / 100, 1ns); }
 
   BacklogRange backlog_in(const WaitWindow& window) const {
     const std::vector<Backlog>& backlog = window.root->backlog;
@@ -98,12 +130,13 @@ class WaitProfile {
     const Instant from = std::max(window.from, begin_of(sample)), to = std::min(window.to, end_of(sample));
     const Duration time = (to - from) * stride;
     total_ += time;
-    std::set<std::size_t> present;
+    std::set<std::size_t> present, present_steps;
     for (const WaitChain& chain : analyzer_.graph.chains(window.root->wait, sample)) {
       const auto [seen, inserted] = chains_.try_emplace({chain, analyzer_.phase_at(end_of(sample) - 1ns)});
       if (inserted) {
         seen->second.explanation = explain_chain(analyzer_, chain, end_of(sample) - 1ns);
         seen->second.share = share_of(seen->second.explanation);
+        seen->second.step = step_of(seen->second.share, chain);
       }
       // A sample that stands for a long time may have caught a request during its short transit.
       const Wait& last = analyzer_.wait(chain.back());
@@ -112,6 +145,11 @@ class WaitProfile {
       if (last.kind == WaitKind::linger && 3 * Duration{last.limit} < latency_) continue;
       seen->second.time += time;
       present.insert(seen->second.share);
+      present_steps.insert(seen->second.step);
+    }
+    for (const std::size_t step : present_steps) {
+      steps_[step].time += time;
+      steps_[step].first = std::min(steps_[step].first, from);
     }
     for (const std::size_t share : present) {
       shares_[share].time += time;
@@ -130,11 +168,23 @@ class WaitProfile {
     return shares_.size() - 1;
   }
 
-  // The longest chain of a share, with the hosts and faults of its parallel chains.
-  Explanation clauses_of(std::size_t share) const {
+  std::size_t step_of(std::size_t share, const WaitChain& chain) {
+    std::optional<WaitKind> step;
+    for (const WaitId id : chain)
+      if (const WaitKind kind = analyzer_.wait(id).kind;
+          kind == WaitKind::rejoin || kind == WaitKind::revocation || kind == WaitKind::target_assignment)
+        step = kind;
+    for (std::size_t i = 0; i < steps_.size(); ++i)
+      if (steps_[i].share == share && steps_[i].kind == step) return i;
+    steps_.push_back({share, step});
+    return steps_.size() - 1;
+  }
+
+  // The longest chain of a share or of one of its steps, with the hosts and faults of its parallel chains.
+  Explanation clauses_of(std::size_t share, std::optional<std::size_t> only_step = std::nullopt) const {
     std::vector<const SeenChain*> seen;
     for (const auto& [chain, known] : chains_)
-      if (known.share == share) seen.push_back(&known);
+      if (known.share == share && (!only_step || known.step == *only_step)) seen.push_back(&known);
     stable_order(seen, [](const SeenChain* a, const SeenChain* b) { return a->time > b->time; });
     Explanation explanation = seen.front()->explanation;
     const std::size_t length = explanation.reasons.size();
@@ -163,6 +213,7 @@ class WaitProfile {
   Duration latency_;                                               // the length of the wait to explain, or 0
   std::map<std::pair<WaitChain, std::size_t>, SeenChain> chains_;  // by chain and phase
   std::vector<WaitShare> shares_;
+  std::vector<WaitStep> steps_;
   Duration total_{};
   std::size_t windows_ = 0;  // the number of windows that have samples
 };

@@ -76,14 +76,18 @@ class GroupNarrator {
 
   Decision decision_of(std::size_t decision) const { return index_.facts.decisions[decision].decided.decision; }
 
-  // Whether a dynamic member was removed although a new process of its host was running.
+  // Whether the member was removed after a new process of its host had joined as another member. A static member
+  // replaces its predecessor instead, or is rejected.
   bool was_restarted(const DecisionFact& removal) const {
     if (!removal.impairment || !evicts_member(removal.decided.decision)) return false;
     const Impairment& outage = index_.facts.impairments[*removal.impairment];
-    const ConsumerDriver* driver = index_.view.consumer_driver(outage.host);
-    if (driver == nullptr || driver->member.is_static) return false;
-    return outage.host == removal.subject && outage.end < removal.stamp &&
-           (outage.kind == ImpairmentKind::crashed || outage.kind == ImpairmentKind::power_lost);
+    const auto joins_anew = [&](const DecisionFact& fact) {
+      return fact.decided.decision == Decision::member_joined && fact.subject == removal.subject &&
+             outage.end < fact.stamp && fact.stamp < removal.stamp;
+    };
+    return outage.host == removal.subject &&
+           (outage.kind == ImpairmentKind::crashed || outage.kind == ImpairmentKind::power_lost) &&
+           std::any_of(index_.facts.decisions.begin(), index_.facts.decisions.end(), joins_anew);
   }
 
   Message reason_of(std::size_t decision) const {

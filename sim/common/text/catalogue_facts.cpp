@@ -154,7 +154,7 @@ std::span<const Template> fact_templates() {
       {"decision.member_fenced",
        "the coordinator fenced {subject}, which sent member epoch {observed} instead of {limit}"},
       {"decision.static_member_left", "{subject}, a static member, left the group temporarily"},
-      {"decision.instance_id_unreleased", "an earlier join still held the group.instance.id of {subject}"},
+      {"decision.instance_id_unreleased", "the group still had a member with the group.instance.id of {subject}"},
       {"decision.topic_metadata_changed",
        "the coordinator noticed a change of the subscribed topics or their partitions"},
       {"decision.pattern_resolved", "the coordinator resolved a regular expression to a new set of topics"},

@@ -193,6 +193,7 @@ std::span<const Template> finding_templates() {
       {"reason.offset-stored",
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
        "committed them before the records were processed"},
+      {"reason.not-joined", "{host} had not finished joining the group"},
       {"reason.new-member-id", "the consumer joined with a new member ID, and the coordinator still knew the old one"},
       {"reason.no-leave", "the client stopped its heartbeats without leaving the group"},
       {"reason.auto-commit", "auto-commit committed everything that poll() had returned, before it was processed"},

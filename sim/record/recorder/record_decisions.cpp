@@ -27,6 +27,19 @@ ImpairmentId first_process_end(const Facts& facts, HostIndex host, Instant since
   return first;
 }
 
+// Whether the processing that is in progress exceeds max.poll.interval.ms even without the time of this fault.
+bool exceeds_interval_without(const World& world, const DecisionFact& fact, const Impairment& fault) {
+  if (!fact.activity || fact.activity->kind != WaitKind::processing || !fault.end.known()) return false;
+  const View view{world};
+  const ConsumerDriver& driver = *view.consumer_driver(fact.activity->host);
+  if (driver.member.workers.threads > 0) return false;
+  Instant finish = driver.finish.empty() ? kStart : driver.finish.back().second;
+  if (const auto slow = view.slow_records().consumers.find(driver.host);
+      slow != view.slow_records().consumers.end() && !slow->second.attempts.empty())
+    finish = std::max(finish, slow->second.attempts.back().end());
+  return finish - fact.activity_since - (fault.end.at - fault.begin.at) > Duration{fact.decided.limit};
+}
+
 }  // namespace
 
 void Recording::on(HostIndex origin, const Decided& decided) {
@@ -157,7 +170,9 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       return impairments_.between(subject, host_of(fact.decided.broker), since());
     case Decision::poll_interval_exceeded:
       for (const ImpairmentKind kind : {ImpairmentKind::frozen, ImpairmentKind::sleeping})
-        if (const ImpairmentId found = impairments_.find(subject, kind, since())) return found;
+        if (const ImpairmentId found = impairments_.find(subject, kind, since());
+            found && !exceeds_interval_without(world(), fact, facts_.impairments[*found]))
+          return found;
       if (!fact.activity || fact.activity->kind != WaitKind::processing) return std::nullopt;
       return impairments_.find(subject, ImpairmentKind::slow_processing, since());
     default:

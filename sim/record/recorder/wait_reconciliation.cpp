@@ -33,11 +33,12 @@ void WaitReader::expand_moving_partition(const Wait& wait) {
   const core::GroupDescription& description = state.description;
   if (const auto holder = state.holders.find(wait.partition); holder != state.holders.end())
     return add_reconciling_member(wait.group, description.member_descriptions[holder->second]);
+  // A partition that has a target waits for that member, even if the next target assignment is due.
+  if (const auto target = state.targets.find(wait.partition); target != state.targets.end())
+    return add_reconciling_member(wait.group, description.member_descriptions[target->second]);
   if (description.state == GroupStateChanged::State::assigning)
     return add(
         Wait{.kind = WaitKind::target_assignment, .group = wait.group, .limit = heartbeat_interval(group).count()});
-  if (const auto target = state.targets.find(wait.partition); target != state.targets.end())
-    return add_reconciling_member(wait.group, description.member_descriptions[target->second]);
   if (const std::optional<HostIndex> member = joining_member(group))
     return add(Wait{.kind = WaitKind::rejoin, .host = *member, .group = wait.group, .consumer_protocol = true});
   const auto subscribes = [&](std::size_t index) {
