@@ -3,10 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/controller/placement.hpp"
 #include "core/group/coordinator.hpp"
-#include "core/protocol/broker_settings.hpp"
-#include "core/protocol/topic_settings.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/expect/recorder.hpp"
@@ -18,6 +15,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/build_catalogue.hpp"
+#include "sim/run/simulation/build_storage.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/timeline/network_faults.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -157,15 +155,10 @@ struct Builder {
     return own == scenario.cluster.broker_configs.end() ? scenario.cluster.config : own->second;
   }
 
-  std::string rack_of(int broker) const {
-    const auto rack = scenario.cluster.racks.find(broker);
-    return rack == scenario.cluster.racks.end() ? "" : rack->second;
-  }
-
   void hosts() {
     const ClusterSpec& cluster = scenario.cluster;
     for (int i = 1; i <= cluster.brokers; ++i)
-      add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(i));
+      add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(scenario, i));
     add_host(Role::controller, NodeId{101}, "controller 101", "");  // on a machine that no rack takes down
     for (const ProducerSpec& producer : scenario.producers)
       add_host(Role::producer, NodeId{}, producer.name, producer.rack);
@@ -232,7 +225,7 @@ struct Builder {
     for (const Host& host : world.hosts) {
       const bool client = host.role != Role::broker && host.role != Role::controller;
       // A client without a rack sits beside the first one.
-      topology.hosts.push_back({host.rack.empty() ? rack_of(1) : host.rack, client, host.name});
+      topology.hosts.push_back({host.rack.empty() ? rack_of(scenario, 1) : host.rack, client, host.name});
     }
     NetworkCosts costs;
     if (spec.latency.kind != DistributionSpec::Kind::constant) {
@@ -242,118 +235,6 @@ struct Builder {
     costs.jitter = jitter_of(spec.jitter);
     costs.bandwidth_bits = spec.bandwidth_bits;
     world.network = Network{Topology{topology}, costs};
-  }
-
-  // --- metadata and logs ------------------------------------------------------------------------------------------
-
-  std::vector<std::vector<BrokerId>> replicas_of(const TopicSpec& topic) {
-    std::vector<std::vector<BrokerId>> replicas;
-    for (const auto& list : topic.assignment) {
-      replicas.emplace_back();
-      for (const int id : list) replicas.back().push_back(BrokerId{id});
-    }
-    if (!replicas.empty()) return replicas;
-    return placed(topic.name, topic.partitions, topic.replication_factor);
-  }
-
-  std::vector<std::vector<BrokerId>> placed(std::string_view topic, std::int32_t partitions, std::int32_t factor) {
-    std::vector<core::UsableBroker> usable;
-    for (int i = 1; i <= scenario.cluster.brokers; ++i) usable.push_back({BrokerId{i}, rack_of(i), false});
-    Choices& choices = world.rng.choices(world.rng.stream_id("placement")).about(topic);
-    core::Placement placement = core::place_replicas(std::move(usable), partitions, factor, choices);
-    INVARIANT(placement.error == ErrorCode::NONE, "the reader refuses a replication factor above the brokers");
-    return std::move(placement.replicas);
-  }
-
-  MetadataImage metadata() {
-    MetadataImage image;
-    if (scenario.cluster.elr) {  // then one value of the cluster counts, whatever a broker's file says
-      BrokerConfig minimum;
-      minimum.min_insync_replicas = scenario.cluster.config.min_insync_replicas;
-      image.settings[BrokerId{}] = {SharedValue{minimum}, dynamic_bit("min.insync.replicas")};
-    }
-    std::vector<BrokerId> active;
-    for (int i = 1; i <= scenario.cluster.brokers; ++i) {
-      active.push_back(BrokerId{i});
-      image.replay(RegisterBrokerRecord{BrokerId{i},
-                                        {.epoch = BrokerEpoch{image.end},
-                                         .incarnation = world.next_incarnation++,
-                                         .rack = rack_of(i),
-                                         .fenced = false,
-                                         .in_controlled_shutdown = false,
-                                         .offline_replicas = {}}});
-    }
-    const auto add_topic = [&](TopicId id, const TopicConfig& config, std::vector<std::vector<BrokerId>> replicas) {
-      image.replay(TopicRecord{id, config});
-      for (std::size_t p = 0; p < replicas.size(); ++p)
-        image.replay(
-            PartitionRecord{{id, static_cast<std::int32_t>(p)}, core::new_partition(std::move(replicas[p]), active)});
-    };
-    std::int32_t next = 0;
-    for (const TopicSpec& topic : scenario.topics) add_topic(TopicId{next++}, topic.config, replicas_of(topic));
-    const BrokerConfig& config = scenario.cluster.config;
-    const auto add_internal = [&](std::string_view name, TopicConfig settings, std::int32_t partitions,
-                                  std::int32_t replicas) {
-      const TopicId id{next++};
-      const bool transactions = name == kTransactionsTopic;
-      if (transactions ? scenario.cluster.lacks_transactions_topic : scenario.cluster.lacks_offsets_topic) return;
-      configure_internal_topic(settings, config, transactions);
-      const auto factor = std::min<std::int32_t>(replicas, scenario.cluster.brokers);
-      add_topic(id, settings, placed(name, partitions, factor));
-    };
-    if (world.plan->names->offsets_topic == TopicId{next}) {
-      TopicConfig offsets;
-      offsets.min_insync_replicas = config.min_insync_replicas;
-      add_internal(kOffsetsTopic, offsets, config.offsets_topic_num_partitions,
-                   config.offsets_topic_replication_factor);
-    }
-    if (world.plan->names->transactions_topic == TopicId{next}) {
-      add_internal(kTransactionsTopic, {}, config.transaction_state_log_num_partitions,
-                   config.transaction_state_log_replication_factor);
-    }
-    if (world.plan->names->share_state_topic == TopicId{next} && !scenario.cluster.lacks_share_state_topic) {
-      TopicConfig settings;
-      configure_share_state_topic(settings, config);
-      const auto factor = std::min<std::int32_t>(config.share.state_topic_replication_factor, scenario.cluster.brokers);
-      add_topic(TopicId{next}, settings, placed(kShareStateTopic, config.share.state_topic_num_partitions, factor));
-    }
-    return image;
-  }
-
-  // Preloaded records lie on every replica, flushed and below the checkpointed high watermark, in epoch 0.
-  core::StoredReplica stored(TopicPartition tp, const MetadataImage& image) const {
-    core::StoredReplica replica;
-    replica.log = core::Log{image.topics.at(tp.topic)};
-    replica.log.assign_epoch_start(LeaderEpoch{0});
-    if (static_cast<std::size_t>(tp.topic.value()) >= scenario.topics.size()) return replica;
-    const TopicSpec& topic = scenario.topics[static_cast<std::size_t>(tp.topic.value())];
-    if (!topic.preload) return replica;
-    const PreloadSpec& preload = *topic.preload;
-    const KeyModel keys = preloaded_keys(scenario, topic);
-    std::uint32_t serial = 0;
-    for (std::int64_t done = 0; done < preload.records; done += preload.batch) {
-      const auto count = static_cast<std::int32_t>(std::min(preload.batch, preload.records - done));
-      Batch batch;
-      batch.set_records(count);
-      batch.size_bytes = static_cast<std::int32_t>(kBatchHeaderBytes + count * (preload.value_size + 8));
-      RecordKeys known;
-      for (std::int64_t i = done; keys.keyed() && i < done + count; ++i) {
-        const std::string key = keys.text(i);
-        const auto key_bytes = static_cast<std::int32_t>(key.size());
-        batch.size_bytes += key_bytes;
-        known.push_back({key_hash(key), static_cast<std::int32_t>(preload.value_size + 8) + key_bytes, false});
-      }
-      if (world.plan->compacts(tp.topic) && keys.keyed()) batch.keys = RecordKeysPtr{std::move(known)};
-      batch.max_timestamp = kStart - preload.spacing * (preload.records - done - count);
-      batch.spacing = preload.spacing;
-      batch.payload = {0, ++serial};
-      const core::AppendResult result = replica.log.append_as_leader(batch, LeaderEpoch{0});
-      INVARIANT(result.appended(), "preloaded batches are legal");
-    }
-    replica.log.flush();
-    replica.high_watermark = replica.log.log_end();
-    replica.recovery_point = replica.log.log_end();
-    return replica;
   }
 
   // --- processes --------------------------------------------------------------------------------------------------
@@ -377,7 +258,7 @@ struct Builder {
   }
 
   void cluster() {
-    const MetadataImage image = metadata();
+    const MetadataImage image = initial_metadata(world);
     world.last_metadata = image;
     for (Host& host : world.hosts) {
       if (host.role != Role::broker) continue;
@@ -392,7 +273,8 @@ struct Builder {
         if (std::find(registration.replicas.begin(), registration.replicas.end(), host.node) !=
             registration.replicas.end()) {
           const std::int32_t dir = disk.next_dir();
-          core::StoredReplica& replica = disk.replicas.edit().emplace(tp, stored(tp, image)).first->second;
+          core::StoredReplica& replica =
+              disk.replicas.edit().emplace(tp, initial_replica(world, tp, image)).first->second;
           replica.dir = dir;
           host.disk.flushed(tp, {replica.log.log_end(), replica.log.end_position()});
         }
