@@ -27,16 +27,28 @@ timeline:
 variants:
   online: {}
   disabled: { cluster.config.group.consumer.migration.policy: disabled }
+  rollback:
+    duration: 105s
+    timeline:
+      - { id: upgrade, at: 15s, restart: billing, one_by_one: true, down: 2s, between: 12s, config: { group.protocol: consumer } }
+      - { id: revert, at: 60s, restart: billing, one_by_one: true, down: 2s, between: 12s, config: { group.protocol: classic } }
+      - at: 85s  # one member of the consumer protocol remains
+        expect: [protocol(billing) == consumer, members(billing) == 3]
+      - at: 89s  # it has left
+        expect: [protocol(billing) == classic]
 expect:
   - online: [members(billing) == 3, exceptions(billing) == 0, rebalance_pause(billing) < 5.2s]
   - online: elapsed(upgrade, protocol(billing) == consumer) between 2s and 2.2s  # at the first restarted member's join
   - disabled: [members(billing) == 1, "exceptions(billing, GroupIdNotFoundException) == 2"]
-  - protocol(billing) == consumer
+  - online: protocol(billing) == consumer
+  - disabled: protocol(billing) == consumer
+  - rollback: [protocol(billing) == classic, members(billing) == 3, exceptions(billing) == 0]
   - redelivered(billing) == 0
   - skipped(billing) == 0
   - unread(billing) == 0
 show:
   - members at the end: members(billing)
+  - protocol at the end: protocol(billing)
 ask:
   - question: >-
       A group has three classic consumers. You restart them with group.protocol=consumer, one every 14 s. When does the

@@ -1,13 +1,14 @@
 # Two applications each need every order. How do I set that up in Kafka and in RabbitMQ?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: fan-out, publish-subscribe vs point-to-point, Kafka vs RabbitMQ, competing consumers, topic vs queue
-# keywords: multiple subscribers, fanout exchange, shared queue, broadcast, Redis Streams
+# keywords: multiple subscribers, fanout exchange, shared queue, broadcast, Redis Streams, share group
 name: For fan-out, Kafka needs a group per application and RabbitMQ a queue for each
 about: |
   In Kafka, give each application its own consumer group. Both groups read the same log, which stores each order once. A
   queue delivers each message to only one of its consumers. Each application therefore needs its own queue, and each
   order is stored in both. If two applications share one RabbitMQ queue, each receives every second order. With direct
-  calls the sender must call both services, and calls to a service that is down fail.
+  calls the sender must call both services, and calls to a service that is down fail. A Kafka share group
+  divides the orders among its members like a queue. Each application needs its own share group, but no second topic.
 duration: 60s
 topics: { orders: {} }
 queues: { for-billing: {}, for-audit: {}, shared: {}, stream: { kind: redis } }
@@ -18,8 +19,8 @@ producers:
   caller: { queue: billing-service, rate: 100/s, count: 1000 }
   caller-of-nobody: { queue: audit-service, rate: 100/s, count: 1000 }
 consumers:
-  billing: { topics: [orders], config: { auto.offset.reset: earliest } }
-  audit: { topics: [orders], config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders] }
+  audit: { topics: [orders] }
   own-billing: { queue: for-billing }
   own-audit: { queue: for-audit }
   half-billing: { queue: shared }
@@ -27,7 +28,16 @@ consumers:
   stream-billing: { queue: stream }
   stream-audit: { queue: stream }
   called: { queue: billing-service }
+variants:
+  consumer-group:
+    consumers.billing.config: { auto.offset.reset: earliest }
+    consumers.audit.config: { auto.offset.reset: earliest }
+  share-group:
+    consumers.billing: { share: true, config: { share.auto.offset.reset: earliest } }
+    consumers.audit: { share: true, config: { share.auto.offset.reset: earliest } }
+    consumers.both: { topics: [orders], share: true, members: 2, config: { share.auto.offset.reset: earliest } }
 expect:
+  - share-group: [delivered(both) == 1000, delivered(both/1) < 1000, delivered(both/2) < 1000]
   - delivered(billing) == delivered(audit)
   - delivered(audit) == 1000
   - delivered(own-audit) == 1000
@@ -45,6 +55,7 @@ ask:
   - question: >-
       Two applications each need every order, and both consume the same RabbitMQ queue. 1,000 orders arrive. How many
       does the billing application receive?
+    variant: consumer-group
     answers:
       - all of them: delivered(half-billing) == 1000
       - half of them: delivered(half-billing) == 500

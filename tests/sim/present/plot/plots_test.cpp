@@ -227,7 +227,7 @@ TEST_CASE("the producers of queues have series, and the bars of one unit are pro
 }
 
 TEST_CASE("of many groups, the plot shows those that the scenario names", "[plot]") {
-  const Panel panel = delivery(runs_from("a-late-reader")).panels.front();
+  const Panel panel = delivery(std::vector<RunData>{runs_from("a-late-reader").front()}).panels.front();
   CHECK(has_entry(panel, "audit processed"));
   CHECK(has_entry(panel, "rabbit-audit processed"));
   CHECK(highest(std::vector<Panel>{panel}) == 1000);
