@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -26,6 +27,14 @@ std::string advice_for_librdkafka(Section role, std::string_view java_setting) {
                             : "; librdkafka's equivalent is " + in_quotes(equivalent);
 }
 
+std::string advice_for_java(const Context& context, std::string_view equivalent) {
+  if (!context.of_share_consumer)
+    return "; write 'client: librdkafka'" +
+           (equivalent.empty() ? "" : ", or Java's equivalent " + in_quotes(equivalent));
+  const bool usable = !equivalent.empty() && !is_refused_by_share_consumers(equivalent);
+  return ", and a share group has Java clients; " + (usable ? "write " + in_quotes(equivalent) : "remove it");
+}
+
 }  // namespace
 
 ClientKind read_client(Context& context, const SectionReader& section, const std::string& name) {
@@ -43,8 +52,7 @@ bool report_foreign_setting(Context& context, const Field& field, Section sectio
     if (find_setting(section_of(role, ClientKind::librdkafka), field.key) == nullptr) return false;
     const std::string_view equivalent = java_equivalent(role, field.key);
     if (equivalent.empty() && other_section(section, field.key)) return false;  // more likely in the wrong section
-    const std::string text = name + " is a setting of librdkafka; write 'client: librdkafka'" +
-                             (equivalent.empty() ? "" : ", or Java's equivalent " + in_quotes(equivalent));
+    const std::string text = name + " is a setting of librdkafka" + advice_for_java(context, equivalent);
     // Java ignores unknown names in a properties file. Its values are quoted, or omitted in a saved scenario.
     if (field.value.quoted || field.value.kind == Node::Kind::nothing)
       context.warning(field.place, text + "; the Java client ignores it");

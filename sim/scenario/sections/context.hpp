@@ -57,9 +57,11 @@ struct Context {
   std::map<std::string, std::vector<Target>> entry_targets{};  // targets of the entries read so far that have an id
   std::set<std::string> racks{};
   std::set<std::string> librdkafka_clients{};  // producers, groups and pipelines
-  TopicConfig topic_defaults{};                // what the brokers' settings make of a topic without its own
-  int partitions = 1;                          // of topics that do not say how many (num.partitions)
-  int replicas = 0;  // the same (default.replication.factor); 0: 3, or as many as there are brokers
+  std::set<std::string> share_groups{};
+  bool of_share_consumer = false;  // the settings that are being read
+  TopicConfig topic_defaults{};    // what the brokers' settings make of a topic without its own
+  int partitions = 1;              // of topics that do not say how many (num.partitions)
+  int replicas = 0;                // the same (default.replication.factor); 0: 3, or as many as there are brokers
   int brokers = 0;
   int dirs = 1;              // log directories of a broker
   bool in_pipeline = false;  // a pipeline is being read: its clients' settings stand side by side

@@ -47,7 +47,9 @@ void read_librdkafka_loop(const SectionReader& section, MemberSpec& member) {
   std::int64_t records = 0;
   if (section.option("consume") != nullptr && section.read("consume", records)) {
     config.max_poll_records = static_cast<std::int32_t>(records);
-    if (!config.client.is_librdkafka())
+    if (member.share)
+      section.error("consume", "a share consumer has no consume(); set max.poll.records");
+    else if (!config.client.is_librdkafka())
       section.error("consume", "'consume' needs 'client: librdkafka'; for the Java client, set max.poll.records");
   }
   if (member.commit == CommitMode::before && !config.librdkafka.enable_auto_offset_store)
@@ -213,7 +215,9 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   if (section.read("stop", member.stop) && *member.stop <= latest && !member.manual_start)
     section.error("stop", section.shown() + " stops before it starts");
   if (section.read("rack", member.rack)) check_rack(context, section, member.rack);
+  context.of_share_consumer = member.share;
   const UserSettings user = read_config(context, section.map("config"), Section::consumer, member.config);
+  context.of_share_consumer = false;
   check_group_protocol(context, user, member.config);
   if (context.in_pipeline || section.option("members") != nullptr)
     check_group_settings(context, user, member.config);
@@ -258,6 +262,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     group.prototype.config = default_consumer_config(read_client(context, section, field.key));
     read_subscription(context, section, group);
     section.read("share", group.prototype.share);
+    if (group.prototype.share) context.share_groups.insert(group.name);
     std::string on_error;
     group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
     read_member(context, section, group.prototype);

@@ -352,8 +352,12 @@ void verbs::ProcessStart::read(ActionReader& in) {
   const bool transactional = std::any_of(targets.begin(), targets.end(), [&](const Target& target) {
     return context.transactional.contains(target.name.substr(0, target.name.find('/')));
   });
+  in.context.of_share_consumer = std::any_of(targets.begin(), targets.end(), [&](const Target& target) {
+    return context.share_groups.contains(target.name.substr(0, target.name.find('/')));
+  });
   in.context.changed_settings[{in.entry.place.line, in.entry.place.column}] =
       check_settings(in.context, *map, *whose, kind, transactional);
+  in.context.of_share_consumer = false;
   for (const Field& field : map->fields) {
     if (is_unmodelled_key(field.key)) continue;
     std::string text = field.value.text;
