@@ -45,6 +45,8 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   if (finding.part > 0) finding.symptom.set({"part", finding.part});
   finding.symptom.set({"partitions", finding.partition_names});
   finding.symptom.set({"until", finding.to - std::max(finding.from, finding.stamp.at) >= 1s ? finding.to : kNever});
+  name_share_groups(index, finding.symptom);
+  for (Message& reason : finding.explanation.reasons) name_share_groups(index, reason);
 }
 
 Duration overlap(const Finding& a, const Finding& b) { return std::min(a.to, b.to) - std::max(a.from, b.from); }

@@ -196,6 +196,8 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   const HostFact& host_fact = analyzer.index.host_fact(failure.host);
   const bool split = failure.source == FailureSource::retried && failure.broker_error == ErrorCode::MESSAGE_TOO_LARGE;
   std::string_view symptom = split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)];
+  const bool late = failure.source == FailureSource::commit && failure.broker_error == ErrorCode::INVALID_RECORD_STATE;
+  if (late) symptom = "finding.share.late-acknowledgement";
   if (failure.source == FailureSource::send &&
       analyzer.index.variant_of(failure.host, failure.stamp.at) == kLibrdkafkaVariant) {
     // Records that have waited for their topic fail in the delivery report.
@@ -220,6 +222,7 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
   // Clients retry these errors, and a short series of them has no effect on the application.
   if (failure.source == FailureSource::retried && !failure.rejection) finding.weight = 0;
   if (failure.source == FailureSource::commit && failure.last - failure.stamp.at < 5s) finding.weight = 0;
+  if (late) finding.weight = 91;  // that of the redelivery
   return finding;
 }
 

@@ -79,7 +79,8 @@ void cite_lock_holder(const FactIndex& index, Explanation& explanation, const Sh
     cite_if_decisive(fault_between(index, kind, member, from, at));
   const Duration per_record = mean_time(index.view.consumer_driver(member)->member.process);
   if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
-    Analyzer::cite(explanation, {"reason.share.too-many-records", {{"time", per_record}}});
+    Analyzer::cite(explanation,
+                   {"reason.share.too-many-records", {{"member", index.name(member)}, {"time", per_record}}});
 }
 
 class ShareAnalysis {
@@ -201,14 +202,16 @@ class ShareAnalysis {
     if (failure->error == ErrorCode::ILLEGAL_STATE && !group_.prototype.manual &&
         !group_.prototype.config.share.explicit_acknowledgement)
       Analyzer::cite(finding.explanation, {"reason.share.unexpected-fetch-error"});
-    if (failure->error != ErrorCode::INVALID_RECORD_STATE) return;
+    if (failure->error != ErrorCode::INVALID_RECORD_STATE && failure->broker_error != ErrorCode::INVALID_RECORD_STATE)
+      return;
     Instant latest = kStart;
     for (const auto& [tp, partition] : history_.partitions)
       for (const ShareIncident& incident : partition.incidents) {
         const bool lost =
             !incident.cause || (incident.member == index_.host_fact(failure->host).name &&
                                 incident.cause != ShareCause::released && incident.cause != ShareCause::rejected);
-        if (!lost || incident.first.at > finding.stamp.at || incident.first.at < latest) continue;
+        const bool concerned = failure->partitions.empty() || failure->partitions.front() == tp;
+        if (!lost || !concerned || incident.first.at > finding.stamp.at || incident.first.at < latest) continue;
         latest = incident.first.at;
         finding.explanation = explain_incident(index_, group_, tp, incident);
       }
@@ -299,6 +302,18 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   const auto rate = [span](std::int64_t records) { return Rate{records * 1'000'000 / (span / 1ms)}; };
   explanation.cause = Cause::share_group_too_slow;
   explanation.reasons.push_back({"reason.share.rates", {{"consumed", rate(completed)}, {"written", rate(written)}}});
+}
+
+void name_share_groups(const FactIndex& index, Message& message) {
+  const auto is_share_group = [&](const std::string& name) { return index.view.share_history(name) != nullptr; };
+  for (MessageArgument argument : std::vector<MessageArgument>{message.arguments()}) {
+    if ((argument.name == "group" || argument.name == "client") &&
+        std::all_of(argument.names.begin(), argument.names.end(), is_share_group))
+      message.set({"kind", "share"});
+    const std::vector<Message> before = argument.messages;
+    for (Message& part : argument.messages) name_share_groups(index, part);
+    if (argument.messages != before) message.set(std::move(argument));
+  }
 }
 
 void find_share_problems(Analyzer& analyzer) {

@@ -10,6 +10,9 @@ namespace kafkasim::sim {
 /// earlier rules about order and rejected acknowledgements.
 void find_share_problems(Analyzer& analyzer);
 
+/// Makes a message and its parts say "share group" where their argument `group` or `client` names one.
+void name_share_groups(const FactIndex& index, Message& message);
+
 /// Why the records of an incident were not accepted.
 Explanation explain_incident(const FactIndex& index, const GroupSpec& group, TopicPartition tp,
                              const ShareIncident& incident);

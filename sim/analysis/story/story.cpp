@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
@@ -140,6 +141,10 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   narrate_share_groups(story);
   narrate_clients(story);
   narrate_applications(story);
+  for (StoryLine& line : story.lines) {
+    name_share_groups(index, line.message);
+    name_share_groups(index, line.reason);
+  }
   // In one event, a finding comes after the facts that it follows from.
   for (StoryLine& line : finding_lines) story.lines.push_back(std::move(line));
   name_waits(story);

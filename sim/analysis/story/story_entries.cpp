@@ -97,7 +97,8 @@ class EntryMessages {
       std::string& name = names.emplace_back(target.text);
       if (target.kind != TargetKind::client) continue;
       for (const GroupSpec& group : scenario_.consumers)
-        if (group.name == target.name) name = say("story.group", {{"group", group.name}});
+        if (group.name == target.name)
+          name = say("story.group", {{"kind", group.share() ? "share" : ""}, {"group", group.name}});
       for (std::size_t host = 0; host < index_.facts.hosts.size(); ++host)
         if (index_.facts.hosts[host].name == target.name) name = index_.name(static_cast<HostIndex>(host));
     }

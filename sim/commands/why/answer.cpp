@@ -19,6 +19,7 @@ std::string client_name(const Result& result, const std::string& client) {
   };
   if (client.empty()) return say("name.run");
   if (among(result.effects)) return say("name.pipeline", {{"name", client}});
+  if (among(result.share_groups)) return say("name.group", {{"kind", "share"}, {"name", client}});
   if (among(result.delivery) || among(result.receivers)) return say("name.group", {{"name", client}});
   return say(among(result.records) || among(result.senders) ? "name.producer" : "name.topic", {{"name", client}});
 }

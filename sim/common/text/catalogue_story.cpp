@@ -14,7 +14,7 @@ std::span<const Template> story_templates() {
       {"story.more-events", "and {events:more event} (--events all)"},
       {"story.brokers", "{ids?broker|brokers} {ids}"},
       {"story.topic", "topic {topic}"},
-      {"story.group", "group {group}"},
+      {"story.group", "[{kind} ]group {group}"},
       {"story.many-hosts", "{first} and {others:other}"},
       {"story.offset", "offset {offset} of {partition}"},
       {"story.offsets", "offsets {offset} to {last} of {partition}"},
@@ -199,7 +199,7 @@ std::span<const Template> story_templates() {
       {"story.reset-out-of-range", "its offset was out of range; auto.offset.reset = earliest"},
       {"story.unpaused", "{member} consumes {partitions#partition} again without a call of resume()"},
       {"story.pause-not-kept", "a rebalance revoked and reassigned the partitions, which clears pause()"},
-      {"story.caught-up", "group {group} has caught up[, {span} after the traffic ended]"},
+      {"story.caught-up", "[{kind} ]group {group} has caught up[, {span} after the traffic ended]"},
       {"story.backlog-peak", "its backlog peaked at about {records:unprocessed record} at {at}"},
       {"story.caught-up-after-pause", "{member} has caught up on {partition}, {span} after its consumption stopped"},
       {"story.recovery.notice", "{span} until the consumer began to join"},
@@ -245,7 +245,7 @@ std::span<const Template> story_templates() {
       {"story.transactional-id-expires", "the transactional.id {id} expires"},
       {"story.transactional-id-unused", "unused for transactional.id.expiration.ms = {limit}"},
       {"story.compaction", "compaction removes {records:record} from topic {topic}[, until {until}][; {unread;}]"},
-      {"story.compacted.unread", "group {group} had not read {records} of them"},
+      {"story.compacted.unread", "[{kind} ]group {group} had not read {records} of them"},
       {"story.compacted.superseded", "{records:record} had a later record with the same key"},
       {"story.compacted.keyless", "{records:record} had no key"},
       {"story.compacted.aborted", "{records:record} belonged to an aborted transaction"},
@@ -253,8 +253,8 @@ std::span<const Template> story_templates() {
 
       // Applications.
       {"story.retries-in-place",
-       "group {group} fails to process {records:record} and retries in place[: {times} failed attempts][, until "
-       "{until}]"},
+       "[{kind} ]group {group} fails to process {records:record} and retries in place[: {times} failed attempts][, "
+       "until {until}]"},
       {"story.slow-record",
        "{member} begins to process the slow record at {record}, which takes {time}[; the group tries it {times} times]"
        "[, the last time at {until}]"},
@@ -262,7 +262,7 @@ std::span<const Template> story_templates() {
        "{member} begins to process the slow {record}, which takes {time}[; the group tries it {times} times]"
        "[, the last time at {until}]"},
       {"story.slow-records",
-       "group {group} has {records:slow record}[ with key {key}] (up to {time} each)[, until {until}]"},
+       "[{kind} ]group {group} has {records:slow record}[ with key {key}] (up to {time} each)[, until {until}]"},
       {"story.slow-messages",
        "group {group} has {records:slow message}[ with key {key}] (up to {time} each)[, until {until}]"},
       {"story.later-records-wait", "later records of the partition wait"},
@@ -273,13 +273,14 @@ std::span<const Template> story_templates() {
        "{member} exits on an exception for the record at {record}[; members exit this way {times} times][, until "
        "{until}]"},
       {"story.restarted-after", "it is restarted after {delay}"},
-      {"story.to-retry-topic", "group {group} sends {records:record} to the retry topic {topic}[, until {until}]"},
+      {"story.to-retry-topic",
+       "[{kind} ]group {group} sends {records:record} to the retry topic {topic}[, until {until}]"},
       {"story.to-dead-letter-topic",
-       "group {group} sends {records:record} to the dead letter topic {topic}[, until {until}]"},
+       "[{kind} ]group {group} sends {records:record} to the dead letter topic {topic}[, until {until}]"},
       {"story.dead-lettered-again",
-       "group {group} sends {records:record} to the dead letter topic more than once[, until {until}]"},
+       "[{kind} ]group {group} sends {records:record} to the dead letter topic more than once[, until {until}]"},
       {"story.ignores-duplicates",
-       "group {group} ignores {records:record} that it has already processed[, until {until}]"},
+       "[{kind} ]group {group} ignores {records:record} that it has already processed[, until {until}]"},
       {"story.stores-ids", "the application stores the ids of processed records"},
       {"story.stores-offsets", "the application stores the offsets of processed records"},
 

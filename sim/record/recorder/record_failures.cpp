@@ -196,6 +196,20 @@ void Recording::on(HostIndex origin, const ClientError& note) {
                .rejection = process.broker_error.rejection});
 }
 
+// commitSync() reports its own result, so a synchronous acknowledgement is recorded as a failed call.
+void Recording::on(HostIndex origin, const ShareAcknowledgementsCompleted& note) {
+  if (note.synchronous || note.error != ErrorCode::INVALID_RECORD_STATE) return;
+  std::int64_t records = 0;
+  for (const AcknowledgementBatch& batch : note.batches)
+    if (batch.type != AcknowledgeType::gap) records += batch.last - batch.first + 1;
+  add_failure({.source = FailureFact::Source::commit,
+               .host = origin,
+               .broker_error = note.error,
+               .partitions = {note.partition},
+               .count = records,
+               .since = now_.at});
+}
+
 void Recording::on(HostIndex origin, const ConsumerException& note) {
   FailureFact failure{.error = note.error,
                       .exception = std::string{note.exception},

@@ -257,6 +257,7 @@ class Recording {
   void on(HostIndex origin, const RecordsRejected& note);
   void on(HostIndex origin, const ClientError& note);
   void on(HostIndex origin, const ConsumerException& note);
+  void on(HostIndex origin, const ShareAcknowledgementsCompleted& note);
   ImpairmentId cause_of_reset(HostIndex client, HostIndex broker) const;
   ImpairmentId offline_disk(HostIndex broker, Instant since) const;
   DecisionId take_own_decision(HostIndex origin, PayloadId payload);

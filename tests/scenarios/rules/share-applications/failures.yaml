@@ -26,6 +26,7 @@ expect:
   - exceptions(s) == 0
   - release: ["deliveries(s, k7) == 3", archived(s) == 1, never_processed(s) == 1, processed(s) == 99]
   - recovers: ["deliveries(s, k7) == 3", archived(s) == 0, never_processed(s) == 0, processed(s) == 100]
+  - release: retried(s) == 2
   - reject: ["deliveries(s, k7) == 1", archived(s) == 1, never_processed(s) == 1]
   - skip: [redelivered(s) == 0, archived(s) == 0, given_up(s) == 1]
   - dead-letter: [redelivered(s) == 0, archived(s) == 0, dead_lettered(s) == 1]
