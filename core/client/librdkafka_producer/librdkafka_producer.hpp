@@ -121,7 +121,7 @@ class LibrdkafkaProducer {
  private:
   // produce.cpp: the application's thread
   ErrorCode refusal(const RecordRun& run, TopicId topic, PartitionChoice choice) const;
-  std::int64_t room_for(const RecordRun& run) const;
+  std::int64_t free_space_for(const RecordRun& run) const;
   void accept(const Unassigned& records, Turn& turn);
   void assign(Unassigned records, Instant earliest, Turn& turn);
   std::optional<std::int32_t> fixed_partition(TopicId topic, PartitionChoice choice) const;
@@ -196,7 +196,7 @@ class LibrdkafkaProducer {
   std::int64_t outstanding_ = 0;                           // requests that are built or in flight
   Instant oldest_ = kNever;                                // no queued record was passed to produce() before
   std::uint32_t next_serial_ = 1;
-  std::optional<Unassigned> blocked_;  // the record for which the application waits for room
+  std::optional<Unassigned> blocked_;  // the record for which the application waits for free space
   bool rejecting_ = false;             // the last produce() failed with _QUEUE_FULL
   std::vector<std::int32_t> flushes_;
   TransactionManager::Identity identity_;

@@ -20,7 +20,7 @@ ProducerBatch empty_batch(TopicPartition tp, const RecordRun& first, std::int32_
   return batch;
 }
 
-// Moves records from the run to the batch while it has room for them, until it holds `most`.
+// Moves records from the run to the batch while they fit, until it holds `most`.
 void fill(ProducerBatch& batch, RecordRun& run, std::int32_t most) {
   while (run.count > 0 && batch.record_count < most) {
     const ProducerBatch::Fit fit = batch.fit(run);
@@ -125,7 +125,7 @@ Instant PartitionQueue::due_at(const ProducerConfig& config, bool flushing) cons
   return std::max(lingered, later(head.last_attempt, head.backoff));
 }
 
-std::int64_t PartitionQueue::room_below_limits(const RecordRun& next, const ProducerConfig& config) const {
+std::int64_t PartitionQueue::records_below_limits(const RecordRun& next, const ProducerConfig& config) const {
   if (reaches_limits(config)) return kUnlimited;
   return std::min(config.librdkafka.batch_num_messages - records_ - 1,
                   (config.batch_size - bytes_ - 1) / std::max<std::int64_t>(1, payload_bytes(next)));

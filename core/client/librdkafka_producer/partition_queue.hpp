@@ -31,7 +31,7 @@ class PartitionQueue {
   Instant due_at(const ProducerConfig& config, bool flushing) const;
   /// How many more records like `next` leave the queue below batch.num.messages and batch.size. If it is at one of
   /// these limits already, more records do not change due_at(), and the result is kUnlimited.
-  std::int64_t room_below_limits(const RecordRun& next, const ProducerConfig& config) const;
+  std::int64_t records_below_limits(const RecordRun& next, const ProducerConfig& config) const;
 
   bool empty() const { return batches_.empty(); }
   const RingBuffer<ProducerBatch>& batches() const { return batches_; }

@@ -26,7 +26,8 @@ bool hashes_missing_key(Partitioner partitioner) {
 
 std::int32_t LibrdkafkaProducer::produce(RecordRun run, TopicId topic, PartitionChoice choice, Turn& turn, bool more) {
   INVARIANT(!blocked_ && !closing_, "the application's thread is free, and the producer is open");
-  INVARIANT(run.count > 0 && run.timestamp(run.count - 1) <= turn.now, "records are handed over at or before now");
+  INVARIANT(run.count > 0 && run.timestamp(run.count - 1) <= turn.now,
+            "records are passed to produce() at or before now");
   run.time_offset += turn.wall - turn.now;  // CreateTime is the machine's clock
   metadata_.add_topic(topic, turn.now);
   std::int32_t taken = run.count;
@@ -34,9 +35,9 @@ std::int32_t LibrdkafkaProducer::produce(RecordRun run, TopicId topic, Partition
   if (const ErrorCode error = refusal(run, topic, choice); error != ErrorCode::NONE) {
     reject({run, topic, choice}, error, turn);
   } else {
-    const auto accepted = static_cast<std::int32_t>(std::min<std::int64_t>(run.count, room_for(run)));
+    const auto accepted = static_cast<std::int32_t>(std::min<std::int64_t>(run.count, free_space_for(run)));
     if (accepted > 0) accept({first_of(run, accepted), topic, choice}, turn);
-    // An application would wait forever for room for a record that is larger than the queue.
+    // An application would wait forever with a record that is larger than the queue.
     const bool waits = config_.librdkafka.waits_for_room && records_ > 0;
     if (accepted < run.count && waits) {
       blocked_ = {first_of(after(run, accepted), 1), topic, choice};
@@ -56,7 +57,7 @@ void LibrdkafkaProducer::flush(std::int32_t call, Turn& turn) {
   pass(turn);
 }
 
-// The error that produce() returns however much room the queue has, or NONE.
+// The error that produce() returns even if the queue has free space, or NONE.
 ErrorCode LibrdkafkaProducer::refusal(const RecordRun& run, TopicId topic, PartitionChoice choice) const {
   if (fatal_error_ != ErrorCode::NONE) return ErrorCode::LOCAL_FATAL;
   if (transactions_.enabled() && transactions_.send_error() != ErrorCode::NONE) return ErrorCode::LOCAL_STATE;
@@ -68,7 +69,7 @@ ErrorCode LibrdkafkaProducer::refusal(const RecordRun& run, TopicId topic, Parti
 }
 
 // How many records like those of the run fit into the queue.
-std::int64_t LibrdkafkaProducer::room_for(const RecordRun& run) const {
+std::int64_t LibrdkafkaProducer::free_space_for(const RecordRun& run) const {
   const std::int64_t most = config_.librdkafka.queue_max_messages, each = librdkafka::payload_bytes(run);
   return std::min(most == 0 ? kUnlimited : most - records_,
                   each == 0 ? kUnlimited : (queue_max_bytes(config_) - bytes_) / each);
@@ -170,7 +171,7 @@ void LibrdkafkaProducer::fail_unassigned(Topic& topic, Instant limit, ErrorCode 
 // The application calls produce() again. The record's linger.ms and message.timeout.ms count from this call.
 void LibrdkafkaProducer::try_unblock(Turn& turn) {
   const ErrorCode error = refusal(blocked_->run, blocked_->topic, blocked_->choice);
-  const bool fits = room_for(blocked_->run) > 0;
+  const bool fits = free_space_for(blocked_->run) > 0;
   if (error == ErrorCode::NONE && !fits && records_ > 0) return;
   Unassigned record = *std::exchange(blocked_, std::nullopt);
   record.run.handed_over = turn.now;
@@ -221,10 +222,10 @@ void LibrdkafkaProducer::explain_failure(TopicPartition tp, PayloadId payload, E
 
 std::int64_t LibrdkafkaProducer::records_until_event(const RecordRun& next, TopicId topic) const {
   if (blocked_ || next.spacing <= Duration{} || refusal(next, topic, {}) != ErrorCode::NONE) return 0;
-  const std::int64_t room = room_for(next);
-  if (room == 0) return rejecting_ ? 1ms / next.spacing : 0;  // further rejections are reported up to 1 ms late
+  const std::int64_t free_space = free_space_for(next);
+  if (free_space == 0) return rejecting_ ? 1ms / next.spacing : 0;  // further rejections are reported up to 1 ms late
   const auto known = topics_.find(topic);
-  std::int64_t silent = std::min<std::int64_t>(room, 1s / next.spacing);  // the queue may have no limit
+  std::int64_t silent = std::min<std::int64_t>(free_space, 1s / next.spacing);  // the queue may have no limit
   if (metadata_.partition_count(topic) == 0)
     return known != topics_.end() && !known->second.unassigned.empty() ? silent : 0;
   std::optional<std::int32_t> number = fixed_partition(topic, {});
@@ -236,7 +237,7 @@ std::int64_t LibrdkafkaProducer::records_until_event(const RecordRun& next, Topi
   }
   const auto partition = partitions_.find({topic, *number});
   if (partition == partitions_.end() || partition->second.queue.empty()) return 0;
-  return std::min(silent, partition->second.queue.room_below_limits(next, config_));
+  return std::min(silent, partition->second.queue.records_below_limits(next, config_));
 }
 
 }  // namespace kafkasim::core

@@ -96,7 +96,7 @@ constexpr Option kClientsRows[] = {
      "older.", "-2h"},
     {"producers/*/on.queue.full", K::words, "wait",
      "What the application of a librdkafka producer does when produce() returns _QUEUE_FULL. `wait` sends nothing else "
-     "and repeats the call as soon as there is room. `fail` counts the record as failed, and `on.failure` applies.",
+     "and repeats the call as soon as space is free. `fail` counts the record as failed, and `on.failure` applies.",
      "fail", "wait fail"},
     {"producers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
