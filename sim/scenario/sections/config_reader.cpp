@@ -131,6 +131,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     return;
   }
   const std::string name{is_librdkafka(section) ? canonical_name(field.key) : field.key};
+  if (const auto earlier = settings.texts.find(name); earlier != settings.texts.end() && earlier->second != *text)
+    context.warning(field.place, in_quotes(field.key) + " overrides the value " + in_quotes(earlier->second) +
+                                     " that this setting has under its other name");
   settings.places[name] = field.place;
   settings.texts[name] = *text;
   if (role_of(section) == Section::consumer && field.key == "group.id") {
