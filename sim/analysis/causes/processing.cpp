@@ -13,6 +13,35 @@
 namespace kafkasim::sim {
 namespace {
 
+// When the first commit that passed the records was acknowledged. kNever if the history no longer has that commit.
+Instant time_of_commit(const GroupHistory& history, const Unworked& records) {
+  const auto& dropped = history.partitions.at(records.partition).dropped;
+  const auto range = std::find_if(dropped.begin(), dropped.end(), [&](const auto& entry) {
+    return entry.second.member == records.member && entry.second.at == records.at;
+  });
+  const auto window = history.commits.find(records.partition);
+  if (range == dropped.end() || window == history.commits.end()) return kNever;
+  const CommitWindow& commits = window->second;
+  const auto passed = std::find_if(commits.begin(), commits.end(),
+                                   [&](const TrackedCommit& commit) { return commit.offset.value() > range->first; });
+  if (passed == commits.end() || (passed == commits.begin() && commits.size() == kBurrowWindowSize)) return kNever;
+  return passed->at;
+}
+
+// librdkafka commits its stored offsets on a timer, in close() and after a revocation. A revocation needs a poll(), so
+// it can commit unprocessed records only if worker threads have them.
+Message describe_stored_commit(const FactIndex& index, const GroupHistory& history, const Unworked& records) {
+  const Instant at = time_of_commit(history, records);
+  const ImpairmentId outage = index.outage_of(records.member, records.at - 1ns, records.at);
+  if (!outage || at > records.at) return {"reason.offset-stored"};
+  const Impairment& stop = index.facts.impairments[*outage];
+  if (stop.kind == ImpairmentKind::exited && at > stop.begin.at) return {"reason.offset-stored.close"};
+  if (ends_process(stop.kind) && at <= stop.begin.at &&
+      index.view.consumer_driver(records.member)->member.workers.threads == 0)
+    return {"reason.offset-stored.timer", {{"at", at}}};
+  return {"reason.offset-stored"};
+}
+
 void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   for (const Unworked& records : history.unworked()) {
     Finding finding{.kind = SymptomKind::skipped,
@@ -27,7 +56,7 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
     const bool automatic = config.enable_auto_commit && !group.used_by_timeline;
     if (automatic && config.client.is_librdkafka() && config.librdkafka.enable_auto_offset_store) {
       finding.explanation.cause = Cause::offset_stored_before_processing;
-      Analyzer::cite(finding.explanation, {"reason.offset-stored"});
+      Analyzer::cite(finding.explanation, describe_stored_commit(analyzer.index, history, records));
     } else {
       Analyzer::cite(finding.explanation, {automatic ? "reason.auto-commit" : "reason.committed-first"});
     }

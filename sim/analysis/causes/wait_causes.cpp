@@ -6,6 +6,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/prefetch_order.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -229,6 +230,9 @@ class ChainAnalysis {
       case WaitKind::session:
       case WaitKind::static_session:
         return refine_session(wait);
+      case WaitKind::fetch_wait:
+        if (wait.observed > 0) explanation_.cause = Cause::unknown;  // consume(n) waits, and not the broker
+        return;
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
       case WaitKind::listener:
@@ -379,6 +383,8 @@ class ChainAnalysis {
     const bool reconciles = find(WaitKind::revocation) || find(WaitKind::reconciliation) ||
                             (rejoin != nullptr && rejoin->consumer_protocol && find(WaitKind::rebalance));
     const bool awaited = reconciles || find(WaitKind::rebalance);
+    if (const Wait* root = find(WaitKind::consume); root != nullptr && !awaited && wait.kind == WaitKind::processing)
+      cite_shared_prefetch_queue(analyzer_.index, *root, wait.host, at_, explanation_);
     if (awaited)
       explanation_.cause =
           reconciles ? Cause::busy_member_delays_reconciliation : Cause::busy_member_holds_the_rebalance;

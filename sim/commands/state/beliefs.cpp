@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <type_traits>
 
+#include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -22,6 +23,15 @@
 
 namespace kafkasim::sim {
 namespace {
+
+// The offset that librdkafka's next commit would send, and the committed offset that it last learned.
+Message describe_offsets(const core::consumer::OffsetStore& offsets, TopicPartition tp) {
+  const Offset stored = offsets.stored(tp), committed = offsets.committed(tp);
+  return clauses(
+      {{stored.known() ? "state.client.stored" : "state.client.nothing-stored", {{"offset", stored.value()}}},
+       {committed.known() ? "state.client.committed" : "state.client.nothing-committed",
+        {{"offset", committed.value()}}}});
+}
 
 Message process_label(const Host& host) {
   const bool producer = host.role == Role::producer || host.role == Role::sender;
@@ -199,6 +209,7 @@ class BeliefObserver : public EventObserver {
       if (consumer->subscribed() && !owns(view, host, *consumer, tp)) belief.stale_reason = {"state.wrong.ownership"};
       if (const Offset position = consumer->position(tp); position.known())
         parts.push_back({"state.client.position", {{"offset", position.value()}}});
+      if (consumer->librdkafka() != nullptr) parts.push_back(describe_offsets(consumer->librdkafka()->offsets(), tp));
       if (is_paused(*consumer, tp)) parts.emplace_back("state.client.paused");
     }
     belief.description = clauses(std::move(parts));

@@ -59,11 +59,12 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchClose
   payload_ = note.payload;
   partition_ = note.partition;
   delta_ = *position;
+  const char* call = library_of(world, host_index) == ClientKind::java ? "journey.send" : "journey.produce";
   each_part(note.runs, static_cast<std::int32_t>(*position), 1, [&](const RecordRun& run) {
     steps_.push_back(
         {run.handed_over,
          event_,
-         {"journey.send", {{"producer", record_.producer}, {"partition", View{world}.names().name(note.partition)}}}});
+         {call, {{"producer", record_.producer}, {"partition", View{world}.names().name(note.partition)}}}});
   });
   if (const PartitionRegistration* known = View{world}.metadata().partition(partition_)) leader_ = known->leader;
 }

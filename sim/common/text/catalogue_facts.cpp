@@ -224,6 +224,7 @@ std::span<const Template> fact_templates() {
        "{peer} held the fetch because it had less than fetch.min.bytes = {size}[, for up to fetch.max.wait.ms = "
        "{max_wait}]"},
       {"wait.fetch_wait", "{peer} held an earlier fetch of {host} for other partitions (fetch.max.wait.ms = {time})"},
+      {"wait.consume-timeout", "{host} waited in consume({observed}) for more records or for the call's timeout"},
       {"wait.queue_backoff",
        "{host} had found its prefetch queue full and did not fetch {partition} for {time} (fetch.queue.backoff.ms)"},
       {"wait.error_backoff",

@@ -81,7 +81,8 @@ std::span<const Template> finding_templates() {
       {"finding.pause", "group {group} does not consume {part:partition} for {part?|up to }{time}"},
       {"finding.long-rebalance", "the rebalance of group {group} takes {time}"},
       {"finding.blocked", "{client} {client?blocks|block} in {call} for {time}"},
-      {"finding.waits-for-queue", "{client} {client?gets|get} _QUEUE_FULL and {client?waits|wait} for room for {time}"},
+      {"finding.waits-for-queue",
+       "{client} {client?gets|get} _QUEUE_FULL and {client?waits|wait} {time} for free space"},
       {"finding.idle-in-transaction", "{client} is idle inside a transaction for {time}"},
       {"finding.produce-median", "over the whole run, the median produce latency of {client} is {time}"},
       {"finding.produce-p99", "over the whole run, the p99 produce latency of {client} is {time}"},
@@ -197,6 +198,15 @@ std::span<const Template> finding_templates() {
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
        "committed them before the records were processed"},
       {"reason.not-joined", "{host} had not finished joining the group"},
+      {"reason.offset-stored.timer",
+       "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and the "
+       "auto-commit timer committed them at {at}, before the records were processed"},
+      {"reason.offset-stored.close",
+       "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and close() "
+       "committed them although the records were not processed"},
+      {"reason.shared-prefetch-queue",
+       "all partitions share one prefetch queue, and it held records of other partitions first (queued.min.messages "
+       "= {limit})"},
       {"reason.new-member-id", "the consumer joined with a new member ID, and the coordinator still knew the old one"},
       {"reason.no-leave", "the client stopped its heartbeats without leaving the group"},
       {"reason.auto-commit", "auto-commit committed everything that poll() had returned, before it was processed"},
@@ -253,7 +263,7 @@ std::span<const Template> finding_templates() {
       {"reason.stopped-after", "the application stopped after {exception} at {at}"},
       {"reason.backpressure", "send() blocked on the full buffer, so the application fell behind (backpressure)"},
       {"reason.waited-for-queue",
-       "produce() returned _QUEUE_FULL and the application waited for room, so it fell behind (backpressure)"},
+       "produce() returned _QUEUE_FULL and the application waited for free space, so it fell behind (backpressure)"},
       {"reason.partitioners-differ",
        "producer {client} hashed the keys with {hash}, and producer {other} with {other_hash}"},
       {"reason.idle-in-transaction", "the application was idle inside a transaction"},

@@ -248,8 +248,7 @@ std::span<const Template> rule_templates() {
       {"rule.offset-stored-before-processing",
        "by default, librdkafka stores a record's offset when poll() returns it. A timer commits the stored "
        "offsets, and so do close() and a revocation. For at-least-once delivery, set enable.auto.offset.store=false "
-       "and store each offset after "
-       "processing"},
+       "and store each offset after processing"},
       {"rule.client-session-expired",
        "after session.timeout.ms without a successful heartbeat, librdkafka stops consuming and rejoins as a new "
        "member. The Java consumer keeps consuming"},

@@ -39,7 +39,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.split-keys", "keys in several partitions (split_keys)"},
     {"summary.row.gap", "longest write outage (gap)"},
     {"summary.row.partition-gap", "longest write outage of a partition (gap)"},
-    {"summary.row.blocked", "longest time blocked in send()"},
+    {"summary.row.blocked", "longest time blocked on sending"},
     {"summary.row.produce-latency", "produce latency {statistic}"},
     {"summary.row.latency.client-queue", "client queue (batching and buffering)"},
     {"summary.row.latency.retries", "retries and backoff"},

@@ -108,6 +108,7 @@ std::span<const Template> why_templates() {
       {"journey.retriable-error", "the attempt fails with {error} and will be retried"},
       {"journey.error", "the attempt fails with {error}"},
       {"journey.failed", "the producer reports it as failed with {exception}"},
+      {"journey.produce", "producer {producer} passes it to produce() for {partition}"},
       {"journey.threw", "send() throws {exception}"},
       {"journey.appended", "{broker} appends it as {place}"},
       {"journey.appended-again", "{broker} appends it again as {place}"},

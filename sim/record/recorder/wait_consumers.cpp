@@ -269,6 +269,11 @@ void WaitReader::expand_owner(const Wait& wait, const Consumption& consumption) 
   if (looks_up && !misdirected) return add(coordinator_of(owner.host));
   if (!source.known()) return add(Wait{.kind = WaitKind::metadata, .host = owner.host, .partition = wait.partition});
   if (!fetched && consumption.first.known()) expand_fetch(wait, consumption);
+  // consume(n) holds back fetched records until it has n of them. `observed` tells this wait from that of a broker.
+  const std::int32_t wanted = consumer.config().max_poll_records;
+  if (fetched && consumer.librdkafka() != nullptr && wanted > 1 &&
+      consumer.call().kind == core::consumer::ApplicationCall::Kind::poll)
+    add(Wait{.kind = WaitKind::fetch_wait, .host = owner.host, .peer = owner.host, .observed = wanted});
 }
 
 void WaitReader::expand_fetch(const Wait& wait, const Consumption& consumption) {

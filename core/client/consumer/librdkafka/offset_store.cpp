@@ -14,6 +14,16 @@ bool OffsetStore::is_uncommitted(const Entry& entry) const {
   return entry.offset > committed.offset;
 }
 
+Offset OffsetStore::stored(TopicPartition tp) const {
+  const auto found = stored_.find(tp);
+  return found == stored_.end() ? Offset{} : found->second.offset;
+}
+
+Offset OffsetStore::committed(TopicPartition tp) const {
+  const auto found = committed_.find(tp);
+  return found == committed_.end() ? Offset{} : found->second.offset;
+}
+
 Offset OffsetStore::uncommitted(TopicPartition tp) const {
   const auto found = stored_.find(tp);
   return found != stored_.end() && is_uncommitted(found->second) ? found->second.offset : Offset{};

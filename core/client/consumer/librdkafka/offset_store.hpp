@@ -17,6 +17,9 @@ class OffsetStore {
   void store(const Entry& entry) { stored_[entry.partition] = entry; }
   /// The coordinator has confirmed or reported this offset.
   void on_committed(const Entry& entry) { committed_[entry.partition] = entry; }
+  /// These two are unknown if the partition has no such offset.
+  Offset stored(TopicPartition tp) const;
+  Offset committed(TopicPartition tp) const;
   /// The stored offset if it is greater than the committed one; otherwise unknown.
   Offset uncommitted(TopicPartition tp) const;
   /// All stored offsets that are greater than the committed ones.

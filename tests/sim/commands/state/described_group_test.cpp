@@ -1,6 +1,7 @@
 // A group as `kafka-consumer-groups --describe` prints it.
 #include "sim/commands/state/described_group.hpp"
 
+#include "sim/commands/state/beliefs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -54,6 +55,28 @@ timeline:
   CHECK(working->partitions.front().lag() >= 0);
   CHECK(working->burrow == "OK");
   CHECK_FALSE(group_at(scenario, kStart + 10000s, "g"));
+}
+
+TEST_CASE("the state of a librdkafka consumer has its stored and its committed offset", "[why]") {
+  const auto scenario = testing::load_text(R"(
+name: the timer commits every 10 s
+duration: 15s
+topics: { t: { partitions: 1, preload: { records: 7 } } }
+consumers:
+  g:
+    client: librdkafka
+    topics: [t]
+    start: 0s
+    config: { auto.offset.reset: earliest, auto.commit.interval.ms: 10000 }
+)")
+                            .at(0);
+  const auto shows = [&](Duration time, const Message& part) {
+    const Beliefs state = beliefs_at(scenario, kStart + time).value();
+    return state.partitions.at(0).beliefs.back().description.text().find(part.text()) != std::string::npos;
+  };
+  CHECK(shows(8s, {"state.client.stored", {{"offset", 7}}}));
+  CHECK(shows(8s, {"state.client.nothing-committed"}));
+  CHECK(shows(12s, {"state.client.committed", {{"offset", 7}}}));
 }
 
 }  // namespace kafkasim::sim::described_group_test
