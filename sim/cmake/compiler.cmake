@@ -61,8 +61,11 @@ endif()
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # Without this setting ccache skips every source that uses a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros)
+  # Without the sloppiness, ccache skips every source that uses a precompiled header. Without the depend mode, it
+  # compares preprocessed text, which has no macro definitions. It then returns an outdated precompiled header after a
+  # macro has changed.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
+    CCACHE_NAMESPACE=kafkasim CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
   if(EMSCRIPTEN)  # ccache does not know em++, but it knows the compiler that em++ calls
     list(APPEND CMAKE_CXX_COMPILER_LAUNCHER EM_COMPILER_WRAPPER=${CCACHE})
   else()
