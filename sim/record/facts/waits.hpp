@@ -199,7 +199,7 @@ struct WaitRoot {
 struct ProgressPoint {
   Instant at{};
   std::int64_t log_end = 0;
-  std::int64_t position = -1;        // -1: the group has none yet
+  std::int64_t position = -1;        // without the records that the owner has not processed; -1: none yet
   std::optional<HostIndex> owner{};  // a member that runs and has the partition
 };
 
