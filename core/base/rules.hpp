@@ -1,24 +1,59 @@
-// What changed between Kafka versions, as named switches. Old rules stay available: they are lessons.
+// What changed between Kafka releases, as named switches. rules.inc is the table.
+//
+// A process finds the rules in its configuration: `BrokerConfig::rules` or `ClientConfig::rules`.
 #pragma once
 
+#include <cstdint>
+#include <span>
+#include <string_view>
+
 #include "core/base/fields.hpp"
+#include "core/base/release.hpp"
 
 namespace kafkasim {
 
+/// One switch for each row of rules.inc. The default is the newest release, in which all are on.
 struct Rules {
-  /// The high watermark stands still while the ISR is below its minimum (3.7.0, KAFKA-15583, part of KIP-966; R2.27).
-  bool hw_needs_min_isr = true;
-  /// A follower may join the ISR only from the start of the leader's epoch on (2.0.1 and 2.1, KAFKA-7128; R2.20).
-  bool isr_join_needs_epoch_start = true;
-  /// The leader counts replicas it has proposed and not yet removed ("maximal ISR"; 2.7, KIP-497; R2.21).
-  bool hw_counts_maximal_isr = true;
-  /// A follower drops batches newer than the epoch it fetched with (4.0, KAFKA-18723; R2.5).
-  bool follower_drops_newer_epochs = true;
-  /// The controller keeps eligible leader replicas (4.1 for new clusters, KIP-966; R3.25).
-  bool elr = true;
+#define RULE(name, ...) bool name = true;
+#include "core/base/rules.inc"
+#undef RULE
 
   friend bool operator==(const Rules&, const Rules&) = default;
-  FIELDS(hw_needs_min_isr, isr_join_needs_epoch_start, hw_counts_maximal_isr, follower_drops_newer_epochs, elr)
+  template <class Visitor>
+  void each_field(Visitor&& visit) const {
+#define RULE(name, ...) visit(#name, name);
+#include "core/base/rules.inc"
+#undef RULE
+  }
 };
+
+/// The part of Kafka that follows a rule. `producer`, `consumer` and `clients` are rules of the Java client.
+enum class RuleArea : std::uint8_t {
+  replication,
+  controller,
+  zookeeper,
+  log,
+  groups,
+  transactions,
+  producer,
+  consumer,
+  clients,
+};
+
+/// One row of rules.inc.
+struct NamedRule {
+  std::string_view name;
+  bool Rules::*member;
+  RuleArea area;
+  Release since;
+  std::string_view ticket;  // "KIP-101" or "KAFKA-7128"; empty if the change has none
+  std::string_view before;
+  std::string_view after;
+};
+
+std::span<const NamedRule> named_rules();
+
+/// The rules that are on in `release`.
+Rules rules_of(Release release);
 
 }  // namespace kafkasim

@@ -11,6 +11,7 @@
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/rules.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/share_config.hpp"
 
@@ -32,6 +33,8 @@ enum class MigrationPolicy : std::uint8_t { bidirectional, upgrade, downgrade, d
 
 /// Broker and controller settings.
 struct BrokerConfig {
+  Rules rules{};  // of the release; the same in all brokers and controllers
+
   Duration replica_lag_time_max = 30s;                        // replica.lag.time.max.ms
   Duration replica_fetch_wait_max = 500ms;                    // replica.fetch.wait.max.ms
   std::int32_t replica_fetch_min_bytes = 1;                   // replica.fetch.min.bytes
@@ -124,7 +127,7 @@ struct BrokerConfig {
   std::map<GroupId, ConsumerGroupConfig> consumer_groups{};  // the groups that have settings of their own
 
   friend bool operator==(const BrokerConfig&, const BrokerConfig&) = default;
-  FIELDS(replica_lag_time_max, replica_fetch_wait_max, replica_fetch_min_bytes, replica_fetch_max_bytes,
+  FIELDS(rules, replica_lag_time_max, replica_fetch_wait_max, replica_fetch_min_bytes, replica_fetch_max_bytes,
          replica_fetch_response_max_bytes, replica_fetch_backoff, replica_socket_timeout, num_replica_fetchers,
          replica_high_watermark_checkpoint_interval, broker_heartbeat_interval, broker_session_timeout,
          controller_append_linger, initial_broker_registration_timeout, controlled_shutdown_max_wait,
@@ -205,12 +208,13 @@ struct ClientConfig {
   Duration rebootstrap_trigger = 300s;                 // metadata.recovery.rebootstrap.trigger.ms
   ClientKind kind = ClientKind::java;
   std::uint32_t written = 0;  // librdkafka: one bit for each written setting whose default depends on other settings
+  Rules rules{};              // of the release. In librdkafka, the rules of the Java client are all on.
 
   bool is_librdkafka() const { return kind == ClientKind::librdkafka; }
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
   FIELDS(request_timeout, retry_backoff, retry_backoff_max, reconnect_backoff, reconnect_backoff_max,
          socket_connection_setup_timeout, socket_connection_setup_timeout_max, connections_max_idle, metadata_max_age,
-         send_buffer, rebootstrap, rebootstrap_trigger, kind, written)
+         send_buffer, rebootstrap, rebootstrap_trigger, kind, written, rules)
 };
 
 /// The values of librdkafka's setting `partitioner` (L-21, L-22).

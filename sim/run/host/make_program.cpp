@@ -65,8 +65,8 @@ Program make_program(World& world, Host& host, bool formed) {
       else
         incarnation = world.next_incarnation++;
       const std::int64_t scanned = formed ? 0 : disk.bytes_to_recover(config.num_recovery_threads_per_data_dir);
-      core::Broker broker{host.node,       config,      world.plan->names, NodeId{101},
-                          std::move(disk), incarnation, host.rack,         formed};
+      core::Broker broker{host.node, config, world.plan->names, NodeId{101}, std::move(disk), incarnation,
+                          host.rack, formed, config.rules};
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
       for (const GroupSpec& group : world.scenario().consumers)
         if (group.share()) broker.set_share_group_config(View{world}.group(group.name), group.prototype.share_group);

@@ -337,9 +337,11 @@ struct Scenario {
 
   std::string file;  // as given on the command line
   std::string name, about;
-  std::string question{};  // its first comment that asks one: what the run is to answer
-  std::string variant;     // "" = the scenario has no variants
-  std::string kafka = "4.3";
+  std::string question{};     // its first comment that asks one: what the run is to answer
+  std::string variant;        // "" = the scenario has no variants
+  std::string kafka = "4.3";  // the release as the scenario names it
+  Release release = kNewestRelease;
+  Rules rules{};  // of the release; the configuration of each broker and client has a copy
   std::uint64_t seed = 1;
   std::optional<Duration> duration;  // none: until the timeline has run
   Duration settle = 2min;

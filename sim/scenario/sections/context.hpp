@@ -67,6 +67,9 @@ struct Context {
   bool in_pipeline = false;  // a pipeline is being read: its clients' settings stand side by side
   InputUsage usage{};        // what counts against the limits so far
 
+  Release release = kNewestRelease;  // the key `kafka`, which is read before all sections
+  Rules rules{};
+
   UserSettings cluster_settings{};                        // cluster.config
   std::vector<UserSettings> own_broker_settings{};        // the maps under cluster.brokers.config
   std::map<int, SettingTexts> broker_settings{};          // both together, for every broker

@@ -1,0 +1,32 @@
+#include "core/base/rules.hpp"
+
+namespace kafkasim {
+
+namespace {
+
+#define KAFKASIM_RELEASE(...) \
+  Release { __VA_ARGS__ }
+constexpr NamedRule kNamedRules[] = {
+#define RULE(name, area, since, ticket, before, after) \
+  {#name, &Rules::name, RuleArea::area, KAFKASIM_RELEASE since, ticket, before, after},
+#include "core/base/rules.inc"
+#undef RULE
+};
+#undef KAFKASIM_RELEASE
+
+}  // namespace
+
+std::string release_name(Release release) {
+  const std::string name = std::to_string(release.major_number) + "." + std::to_string(release.minor_number);
+  return release.patch_number == 0 ? name : name + "." + std::to_string(release.patch_number);
+}
+
+std::span<const NamedRule> named_rules() { return kNamedRules; }
+
+Rules rules_of(Release release) {
+  Rules rules;
+  for (const NamedRule& rule : kNamedRules) rules.*rule.member = release >= rule.since;
+  return rules;
+}
+
+}  // namespace kafkasim
