@@ -1,6 +1,6 @@
 # The broker process: it dispatches requests, hosts replicas and coordinators, and talks to the controller.
 kafkasim_module(broker HOT PCH effects
-  DEPENDS network replication group transaction share
+  DEPENDS network controller replication group transaction share
   SOURCES alter_partition_manager.cpp broker.cpp broker_metadata.cpp broker_transactions.cpp controller_channel.cpp
     coordinator_host.cpp fetcher/fetcher_manager.cpp fetcher/fetcher_responses.cpp fetcher/fetcher_thread.cpp
     forwarder.cpp life_cycle.cpp metadata_observer.cpp replica/partition_table.cpp replica/replica_cleaning.cpp

@@ -24,6 +24,8 @@ class AlterPartitionManager {
   /// False: an earlier change of this partition is still queued or in flight (OPERATION_NOT_ATTEMPTED).
   bool submit(const AlterPartitionRequest::Partition& change, Turn& turn);
 
+  ControllerChannel& controller_channel() { return channel_; }
+  const ControllerChannel& controller_channel() const { return channel_; }
   bool owns(ChannelId channel) const { return channel_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);

@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/broker/share/share_host.hpp"
+#include "core/controller/controller.hpp"
 
 namespace kafkasim::core {
 
@@ -49,6 +50,8 @@ Broker::Broker(BrokerId id, const BrokerConfig& config, CataloguePtr catalogue, 
 void Broker::set_share_group_config(GroupId group, const ShareGroupConfig& config) {
   shares_->set_group_config(group, config);
 }
+
+void Broker::host_controller(Controller&& controller) { controller_.emplace(std::move(controller)); }
 
 void Broker::on_start(Turn& turn) {
   replicas_.open_dirs();
@@ -164,6 +167,8 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
   if (is_fetcher_channel(channel)) {
     FetcherTurn in = with_fetchers(turn);
     fetchers_.on_response(channel, correlation, std::move(response), in);
+  } else if (redirect(channel, correlation, response, turn)) {
+    return;
   } else if (life_cycle_.owns(channel)) {
     life_cycle_.on_response(channel, correlation, response, turn);
   } else if (observer_.owns(channel)) {
@@ -213,6 +218,31 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
     replicas_.on_timer(key, turn);
   }
   settle(turn);
+}
+
+std::array<ControllerChannel*, 4> Broker::request_channels() {
+  return {&life_cycle_.controller_channel(), &replicas_.alter_partition().controller_channel(),
+          &producer_ids_.controller_channel(), &forwarder_.controller_channel()};
+}
+
+void Broker::set_active_controller(NodeId active, Turn& turn) {
+  for (ControllerChannel* channel : request_channels()) channel->set_active_controller(active, turn);
+}
+
+// True: the node is not the active controller, and the channel sends the request again.
+bool Broker::redirect(ChannelId channel, Correlation correlation, const Response& response, Turn& turn) {
+  const auto not_controller = [](const auto& body) {
+    if constexpr (requires { body.error == ErrorCode::NOT_CONTROLLER; })
+      return body.error == ErrorCode::NOT_CONTROLLER;
+    else
+      return false;
+  };
+  for (ControllerChannel* owner : request_channels()) {
+    if (!owner->owns(channel) || !std::visit(not_controller, response)) continue;
+    owner->on_not_controller(channel, correlation, turn);
+    return true;
+  }
+  return false;
 }
 
 void Broker::on_controller_channel_timer(ControllerLink link, Turn& turn) {

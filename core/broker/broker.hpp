@@ -1,6 +1,7 @@
 // One broker process: the rooms of core/broker/ behind one door.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -25,7 +26,8 @@
 
 namespace kafkasim::core {
 
-class ShareHost;  // share/share_host.hpp
+class Controller;  // core/controller/controller.hpp
+class ShareHost;   // share/share_host.hpp
 
 /// A copyable value, driven by its host. It begins to serve when the controller has unfenced it, and ends with
 /// Terminate; after that it ignores everything and only take_disk() is of use.
@@ -51,6 +53,9 @@ class Broker {
   /// The settings of a share group. Call it before on_start(), and only if the catalogue has `__share_group_state`.
   void set_share_group_config(GroupId group, const ShareGroupConfig& config);
 
+  /// Makes this process a combined node, which also runs this KRaft controller. Call it before on_start().
+  void host_controller(Controller&& controller);
+
   void on_start(Turn& turn);
   void on_request(RequestToken from, Request&& request, Turn& turn);
   void on_connection_closed(std::uint32_t connection, Turn& turn);
@@ -67,6 +72,9 @@ class Broker {
   bool accepts_clients() const { return !terminated_ && life_cycle_.serving(); }
   /// Fetches of other brokers come to the same listener.
   bool accepts_brokers() const { return accepts_clients(); }
+
+  /// The controller of a combined node, or null. It has its own listener, which is open from the start of the process.
+  const Controller* controller() const { return controller_.get(); }
 
   // --- for the judge ---------------------------------------------------------------------------------------------
 
@@ -101,7 +109,7 @@ class Broker {
   friend bool operator==(const Broker&, const Broker&) = default;
   FIELDS(id_, file_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_, coordinators_, verifier_,
          transaction_version_, verifies_, heartbeat_phase_, recovery_time_, formed_, caught_up_, load_time_over_,
-         published_, terminated_, shares_)
+         published_, terminated_, shares_, controller_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
@@ -118,6 +126,11 @@ class Broker {
   void publish_first(Turn& turn);
   void publish(const std::vector<TopicPartition>& changed, bool long_ago, Turn& turn);
   MetadataResponse metadata(const MetadataRequest& request) const;
+  /// Tells all channels to the controller which node is active now (unknown: none). A channel that has a controller
+  /// keeps it until a request fails.
+  void set_active_controller(NodeId active, Turn& turn);
+  std::array<ControllerChannel*, 4> request_channels();
+  bool redirect(ChannelId channel, Correlation correlation, const Response& response, Turn& turn);
   void on_controller_channel_timer(ControllerLink link, Turn& turn);
   bool takes(const IncrementalAlterConfigsRequest& request) const;
   void follow_settings(Turn& turn);
@@ -141,6 +154,7 @@ class Broker {
   CoordinatorHost coordinators_;
   TransactionVerifier verifier_;
   Boxed<ShareHost> shares_;
+  Boxed<Controller> controller_;
   std::int32_t transaction_version_ = 0;
   bool verifies_ = true;  // transaction.partition.verification.enable
   std::optional<Duration> heartbeat_phase_;

@@ -9,6 +9,9 @@ namespace kafkasim::core {
 
 namespace {
 
+// NodeToControllerRequestThread repeats a lookup that found no controller at this interval.
+constexpr Duration kLookupInterval = 100ms;
+
 ClientConfig network_config(const ControllerChannelTimes& times) {
   ClientConfig config;
   config.request_timeout = times.request_timeout;
@@ -23,8 +26,21 @@ ClientConfig network_config(const ControllerChannelTimes& times) {
 ControllerChannel::ControllerChannel(ControllerLink link, NodeId controller, const ControllerChannelTimes& times)
     : link_{link},
       controller_{controller},
+      active_{controller},
       times_{times},
       client_{channel_base(link), network_config(times), 1, NetworkClient::Greeting::none} {}
+
+void ControllerChannel::set_active_controller(NodeId active, Turn& turn) {
+  if (active == std::exchange(active_, active) || !active.known()) return;
+  if (controller_.known()) return;
+  if (!wanted_) {
+    controller_ = active;
+    return;
+  }
+  const Instant lookup = turn.now + kLookupInterval - (turn.now - looked_up_) % kLookupInterval;
+  turn.out.timer({TimerKind::controller_channel, static_cast<std::int32_t>(link_)},
+                 std::min({lookup, client_.next_deadline(), later(since_, times_.retry_timeout)}));
+}
 
 ControllerChannel::Signal ControllerChannel::begin(Instant since, Turn& turn) {
   INVARIANT(!wanted_, "one request at a time");
@@ -45,7 +61,7 @@ ControllerChannel::Signal ControllerChannel::on_connected(ChannelId channel, Tur
 }
 
 ControllerChannel::Signal ControllerChannel::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
-  client_.on_disconnected(channel, refused, turn);
+  if (client_.on_disconnected(channel, refused, turn).node == controller_ && wanted_) fail(turn.now);
   return pursue(turn);
 }
 
@@ -55,20 +71,37 @@ void ControllerChannel::on_response(ChannelId channel, Correlation correlation, 
   arm(turn);
 }
 
+void ControllerChannel::on_not_controller(ChannelId channel, Correlation correlation, Turn& turn) {
+  client_.on_response(channel, correlation, turn);
+  client_.close(controller_, turn);
+  fail(turn.now);
+  turn.out.timer({TimerKind::controller_channel, static_cast<std::int32_t>(link_)}, turn.now);
+}
+
 ControllerChannel::Signal ControllerChannel::on_timer(Turn& turn) {
-  client_.on_tick(turn);
+  for (const Disconnection& lost : client_.on_tick(turn))
+    if (lost.node == controller_ && wanted_) fail(turn.now);
   return pursue(turn);
+}
+
+void ControllerChannel::fail(Instant now) {
+  failed_ = true;
+  looked_up_ = now;
 }
 
 ControllerChannel::Signal ControllerChannel::pursue(Turn& turn) {
   Signal signal = Signal::nothing;
-  if (wanted_ && client_.in_flight(controller_) == 0) {
-    if (turn.now >= later(since_, times_.retry_timeout)) {
+  if (wanted_ && client_.in_flight() == 0) {
+    const bool expired = turn.now >= later(since_, times_.retry_timeout);
+    if (failed_ || expired || !controller_.known()) controller_ = active_;
+    if (expired) {
       wanted_ = false;
       signal = Signal::timed_out;
-    } else if (client_.ready(controller_, turn)) {
+    } else if (controller_.known() && client_.ready(controller_, turn)) {
       signal = Signal::transmit;
     }
+    // During the reconnect backoff, each further attempt fails at once and leads to another lookup.
+    failed_ = wanted_ && controller_.known() && client_.state(controller_) == ConnectionState::disconnected;
   }
   if (signal != Signal::transmit) arm(turn);
   return signal;
@@ -76,8 +109,9 @@ ControllerChannel::Signal ControllerChannel::pursue(Turn& turn) {
 
 void ControllerChannel::arm(Turn& turn) const {
   Instant at = client_.next_deadline();
-  if (wanted_ && client_.in_flight(controller_) == 0) {
-    at = std::min({at, client_.may_connect_at(controller_, turn.now), later(since_, times_.retry_timeout)});
+  if (wanted_ && client_.in_flight() == 0) {
+    at = std::min(at, later(since_, times_.retry_timeout));
+    if (controller_.known()) at = std::min(at, client_.may_connect_at(controller_, turn.now));
   }
   turn.out.timer({TimerKind::controller_channel, static_cast<std::int32_t>(link_)}, at);
 }

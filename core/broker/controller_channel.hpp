@@ -19,13 +19,20 @@ struct ControllerChannelTimes {
 
 /// Kafka's NodeToControllerChannelManager (and the Raft channel of an observer). The owner builds the request each time
 /// it is to be written, so nothing is kept here but the wish.
+///
+/// The channel keeps its controller until a request fails: by a lost connection, a timeout or NOT_CONTROLLER. Only then
+/// does it look up the active controller again. It therefore stays with a frozen or deposed controller for a while.
 class ControllerChannel {
  public:
   /// What the owner has to do now.
   enum class Signal : std::uint8_t { nothing, transmit, timed_out };
 
   ControllerChannel() = default;
+  /// `controller` may be unknown; requests then wait for set_active_controller().
   ControllerChannel(ControllerLink link, NodeId controller, const ControllerChannelTimes& times);
+
+  /// The result of the next lookup. Unknown: the broker knows of no active controller.
+  void set_active_controller(NodeId active, Turn& turn);
 
   /// The owner wants to send a request. Nothing may be wanted already.
   Signal begin(Turn& turn) { return begin(turn.now, turn); }
@@ -38,24 +45,32 @@ class ControllerChannel {
   Signal on_disconnected(ChannelId channel, bool refused, Turn& turn);
   /// The request is answered; the next may be begun.
   void on_response(ChannelId channel, Correlation correlation, Turn& turn);
+  /// Instead of on_response(), for NOT_CONTROLLER: closes the connection. The request is sent again after a lookup.
+  void on_not_controller(ChannelId channel, Correlation correlation, Turn& turn);
   Signal on_timer(Turn& turn);
 
+  /// The node that gets the next request; unknown if there is none.
+  NodeId controller() const { return controller_; }
   bool busy() const { return wanted_; }
   bool owns(ChannelId channel) const { return client_.owns(channel); }
 
   friend bool operator==(const ControllerChannel&, const ControllerChannel&) = default;
-  FIELDS(link_, controller_, times_, client_, wanted_, since_)
+  FIELDS(link_, controller_, active_, times_, client_, wanted_, failed_, since_, looked_up_)
 
  private:
   Signal pursue(Turn& turn);
+  void fail(Instant now);
   void arm(Turn& turn) const;
 
   ControllerLink link_ = ControllerLink::life_cycle;
   NodeId controller_;
+  NodeId active_;
   ControllerChannelTimes times_;
   NetworkClient client_;
   bool wanted_ = false;
-  Instant since_{};  // when the wish began; meaningful while wanted_
+  bool failed_ = false;  // no connection attempt has followed the last failure yet
+  Instant since_{};      // when the wish began; meaningful while wanted_
+  Instant looked_up_{};  // the last lookup that followed a failure
 };
 
 }  // namespace kafkasim::core

@@ -20,6 +20,8 @@ class Forwarder {
   /// A client's connection is gone: nobody waits for its answer any more; what was sent is still carried out.
   void on_connection_closed(std::uint32_t connection);
 
+  ControllerChannel& controller_channel() { return channel_; }
+  const ControllerChannel& controller_channel() const { return channel_; }
   bool owns(ChannelId channel) const { return channel_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);

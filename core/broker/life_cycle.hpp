@@ -38,6 +38,8 @@ class BrokerLifecycle {
   /// Replicas in offline log directories; the controller is told at once when there are more (R3.20).
   void set_offline_replicas(std::vector<TopicPartition> replicas, Turn& turn);
 
+  ControllerChannel& controller_channel() { return channel_; }
+  const ControllerChannel& controller_channel() const { return channel_; }
   bool owns(ChannelId channel) const { return channel_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);

@@ -7,5 +7,6 @@
 #include "core/client/consumer/network_thread.hpp"
 #include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "core/client/share/client.hpp"
+#include "core/controller/controller.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "sim/run/history/share_history.hpp"

@@ -20,6 +20,8 @@ class ProducerIdManager {
   /// `epoch`: the broker's own, for the request to the controller.
   InitProducerIdResponse claim(BrokerEpoch epoch, Turn& turn);
 
+  ControllerChannel& controller_channel() { return channel_; }
+  const ControllerChannel& controller_channel() const { return channel_; }
   bool owns(ChannelId channel) const { return channel_.owns(channel); }
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);

@@ -1,7 +1,7 @@
 # The history of what the clients did and saw. It is part of the state, but it never influences a run.
 kafkasim_module(history HOT PCH effects
   DEPENDS net client
-  SOURCES append_times.cpp burrow_window.cpp dated_count.cpp histogram.cpp history.cpp history_groups.cpp
-    history_partitions.cpp history_producers.cpp interval_set.cpp latency_split.cpp pause_parts.cpp log_summary.cpp
-    takeovers.cpp
+  SOURCES append_times.cpp burrow_window.cpp controller_history.cpp dated_count.cpp histogram.cpp history.cpp
+    history_groups.cpp history_partitions.cpp history_producers.cpp interval_set.cpp latency_split.cpp pause_parts.cpp
+    log_summary.cpp takeovers.cpp
   SOURCES share_history.cpp)

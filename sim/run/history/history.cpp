@@ -83,6 +83,7 @@ void History::process_ended(HostIndex who, Instant now) {
     if (!turns.empty() && turns.back().step != core::consumer::JoinStep::none)
       turns.push_back({now, core::consumer::JoinStep::none});
   }
+  controllers_.deactivated(who, now);
   idle_.insert(who);
   lacks_dir_.erase(who);
   for (auto& [tp, partition] : partitions_)

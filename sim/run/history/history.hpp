@@ -2,6 +2,7 @@
 // Fed by the world, read by the judge; nothing in a run depends on it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -19,6 +20,7 @@
 #include "core/protocol/notes.hpp"
 #include "sim/run/history/append_times.hpp"
 #include "sim/run/history/burrow_window.hpp"
+#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
@@ -333,8 +335,9 @@ class History {
   void threw(HostIndex member, std::string_view exception);
   /// The same of a producer's, other than send().
   void call_threw(HostIndex producer, ErrorCode error);
-  /// Another process than before is the active controller.
-  void controller_changed() { ++controller_changes_; }
+  /// The note ControllerChanged has the same effect. This is for the controller of time 0.
+  void controller_activated(const ControllerTerm& term) { controllers_.activated(term); }
+  void controller_deactivated(HostIndex who, Instant now) { controllers_.deactivated(who, now); }
   /// `what`: a note, by its own type. The records of a BatchClosed are taken over.
   template <class What>
   void note(HostIndex who, What& what, Instant now, std::uint64_t event) {
@@ -390,7 +393,9 @@ class History {
   const Groups& groups() const { return groups_; }
   const PartitionHistory& partition(TopicPartition tp) const;
   const PartitionMap<PartitionHistory>& partitions() const { return partitions_; }
-  std::int64_t controller_changes() const { return controller_changes_; }
+  const ControllerHistory& controllers() const { return controllers_; }
+  /// The number of terms after the first.
+  std::int64_t controller_changes() const { return std::max<std::int64_t>(std::ssize(controllers_.terms()) - 1, 0); }
   /// Whose batch that is; null for preloaded and brokers' own ones.
   const Payload* payload(PayloadId id) const;
   std::optional<HostIndex> producer_of(PayloadId id) const {
@@ -406,7 +411,7 @@ class History {
 
   friend bool operator==(const History&, const History&) = default;
   FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
-         story_, retired_, controller_changes_, keep_deliveries_, has_transactions_)
+         story_, retired_, controllers_, keep_deliveries_, has_transactions_)
   NOT_STATE(names_)
 
  private:
@@ -469,7 +474,7 @@ class History {
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
   std::vector<StoryEvent> story_;
   PartitionMap<LogSummary> retired_;
-  std::int64_t controller_changes_ = 0;
+  ControllerHistory controllers_;
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;
 };

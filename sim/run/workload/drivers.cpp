@@ -40,7 +40,6 @@ void on_application(World& world, Host& host, std::uint32_t payload) {
 void on_process_started(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_started(world, host);
   world.history.process_started(host.index, host.node, world.now());
-  if (host.role == Role::controller) world.history.controller_changed();
   if (ProducerDriver* driver = producer_driver(world, host.index)) {
     start_producer(world, *driver);
     wake_producer(world, *driver, world.now());

@@ -108,7 +108,11 @@ struct Host {
   bool up() const { return state == ProcessState::running || state == ProcessState::stopping; }
   const core::Broker* broker() const { return std::get_if<core::Broker>(&program); }
   core::Broker* broker() { return std::get_if<core::Broker>(&program); }
-  const core::Controller* controller() const { return std::get_if<core::Controller>(&program); }
+  /// The KRaft controller of a dedicated controller or of a combined node.
+  const core::Controller* controller() const {
+    return broker() != nullptr ? broker()->controller() : std::get_if<core::Controller>(&program);
+  }
+  core::Controller* controller() { return const_cast<core::Controller*>(std::as_const(*this).controller()); }
   const core::Producer* producer() const { return std::get_if<core::Producer>(&program); }
   core::Producer* producer() { return std::get_if<core::Producer>(&program); }
   const core::Consumer* consumer() const { return std::get_if<core::Consumer>(&program); }

@@ -29,6 +29,27 @@ const MetadataImage& View::metadata() const {
   return world_->last_metadata;
 }
 
+BrokerId View::active_controller() const { return history().controllers().active(); }
+
+std::vector<const Host*> View::voters() const {
+  std::vector<const Host*> voters;
+  const ClusterSpec& cluster = scenario().cluster;
+  for (int node = cluster.first_controller(); cluster.is_voter(node); ++node) voters.push_back(node_host(NodeId{node}));
+  return voters;
+}
+
+const Host* View::node_host(BrokerId node) const {
+  if (node.value() < kFirstControllerId) return broker_host(node);
+  for (const Host& host : world_->hosts)
+    if (host.role == Role::controller && host.node == node) return &host;
+  return nullptr;
+}
+
+const core::Controller* View::controller(BrokerId node) const {
+  const Host* host = node_host(node);
+  return host == nullptr ? nullptr : host->controller();
+}
+
 const ShareGroupHistory* View::share_history(std::string_view group) const {
   return world_->shares ? world_->shares->group(group) : nullptr;
 }

@@ -17,6 +17,7 @@ namespace kafkasim {
 struct MetadataImage;
 namespace core {
 class Broker;
+class Controller;
 class Log;
 class Partition;
 class Producer;
@@ -80,6 +81,15 @@ class View {
   const core::Partition* leader_replica(TopicPartition tp) const;
   /// The controller's committed truth (the last one known while no controller runs).
   const MetadataImage& metadata() const;
+  /// The node that leads the highest controller epoch, even if it is frozen or unreachable. It is unknown if that node
+  /// has resigned or its process has ended. It is a broker id on combined nodes and in ZooKeeper mode.
+  BrokerId active_controller() const;
+  /// The hosts of all KRaft controllers, running or not, by ascending node id. It is empty in ZooKeeper mode.
+  std::vector<const Host*> voters() const;
+  /// The host of the broker or controller with this id; null if there is none.
+  const Host* node_host(BrokerId node) const;
+  /// The KRaft controller on this node, running or frozen; null while it is down, and if the node is no voter.
+  const core::Controller* controller(BrokerId node) const;
   /// The coordinator in charge of that group now; null when there is none.
   const core::GroupCoordinator* coordinator(GroupId group) const;
   /// The same of a transactional id.

@@ -47,9 +47,14 @@ struct DiskSpec {
   int dirs = 1;  // log directories, each on its own disk; the first also holds the metadata log
 };
 
+/// The node id of the first dedicated controller. It is above every broker id.
+inline constexpr int kFirstControllerId = 101;
+
 struct ClusterSpec {
   int brokers = 3;
-  int controllers = 1;
+  int controllers = 1;               // the voters of the KRaft quorum; unused in ZooKeeper mode
+  bool combined = false;             // the voters are the brokers 1 to `controllers`
+  int zookeeper = 0;                 // the number of ZooKeeper servers; 0 means KRaft
   std::map<int, std::string> racks;  // broker id -> rack; empty = no racks
   BrokerConfig config;
   std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
@@ -60,6 +65,15 @@ struct ClusterSpec {
   NetworkSpec network;
   HostSpec host;
   DiskSpec disk;
+
+  /// The node id of the first KRaft controller. The others have the next ids.
+  int first_controller() const { return combined ? 1 : kFirstControllerId; }
+  /// True if this node is a KRaft controller, dedicated or combined.
+  bool is_voter(int node) const {
+    return zookeeper == 0 && node >= first_controller() && node < first_controller() + controllers;
+  }
+  /// The number of machines that run only a controller.
+  int dedicated_controllers() const { return zookeeper > 0 || combined ? 0 : controllers; }
 };
 
 /// The records that each partition of a topic already holds when the run starts.

@@ -1,0 +1,26 @@
+#include "sim/run/history/controller_history.hpp"
+
+namespace kafkasim::sim {
+
+void ControllerHistory::activated(const ControllerTerm& term) {
+  if (!terms_.empty()) {
+    ControllerTerm& last = terms_.back();
+    const bool open = last.end == kNever;
+    if (open && (term.epoch < last.epoch || (term.epoch == last.epoch && term.node == last.node))) return;
+    if (open) last.end = term.begin;
+  }
+  terms_.push_back(term);
+}
+
+void ControllerHistory::deactivated(HostIndex host, Instant now) {
+  if (!terms_.empty() && terms_.back().host == host && terms_.back().end == kNever) terms_.back().end = now;
+}
+
+Duration ControllerHistory::vacant(Instant now) const {
+  Duration total{};
+  for (std::size_t i = 0; i < terms_.size(); ++i)
+    if (terms_[i].end != kNever) total += (i + 1 < terms_.size() ? terms_[i + 1].begin : now) - terms_[i].end;
+  return total;
+}
+
+}  // namespace kafkasim::sim
