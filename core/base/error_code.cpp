@@ -84,6 +84,7 @@ constexpr Row kRows[] = {
     {ErrorCode::UNKNOWN_PRODUCER_ID, "UNKNOWN_PRODUCER_ID", "UnknownProducerIdException", Retry::no},
     {ErrorCode::NON_EMPTY_GROUP, "NON_EMPTY_GROUP", "GroupNotEmptyException", Retry::no},
     {ErrorCode::GROUP_ID_NOT_FOUND, "GROUP_ID_NOT_FOUND", "GroupIdNotFoundException", Retry::no},
+    {ErrorCode::TOPIC_DELETION_DISABLED, "TOPIC_DELETION_DISABLED", "TopicDeletionDisabledException", Retry::no},
     {ErrorCode::FENCED_LEADER_EPOCH, "FENCED_LEADER_EPOCH", "FencedLeaderEpochException", Retry::refresh},
     {ErrorCode::UNKNOWN_LEADER_EPOCH, "UNKNOWN_LEADER_EPOCH", "UnknownLeaderEpochException", Retry::yes},
     {ErrorCode::STALE_BROKER_EPOCH, "STALE_BROKER_EPOCH", "StaleBrokerEpochException", Retry::no},

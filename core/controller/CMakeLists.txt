@@ -2,4 +2,4 @@
 kafkasim_module(controller WARM PCH effects
   DEPENDS protocol
   SOURCES admin_requests.cpp alter_partition.cpp broker_registry.cpp controller.cpp controller_requests.cpp election.cpp
-    metadata_log.cpp partition_changes.cpp placement.cpp reassignment.cpp)
+    metadata_log.cpp partition_changes.cpp placement.cpp reassignment.cpp removals.cpp)

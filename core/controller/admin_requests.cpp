@@ -6,6 +6,7 @@
 #include "core/controller/controller.hpp"
 #include "core/controller/placement.hpp"
 #include "core/controller/reassignment.hpp"
+#include "core/controller/removals.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
 
@@ -137,8 +138,23 @@ void Controller::on_create_topic(RequestToken from, const CreateTopicsRequest& r
         add_new_partitions({request.topic, 0, request.num_partitions, factor, request.assignments}, turn, write);
   }
   if (response.error != ErrorCode::NONE) write.clear();
-  append(std::move(write), turn);
+  append(std::move(write), turn,
+         request.automatic ? Decided{Decision::topic_created_automatically, {request.topic, 0}} : Decided{});
   reply_when_committed(from, response, turn);
+}
+
+void Controller::on_delete_topic(RequestToken from, const DeleteTopicsRequest& request, Turn& turn) {
+  Write write;
+  const ErrorCode error = delete_topic(log_.latest(), request.topic, config_.delete_topic_enable, write);
+  append(std::move(write), turn, {Decision::topic_deleted, {request.topic, 0}});
+  reply_when_committed(from, DeleteTopicsResponse{error}, turn);
+}
+
+void Controller::on_unregister_broker(RequestToken from, const UnregisterBrokerRequest& request, Turn& turn) {
+  Write write;
+  const ErrorCode error = unregister_broker(log_.latest(), request.broker, rules_, write);
+  append(std::move(write), turn, {.decision = Decision::broker_unregistered, .broker = request.broker});
+  reply_when_committed(from, UnregisterBrokerResponse{error}, turn);
 }
 
 void Controller::on_create_partitions(RequestToken from, const CreatePartitionsRequest& request, Turn& turn) {

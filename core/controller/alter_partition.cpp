@@ -32,7 +32,9 @@ bool eligible(const MetadataImage& image, const AlterPartitionRequest::Member& m
 
 ErrorCode validate_alter_partition(const MetadataImage& image, BrokerId sender,
                                    const AlterPartitionRequest::Partition& proposal) {
-  if (!image.topics.contains(proposal.partition.topic)) return ErrorCode::UNKNOWN_TOPIC_ID;
+  const TopicId topic = proposal.partition.topic;
+  if (!image.topics.contains(topic) || image.incarnations.of(topic) != proposal.incarnation)
+    return ErrorCode::UNKNOWN_TOPIC_ID;
   const PartitionRegistration* current = image.partition(proposal.partition);
   if (current == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
   // A leader that knows more than this controller talks to one that is no longer active.
@@ -89,6 +91,7 @@ AlterPartitionResponse alter_partition(const MetadataImage& image, const AlterPa
         answer.error = ErrorCode::NEW_LEADER_ELECTED;
       }
     }
+    answer.incarnation = proposal.incarnation;
     response.partitions.push_back(std::move(answer));
   }
   return response;

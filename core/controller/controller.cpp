@@ -184,6 +184,8 @@ void Controller::note_commit(const MetadataRecord& record, Clean clean, const De
   } else if (const auto* changed = std::get_if<BrokerRegistrationChangeRecord>(&record)) {
     if (image().brokers.at(changed->broker).fenced != changed->fenced)
       turn.out.note(BrokerFencing{changed->broker, changed->fenced});
+  } else if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+    turn.out.note(TopicDeleted{removed->topic, image().partition_count(removed->topic)});
   } else if (const auto* partition = std::get_if<PartitionRecord>(&record)) {
     const PartitionRegistration* before = image().partition(partition->partition);
     const bool moved =

@@ -109,6 +109,8 @@ class Controller {
   void on_create_topic(RequestToken from, const CreateTopicsRequest& request, Turn& turn);
   void on_create_partitions(RequestToken from, const CreatePartitionsRequest& request, Turn& turn);
   void on_reassign(RequestToken from, const AlterPartitionReassignmentsRequest& request, Turn& turn);
+  void on_delete_topic(RequestToken from, const DeleteTopicsRequest& request, Turn& turn);
+  void on_unregister_broker(RequestToken from, const UnregisterBrokerRequest& request, Turn& turn);
   void on_alter_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn);
 
   // controller.cpp

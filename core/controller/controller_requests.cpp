@@ -36,6 +36,10 @@ void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
     on_create_partitions(from, *grow, turn);
   else if (const auto* configs = std::get_if<IncrementalAlterConfigsRequest>(&request))
     on_alter_config(from, *configs, turn);
+  else if (const auto* deletion = std::get_if<DeleteTopicsRequest>(&request))
+    on_delete_topic(from, *deletion, turn);
+  else if (const auto* removal = std::get_if<UnregisterBrokerRequest>(&request))
+    on_unregister_broker(from, *removal, turn);
   else
     fail_unhandled(request, "Controller::on_request");
 }

@@ -43,13 +43,40 @@ struct CreateTopicsRequest {
   std::int32_t replication_factor = 1;
   std::vector<std::vector<BrokerId>> assignments;
   bool invalid_config = false;  // it names a setting, or a value, that no topic may have
+  bool automatic = false;       // a broker sends it because a client asked for the metadata of the topic
   friend bool operator==(const CreateTopicsRequest&, const CreateTopicsRequest&) = default;
-  FIELDS(topic, config, num_partitions, replication_factor, assignments, invalid_config)
+  FIELDS(topic, config, num_partitions, replication_factor, assignments, invalid_config, automatic)
 };
 
 struct CreateTopicsResponse {
   ErrorCode error = ErrorCode::NONE;
   friend bool operator==(const CreateTopicsResponse&, const CreateTopicsResponse&) = default;
+  FIELDS(error)
+};
+
+/// One topic. The response does not wait until the brokers have deleted its logs.
+struct DeleteTopicsRequest {
+  TopicId topic;
+  friend bool operator==(const DeleteTopicsRequest&, const DeleteTopicsRequest&) = default;
+  FIELDS(topic)
+};
+
+struct DeleteTopicsResponse {
+  ErrorCode error = ErrorCode::NONE;
+  friend bool operator==(const DeleteTopicsResponse&, const DeleteTopicsResponse&) = default;
+  FIELDS(error)
+};
+
+/// Removes the registration of a broker. Only KRaft mode has this request (KIP-631).
+struct UnregisterBrokerRequest {
+  BrokerId broker;
+  friend bool operator==(const UnregisterBrokerRequest&, const UnregisterBrokerRequest&) = default;
+  FIELDS(broker)
+};
+
+struct UnregisterBrokerResponse {
+  ErrorCode error = ErrorCode::NONE;
+  friend bool operator==(const UnregisterBrokerResponse&, const UnregisterBrokerResponse&) = default;
   FIELDS(error)
 };
 

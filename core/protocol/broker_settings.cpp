@@ -57,6 +57,8 @@ constexpr DynamicRow kDynamicRows[] = {
     {"transaction.partition.verification.enable",
      copy_broker_setting<&BrokerConfig::transaction_partition_verification_enable>},
     {"group.consumer.assignment.interval.ms", copy_broker_setting<&BrokerConfig::group_consumer_assignment_interval>},
+    {"leader.replication.throttled.rate", copy_broker_setting<&BrokerConfig::leader_throttled_rate>},
+    {"follower.replication.throttled.rate", copy_broker_setting<&BrokerConfig::follower_throttled_rate>},
 };
 static_assert(std::size(kDynamicRows) <= 32, "DynamicSettings::own has a bit for each row");
 

@@ -20,6 +20,8 @@ struct Catalogue {
   TopicId transactions_topic{};
   /// `__share_group_state`; unknown id unless the scenario has a share group. Only then do brokers serve share groups.
   TopicId share_state_topic{};
+  /// The topics that a broker may create automatically, ascending. Each other topic waits for a CreateTopics request.
+  std::vector<TopicId> automatic_topics{};
 
   bool is_internal(TopicId id) const {
     return id == offsets_topic || id == transactions_topic || id == share_state_topic;

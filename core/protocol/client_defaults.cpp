@@ -38,6 +38,7 @@ ConsumerConfig default_consumer_config(ClientKind kind) {
   ConsumerConfig config;
   if (kind == ClientKind::java) return config;
   config.client = librdkafka_defaults();
+  config.client.allow_auto_create_topics = false;
   config.partition_assignment_strategy = {"range", "roundrobin"};
   config.read_committed = true;
   config.max_poll_records = 1;  // poll() returns one record, and consume(n) up to n (L-26)

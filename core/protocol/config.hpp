@@ -6,12 +6,14 @@
 #include <limits>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/rules.hpp"
+#include "core/base/shared_value.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/share_config.hpp"
 
@@ -109,6 +111,16 @@ struct BrokerConfig {
   Duration log_cleaner_min_compaction_lag{};                            // log.cleaner.min.compaction.lag.ms
   Duration log_cleaner_max_compaction_lag = kNever.time_since_epoch();  // log.cleaner.max.compaction.lag.ms
 
+  // Topics and replication quotas. The rates are in bytes per second.
+  bool auto_create_topics_enable = true;              // auto.create.topics.enable
+  bool delete_topic_enable = true;                    // delete.topic.enable
+  std::int32_t num_partitions = 1;                    // num.partitions
+  std::int32_t default_replication_factor = 1;        // default.replication.factor
+  std::int64_t leader_throttled_rate = kUnlimited;    // leader.replication.throttled.rate
+  std::int64_t follower_throttled_rate = kUnlimited;  // follower.replication.throttled.rate
+  std::int32_t replication_quota_window_num = 11;     // replication.quota.window.num
+  Duration replication_quota_window_size = 1s;        // replication.quota.window.size.seconds
+
   // The consumer protocol. The minimums and maximums limit the values of ConsumerGroupConfig.
   bool group_consumer_enable = true;                       // group.coordinator.rebalance.protocols holds consumer
   Duration group_consumer_session_timeout = 45s;           // group.consumer.session.timeout.ms
@@ -152,7 +164,17 @@ struct BrokerConfig {
          group_consumer_max_heartbeat_interval, group_consumer_assignment_interval,
          group_consumer_min_assignment_interval, group_consumer_max_assignment_interval,
          group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,
-         group_consumer_migration_policy, consumer_groups)
+         group_consumer_migration_policy, auto_create_topics_enable, delete_topic_enable, num_partitions,
+         default_replication_factor, leader_throttled_rate, follower_throttled_rate, replication_quota_window_num,
+         replication_quota_window_size, consumer_groups)
+};
+
+/// The replicas of a topic to which a replication quota applies (KIP-73).
+struct ThrottledReplicas {
+  bool all = false;                                         // the value `*`
+  std::vector<std::pair<std::int32_t, BrokerId>> replicas;  // partition and broker, ascending
+  friend bool operator==(const ThrottledReplicas&, const ThrottledReplicas&) = default;
+  FIELDS(all, replicas)
 };
 
 /// Per topic: set values override the broker's.
@@ -177,13 +199,15 @@ struct TopicConfig {
   Duration delete_retention = 24h;                            // delete.retention.ms
   Duration min_compaction_lag{};                              // min.compaction.lag.ms
   Duration max_compaction_lag = kNever.time_since_epoch();    // max.compaction.lag.ms
+  SharedValue<ThrottledReplicas> leader_throttled{};          // leader.replication.throttled.replicas; null: none
+  SharedValue<ThrottledReplicas> follower_throttled{};        // follower.replication.throttled.replicas; null: none
   std::uint32_t own = 0;  // which of these it says itself (own_bit); each broker has its own defaults for the others
 
   friend bool operator==(const TopicConfig&, const TopicConfig&) = default;
   FIELDS(min_insync_replicas, unclean_leader_election_enable, max_message_bytes, segment_bytes, flush_messages,
          segment_ms, retention, retention_bytes, log_append_time, deletes, compacts, index_interval_bytes,
          segment_index_bytes, timestamp_after_max, timestamp_before_max, own, flush_interval, min_cleanable_dirty_ratio,
-         delete_retention, min_compaction_lag, max_compaction_lag)
+         delete_retention, min_compaction_lag, max_compaction_lag, leader_throttled, follower_throttled)
 };
 
 enum class Acks : std::int8_t { none = 0, leader = 1, all = -1 };
@@ -206,6 +230,7 @@ struct ClientConfig {
   std::int32_t send_buffer = 131072;                   // send.buffer.bytes; -1: the system's
   bool rebootstrap = true;                             // metadata.recovery.strategy is rebootstrap
   Duration rebootstrap_trigger = 300s;                 // metadata.recovery.rebootstrap.trigger.ms
+  bool allow_auto_create_topics = true;                // allow.auto.create.topics; always true in the Java producer
   ClientKind kind = ClientKind::java;
   std::uint32_t written = 0;  // librdkafka: one bit for each written setting whose default depends on other settings
   Rules rules{};              // of the release. In librdkafka, the rules of the Java client are all on.
@@ -214,7 +239,7 @@ struct ClientConfig {
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
   FIELDS(request_timeout, retry_backoff, retry_backoff_max, reconnect_backoff, reconnect_backoff_max,
          socket_connection_setup_timeout, socket_connection_setup_timeout_max, connections_max_idle, metadata_max_age,
-         send_buffer, rebootstrap, rebootstrap_trigger, kind, written, rules)
+         send_buffer, rebootstrap, rebootstrap_trigger, allow_auto_create_topics, kind, written, rules)
 };
 
 /// The values of librdkafka's setting `partitioner` (L-21, L-22).

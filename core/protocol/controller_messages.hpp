@@ -63,8 +63,9 @@ struct AlterPartitionRequest {
     PartitionEpoch partition_epoch;
     std::vector<Member> new_isr;
     bool recovering = false;
+    std::int32_t incarnation = 0;  // of the topic; see TopicIncarnations
     friend bool operator==(const Partition&, const Partition&) = default;
-    FIELDS(partition, leader_epoch, partition_epoch, new_isr, recovering)
+    FIELDS(partition, leader_epoch, partition_epoch, new_isr, recovering, incarnation)
   };
   BrokerId broker_id;
   BrokerEpoch broker_epoch;
@@ -81,8 +82,9 @@ struct AlterPartitionResponse {
     LeaderEpoch leader_epoch;
     std::vector<BrokerId> isr;
     PartitionEpoch partition_epoch;
+    std::int32_t incarnation = 0;  // as in the request
     friend bool operator==(const Partition&, const Partition&) = default;
-    FIELDS(partition, error, leader, leader_epoch, isr, partition_epoch)
+    FIELDS(partition, error, leader, leader_epoch, isr, partition_epoch, incarnation)
   };
   ErrorCode error = ErrorCode::NONE;
   std::vector<Partition> partitions;

@@ -14,6 +14,7 @@
 #include "core/base/time.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/config.hpp"
+#include "core/protocol/topic_incarnations.hpp"
 
 namespace kafkasim {
 
@@ -86,9 +87,10 @@ struct FetchRequest {
   bool read_committed = false;  // isolation.level: nothing above the last stable offset
   /// client.rack, if a consumer has one: the leader may name a replica that is closer (KIP-392).
   SharedValue<std::string> rack_id{};
+  TopicIncarnations incarnations{};  // the topic ids that the sender knows; no bytes are counted for them
   friend bool operator==(const FetchRequest&, const FetchRequest&) = default;
   FIELDS(replica_id, replica_epoch, max_wait, min_bytes, max_bytes, partitions, as_before, named, read_committed,
-         rack_id)
+         rack_id, incarnations)
 };
 
 struct EpochEndOffset {
@@ -194,8 +196,9 @@ struct MetadataRequest {
   bool racks = false;           // the asker looks at replicas and their racks, which Kafka always tells
   bool all = false;             // every topic there is: for a subscription by pattern
   bool accepts_shared = false;  // see MetadataResponse::shared_partitions
+  bool allow_auto_topic_creation = false;
   friend bool operator==(const MetadataRequest&, const MetadataRequest&) = default;
-  FIELDS(topics, racks, all, accepts_shared)
+  FIELDS(topics, racks, all, accepts_shared, allow_auto_topic_creation)
 };
 
 struct MetadataResponse {
@@ -216,8 +219,9 @@ struct MetadataResponse {
   /// It replaces a long list in `partitions` if all have a leader in `brokers`. The members of a large group share this
   /// list, so that time and memory do not grow with the product of members and partitions.
   SharedValue<std::vector<Partition>> shared_partitions{};
+  TopicIncarnations incarnations{};
   friend bool operator==(const MetadataResponse&, const MetadataResponse&) = default;
-  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions)
+  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions, incarnations)
 };
 
 /// What a client asks first on a new connection; until it is answered nothing else is sent there. Every broker speaks

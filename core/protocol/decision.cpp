@@ -104,6 +104,12 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::batch_not_split, "batch_not_split", "batch.size", Frequency::frequent},
     {Decision::producer_failed, "producer_failed", "", Frequency::frequent},
     {Decision::transaction_failed, "transaction_failed", "", Frequency::frequent},
+    {Decision::topic_created_automatically, "topic_created_automatically"},
+    {Decision::topic_deleted, "topic_deleted"},
+    {Decision::broker_unregistered, "broker_unregistered"},
+    {Decision::deleted_topic_offsets_removed, "deleted_topic_offsets_removed"},
+    {Decision::leader_throttled, "leader_throttled", "leader.replication.throttled.rate"},
+    {Decision::follower_throttled, "follower_throttled", "follower.replication.throttled.rate"},
 };
 
 constexpr bool rows_follow_decisions() {

@@ -125,6 +125,14 @@ enum class Decision : std::uint8_t {
   producer_failed,     // error: the fatal error after which the producer takes and sends no records
   transaction_failed,  // error: the error after which the transaction takes and sends no records
 
+  // Operations. The controller makes the first three decisions. Rates are bytes per second.
+  topic_created_automatically,    // partition: the first one; a client asked for the metadata of the topic
+  topic_deleted,                  // partition: the first one
+  broker_unregistered,            // broker
+  deleted_topic_offsets_removed,  // group, partition: the coordinator removes the committed offset
+  leader_throttled,    // partition, broker: the follower, limit; observed: the rate of the in-sync followers alone
+  follower_throttled,  // partition, broker: the follower, limit; observed: the rate of its in-sync replicas alone
+
   count,  // not a decision: the number of enumerators above
 };
 

@@ -34,6 +34,13 @@ void MetadataImage::replay(const MetadataRecord& record) {
     known = merged(known, changed->set);
     if (!changed->broker.known())
       for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
+  } else if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+    auto& all = partitions.edit();
+    all.erase(all.lower_bound({removed->topic, 0}), all.lower_bound({TopicId{removed->topic.value() + 1}, 0}));
+    topics.edit().erase(removed->topic);
+    incarnations.count_deletion(removed->topic);
+  } else if (const auto* unregistered = std::get_if<UnregisterBrokerRecord>(&record)) {
+    brokers.edit().erase(unregistered->broker);
   }
   ++end;
 }

@@ -11,6 +11,7 @@
 #include "core/base/shared_map.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/config.hpp"
+#include "core/protocol/topic_incarnations.hpp"
 
 namespace kafkasim {
 
@@ -93,8 +94,22 @@ struct BrokerSettingsRecord {
   FIELDS(broker, set)
 };
 
+/// Deletes a topic with its partitions and settings.
+struct RemoveTopicRecord {
+  TopicId topic;
+  friend bool operator==(const RemoveTopicRecord&, const RemoveTopicRecord&) = default;
+  FIELDS(topic)
+};
+
+/// Removes a broker's registration. The broker stays in the replica lists of its partitions.
+struct UnregisterBrokerRecord {
+  BrokerId broker;
+  friend bool operator==(const UnregisterBrokerRecord&, const UnregisterBrokerRecord&) = default;
+  FIELDS(broker)
+};
+
 using MetadataRecord = std::variant<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord,
-                                    ProducerIdsRecord, BrokerSettingsRecord>;
+                                    ProducerIdsRecord, BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord>;
 
 /// What replaying the log up to `end` gives: the controller's truth, or a broker's view of it. Every process has one,
 /// and they hardly ever differ or change.
@@ -104,6 +119,7 @@ struct MetadataImage {
   SharedMap<std::map<TopicId, TopicConfig>> topics;  // what a topic does not say itself follows `settings` of all
   SharedMap<std::map<TopicPartition, PartitionRegistration>> partitions;
   SharedMap<std::map<BrokerId, DynamicSettings>> settings;  // set by operators; of the unknown broker: on all
+  TopicIncarnations incarnations;
 
   void replay(const MetadataRecord& record);
   const PartitionRegistration* partition(TopicPartition tp) const;
@@ -117,7 +133,7 @@ struct MetadataImage {
   BrokerConfig settings_of(BrokerId broker, const BrokerConfig& file) const;
 
   friend bool operator==(const MetadataImage&, const MetadataImage&) = default;
-  FIELDS(end, brokers, topics, partitions, settings)
+  FIELDS(end, brokers, topics, partitions, settings, incarnations)
 };
 
 }  // namespace kafkasim

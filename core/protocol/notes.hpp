@@ -233,13 +233,14 @@ struct LogDirFailed {
   friend bool operator==(const LogDirFailed&, const LogDirFailed&) = default;
   FIELDS(dir)
 };
-/// The partition has other replicas now: this one's log is deleted.
+/// The partition has other replicas now, or its topic was deleted: this one's log is deleted.
 struct ReplicaDeleted {
   TopicPartition partition;
   Offset log_start{}, log_end{};
   LeaderEpoch last_epoch{};  // of its last batch
+  bool topic_deleted = false;
   friend bool operator==(const ReplicaDeleted&, const ReplicaDeleted&) = default;
-  FIELDS(partition, log_start, log_end, last_epoch)
+  FIELDS(partition, log_start, log_end, last_epoch, topic_deleted)
 };
 struct HighWatermarkMoved {
   TopicPartition partition;
@@ -344,6 +345,14 @@ struct PartitionChanged {
   FIELDS(partition, before, after, unclean)
 };
 
+/// The deletion of a topic became part of the committed metadata. The brokers still have its logs.
+struct TopicDeleted {
+  TopicId topic;
+  std::int32_t partitions = 0;
+  friend bool operator==(const TopicDeleted&, const TopicDeleted&) = default;
+  FIELDS(topic, partitions)
+};
+
 struct Note
     : std::variant<BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError, RecordsRejected, ProducerIdentity,
                    ConnectionLost, LeaderLearned, PartitionsAssigned, PartitionsRevoked, PositionSet, OffsetsCommitted,
@@ -352,7 +361,7 @@ struct Note
                    PartitionChanged, SegmentsDeleted, LogDirFailed, TransactionStateChanged, ReplicaDeleted,
                    LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
                    ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
-                   MemberReconciled> {
+                   MemberReconciled, TopicDeleted> {
   CLOSED_VARIANT(Note);
 };
 

@@ -36,6 +36,8 @@ constexpr TopicRow kTopicRows[] = {
     {"delete.retention.ms", copy_topic_setting<&TopicConfig::delete_retention>},
     {"min.compaction.lag.ms", copy_topic_setting<&TopicConfig::min_compaction_lag>},
     {"max.compaction.lag.ms", copy_topic_setting<&TopicConfig::max_compaction_lag>},
+    {"leader.replication.throttled.replicas", copy_topic_setting<&TopicConfig::leader_throttled>},
+    {"follower.replication.throttled.replicas", copy_topic_setting<&TopicConfig::follower_throttled>},
 };
 
 constexpr std::uint32_t bit_of(const TopicRow& row) { return std::uint32_t{1} << (&row - std::begin(kTopicRows)); }

@@ -210,6 +210,9 @@ struct NoteWriter {
     }
     json.end_array();
   }
+  void operator()(const TopicDeleted& n) {
+    kind("TopicDeleted"), json.key("topic").string(names.topic(n.topic)), number("partition_count", n.partitions);
+  }
   void operator()(const BrokerFencing& n) {
     kind("BrokerFencing"), number("broker", n.broker.value()), json.key("fenced").boolean(n.fenced);
   }
