@@ -1,9 +1,10 @@
-// The active controller: one process, one metadata log, one event loop.
+// A KRaft controller: one process, one metadata log, one event loop.
 #pragma once
 
 #include <cstdint>
 #include <vector>
 
+#include "core/base/boxed.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/special_members.hpp"
@@ -16,15 +17,21 @@
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"
 #include "core/protocol/metadata_records.hpp"
+#include "core/raft/voter_state.hpp"
 
 namespace kafkasim::core {
 
-/// The single durable controller of the cluster. A copyable value; its host calls the entry points below.
+class Voter;
+
+/// The single controller of a cluster, or one of a quorum. A copyable value; its host calls the entry points below.
 ///
 /// Every request is handled at once against the newest state, uncommitted records included; its reply waits until
 /// everything that state rests on is committed (R3.7, R3.8). The first record of a batch starts the linger time.
 /// Replies and metadata fetches wait until that time and one fsync are over. Refusals by exception
 /// (STALE_BROKER_EPOCH, DUPLICATE_BROKER_REGISTRATION) do not wait.
+///
+/// In a quorum, a record is committed when a majority of the voters has it. Only the leader is active. The others
+/// replay the committed records, and answer all requests except those of Raft with NOT_CONTROLLER.
 class Controller {
  public:
   SPECIAL_MEMBERS(Controller);
@@ -37,6 +44,13 @@ class Controller {
   /// on_start(), those of fenced ones are forgotten (R3.9, S-31).
   Controller(NodeId id, const BrokerConfig& config, CataloguePtr catalogue, bool elr_enabled, Duration commit_delay,
              DurableMetadata disk);
+
+  /// Makes this controller one of `voters`, which include it. Call it directly after either constructor. With one
+  /// voter, it does nothing. form() makes the first voter the leader of kFirstQuorumEpoch; call it on each voter.
+  void join_quorum(std::vector<NodeId> voters);
+  /// In a quorum, the host calls this before each step, with the highest committed end that any controller has had.
+  /// A new leader then does not repeat the notes of the records that its predecessor committed. It affects only notes.
+  void set_reported_end(std::int64_t end) { reported_end_ = end; }
 
   /// Set-up for time 0: `initial` is committed and known to every broker in it, and this controller has been active for
   /// long, so that on_start() draws the phases of its periodic tasks (Choice::timer_phase, below the period, for
@@ -53,25 +67,36 @@ class Controller {
   void on_timer(TimerKey key, Turn& turn);
   /// SIGTERM: Terminate at once. Uncommitted records are lost as in a crash; nobody was told of them.
   /// Until the process is gone, it ignores its timers and closes each connection that brings a request.
+  /// The leader of a quorum resigns first, and terminates when it knows its successor, or after 5 s.
   void on_shutdown(Turn& turn);
 
-  // A controller opens no connections.
-  void on_connected(ChannelId, Turn&) {}
-  void on_disconnected(ChannelId, bool, Turn&) {}
-  void on_response(ChannelId, Correlation, Response&&, Turn&) {}
+  // Only a voter of a quorum opens connections.
+  void on_connected(ChannelId channel, Turn& turn);
+  void on_disconnected(ChannelId channel, bool refused, Turn& turn);
+  void on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn);
+
+  /// Whether a timer or a channel is a controller's. A broker in the same process uses none of them.
+  static bool owns(TimerKey key);
+  static bool owns(ChannelId channel);
 
   /// What survives the process, whatever ended it. This object is of no use afterwards.
-  DurableMetadata take_disk() && { return std::move(log_).take_disk(); }
+  DurableMetadata take_disk() &&;
 
-  /// The committed truth: what brokers can learn.
+  /// The committed truth: what brokers can learn. In a quorum, it ends at this voter's high watermark.
   const MetadataImage& image() const { return log_.committed(); }
   bool active() const { return active_; }
   NodeId id() const { return id_; }
+  bool in_quorum() const { return static_cast<bool>(voter_); }
+  /// The role, and the epoch with its leader. A single controller is the leader of kFirstQuorumEpoch.
+  QuorumRole role() const;
+  ElectionState election() const;
+  /// The same, with the state of the log.
+  VoterStatus status() const;
 
   FIELDS(id_, config_, rules_, commit_delay_, active_, formed_, log_, linger_end_, sessions_, registry_, replies_,
-         fetches_)
+         fetches_, voter_, reported_end_)
   NOT_STATE(catalogue_)
-  friend bool operator==(const Controller&, const Controller&) = default;
+  friend bool operator==(const Controller& a, const Controller& b) { return a.equals(b); }
 
  private:
   struct PendingReply {
@@ -113,7 +138,18 @@ class Controller {
   void on_unregister_broker(RequestToken from, const UnregisterBrokerRequest& request, Turn& turn);
   void on_alter_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn);
 
+  // controller_quorum.cpp
+  /// False if the request is for the active controller, and this controller is active.
+  bool answered_as_voter(RequestToken from, const Request& request, Turn& turn);
+  /// Call it after each step of the voter. It replays the committed records, and takes or gives up the active role.
+  void follow_voter(Turn& turn);
+  void replay_committed(Turn& turn);
+  void deactivate(Turn& turn);
+
   // controller.cpp
+  bool equals(const Controller& other) const;
+  void activate(Turn& turn);
+  void send_committed_replies(Turn& turn);
   void load_brokers();
   void append(Write&& write, Turn& turn, Decided decided = {});
   void reply_when_committed(RequestToken to, Response&& response, Turn& turn);
@@ -142,6 +178,8 @@ class Controller {
   BrokerRegistry registry_;
   std::vector<PendingReply> replies_;  // by `end`
   std::vector<ParkedFetch> fetches_;   // in order of arrival
+  Boxed<Voter> voter_;                 // empty for a single controller
+  std::int64_t reported_end_ = 0;
 };
 
 }  // namespace kafkasim::core

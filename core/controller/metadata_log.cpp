@@ -33,6 +33,15 @@ void MetadataLog::commit(const MetadataRecord& record) {
   disk_.records.push_back(record);
 }
 
+void MetadataLog::commit_replicated(const MetadataRecord& record) {
+  if (end() == committed().end) append(record);
+  commit(record);
+  writing_end_ = committed().end;
+  if (end() == committed().end) pending_.clear();
+}
+
+void MetadataLog::discard_pending() { *this = MetadataLog{std::move(disk_)}; }
+
 std::vector<MetadataRecord> MetadataLog::read(std::int64_t offset) const {
   INVARIANT(offset >= disk_.start, "no reader is behind the start of the metadata log");
   INVARIANT(offset <= committed().end, "no reader is ahead of the committed metadata log");

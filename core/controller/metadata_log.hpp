@@ -1,4 +1,4 @@
-// The metadata log of a single controller: appended records, the write on its way to the disk, the committed prefix.
+// The metadata log of a controller: appended records, the write on its way to the disk, the committed prefix.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,7 @@
 #include "core/base/fields.hpp"
 #include "core/protocol/decision.hpp"
 #include "core/protocol/metadata_records.hpp"
+#include "core/raft/voter_state.hpp"
 
 namespace kafkasim::core {
 
@@ -16,9 +17,10 @@ struct DurableMetadata {
   std::int64_t next_producer_id = 0;    // start of the next block (R4.1)
   std::int64_t start = 0;               // offset of records[0]; earlier ones are known to every reader
   std::vector<MetadataRecord> records;  // start .. image.end
+  VoterDisk voter{};                    // in a quorum: the vote, the epoch and the replicated log
 
   friend bool operator==(const DurableMetadata&, const DurableMetadata&) = default;
-  FIELDS(image, next_producer_id, start, records)
+  FIELDS(image, next_producer_id, start, records, voter)
 };
 
 /// A partition's registration came with an unclean election.
@@ -56,6 +58,12 @@ class MetadataLog {
     }
     drop_pending(count);
   }
+
+  /// In a quorum, the majority decides what is committed, so there are no writes. These two calls replace them.
+  /// Commits the next record. If it is pending here, it must be the oldest pending one.
+  void commit_replicated(const MetadataRecord& record);
+  /// Forgets all uncommitted records.
+  void discard_pending();
 
   /// Offset of the first record kept; who asks for earlier ones is sent a snapshot.
   std::int64_t start() const { return disk_.start; }

@@ -49,6 +49,11 @@ struct BrokerConfig {
   Duration broker_heartbeat_interval = 2s;                    // broker.heartbeat.interval.ms
   Duration broker_session_timeout = 9s;                       // broker.session.timeout.ms
   Duration controller_append_linger = 25ms;                   // controller.quorum.append.linger.ms
+  Duration quorum_election_timeout = 1s;                      // controller.quorum.election.timeout.ms
+  Duration quorum_election_backoff_max = 1s;                  // controller.quorum.election.backoff.max.ms
+  Duration quorum_fetch_timeout = 2s;                         // controller.quorum.fetch.timeout.ms
+  Duration quorum_request_timeout = 2s;                       // controller.quorum.request.timeout.ms
+  Duration quorum_retry_backoff = 20ms;                       // controller.quorum.retry.backoff.ms
   Duration initial_broker_registration_timeout = 60s;         // initial.broker.registration.timeout.ms
   Duration controlled_shutdown_max_wait = 5min;               // R3.18: fixed in Kafka
   bool controlled_shutdown_enable = true;                     // controlled.shutdown.enable
@@ -142,25 +147,26 @@ struct BrokerConfig {
   FIELDS(rules, replica_lag_time_max, replica_fetch_wait_max, replica_fetch_min_bytes, replica_fetch_max_bytes,
          replica_fetch_response_max_bytes, replica_fetch_backoff, replica_socket_timeout, num_replica_fetchers,
          replica_high_watermark_checkpoint_interval, broker_heartbeat_interval, broker_session_timeout,
-         controller_append_linger, initial_broker_registration_timeout, controlled_shutdown_max_wait,
-         controlled_shutdown_enable, unclean_leader_election_enable, unclean_leader_election_interval,
-         min_insync_replicas, auto_leader_rebalance_enable, leader_imbalance_check_interval, num_network_threads,
-         num_io_threads, queued_max_requests, message_max_bytes, fetch_max_bytes, log_segment_bytes,
-         log_flush_interval_messages, offsets_topic_num_partitions, offsets_topic_replication_factor,
-         log_retention_check_interval, log_initial_task_delay, log_retention_bytes, log_retention_ms, log_roll_ms,
-         log_append_time, offsets_commit_timeout, group_initial_rebalance_delay, group_min_session_timeout,
-         group_max_session_timeout, group_max_size, log_index_interval_bytes, log_index_size_max_bytes,
-         num_recovery_threads_per_data_dir, offsets_retention, offsets_retention_check_interval, producer_id_expiration,
-         socket_receive_buffer, timestamp_after_max, timestamp_before_max, transaction_version,
-         transaction_state_log_num_partitions, transaction_state_log_replication_factor, transaction_state_log_min_isr,
-         transaction_max_timeout, transaction_abort_interval, transactional_id_expiration,
-         transactional_id_expiry_interval, transaction_partition_verification_enable, log_flush_interval,
-         log_flush_check, log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share,
-         rack_aware_selector, log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes,
-         log_cleaner_min_cleanable_ratio, log_cleaner_delete_retention, log_cleaner_min_compaction_lag,
-         log_cleaner_max_compaction_lag, log_deletes, log_compacts, group_consumer_enable,
-         group_consumer_session_timeout, group_consumer_min_session_timeout, group_consumer_max_session_timeout,
-         group_consumer_heartbeat_interval, group_consumer_min_heartbeat_interval,
+         controller_append_linger, quorum_election_timeout, quorum_election_backoff_max, quorum_fetch_timeout,
+         quorum_request_timeout, quorum_retry_backoff, initial_broker_registration_timeout,
+         controlled_shutdown_max_wait, controlled_shutdown_enable, unclean_leader_election_enable,
+         unclean_leader_election_interval, min_insync_replicas, auto_leader_rebalance_enable,
+         leader_imbalance_check_interval, num_network_threads, num_io_threads, queued_max_requests, message_max_bytes,
+         fetch_max_bytes, log_segment_bytes, log_flush_interval_messages, offsets_topic_num_partitions,
+         offsets_topic_replication_factor, log_retention_check_interval, log_initial_task_delay, log_retention_bytes,
+         log_retention_ms, log_roll_ms, log_append_time, offsets_commit_timeout, group_initial_rebalance_delay,
+         group_min_session_timeout, group_max_session_timeout, group_max_size, log_index_interval_bytes,
+         log_index_size_max_bytes, num_recovery_threads_per_data_dir, offsets_retention,
+         offsets_retention_check_interval, producer_id_expiration, socket_receive_buffer, timestamp_after_max,
+         timestamp_before_max, transaction_version, transaction_state_log_num_partitions,
+         transaction_state_log_replication_factor, transaction_state_log_min_isr, transaction_max_timeout,
+         transaction_abort_interval, transactional_id_expiration, transactional_id_expiry_interval,
+         transaction_partition_verification_enable, log_flush_interval, log_flush_check,
+         log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share, rack_aware_selector,
+         log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes, log_cleaner_min_cleanable_ratio,
+         log_cleaner_delete_retention, log_cleaner_min_compaction_lag, log_cleaner_max_compaction_lag, log_deletes,
+         log_compacts, group_consumer_enable, group_consumer_session_timeout, group_consumer_min_session_timeout,
+         group_consumer_max_session_timeout, group_consumer_heartbeat_interval, group_consumer_min_heartbeat_interval,
          group_consumer_max_heartbeat_interval, group_consumer_assignment_interval,
          group_consumer_min_assignment_interval, group_consumer_max_assignment_interval,
          group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,

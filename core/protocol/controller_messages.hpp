@@ -1,6 +1,7 @@
 // Between brokers and the active controller: Kafka's field names.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
 #include "core/protocol/metadata_records.hpp"
+#include "core/protocol/quorum_messages.hpp"
 
 namespace kafkasim {
 
@@ -108,22 +110,35 @@ struct AllocateProducerIdsResponse {
   FIELDS(error, producer_id_start, producer_id_len)
 };
 
-/// A broker as observer of the metadata log: long poll, committed records only (R3.34; KIP-1166).
+/// A long poll of the metadata log (R3.34; KIP-1166). A broker is an observer and gets committed records only.
+/// A single controller ignores the members after `max_wait`.
 struct MetadataFetchRequest {
   BrokerId broker_id;
   std::int64_t fetch_offset = 0;
   Duration max_wait{};
+  std::int32_t current_leader_epoch = 0;  // the epoch that the sender knows; the leader accepts only its own
+  bool voter = false;                     // false also for the broker of a combined node
+  std::int32_t last_fetched_epoch = 0;    // of a voter's last record
+  std::int64_t high_watermark = 0;        // a voter's
   friend bool operator==(const MetadataFetchRequest&, const MetadataFetchRequest&) = default;
-  FIELDS(broker_id, fetch_offset, max_wait)
+  FIELDS(broker_id, fetch_offset, max_wait, current_leader_epoch, voter, last_fetched_epoch, high_watermark)
 };
 
+/// A single controller does not set the members after `high_watermark`.
 struct MetadataFetchResponse {
   std::int64_t base_offset = 0;
-  std::vector<MetadataRecord> records;
+  std::vector<MetadataRecord> records;  // for an observer
   SharedValue<MetadataImage> snapshot;  // the reader was behind the start of the log; records follow it
-  std::int64_t high_watermark = 0;      // end of the committed log
+  /// The end of the committed log. A new leader that does not know it yet tells an observer its log end.
+  std::int64_t high_watermark = 0;
+  /// FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH if the epoch of the request is lower or higher than the voter's.
+  /// NOT_LEADER_OR_FOLLOWER if it is equal, but the voter does not lead.
+  ErrorCode error = ErrorCode::NONE;
+  LeaderAndEpoch current_leader{};               // also with an error; a resigned leader names itself
+  std::vector<QuorumEntry> entries{};            // for a voter
+  std::optional<LogPosition> diverging_epoch{};  // for a voter whose log differs from the leader's
   friend bool operator==(const MetadataFetchResponse&, const MetadataFetchResponse&) = default;
-  FIELDS(base_offset, records, snapshot, high_watermark)
+  FIELDS(base_offset, records, snapshot, high_watermark, error, current_leader, entries, diverging_epoch)
 };
 
 }  // namespace kafkasim

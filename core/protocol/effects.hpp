@@ -64,6 +64,8 @@ enum class TimerKind : std::uint8_t {
   transaction,
   delete_purgatory,
   share,  // of a broker or a share consumer
+  // controller
+  quorum,
   count
 };
 

@@ -19,6 +19,11 @@ concept HasPartitions = requires(const T& message) {
 };
 
 template <class T>
+concept HasError = requires(const T& message) {
+  message.error;
+};
+
+template <class T>
 std::int64_t size_of(const T& message) {
   std::int64_t bytes = kHeader;
   if constexpr (std::is_same_v<T, FetchRequest>)
@@ -43,7 +48,7 @@ std::int64_t size_of(const T& message) {
   if constexpr (std::is_same_v<T, ConsumerGroupHeartbeatResponse>)
     bytes += kPerPartitionNumber * (message.assignment ? std::ssize(*message.assignment) : 0);
   if constexpr (std::is_same_v<T, MetadataFetchResponse>)
-    bytes += 100 * static_cast<std::int64_t>(message.records.size());
+    bytes += 100 * static_cast<std::int64_t>(message.records.size() + message.entries.size());
   return bytes;
 }
 
@@ -61,6 +66,25 @@ std::string_view kafka_api_name(std::size_t api) {
 void fail_unhandled(const Request& request, std::string_view handler) {
   fail_invariant(api_name(request), std::string{handler} + " has a branch for each API that it receives", __FILE__,
                  __LINE__);
+}
+
+Response error_response(std::size_t api, ErrorCode error) {
+  return boost::mp11::mp_with_index<std::size(kApiTable)>(api, [error](auto row) {
+    std::variant_alternative_t<decltype(row)::value, ResponseVariant> response{};
+    if constexpr (HasError<decltype(response)>) response.error = error;
+    return Response{std::move(response)};
+  });
+}
+
+ErrorCode error_of(const Response& response) {
+  return std::visit(
+      [](const auto& message) {
+        if constexpr (HasError<decltype(message)>)
+          return message.error;
+        else
+          return ErrorCode::NONE;
+      },
+      response);
 }
 
 std::int64_t wire_size(const Request& request) {

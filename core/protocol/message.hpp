@@ -85,6 +85,12 @@ inline ApiHandler api_handler(const Request& request) { return kApiTable[request
 /// Fails an invariant that names the API. A handler calls it for a request that it has no branch for.
 [[noreturn]] void fail_unhandled(const Request& request, std::string_view handler);
 
+/// A response of the API in row `api` that has only this error, such as NOT_CONTROLLER. The response type must have a
+/// member `error`, as all responses of the controller do.
+Response error_response(std::size_t api, ErrorCode error);
+/// The error of the whole request. It is NONE for a type that has errors only for its parts.
+ErrorCode error_of(const Response& response);
+
 /// Bytes on the wire, framing included: what links and network threads are charged for.
 std::int64_t wire_size(const Request& request);
 std::int64_t wire_size(const Response& response);

@@ -108,8 +108,16 @@ struct UnregisterBrokerRecord {
   FIELDS(broker)
 };
 
-using MetadataRecord = std::variant<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord,
-                                    ProducerIdsRecord, BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord>;
+/// The first record that the leader of a quorum writes in its epoch. It changes no metadata.
+struct LeaderChangeRecord {
+  BrokerId leader;
+  friend bool operator==(const LeaderChangeRecord&, const LeaderChangeRecord&) = default;
+  FIELDS(leader)
+};
+
+using MetadataRecord =
+    std::variant<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord, ProducerIdsRecord,
+                 BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord, LeaderChangeRecord>;
 
 /// What replaying the log up to `end` gives: the controller's truth, or a broker's view of it. Every process has one,
 /// and they hardly ever differ or change.

@@ -16,6 +16,7 @@
 #include "core/protocol/consumer_group_records.hpp"
 #include "core/protocol/decision.hpp"
 #include "core/protocol/metadata_records.hpp"
+#include "core/protocol/quorum_notes.hpp"
 #include "core/protocol/record_run.hpp"
 #include "core/protocol/share_notes.hpp"
 
@@ -361,7 +362,8 @@ struct Note
                    PartitionChanged, SegmentsDeleted, LogDirFailed, TransactionStateChanged, ReplicaDeleted,
                    LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
                    ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
-                   MemberReconciled, TopicDeleted> {
+                   MemberReconciled, TopicDeleted, ControllerChanged, QuorumRoleChanged, MetadataCommitted,
+                   MetadataTruncated> {
   CLOSED_VARIANT(Note);
 };
 

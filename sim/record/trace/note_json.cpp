@@ -164,6 +164,19 @@ struct NoteWriter {
     number("epoch", n.epoch), json.key("state").string(word(kMemberStates, n.state));
     list("added", n.added), list("revoking", n.revoking), list("released", n.released);
   }
+  void operator()(const ControllerChanged& n) {
+    kind("ControllerChanged"), number("controller", n.controller.value()), number("epoch", n.epoch);
+  }
+  void operator()(const QuorumRoleChanged& n) {
+    kind("QuorumRoleChanged"), number("voter", n.voter.value()), json.key("role").string(name(n.role));
+    json.key("reason").string(name(n.reason)), number("epoch", n.epoch), number("leader", n.leader.value());
+  }
+  void operator()(const MetadataCommitted& n) {
+    kind("MetadataCommitted"), number("leader", n.leader.value()), number("epoch", n.epoch), number("end", n.end);
+  }
+  void operator()(const MetadataTruncated& n) {
+    kind("MetadataTruncated"), number("voter", n.voter.value()), number("from", n.from), number("to", n.to);
+  }
   void operator()(const TransactionStateChanged& n) {
     kind("TransactionStateChanged"), json.key("transactional_id").string(names.transactional_id(n.transactional_id));
     number("producer_id", n.producer_id.value()), number("epoch", n.producer_epoch.value());
