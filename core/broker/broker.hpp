@@ -19,6 +19,7 @@
 #include "core/broker/replica/replica_manager.hpp"
 #include "core/broker/transaction/producer_id_manager.hpp"
 #include "core/broker/transaction/transaction_verifier.hpp"
+#include "core/broker/zookeeper/status.hpp"
 #include "core/log/log_dir.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/config.hpp"
@@ -98,6 +99,8 @@ class Broker {
   const ShareHost* shares() const { return shares_.get(); }
   const FetcherManager& fetchers() const { return fetchers_; }
   const ReplicaManager& replicas() const { return replicas_; }
+  /// Empty in KRaft mode.
+  std::optional<ZooKeeperStatus> zookeeper_status() const;
   /// The log directory: replicas not loaded yet, checkpoints.
   const LogDir& disk() const { return replicas_.disk(); }
   /// See Log::retire_below. Not for partitions of the offsets topic: a coordinator loads the whole log.

@@ -49,3 +49,10 @@ API(UnregisterBroker, 64, forwarded)
 API(Vote, 52, controller)
 API(BeginQuorumEpoch, 53, controller)
 API(EndQuorumEpoch, 54, controller)
+||||||| base
+API(LeaderAndIsr, 4, zookeeper_mode)
+API(StopReplica, 5, zookeeper_mode)
+API(UpdateMetadata, 6, zookeeper_mode)
+API(ControlledShutdown, 7, zookeeper_mode)
+API(ZooKeeperPing, -1, zookeeper)  // the requests to ZooKeeper have no API key in Kafka
+API(ZooKeeperOperation, -2, zookeeper)

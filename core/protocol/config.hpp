@@ -126,6 +126,13 @@ struct BrokerConfig {
   std::int32_t replication_quota_window_num = 11;     // replication.quota.window.num
   Duration replication_quota_window_size = 1s;        // replication.quota.window.size.seconds
 
+  // ZooKeeper mode.
+  Duration zookeeper_session_timeout = 18s;          // zookeeper.session.timeout.ms
+  Duration zookeeper_connection_timeout = -1ms;      // zookeeper.connection.timeout.ms; negative: the session timeout
+  std::int32_t controlled_shutdown_max_retries = 3;  // controlled.shutdown.max.retries
+  Duration controlled_shutdown_retry_backoff = 5s;   // controlled.shutdown.retry.backoff.ms
+  std::int32_t leader_imbalance_per_broker_percentage = 10;  // leader.imbalance.per.broker.percentage
+
   // The consumer protocol. The minimums and maximums limit the values of ConsumerGroupConfig.
   bool group_consumer_enable = true;                       // group.coordinator.rebalance.protocols holds consumer
   Duration group_consumer_session_timeout = 45s;           // group.consumer.session.timeout.ms
@@ -153,11 +160,17 @@ struct BrokerConfig {
          unclean_leader_election_interval, min_insync_replicas, auto_leader_rebalance_enable,
          leader_imbalance_check_interval, num_network_threads, num_io_threads, queued_max_requests, message_max_bytes,
          fetch_max_bytes, log_segment_bytes, log_flush_interval_messages, offsets_topic_num_partitions,
-         offsets_topic_replication_factor, log_retention_check_interval, log_initial_task_delay, log_retention_bytes,
-         log_retention_ms, log_roll_ms, log_append_time, offsets_commit_timeout, group_initial_rebalance_delay,
-         group_min_session_timeout, group_max_session_timeout, group_max_size, log_index_interval_bytes,
-         log_index_size_max_bytes, num_recovery_threads_per_data_dir, offsets_retention,
-         offsets_retention_check_interval, producer_id_expiration, socket_receive_buffer, timestamp_after_max,
+         offsets_topic_replication_factor, zookeeper_session_timeout, zookeeper_connection_timeout, controlled_shutdown_max_retries,
+         controlled_shutdown_retry_backoff, leader_imbalance_per_broker_percentage, log_retention_check_interval,
+         log_initial_task_delay, log_retention_bytes,
+         log_retention_ms, log_roll_ms, log_append_time,
+         offsets_commit_timeout, group_initial_rebalance_delay,
+         group_min_session_timeout, group_max_session_timeout,
+         group_max_size, log_index_interval_bytes,
+         log_index_size_max_bytes, num_recovery_threads_per_data_dir,
+         offsets_retention,
+         offsets_retention_check_interval, producer_id_expiration, socket_receive_buffer,
+         timestamp_after_max,
          timestamp_before_max, transaction_version, transaction_state_log_num_partitions,
          transaction_state_log_replication_factor, transaction_state_log_min_isr, transaction_max_timeout,
          transaction_abort_interval, transactional_id_expiration, transactional_id_expiry_interval,

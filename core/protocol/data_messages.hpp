@@ -220,8 +220,9 @@ struct MetadataResponse {
   /// list, so that time and memory do not grow with the product of members and partitions.
   SharedValue<std::vector<Partition>> shared_partitions{};
   TopicIncarnations incarnations{};
+  BrokerId controller{};  // only in ZooKeeper mode
   friend bool operator==(const MetadataResponse&, const MetadataResponse&) = default;
-  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions, incarnations)
+  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions, incarnations, controller)
 };
 
 /// What a client asks first on a new connection; until it is answered nothing else is sent there. Every broker speaks

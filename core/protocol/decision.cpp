@@ -129,6 +129,7 @@ std::string_view setting_of(const Decided& decided) {
   if (decided.consumer_protocol && decided.decision == Decision::member_session_expired)
     return "group.consumer.session.timeout.ms";
   if (decided.consumer_protocol && decided.decision == Decision::member_rejected) return "group.consumer.max.size";
+  if (decided.zookeeper && decided.decision == Decision::broker_session_expired) return "zookeeper.session.timeout.ms";
   return setting_of(decided.decision);
 }
 

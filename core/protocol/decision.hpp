@@ -164,9 +164,10 @@ struct Decided {
   std::string member{}, other{}, member_id{};
   std::int64_t limit = 0, observed = 0;
   bool consumer_protocol = false;  // `limit` is a setting of the consumer protocol; see setting_of(const Decided&)
+  bool zookeeper = false;  // ZooKeeper mode: the `limit` of broker_session_expired is zookeeper.session.timeout.ms
   friend bool operator==(const Decided&, const Decided&) = default;
   FIELDS(decision, partition, group, transactional_id, broker, payload, error, member, other, member_id, limit,
-         observed, consumer_protocol)
+         observed, consumer_protocol, zookeeper)
 };
 
 /// Like setting_of(Decision), but it names the settings of the consumer protocol where they apply.

@@ -49,6 +49,8 @@ std::int64_t size_of(const T& message) {
     bytes += kPerPartitionNumber * (message.assignment ? std::ssize(*message.assignment) : 0);
   if constexpr (std::is_same_v<T, MetadataFetchResponse>)
     bytes += 100 * static_cast<std::int64_t>(message.records.size() + message.entries.size());
+  if constexpr (requires { message.command; }) bytes += kPerPartition * std::ssize(message.command.metadata.partitions);
+  if constexpr (std::is_same_v<T, ZooKeeperOperationRequest>) bytes += kPerPartition * std::ssize(message.records);
   return bytes;
 }
 

@@ -14,16 +14,19 @@
 #include "core/protocol/group_messages.hpp"
 #include "core/protocol/share_messages.hpp"
 #include "core/protocol/transaction_messages.hpp"
+#include "core/protocol/zookeeper_messages.hpp"
 
 namespace kafkasim {
 
 /// The component that responds to the requests of an API.
 enum class ApiHandler : std::uint8_t {
-  broker,       // Broker::on_request
-  coordinator,  // CoordinatorHost::on_request, on the broker that is the group or transaction coordinator
-  controller,   // Controller::on_request; brokers send the request there
-  forwarded,    // Controller::on_request; a client sends the request to any broker, which forwards it (KIP-590)
-  share,        // ShareHost::on_request
+  broker,          // Broker::on_request
+  coordinator,     // CoordinatorHost::on_request, on the broker that is the group or transaction coordinator
+  controller,      // Controller::on_request; brokers send the request there
+  forwarded,       // Controller::on_request; a client sends the request to any broker, which forwards it (KIP-590)
+  share,           // ShareHost::on_request
+  zookeeper_mode,  // ZooKeeperMode::on_request, on a broker
+  zookeeper,       // ZooKeeper::on_request
 };
 
 struct ApiInfo {

@@ -19,6 +19,7 @@
 #include "core/protocol/quorum_notes.hpp"
 #include "core/protocol/record_run.hpp"
 #include "core/protocol/share_notes.hpp"
+#include "core/protocol/zookeeper_notes.hpp"
 
 namespace kafkasim {
 
@@ -363,7 +364,7 @@ struct Note
                    LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
                    ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
                    MemberReconciled, TopicDeleted, ControllerChanged, QuorumRoleChanged, MetadataCommitted,
-                   MetadataTruncated> {
+                   MetadataTruncated, ZooKeeperEvent> {
   CLOSED_VARIANT(Note);
 };
 

@@ -21,7 +21,7 @@ namespace kafkasim::sim {
 struct HostFact {
   /// A `sender` and a `worker` are the producer and the consumer of a queue that is not Kafka. The order is that of
   /// Role.
-  enum class Kind : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker };
+  enum class Kind : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker, zookeeper };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"
   BrokerId broker{};       // of a broker
@@ -29,8 +29,8 @@ struct HostFact {
   HostIndex process = 0;   // the host whose process runs it: a consumer for the producer inside it, else itself
   std::optional<HostIndex> instance{};  // of a pipeline's consumer: its producer, which has the instance's name
 
-  /// Whether the host is a Kafka broker or controller.
-  bool is_server() const { return kind == Kind::broker || kind == Kind::controller; }
+  /// Whether the host is a Kafka broker, a controller or a ZooKeeper server.
+  bool is_server() const { return kind == Kind::broker || kind == Kind::controller || kind == Kind::zookeeper; }
 };
 
 /// A decision, or a series of equal ones (same host, decision, partition and subject) less than 10 s apart. Only

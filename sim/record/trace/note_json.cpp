@@ -226,6 +226,14 @@ struct NoteWriter {
   void operator()(const TopicDeleted& n) {
     kind("TopicDeleted"), json.key("topic").string(names.topic(n.topic)), number("partition_count", n.partitions);
   }
+  void operator()(const ZooKeeperEvent& n) {
+    kind("ZooKeeperEvent"), json.key("event").string(name(n.kind));
+    if (n.broker.known()) number("broker", n.broker.value());
+    if (n.epoch != 0) number("controller_epoch", n.epoch);
+    if (n.count != 0) number("count", n.count);
+    if (n.duration != Duration{}) number("duration", nanoseconds(n.duration));
+    if (n.partition.topic.known()) at(n.partition);
+  }
   void operator()(const BrokerFencing& n) {
     kind("BrokerFencing"), number("broker", n.broker.value()), json.key("fenced").boolean(n.fenced);
   }

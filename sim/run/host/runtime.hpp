@@ -16,6 +16,7 @@ constexpr Domains domains_of(Role role) {
     case Role::broker:
       return domain::brokers | domain::logs;
     case Role::controller:
+    case Role::zookeeper:
       return domain::metadata;
     case Role::producer:
       return domain::producers;

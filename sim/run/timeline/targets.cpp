@@ -168,6 +168,10 @@ struct Resolver {
             if (host.role == Role::controller) return add(host.index);
         }
         return;
+      case TargetKind::zookeeper:
+        for (int number = 1; number <= world.scenario().cluster.zookeeper; ++number)
+          if (target.number == 0 || target.number == number) add_node(BrokerId{kFirstZooKeeperId + number - 1});
+        return;
       case TargetKind::coordinator_of:
         coordinator(target);
         return;

@@ -90,6 +90,10 @@ class View {
   const Host* node_host(BrokerId node) const;
   /// The KRaft controller on this node, running or frozen; null while it is down, and if the node is no voter.
   const core::Controller* controller(BrokerId node) const;
+  /// Whether a majority of the ZooKeeper servers runs and is connected. False in KRaft mode.
+  bool zookeeper_available() const;
+  /// The hosts of the ZooKeeper servers, running or not. It is empty in KRaft mode.
+  std::vector<const Host*> zookeeper_servers() const;
   /// The coordinator in charge of that group now; null when there is none.
   const core::GroupCoordinator* coordinator(GroupId group) const;
   /// The same of a transactional id.

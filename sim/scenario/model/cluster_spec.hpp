@@ -49,6 +49,8 @@ struct DiskSpec {
 
 /// The node id of the first dedicated controller. It is above every broker id.
 inline constexpr int kFirstControllerId = 101;
+/// The node id of `zookeeper 1`. It is above every controller id.
+inline constexpr int kFirstZooKeeperId = 901;
 
 struct ClusterSpec {
   int brokers = 3;

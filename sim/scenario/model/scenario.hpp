@@ -177,7 +177,8 @@ enum class TargetKind : std::uint8_t {
   others,
   client,  // name: producer "checkout", group "billing" (all members) or member "billing/2"
   clients,
-  entry,  // name: id of an entry: the hosts that it was applied to
+  entry,      // name: id of an entry: the hosts that it was applied to
+  zookeeper,  // number; 0 = all servers
 };
 
 struct Target {
