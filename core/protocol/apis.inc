@@ -49,7 +49,6 @@ API(UnregisterBroker, 64, forwarded)
 API(Vote, 52, controller)
 API(BeginQuorumEpoch, 53, controller)
 API(EndQuorumEpoch, 54, controller)
-||||||| base
 API(LeaderAndIsr, 4, zookeeper_mode)
 API(StopReplica, 5, zookeeper_mode)
 API(UpdateMetadata, 6, zookeeper_mode)

@@ -66,9 +66,6 @@ enum class TimerKind : std::uint8_t {
   share,  // of a broker or a share consumer
   // controller
   quorum,
-||||||| base
-  share,      // of a broker or a share consumer
-  share,      // of a broker or a share consumer
   zookeeper,  // of a ZooKeeper server, or of a broker in ZooKeeper mode
   count
 };
