@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/controller/admin_changes.hpp"
 #include "core/controller/controller.hpp"
 #include "core/controller/placement.hpp"
 #include "core/controller/reassignment.hpp"
@@ -94,7 +95,65 @@ ErrorCode alter_brokers(const MetadataImage& image, const IncrementalAlterConfig
   return ErrorCode::NONE;
 }
 
+struct NewPartitions {
+  TopicId topic;
+  std::int32_t first = 0;  // number of the first one
+  std::int32_t count = 0;
+  std::int32_t replication_factor = 0;
+  const Assignments& assignments;  // by hand; empty: by the placer
+};
+
+/// By hand or by the placer (R3.32); the answer says which of Kafka's checks failed.
+ErrorCode add_new_partitions(const MetadataImage& image, const NewPartitions& asked, const Placer& placer,
+                             Write& write) {
+  if (!asked.assignments.empty()) {
+    if (!well_formed(image, asked.assignments, static_cast<std::size_t>(asked.replication_factor)))
+      return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
+    return add_partitions(image, asked.topic, asked.first, Assignments{asked.assignments},
+                          ErrorCode::INVALID_REPLICA_ASSIGNMENT, write);
+  }
+  Choices& choices = placer.choices.about(placer.topic_name);
+  Placement placement = place_replicas(placer.brokers, asked.count, asked.replication_factor, choices);
+  if (placement.error != ErrorCode::NONE) return placement.error;
+  return add_partitions(image, asked.topic, asked.first, std::move(placement.replicas),
+                        ErrorCode::INVALID_REPLICATION_FACTOR, write);
+}
+
 }  // namespace
+
+ErrorCode create_topic(const MetadataImage& image, const CreateTopicsRequest& request, const Placer& placer,
+                       Write& write) {
+  if (image.topics.contains(request.topic)) return ErrorCode::TOPIC_ALREADY_EXISTS;
+  if (request.invalid_config || !consistent_topic(image, request.config)) return ErrorCode::INVALID_CONFIG;
+  // The first assignment says how many replicas each partition has.
+  const auto factor = request.assignments.empty() ? request.replication_factor
+                                                  : static_cast<std::int32_t>(request.assignments.front().size());
+  write.push_back({TopicRecord{request.topic, request.config}});
+  const ErrorCode error =
+      add_new_partitions(image, {request.topic, 0, request.num_partitions, factor, request.assignments}, placer, write);
+  if (error != ErrorCode::NONE) write.clear();
+  return error;
+}
+
+ErrorCode create_partitions(const MetadataImage& image, const CreatePartitionsRequest& request, const Placer& placer,
+                            Write& write) {
+  const std::int32_t present = image.partition_count(request.topic);
+  const std::int32_t more = request.count - present;
+  if (present == 0) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
+  if (more <= 0) return ErrorCode::INVALID_PARTITIONS;
+  if (!request.assignments.empty() && std::cmp_not_equal(request.assignments.size(), more))
+    return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
+  const auto factor = static_cast<std::int32_t>(image.partition({request.topic, 0})->replicas.size());
+  const ErrorCode error =
+      add_new_partitions(image, {request.topic, present, more, factor, request.assignments}, placer, write);
+  if (error != ErrorCode::NONE) write.clear();
+  return error;
+}
+
+ErrorCode alter_config(const MetadataImage& image, const IncrementalAlterConfigsRequest& request, bool elr_enabled,
+                       Write& write) {
+  return request.broker ? alter_brokers(image, request, elr_enabled, write) : alter_topic(image, request, write);
+}
 
 void Controller::on_elect_leaders(RequestToken from, const ElectLeadersRequest& request, Turn& turn) {
   ElectLeadersResponse response;
@@ -105,39 +164,10 @@ void Controller::on_elect_leaders(RequestToken from, const ElectLeadersRequest& 
   reply_when_committed(from, std::move(response), turn);
 }
 
-/// By hand or by the placer (R3.32); the answer says which of Kafka's checks failed.
-ErrorCode Controller::add_new_partitions(const NewPartitions& asked, Turn& turn, Write& write) const {
-  const MetadataImage& latest = log_.latest();
-  if (!asked.assignments.empty()) {
-    if (!well_formed(latest, asked.assignments, static_cast<std::size_t>(asked.replication_factor)))
-      return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
-    return add_partitions(latest, asked.topic, asked.first, Assignments{asked.assignments},
-                          ErrorCode::INVALID_REPLICA_ASSIGNMENT, write);
-  }
-  Choices& choices = turn.choices.about(catalogue_->topic(asked.topic));
-  Placement placement =
-      place_replicas(usable_brokers(latest, registry_), asked.count, asked.replication_factor, choices);
-  if (placement.error != ErrorCode::NONE) return placement.error;
-  return add_partitions(latest, asked.topic, asked.first, std::move(placement.replicas),
-                        ErrorCode::INVALID_REPLICATION_FACTOR, write);
-}
-
 void Controller::on_create_topic(RequestToken from, const CreateTopicsRequest& request, Turn& turn) {
   Write write;
-  CreateTopicsResponse response;
-  if (log_.latest().topics.contains(request.topic)) {
-    response.error = ErrorCode::TOPIC_ALREADY_EXISTS;
-  } else if (request.invalid_config || !consistent_topic(log_.latest(), request.config)) {
-    response.error = ErrorCode::INVALID_CONFIG;
-  } else {
-    // The first assignment says how many replicas each partition has.
-    const auto factor = request.assignments.empty() ? request.replication_factor
-                                                    : static_cast<std::int32_t>(request.assignments.front().size());
-    write.push_back({TopicRecord{request.topic, request.config}});
-    response.error =
-        add_new_partitions({request.topic, 0, request.num_partitions, factor, request.assignments}, turn, write);
-  }
-  if (response.error != ErrorCode::NONE) write.clear();
+  const Placer placer{usable_brokers(log_.latest(), registry_), turn.choices, catalogue_->topic(request.topic)};
+  const CreateTopicsResponse response{create_topic(log_.latest(), request, placer, write)};
   append(std::move(write), turn,
          request.automatic ? Decided{Decision::topic_created_automatically, {request.topic, 0}} : Decided{});
   reply_when_committed(from, response, turn);
@@ -158,22 +188,9 @@ void Controller::on_unregister_broker(RequestToken from, const UnregisterBrokerR
 }
 
 void Controller::on_create_partitions(RequestToken from, const CreatePartitionsRequest& request, Turn& turn) {
-  const MetadataImage& latest = log_.latest();
   Write write;
-  CreatePartitionsResponse response;
-  const std::int32_t present = latest.partition_count(request.topic);
-  const std::int32_t more = request.count - present;
-  if (present == 0) {
-    response.error = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-  } else if (more <= 0) {
-    response.error = ErrorCode::INVALID_PARTITIONS;
-  } else if (!request.assignments.empty() && std::cmp_not_equal(request.assignments.size(), more)) {
-    response.error = ErrorCode::INVALID_REPLICA_ASSIGNMENT;
-  } else {
-    const auto factor = static_cast<std::int32_t>(latest.partition({request.topic, 0})->replicas.size());
-    response.error = add_new_partitions({request.topic, present, more, factor, request.assignments}, turn, write);
-  }
-  if (response.error != ErrorCode::NONE) write.clear();
+  const Placer placer{usable_brokers(log_.latest(), registry_), turn.choices, catalogue_->topic(request.topic)};
+  const CreatePartitionsResponse response{create_partitions(log_.latest(), request, placer, write)};
   append(std::move(write), turn);
   reply_when_committed(from, response, turn);
 }
@@ -191,9 +208,7 @@ void Controller::on_reassign(RequestToken from, const AlterPartitionReassignment
 
 void Controller::on_alter_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn) {
   Write write;
-  const MetadataImage& latest = log_.latest();
-  const ErrorCode error =
-      request.broker ? alter_brokers(latest, request, rules_.elr_enabled, write) : alter_topic(latest, request, write);
+  const ErrorCode error = alter_config(log_.latest(), request, rules_.elr_enabled, write);
   if (error != ErrorCode::NONE) return turn.out.reply(from, IncrementalAlterConfigsResponse{error});
   const bool clears_elr = write.size() > 1;
   append(std::move(write), turn, {clears_elr ? Decision::min_isr_changed : Decision::none});

@@ -122,14 +122,6 @@ class Controller {
   bool current_epoch(BrokerId broker, BrokerEpoch epoch) const;
 
   // admin_requests.cpp: an operator's
-  struct NewPartitions {
-    TopicId topic;
-    std::int32_t first = 0;  // number of the first one
-    std::int32_t count = 0;
-    std::int32_t replication_factor = 0;
-    const std::vector<std::vector<BrokerId>>& assignments;  // by hand; empty: by the placer
-  };
-  ErrorCode add_new_partitions(const NewPartitions& asked, Turn& turn, Write& write) const;
   void on_elect_leaders(RequestToken from, const ElectLeadersRequest& request, Turn& turn);
   void on_create_topic(RequestToken from, const CreateTopicsRequest& request, Turn& turn);
   void on_create_partitions(RequestToken from, const CreatePartitionsRequest& request, Turn& turn);
