@@ -18,8 +18,8 @@ RULE(isr_join_needs_epoch_start, replication, (2, 0, 1), "KAFKA-7128",
      "The follower must also reach the first offset of the current leader epoch.")
 // R2.21
 RULE(hw_counts_maximal_isr, replication, (2, 7, 0), "KIP-497",
-     "The high watermark waits only for the replicas of the committed ISR.",
-     "The high watermark also waits for replicas that the leader has proposed for the ISR.")
+     "The high watermark does not advance while the leader writes an ISR change to ZooKeeper.",
+     "The high watermark advances during an ISR change. It waits for the old and the proposed members.")
 // R2.5
 RULE(follower_drops_newer_epochs, replication, (4, 0, 0), "KAFKA-18723",
      "A follower appends every batch of a late fetch response.",
@@ -27,6 +27,101 @@ RULE(follower_drops_newer_epochs, replication, (4, 0, 0), "KAFKA-18723",
 // R3.25
 RULE(elr, controller, (4, 1, 0), "KIP-966", "Only a member of the ISR can be elected in a clean election.",
      "A new cluster also keeps eligible leader replicas (ELR), which can be elected when the ISR is empty.")
+// R2.35
+RULE(truncation_by_epoch, replication, (0, 11, 0), "KIP-101",
+     "A replica that starts to follow a leader truncates its log to its own high watermark.",
+     "The replica asks the leader where its last leader epoch ends, and truncates its log there.")
+// R2.35
+RULE(truncation_in_rounds, replication, (2, 0, 0), "KIP-279",
+     "The follower asks once. The leader returns only an offset, even for an epoch that it does not have.",
+     "The leader also returns its nearest epoch. The follower asks again until both logs have that epoch.")
+// R2.29
+RULE(epoch_start_on_election, replication, (2, 0, 1), "KAFKA-7415",
+     "A leader records its epoch at the first write. A follower that asks for an epoch outside the recorded range "
+     "truncates to its high watermark.",
+     "A leader records its epoch when it is elected, and returns an end offset for every earlier epoch.")
+// R2.10
+RULE(fetch_checks_leader_epoch, replication, (2, 1, 0), "KIP-320",
+     "A leader serves a follower that has missed leader changes.",
+     "A fetch has a leader epoch. The leader rejects any other epoch than its own.")
+// R2.16
+RULE(idle_follower_stays_in_sync, replication, (2, 1, 0), "KAFKA-7152",
+     "A follower that stops fetching leaves the ISR, even if it has all records.",
+     "A follower that has all records of the leader stays in the ISR.")
+// R2.30
+RULE(latest_offset_never_decreases, replication, (2, 2, 0), "KIP-207",
+     "A new leader returns its high watermark as the latest offset. It can be lower than that of the previous leader.",
+     "A new leader returns OFFSET_NOT_AVAILABLE until its high watermark reaches the start of its epoch.")
+// R2.10
+RULE(followers_serve_consumers, replication, (2, 4, 0), "KIP-392", "Only the leader serves the fetch of a consumer.",
+     "A follower also serves the fetch of a consumer.")
+// R2.13
+RULE(high_watermark_ends_follower_fetch, replication, (2, 4, 0), "KIP-392",
+     "A follower learns a new high watermark with the next records, or after replica.fetch.wait.max.ms.",
+     "A new high watermark completes the waiting fetch of a follower.")
+// R2.13
+RULE(follower_fetch_waits_for_records, replication, (2, 6, 0), "KAFKA-9952",
+     "In 2.4 and 2.5, a new high watermark completes the waiting fetch of a follower.",
+     "Only records or replica.fetch.wait.max.ms complete the waiting fetch of a follower.")
+// R2.33
+RULE(truncation_on_fetch, replication, (2, 8, 0), "KIP-595",
+     "From 0.11 on, a follower sends OffsetForLeaderEpoch before its first fetch from a new leader.",
+     "The follower fetches at once. The fetch response tells it where its log diverges.")
+// R2.20, R2.23
+RULE(isr_needs_active_broker, replication, (3, 3, 0), "KIP-841",
+     "A broker that is fenced or in controlled shutdown can join the ISR.",
+     "The leader and the KRaft controller keep such a broker out of the ISR.")
+// R2.46
+RULE(follower_wakes_consumers, replication, (3, 3, 2), "KAFKA-14334",
+     "A consumer that waits at a follower gets newly committed records only after fetch.max.wait.ms.",
+     "A new high watermark completes the fetch of a consumer that waits at a follower.")
+// R2.20, R2.23
+RULE(isr_checks_broker_epoch, replication, (3, 5, 0), "KIP-903",
+     "A delayed AlterPartition request can add a broker to the ISR that has restarted and lost records.",
+     "The request has the broker epochs of the followers. The KRaft controller rejects an outdated one.")
+// R2.24, R2.27
+RULE(isr_shrink_keeps_leader_epoch, replication, (3, 6, 0), "KAFKA-15021",
+     "The KRaft controller raises the leader epoch when a replica leaves the ISR.",
+     "The leader epoch stays. The high watermark does not wait for a fenced replica outside the ISR.")
+// R2.27
+RULE(min_isr_capped_by_replicas, replication, (3, 7, 0), "KAFKA-15583",
+     "If min.insync.replicas exceeds the replication factor, every write with acks=all fails.",
+     "A leader caps min.insync.replicas at the replication factor.")
+// R3.23
+RULE(leader_recovery_state, controller, (3, 2, 0), "KIP-704", "The controller does not mark an unclean election.",
+     "A partition is RECOVERING after an unclean election, until its leader reports that it has recovered.")
+// R2.49
+RULE(reassignment_waits_for_all_replicas, controller, (3, 8, 0), "KAFKA-15665",
+     "In KRaft mode, a reassignment completes when the added replicas are in the ISR.",
+     "A reassignment completes when all target replicas are in the ISR.")
+// R3.21
+RULE(kraft_unclean_election, controller, (3, 9, 0), "KAFKA-12670",
+     "The KRaft controller ignores unclean.leader.election.enable.",
+     "The KRaft controller obeys unclean.leader.election.enable, and checks offline partitions every 5 minutes.")
+// R3.15
+RULE(periodic_session_check, controller, (4, 0, 0), "",
+     "The KRaft controller fences a broker at the moment when its session expires.",
+     "The controller checks the sessions eight times per broker.session.timeout.ms, so fencing can be 1.1 s later.")
+// R3.12
+RULE(fenced_broker_keeps_session, controller, (4, 0, 0), "",
+     "In KRaft mode, a broker can register again directly after a controlled shutdown.",
+     "A restarted broker can register only when broker.session.timeout.ms has passed since its last heartbeat.")
+// R2.47
+RULE(periodic_leader_balance, controller, (4, 0, 0), "",
+     "The KRaft controller elects preferred leaders leader.imbalance.check.interval.seconds after an imbalance begins.",
+     "The controller checks for an imbalance with that fixed period.")
+// R3.11, R3.13
+RULE(fixed_heartbeat_retry, controller, (4, 0, 1), "KAFKA-19294",
+     "A KRaft broker retries a failed registration or heartbeat after 100 ms, and doubles the wait each time.",
+     "The broker retries after broker.heartbeat.interval.ms.")
+// R3.21, R3.25
+RULE(last_known_leader_must_be_active, controller, (4, 1, 0), "KAFKA-19522",
+     "If the ISR and the ELR are empty, the controller elects the last known leader even while it is fenced.",
+     "The controller waits until the last known leader is unfenced.")
+// R2.49
+RULE(reassignment_ignores_kept_replicas, controller, (4, 3, 0), "KAFKA-19975",
+     "From 3.8 on, a reassignment also waits for the replicas that it keeps.",
+     "A reassignment waits only for the added replicas, unless it lowers the replication factor.")
 
 // --- The KRaft quorum ------------------------------------------------------------------------------------------------
 

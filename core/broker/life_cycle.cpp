@@ -1,5 +1,6 @@
 #include "core/broker/life_cycle.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -105,7 +106,7 @@ void BrokerLifecycle::act(ControllerChannel::Signal signal, Turn& turn) {
   if (signal == ControllerChannel::Signal::transmit) transmit(turn);
   if (signal == ControllerChannel::Signal::timed_out && state_ != State::stopped) {
     send_at_once_ = false;  // whatever happened meanwhile: after a failure it waits
-    schedule(heartbeat_interval(), turn);
+    schedule(retry_delay(turn), turn);
   }
 }
 
@@ -129,12 +130,23 @@ void BrokerLifecycle::schedule(Duration in, Turn& turn) {
   turn.out.timer(kHeartbeatTimer, later(turn.now, wait));
 }
 
+// R3.11, R3.13. Before 4.0.1 the wait doubles up to the session timeout, with a jitter of 2 %.
+Duration BrokerLifecycle::retry_delay(Turn& turn) {
+  if (config_.rules.fixed_heartbeat_retry) return heartbeat_interval();
+  constexpr Duration kFirstDelay = 100ms;
+  const Duration limit = std::max(kFirstDelay, config_.broker_session_timeout);
+  const Duration delay = std::min(kFirstDelay * (std::int64_t{1} << std::min(failures_++, 30)), limit);
+  const auto permille = 980 + static_cast<std::int64_t>(turn.choices.below(Choice::backoff_jitter, 40));
+  return std::min(delay / 1000 * permille, limit);
+}
+
 void BrokerLifecycle::on_registration_response(const BrokerRegistrationResponse& response, Turn& turn) {
   if (response.error != ErrorCode::NONE) {
     if (response.error == ErrorCode::DUPLICATE_BROKER_REGISTRATION) ++refusals_;
-    schedule(heartbeat_interval(), turn);  // a fixed wait since 4.0 (R3.11)
+    schedule(retry_delay(turn), turn);
     return;
   }
+  failures_ = 0;
   epoch_ = response.broker_epoch;
   turn.out.cancel(kRegistrationTimer);
   schedule(Duration::zero(), turn);
@@ -143,10 +155,11 @@ void BrokerLifecycle::on_registration_response(const BrokerRegistrationResponse&
 void BrokerLifecycle::on_heartbeat_response(const BrokerHeartbeatResponse& response, Turn& turn) {
   if (response.error != ErrorCode::NONE) {
     send_at_once_ = false;
-    schedule(heartbeat_interval(), turn);
+    schedule(retry_delay(turn), turn);
     return;
   }
   INVARIANT(state_ != State::stopped, "a stopped broker hears no answer");
+  failures_ = 0;
   Duration next = heartbeat_interval();
   switch (state_) {
     case State::starting:

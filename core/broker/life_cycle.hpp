@@ -64,12 +64,13 @@ class BrokerLifecycle {
 
   friend bool operator==(const BrokerLifecycle&, const BrokerLifecycle&) = default;
   FIELDS(id_, config_, controller_, incarnation_, rack_, previous_epoch_, channel_, state_, epoch_, metadata_offset_,
-         ready_to_unfence_, send_at_once_, got_shutdown_response_, refusals_, offline_replicas_)
+         ready_to_unfence_, send_at_once_, got_shutdown_response_, refusals_, failures_, offline_replicas_)
 
  private:
   void act(ControllerChannel::Signal signal, Turn& turn);
   void transmit(Turn& turn);
   void schedule(Duration in, Turn& turn);
+  Duration retry_delay(Turn& turn);
   void on_registration_response(const BrokerRegistrationResponse& response, Turn& turn);
   void on_heartbeat_response(const BrokerHeartbeatResponse& response, Turn& turn);
   void enter(State state, Turn& turn);
@@ -89,6 +90,7 @@ class BrokerLifecycle {
   bool send_at_once_ = false;           // something to say came up while a request was in flight
   bool got_shutdown_response_ = false;  // the first answer to wantShutDown is here
   std::int32_t refusals_ = 0;
+  std::int32_t failures_ = 0;  // consecutive failed requests; counted only before 4.0.1
   std::vector<TopicPartition> offline_replicas_;
 };
 

@@ -31,7 +31,7 @@ bool eligible(const MetadataImage& image, const AlterPartitionRequest::Member& m
 }  // namespace
 
 ErrorCode validate_alter_partition(const MetadataImage& image, BrokerId sender,
-                                   const AlterPartitionRequest::Partition& proposal) {
+                                   const AlterPartitionRequest::Partition& proposal, const ElectionRules& rules) {
   const TopicId topic = proposal.partition.topic;
   if (!image.topics.contains(topic) || image.incarnations.of(topic) != proposal.incarnation)
     return ErrorCode::UNKNOWN_TOPIC_ID;
@@ -49,7 +49,7 @@ ErrorCode validate_alter_partition(const MetadataImage& image, BrokerId sender,
   if (proposal.recovering && isr.size() > 1) return ErrorCode::INVALID_REQUEST;
   if (proposal.recovering && !current->recovering) return ErrorCode::INVALID_REQUEST;
   for (const auto& member : proposal.new_isr)
-    if (!eligible(image, member)) return ErrorCode::INELIGIBLE_REPLICA;
+    if (rules.isr_needs_active_broker && !eligible(image, member)) return ErrorCode::INELIGIBLE_REPLICA;
   return ErrorCode::NONE;
 }
 
@@ -64,10 +64,11 @@ AlterPartitionResponse alter_partition(const MetadataImage& image, const AlterPa
   for (const auto& proposal : request.partitions) {
     AlterPartitionResponse::Partition answer;
     answer.partition = proposal.partition;
-    answer.error = validate_alter_partition(image, request.broker_id, proposal);
+    answer.error = validate_alter_partition(image, request.broker_id, proposal, rules);
     if (answer.error == ErrorCode::NONE) {
       const PartitionRegistration& current = *image.partition(proposal.partition);
-      const bool unclean_allowed = image.topics.at(proposal.partition.topic).unclean_leader_election_enable;
+      const bool unclean_allowed =
+          rules.obeys_unclean_setting && image.topics.at(proposal.partition.topic).unclean_leader_election_enable;
       PartitionTargets targets = PartitionTargets::unchanged(current);
       targets.isr = brokers_of(proposal.new_isr);
       targets.recovering = proposal.recovering;

@@ -10,7 +10,7 @@ namespace kafkasim::core {
 
 /// NONE, or the first rule of R2.23 (sender's broker epoch apart) that the proposal breaks.
 ErrorCode validate_alter_partition(const MetadataImage& image, BrokerId sender,
-                                   const AlterPartitionRequest::Partition& proposal);
+                                   const AlterPartitionRequest::Partition& proposal, const ElectionRules& rules = {});
 
 /// The answer; records go into `write`. STALE_BROKER_EPOCH refuses the whole request. Partitions with an error carry
 /// nothing else; the others carry their new state.

@@ -24,6 +24,12 @@ std::optional<SessionKey> SessionTracker::take_expired(Instant now, Choices& cho
   return ended[pick];
 }
 
+Instant SessionTracker::next_expiry(Instant now) const {
+  Instant oldest = now;
+  for (const auto& [who, contact] : contacts_) oldest = std::min(oldest, contact);
+  return std::max(now, later(later(oldest, timeout_), 1ns));
+}
+
 BrokerHeartbeatState& BrokerRegistry::state(BrokerId broker) {
   const auto found = brokers_.find(broker);
   INVARIANT(found != brokers_.end(), "only registered brokers have a heartbeat state");

@@ -34,6 +34,8 @@ class SessionTracker {
   bool valid(SessionKey who, Instant now) const;
   /// Forgets one session that has ended, if any. Which one, when several have, is open.
   std::optional<SessionKey> take_expired(Instant now, Choices& choices);
+  /// The first instant from `now` on at which a session can have ended, including one that begins later.
+  Instant next_expiry(Instant now) const;
 
   FIELDS(timeout_, contacts_)
   friend bool operator==(const SessionTracker&, const SessionTracker&) = default;

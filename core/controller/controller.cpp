@@ -54,7 +54,7 @@ Controller::Controller(NodeId id, const BrokerConfig& config, CataloguePtr catal
     : id_{id},
       catalogue_{std::move(catalogue)},
       config_{config},
-      rules_{.elr_enabled = elr_enabled},
+      rules_{kraft_election_rules(config.rules, elr_enabled)},
       commit_delay_{commit_delay},
       log_{std::move(disk)},
       sessions_{config.broker_session_timeout} {
@@ -96,7 +96,9 @@ void Controller::on_start(Turn& turn) {
     return turn.now + Duration{static_cast<std::int64_t>(drawn)};
   };
   turn.out.timer(kStaleBrokerCheck, first_run(session_check_period(config_)));
-  if (config_.auto_leader_rebalance_enable)
+  if (!config_.rules.periodic_leader_balance)
+    restart_leader_balance(turn);
+  else if (config_.auto_leader_rebalance_enable)
     turn.out.timer(kLeaderBalance, first_run(config_.leader_imbalance_check_interval));
   turn.out.timer(kUncleanSweep, first_run(config_.unclean_leader_election_interval));
 }
@@ -130,6 +132,8 @@ void Controller::append(Write&& write, Turn& turn, Decided decided) {
       registry_.registered(registered->broker, registered->registration.fenced, log_.end());
     else if (const auto* changed = std::get_if<BrokerRegistrationChangeRecord>(&next.record))
       registry_.changed(changed->broker, changed->fenced);
+    if (const auto* partition = std::get_if<PartitionRecord>(&next.record))
+      schedule_leader_balance(partition->registration, turn);
     const bool by_partition = decides_by_partition(decided.decision);
     if (by_partition) decided.partition = std::get<PartitionRecord>(next.record).partition;
     log_.append(std::move(next.record), next.clean, by_partition ? decided : std::exchange(decided, {}));
@@ -249,6 +253,7 @@ void Controller::check_sessions(Turn& turn) {
             .broker = ended->broker,
             .limit = nanoseconds(config_.broker_session_timeout)});
   }
+  if (!config_.rules.periodic_session_check) return turn.out.timer(kStaleBrokerCheck, sessions_.next_expiry(turn.now));
   turn.out.timer(kStaleBrokerCheck, turn.now + (ended ? kImmediate : session_check_period(config_)));
 }
 
@@ -256,7 +261,21 @@ void Controller::balance_leaders(Turn& turn) {
   Write write;
   const bool more = add_preferred_elections(log_.latest(), rules_, kMaxElections, write);
   append(std::move(write), turn, {Decision::preferred_election});
+  if (!more && !config_.rules.periodic_leader_balance) return restart_leader_balance(turn);
   turn.out.timer(kLeaderBalance, turn.now + (more ? kImmediate : config_.leader_imbalance_check_interval));
+}
+
+/// R2.47, before 4.0: the first partition without its preferred leader starts the interval.
+void Controller::schedule_leader_balance(const PartitionRegistration& partition, Turn& turn) {
+  if (config_.rules.periodic_leader_balance || !config_.auto_leader_rebalance_enable || balance_scheduled_) return;
+  if (partition.leader == partition.replicas.front()) return;
+  balance_scheduled_ = true;
+  turn.out.timer(kLeaderBalance, later(turn.now, config_.leader_imbalance_check_interval));
+}
+
+void Controller::restart_leader_balance(Turn& turn) {
+  balance_scheduled_ = false;
+  for (const auto& [tp, partition] : log_.latest().partitions) schedule_leader_balance(partition, turn);
 }
 
 void Controller::sweep_unclean(Turn& turn) {

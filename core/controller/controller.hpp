@@ -93,8 +93,8 @@ class Controller {
   /// The same, with the state of the log.
   VoterStatus status() const;
 
-  FIELDS(id_, config_, rules_, commit_delay_, active_, formed_, log_, linger_end_, sessions_, registry_, replies_,
-         fetches_, voter_, reported_end_)
+  FIELDS(id_, config_, rules_, commit_delay_, active_, formed_, balance_scheduled_, log_, linger_end_, sessions_,
+         registry_, replies_, fetches_, voter_, reported_end_)
   NOT_STATE(catalogue_)
   friend bool operator==(const Controller& a, const Controller& b) { return a.equals(b); }
 
@@ -154,6 +154,8 @@ class Controller {
   void arm_fetch_timer(Turn& turn) const;
   void check_sessions(Turn& turn);
   void balance_leaders(Turn& turn);
+  void schedule_leader_balance(const PartitionRegistration& partition, Turn& turn);
+  void restart_leader_balance(Turn& turn);
   void sweep_unclean(Turn& turn);
 
   NodeId id_;
@@ -164,6 +166,7 @@ class Controller {
 
   bool active_ = false;
   bool formed_ = false;
+  bool balance_scheduled_ = false;  // only before 4.0
   MetadataLog log_;
   Instant linger_end_ = kNever;  // when brokers learn of the open batch; never: there is none
   SessionTracker sessions_;

@@ -55,7 +55,8 @@ void Controller::on_registration(RequestToken from, const BrokerRegistrationRequ
   const MetadataImage& image = log_.latest();
   const BrokerRegistration* existing = image.broker(request.broker_id);
   const bool same_incarnation = existing != nullptr && existing->incarnation == request.incarnation_id;
-  if (existing != nullptr && !same_incarnation && sessions_.valid({request.broker_id, existing->epoch}, turn.now)) {
+  const bool may_have_session = existing != nullptr && (config_.rules.fenced_broker_keeps_session || !existing->fenced);
+  if (may_have_session && !same_incarnation && sessions_.valid({request.broker_id, existing->epoch}, turn.now)) {
     turn.out.note(BrokerRegistered{request.broker_id, ErrorCode::DUPLICATE_BROKER_REGISTRATION});
     turn.out.reply(from, BrokerRegistrationResponse{ErrorCode::DUPLICATE_BROKER_REGISTRATION, {}});
     return;

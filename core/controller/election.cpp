@@ -54,10 +54,12 @@ class ChangeBuilder {
     std::copy_if(targets_.replicas.begin(), targets_.replicas.end(), std::back_inserter(replicas), stays);
     std::copy_if(targets_.isr.begin(), targets_.isr.end(), std::back_inserter(isr), stays);
     if (replicas.empty() || isr.empty()) return;
-    // Those that come have to be in sync; where fewer come than go, all that stay have to.
     const auto in_isr = [&](BrokerId broker) { return contains(isr, broker); };
-    if (!std::all_of(moving.adding.begin(), moving.adding.end(), in_isr)) return;
-    if (moving.adding.size() < moving.removing.size() && !std::all_of(replicas.begin(), replicas.end(), in_isr)) return;
+    const ReassignmentEnd end = question_.rules.reassignment_end;
+    const bool shrinks = moving.adding.size() < moving.removing.size();
+    const bool needs_all = end == ReassignmentEnd::all || (end == ReassignmentEnd::added_unless_shrinks && shrinks);
+    if (end != ReassignmentEnd::all && !std::all_of(moving.adding.begin(), moving.adding.end(), in_isr)) return;
+    if (needs_all && !std::all_of(replicas.begin(), replicas.end(), in_isr)) return;
     targets_.replicas = std::move(replicas);
     targets_.isr = std::move(isr);
     targets_.reassignment = {};
@@ -87,7 +89,8 @@ class ChangeBuilder {
   /// R3.21 step 3. Up to 4.0 a dead one was elected too; it must be acceptable since 4.1.
   bool can_elect_last_known_leader() const {
     if (!question_.rules.elr_enabled || !targets_.isr.empty() || !elr_.empty()) return false;
-    return current_.last_known_elr.size() == 1 && acceptable(current_.last_known_elr.front());
+    if (current_.last_known_elr.size() != 1) return false;
+    return question_.rules.elects_fenced_last_leader || acceptable(current_.last_known_elr.front());
   }
 
   Elected choose() const {
@@ -134,6 +137,10 @@ class ChangeBuilder {
 
   /// R3.25: set when the partition becomes leaderless, kept while it is, cleared when a leader is written.
   std::vector<BrokerId> last_known_elr() const {
+    if (question_.rules.elr_enabled && question_.rules.remembers_leader_of_empty_isr) {
+      if (isr_written() && targets_.isr.empty() && current_.leader.known()) return {current_.leader};
+      return leader_.known() ? std::vector<BrokerId>{} : current_.last_known_elr;
+    }
     if (!question_.rules.elr_enabled || !leader_written_) return current_.last_known_elr;
     if (leader_.known()) return {};
     if (current_.last_known_elr.empty() && current_.leader.known()) return {current_.leader};
@@ -174,6 +181,21 @@ std::optional<PartitionDecision> decide_partition(const PartitionRegistration& c
   INVARIANT(!targets.replicas.empty(), "a partition has replicas");
   INVARIANT(std::is_sorted(question.acceptable.begin(), question.acceptable.end()), "acceptable brokers are sorted");
   return ChangeBuilder{current, std::move(targets), question}.make();
+}
+
+ElectionRules kraft_election_rules(const Rules& rules, bool elr_enabled) {
+  ReassignmentEnd end = ReassignmentEnd::added;
+  if (rules.reassignment_waits_for_all_replicas) end = ReassignmentEnd::all;
+  if (rules.reassignment_ignores_kept_replicas) end = ReassignmentEnd::added_unless_shrinks;
+  return {.elr_enabled = elr_enabled,
+          .bump_leader_epoch_on_isr_shrink = !rules.isr_shrink_keeps_leader_epoch,
+          .leader_recovery_supported = rules.leader_recovery_state,
+          .reassignment_end = end,
+          .obeys_unclean_setting = rules.kraft_unclean_election,
+          .isr_needs_active_broker = rules.isr_needs_active_broker,
+          .restart_leaves_isr = rules.fenced_broker_keeps_session,
+          .elects_fenced_last_leader = !rules.last_known_leader_must_be_active,
+          .remembers_leader_of_empty_isr = !rules.last_known_leader_must_be_active};
 }
 
 std::vector<BrokerId> without(const std::vector<BrokerId>& members, BrokerId leaver) {

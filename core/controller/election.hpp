@@ -8,6 +8,7 @@
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/rules.hpp"
 #include "core/protocol/metadata_records.hpp"
 
 namespace kafkasim::core {
@@ -18,15 +19,33 @@ enum class ElectionType : std::uint8_t {
   unclean,    // as `any`, and a replica outside ISR and ELR rather than nobody (R3.21 step 4)
 };
 
-/// What depends on the cluster's feature level. Defaults: 4.3.
+/// The replicas that must be in the ISR before a reassignment completes (R2.49).
+enum class ReassignmentEnd : std::uint8_t {
+  added,                 // before 3.8
+  all,                   // 3.8 to 4.2
+  added_unless_shrinks,  // all of them if the replication factor decreases
+};
+
+/// What depends on the release and on the cluster's feature level. Defaults: 4.3.
 struct ElectionRules {
   bool elr_enabled = true;                       // eligible.leader.replicas.version >= 1 (KIP-966, R3.25)
   bool bump_leader_epoch_on_isr_shrink = false;  // metadata.version < 3.6 (KAFKA-15021, R2.24)
   bool leader_recovery_supported = true;         // metadata.version >= 3.2 (KIP-704, R3.23)
+  ReassignmentEnd reassignment_end = ReassignmentEnd::added_unless_shrinks;
+  bool obeys_unclean_setting = true;           // unclean.leader.election.enable (R3.21)
+  bool isr_needs_active_broker = true;         // KIP-841 (R2.23)
+  bool restart_leaves_isr = true;              // a registration removes the previous incarnation from the ISR (R3.27)
+  bool elects_fenced_last_leader = false;      // 4.0 (R3.21)
+  bool remembers_leader_of_empty_isr = false;  // 4.0: also if that leader is elected again at once (R3.25)
 
   friend bool operator==(const ElectionRules&, const ElectionRules&) = default;
-  FIELDS(elr_enabled, bump_leader_epoch_on_isr_shrink, leader_recovery_supported)
+  FIELDS(elr_enabled, bump_leader_epoch_on_isr_shrink, leader_recovery_supported, reassignment_end,
+         obeys_unclean_setting, isr_needs_active_broker, restart_leaves_isr, elects_fenced_last_leader,
+         remembers_leader_of_empty_isr)
 };
+
+/// The rules of a KRaft controller of that release.
+ElectionRules kraft_election_rules(const Rules& rules, bool elr_enabled);
 
 /// A reassignment in progress (R2.49); both empty = none.
 struct Reassignment {

@@ -69,7 +69,7 @@ template <class Affected>
 void update_partitions(const MetadataImage& image, const Membership& change, const ElectionRules& rules,
                        Affected&& affected, Write& write) {
   const auto type = [&](TopicId topic) {
-    return unclean_allowed(image, topic) ? ElectionType::unclean : ElectionType::any;
+    return rules.obeys_unclean_setting && unclean_allowed(image, topic) ? ElectionType::unclean : ElectionType::any;
   };
   decide_all(image, change, rules, affected, type, image.partitions.size(), write);
 }
@@ -118,6 +118,7 @@ void add_controlled_shutdown(const MetadataImage& image, BrokerId broker, const 
 
 void add_previous_incarnation_end(const MetadataImage& image, BrokerId broker, bool clean_shutdown,
                                   const ElectionRules& rules, Write& write) {
+  if (!rules.restart_leaves_isr) return;
   if (clean_shutdown || !rules.elr_enabled) {
     update_partitions(image, {.removed = broker, .added = {}, .unclean_shutdown = {}}, rules, in_isr(broker), write);
     return;
@@ -141,6 +142,7 @@ bool add_preferred_elections(const MetadataImage& image, const ElectionRules& ru
 }
 
 bool add_unclean_elections(const MetadataImage& image, const ElectionRules& rules, std::size_t limit, Write& write) {
+  if (!rules.obeys_unclean_setting) return false;
   const auto leaderless = [&](TopicPartition tp, const PartitionRegistration& partition) {
     return !partition.leader.known() && unclean_allowed(image, tp.topic);
   };

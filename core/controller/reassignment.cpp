@@ -59,7 +59,8 @@ ErrorCode reassign_partition(const MetadataImage& image, TopicPartition tp, cons
   std::optional<PartitionTargets> targets;
   if (replicas == nullptr) {
     if (current->adding.empty() && current->removing.empty()) return ErrorCode::NO_REASSIGNMENT_IN_PROGRESS;
-    const bool unclean_allowed = image.topics.at(tp.topic).unclean_leader_election_enable;
+    const bool unclean_allowed =
+        rules.obeys_unclean_setting && image.topics.at(tp.topic).unclean_leader_election_enable;
     bool unclean = false;
     targets = reverted(*current, unclean);
     if (!targets || (unclean && !unclean_allowed)) return ErrorCode::INVALID_REPLICA_ASSIGNMENT;

@@ -104,6 +104,8 @@ class Log {
   AppendResult append_as_follower(const Batch& batch) { return append_as_follower(Batches{batch}); }
   /// A new leader's epoch begins at the log end, even if it never writes (R2.29).
   void assign_epoch_start(LeaderEpoch epoch) { epochs_.assign(epoch, log_end_); }
+  /// Replaces the epoch cache, for a release that maintains it by other rules.
+  void set_epochs(const EpochCache& epochs) { epochs_ = epochs; }
   /// Cuts everything at and above `to`: batches, epochs, producer state (R4.7), flushed end. False: `to` is not below
   /// the log end; then only an epoch that begins at the log end (elected here, never written) is dropped.
   bool truncate_to(Offset to);

@@ -207,9 +207,10 @@ struct LogTruncated {
   TopicPartition partition;
   Offset from;  // log end before
   Offset to;
-  LeaderEpoch last_epoch{};  // of the last batch before
+  LeaderEpoch last_epoch{};        // of the last batch before
+  bool to_high_watermark = false;  // its own; it did not compare its log with the leader's (R2.35)
   friend bool operator==(const LogTruncated&, const LogTruncated&) = default;
-  FIELDS(partition, from, to, last_epoch)
+  FIELDS(partition, from, to, last_epoch, to_high_watermark)
 };
 /// Old segments are gone (R1.14-R1.19): the log begins at `log_start` now. `batches`: client batches that were in them.
 struct SegmentsDeleted {

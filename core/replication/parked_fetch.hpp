@@ -19,6 +19,7 @@ struct ParkedFacts {
   bool throttled = false;            // a follower held back by the replication quota (R2.8)
   std::int64_t readable_bytes = 0;   // between fetch offset and bound
   std::int64_t partition_max_bytes = 0;  // what this partition may add to the answer, and to the minimum
+  bool owes_high_watermark = false;      // see Partition::owes_high_watermark()
 };
 
 enum class ParkedVerdict : std::uint8_t {

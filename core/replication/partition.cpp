@@ -56,7 +56,8 @@ void Partition::lead(const PartitionRegistration& registration, MetadataChange& 
   assign_followers();
   if (change.leader_epoch_grew) {
     epoch_start_ = log_.log_end();
-    log_.assign_epoch_start(leader_epoch_);
+    if (settings_.rules.epoch_start_on_election) log_.assign_epoch_start(leader_epoch_);
+    if (!settings_.rules.truncation_on_fetch) truncation_ = {InitialTruncation::State::none, self_, leader_epoch_};
     reset_followers(change.became_leader, view.now);
   }
   change.hw_moved = maybe_advance_hw(view);
@@ -70,6 +71,7 @@ void Partition::follow(MetadataChange& change) {
   followers_.clear();
   if (!change.leader_epoch_grew) return;
   failed_ = false;
+  if (!settings_.rules.truncation_on_fetch) return plan_truncation();
   // Kafka cuts a log without epochs to the high watermark (R2.4).
   INVARIANT(!log_.epochs().empty() || hw_ >= log_.log_end(), "every record has an epoch");
 }
@@ -97,6 +99,7 @@ void Partition::reset_followers(bool new_leader, Instant now) {
 }
 
 std::int32_t Partition::effective_min_isr() const {
+  if (!settings_.rules.min_isr_capped_by_replicas) return settings_.topic.min_insync_replicas;
   return std::min(settings_.topic.min_insync_replicas, static_cast<std::int32_t>(replicas_.size()));
 }
 
@@ -106,7 +109,6 @@ const std::vector<BrokerId>& Partition::maximal_isr() const {
 
 bool Partition::in_maximal_isr(BrokerId replica) const {
   if (contains(isr_, replica)) return true;
-  if (!settings_.rules.hw_counts_maximal_isr) return false;
   return pending_ && pending_->kind == PendingIsr::Kind::expand && contains(pending_->isr, replica);
 }
 
@@ -114,12 +116,14 @@ bool Partition::in_maximal_isr(BrokerId replica) const {
 bool Partition::maybe_advance_hw(const View& view) {
   INVARIANT(is_leader(), "only a leader computes the high watermark");
   if (settings_.rules.hw_needs_min_isr && under_min_isr()) return false;
+  // Before KIP-497 the leader holds the partition's lock while it writes the ISR to ZooKeeper.
+  if (pending_ && !settings_.rules.hw_counts_maximal_isr) return false;
   Offset next = log_.log_end();
   for (const auto& [replica, follower] : followers_) {
     if (follower.log_end >= next) continue;
     const auto could_join = [&, id = replica, &state = follower] {
       return state.caught_up(log_.log_end(), view.now, settings_.replica_lag_time_max) &&
-             isr_eligible(id, state, view.metadata);
+             (!settings_.rules.isr_shrink_keeps_leader_epoch || isr_eligible(id, state, view.metadata));
     };
     if (in_maximal_isr(replica) || could_join()) next = follower.log_end;
   }
@@ -134,6 +138,7 @@ bool Partition::maybe_advance_hw(const View& view) {
 ListOffsetsResponse::Partition Partition::list_offset(const ListOffsetsRequest::Partition& request, bool from_replica,
                                                       bool read_committed) const {
   const Offset end = read_committed ? last_stable_offset() : hw_;
+  const bool behind = hw_ < epoch_start_ && settings_.rules.latest_offset_never_decreases;
   ListOffsetsResponse::Partition answer;
   answer.partition = tp_;
   answer.error = check_access(request.current_leader_epoch, true);
@@ -146,13 +151,13 @@ ListOffsetsResponse::Partition Partition::list_offset(const ListOffsetsRequest::
     if (found.known() && found < (from_replica ? log_.log_end() : end)) {
       answer.offset = found;
       answer.leader_epoch = log_.epochs().epoch_at(found).value_or(LeaderEpoch{});
-    } else if (!from_replica && hw_ < epoch_start_) {
+    } else if (!from_replica && behind) {
       answer.error = ErrorCode::OFFSET_NOT_AVAILABLE;  // until the high watermark caught up (R2.30)
     }
   } else if (from_replica) {
     answer.offset = log_.log_end();
     answer.leader_epoch = leader_epoch_;
-  } else if (hw_ < epoch_start_) {
+  } else if (behind) {
     answer.error = ErrorCode::OFFSET_NOT_AVAILABLE;
   } else {
     answer.offset = end;
@@ -166,7 +171,12 @@ OffsetForLeaderEpochResponse::Partition Partition::offset_for_leader_epoch(
   OffsetForLeaderEpochResponse::Partition answer;
   answer.partition = tp_;
   answer.error = check_access(request.current_leader_epoch, leader_only);
-  if (answer.error == ErrorCode::NONE) answer.end = log_.end_offset_for(request.leader_epoch);
+  if (answer.error != ErrorCode::NONE) return answer;
+  const EpochCache::Entries& epochs = log_.epochs().entries();
+  const bool below_first = !epochs.empty() && request.leader_epoch < epochs.front().epoch;
+  if (below_first && !settings_.rules.epoch_start_on_election) return answer;
+  answer.end = log_.end_offset_for(request.leader_epoch);
+  if (!settings_.rules.truncation_in_rounds) answer.end.epoch = {};
   return answer;
 }
 

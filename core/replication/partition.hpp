@@ -2,6 +2,7 @@
 // It answers for its own state only; fetch loops, purgatories and requests are the broker's.
 #pragma once
 
+#include <algorithm>
 #include <boost/container/flat_map.hpp>
 #include <optional>
 #include <vector>
@@ -63,7 +64,7 @@ class Partition {
   const std::vector<BrokerId>& maximal_isr() const;
   const std::optional<PendingIsr>& pending() const { return pending_; }
   const boost::container::flat_map<BrokerId, FollowerState>& followers() const { return followers_; }
-  /// min(min.insync.replicas, assigned replicas) (R2.27).
+  /// min.insync.replicas. Since 3.7 it is at most the number of assigned replicas (R2.27).
   std::int32_t effective_min_isr() const;
   bool under_min_isr() const { return is_leader() && static_cast<std::int32_t>(isr_.size()) < effective_min_isr(); }
   const ReplicaSettings& settings() const { return settings_; }
@@ -101,6 +102,12 @@ class Partition {
                                  FetchResponse::Partition& answer);
   /// The follower has all there is and knows the high watermark and the log start: the answer would tell it nothing.
   bool nothing_to_tell(const FetchRequest::Partition& request, BrokerId replica) const;
+  /// In Kafka 2.4 and 2.5, a follower's fetch does not wait if the follower lacks the high watermark (R2.13).
+  bool owes_high_watermark(const FetchRequest::Partition& request) const {
+    const Rules& rules = settings_.rules;
+    return !rules.follower_fetch_waits_for_records && rules.high_watermark_ends_follower_fetch && is_leader() &&
+           std::min(hw_, request.fetch_offset) > request.high_watermark;
+  }
   /// fetch_by_follower() of a fetch that there is nothing to tell, by a broker whose epoch is right. False: there is
   /// something, and nothing was done. `effects` are fresh.
   bool idle_fetch(const FetchRequest::Partition& request, BrokerId replica, BrokerEpoch replica_epoch, const View& view,
@@ -157,8 +164,10 @@ class Partition {
 
   // --- follower --------------------------------------------------------------------------------------------------
 
-  /// Follows a known leader and is not marked failed.
-  bool can_fetch() const { return role_ == Role::follower && leader_.known() && !failed_; }
+  /// Follows a known leader, is not marked failed, and has completed its initial truncation.
+  bool can_fetch() const { return follows() && truncation_.state != InitialTruncation::State::pending; }
+  /// It has stopped fetching until the next leader epoch (R2.7).
+  bool failed() const { return failed_; }
   /// Its part of the next Fetch (R2.2). can_fetch() holds.
   FetchRequest::Partition next_fetch(std::int32_t max_bytes) const;
   /// The answer to a fetch made at `requested` (R2.5-R2.7, R2.31, R2.34).
@@ -166,18 +175,39 @@ class Partition {
   /// After out_of_range: the leader's offsets (two ListOffsets as replica, R2.36). `requested_epoch`: of the question.
   FollowerStep on_leader_offsets(Offset leader_log_start, Offset leader_log_end, LeaderEpoch requested_epoch);
 
+  // --- follower before Kafka 2.8 (R2.35) -------------------------------------------------------------------------
+
+  const InitialTruncation& initial_truncation() const { return truncation_; }
+  /// It must ask the leader for the end of its last epoch before it fetches.
+  bool must_truncate() const { return follows() && truncation_.state == InitialTruncation::State::pending; }
+  /// Call it after apply(). It completes a truncation that needs no request: before 0.11, or in a log without epochs.
+  FollowerStep truncate_without_leader();
+  /// Its part of the next OffsetForLeaderEpoch request. must_truncate() holds.
+  OffsetForLeaderEpochRequest::Partition next_epoch_request() const;
+  /// The outcome is `truncated` only if the log became shorter. must_truncate() tells whether another round follows.
+  FollowerStep on_epoch_response(const OffsetForLeaderEpochResponse::Partition& response,
+                                 const OffsetForLeaderEpochRequest::Partition& requested);
+
   friend bool operator==(const Partition&, const Partition&) = default;
   FIELDS(tp_, self_, log_, hw_, role_, leader_, leader_epoch_, partition_epoch_, epoch_start_, replicas_, isr_,
-         pending_, followers_, settings_, failed_)
+         pending_, followers_, settings_, failed_, truncation_)
 
  private:
   void lead(const PartitionRegistration& registration, MetadataChange& change, const View& view);
   void follow(MetadataChange& change);
+  void plan_truncation();
+  FollowerStep truncate_initially(Offset to, InitialTruncation::State next);
+  bool follows() const { return role_ == Role::follower && leader_.known() && !failed_; }
+  /// The leader epoch that its requests have: none before KIP-320.
+  LeaderEpoch request_epoch() const {
+    return settings_.rules.fetch_checks_leader_epoch ? leader_epoch_ : LeaderEpoch{};
+  }
   void assign_followers();
   void reset_followers(bool new_leader, Instant now);
   bool in_maximal_isr(BrokerId replica) const;
   ErrorCode check_epoch(LeaderEpoch requested) const {
-    if (!requested.known() || requested == leader_epoch_) return ErrorCode::NONE;
+    if (!requested.known() || requested == leader_epoch_ || !settings_.rules.fetch_checks_leader_epoch)
+      return ErrorCode::NONE;
     return requested < leader_epoch_ ? ErrorCode::FENCED_LEADER_EPOCH : ErrorCode::UNKNOWN_LEADER_EPOCH;
   }
   ErrorCode check_access(LeaderEpoch requested, bool leader_required) const {
@@ -197,6 +227,7 @@ class Partition {
   bool maybe_expand(BrokerId replica, const View& view);
   bool isr_eligible(BrokerId replica, const FollowerState& follower, const MetadataImage& metadata) const;
   void propose(PendingIsr::Kind kind, std::vector<BrokerId> isr);
+  bool in_sync(const FollowerState& follower, Instant now) const;
   bool maybe_advance_hw(const View& view);
   bool set_follower_hw(Offset leader_hw);
   void truncate(Offset to);
@@ -218,6 +249,7 @@ class Partition {
   boost::container::flat_map<BrokerId, FollowerState> followers_;
   ReplicaSettings settings_;
   bool failed_ = false;  // FENCED_LEADER_EPOCH in our own epoch: wait for metadata (R2.7)
+  InitialTruncation truncation_;
 };
 
 }  // namespace kafkasim::core

@@ -125,6 +125,7 @@ FetchEffects Partition::read_for_consumer(const FetchRequest::Partition& request
                                           bool at_least_one, FetchResponse::Partition& answer, bool leader_only,
                                           bool read_committed) const {
   FetchEffects effects;
+  leader_only = leader_only || !settings_.rules.followers_serve_consumers;
   if (const ErrorCode error = check_access(request.current_leader_epoch, leader_only); error != ErrorCode::NONE) {
     refuse(error, answer);
     return effects;
@@ -180,8 +181,10 @@ ParkedFacts Partition::parked_facts(const FetchRequest::Partition& request, Brok
                                     bool read_committed, Offset segment) const {
   ParkedFacts facts;
   const bool follower = replica.known();
+  leader_only = leader_only || !settings_.rules.followers_serve_consumers;
   facts.error = follower ? check_follower(request, replica) : check_access(request.current_leader_epoch, leader_only);
   if (facts.error != ErrorCode::NONE) return facts;
+  facts.owes_high_watermark = follower && owes_high_watermark(request);
   facts.fetch_offset = request.fetch_offset;
   facts.bound = follower ? log_.log_end() : read_committed ? last_stable_offset() : hw_;
   facts.same_segment = segment.known() && facts.fetch_offset < facts.bound

@@ -7,10 +7,29 @@
 #include "core/replication/partition.hpp"
 
 namespace kafkasim::core {
+namespace {
+
+// Before KAFKA-7415 the epoch cache ignores an epoch below its last one. Only a diverged follower fetches such a batch.
+bool keeps_newer_epochs(const Rules& rules, const Log& log, const Batch& first) {
+  return !rules.epoch_start_on_election && first.leader_epoch < log.latest_epoch();
+}
+
+AppendResult append_older_epoch(Log& log, std::span<const SharedBatch> batches) {
+  EpochCache epochs = log.epochs();
+  AppendResult appended = log.append_as_follower(batches);
+  if (appended.error != ErrorCode::NONE) return appended;
+  for (const SharedBatch& batch : batches)
+    if (batch->leader_epoch > epochs.latest()) epochs.assign(batch->leader_epoch, batch->base_offset);
+  log.set_epochs(epochs);
+  return appended;
+}
+
+}  // namespace
 
 FetchRequest::Partition Partition::next_fetch(std::int32_t max_bytes) const {
   INVARIANT(can_fetch(), "only a follower with a leader fetches");
-  return {tp_, log_.log_end(), leader_epoch_, log_.latest_epoch(), log_.log_start(), max_bytes, hw_};
+  const LeaderEpoch last_epoch = settings_.rules.truncation_on_fetch ? log_.latest_epoch() : LeaderEpoch{};
+  return {tp_, log_.log_end(), request_epoch(), last_epoch, log_.log_start(), max_bytes, hw_};
 }
 
 FollowerStep Partition::on_fetch_response(const FetchResponse::Partition& response,
@@ -18,7 +37,7 @@ FollowerStep Partition::on_fetch_response(const FetchResponse::Partition& respon
   FollowerStep step;
   step.log_end_before = step.log_end = log_.log_end();
   if (!can_fetch()) return step;
-  if (requested.current_leader_epoch != leader_epoch_ || requested.fetch_offset != log_.log_end()) return step;
+  if (requested.current_leader_epoch != request_epoch() || requested.fetch_offset != log_.log_end()) return step;
   switch (response.error) {
     case ErrorCode::NONE:
       break;
@@ -67,7 +86,9 @@ void Partition::append_fetched(const FetchResponse::Partition& response, LeaderE
          (taken[old]->leader_epoch <= requested_epoch || !settings_.rules.follower_drops_newer_epochs))
     ++old;
   if (taken = taken.first(old); !taken.empty()) {
-    const AppendResult appended = log_.append_as_follower(taken);
+    const AppendResult appended = keeps_newer_epochs(settings_.rules, log_, *taken.front())
+                                      ? append_older_epoch(log_, taken)
+                                      : log_.append_as_follower(taken);
     if (appended.error != ErrorCode::NONE) {  // larger than a segment may be: no more fetches in this leadership (R2.7)
       failed_ = true;
       step.outcome = FollowerStep::Outcome::failed;
@@ -107,7 +128,7 @@ void Partition::truncate(Offset to) {
 FollowerStep Partition::on_leader_offsets(Offset leader_log_start, Offset leader_log_end, LeaderEpoch requested_epoch) {
   FollowerStep step;
   step.log_end_before = step.log_end = log_.log_end();
-  if (!can_fetch() || requested_epoch != leader_epoch_) return step;
+  if (!can_fetch() || requested_epoch != request_epoch()) return step;
   step.outcome = FollowerStep::Outcome::truncated;
   if (leader_log_end < log_.log_end()) {
     step.last_epoch = log_.last_batch_epoch();

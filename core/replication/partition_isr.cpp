@@ -8,6 +8,7 @@
 namespace kafkasim::core {
 
 bool Partition::isr_eligible(BrokerId replica, const FollowerState& follower, const MetadataImage& metadata) const {
+  if (!settings_.rules.isr_needs_active_broker) return true;
   const BrokerRegistration* registered = metadata.broker(replica);
   // Fenced or leaving brokers may not join (KIP-841).
   if (registered == nullptr || registered->fenced || registered->in_controlled_shutdown) return false;
@@ -16,15 +17,20 @@ bool Partition::isr_eligible(BrokerId replica, const FollowerState& follower, co
   return !follower.broker_epoch->known() || *follower.broker_epoch == registered->epoch;
 }
 
+// R2.16. Before KAFKA-7152 only the time counts, even in an idle partition.
+bool Partition::in_sync(const FollowerState& follower, Instant now) const {
+  const Duration limit = settings_.replica_lag_time_max;
+  if (!settings_.rules.idle_follower_stays_in_sync) return now - follower.last_caught_up <= limit;
+  return follower.caught_up(log_.log_end(), now, limit);
+}
+
 bool Partition::check_isr(const View& view) {
   if (!is_leader() || pending_) return false;
   std::vector<BrokerId> kept;
   for (const BrokerId member : isr_) {
     const auto follower = followers_.find(member);
-    const bool in_sync =
-        member == self_ || (follower != followers_.end() &&
-                            follower->second.caught_up(log_.log_end(), view.now, settings_.replica_lag_time_max));
-    if (in_sync) kept.push_back(member);
+    if (member == self_ || (follower != followers_.end() && in_sync(follower->second, view.now)))
+      kept.push_back(member);
   }
   if (kept.size() == isr_.size()) return false;
   propose(PendingIsr::Kind::shrink, std::move(kept));
@@ -75,6 +81,12 @@ void Partition::on_alter_refused() {
 AlterOutcome Partition::on_alter_response(const AlterPartitionResponse::Partition& response, const View& view) {
   AlterOutcome outcome;
   if (!pending_ || !pending_->submitted) return outcome;  // metadata was faster
+  // Before KIP-497 a failed conditional write to ZooKeeper leaves the ISR as it was.
+  if (response.error == ErrorCode::INVALID_UPDATE_VERSION && !settings_.rules.hw_counts_maximal_isr) {
+    pending_.reset();
+    outcome.hw_moved = maybe_advance_hw(view);
+    return outcome;
+  }
   switch (response.error) {
     case ErrorCode::NONE:
       break;

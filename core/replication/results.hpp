@@ -89,6 +89,21 @@ struct FollowerStep {
   std::int64_t appended_bytes = 0;
   Decision roll = Decision::none;  // if time decided a roll
   LeaderEpoch last_epoch{};        // truncated: of the last batch before
+  bool to_high_watermark = false;  // truncated: to its own high watermark (R2.35)
+};
+
+/// The truncation with which a follower starts to follow a leader, before Kafka 2.8 (R2.35).
+struct InitialTruncation {
+  enum class State : std::uint8_t {
+    none,     // there was none since the replica was loaded or led
+    pending,  // the follower does not fetch yet
+    to_high_watermark,
+    to_epoch_end,
+  } state = State::none;
+  BrokerId leader;           // the last leader that the replica followed, or itself
+  LeaderEpoch leader_epoch;  // the last epoch of that leader that the replica knows
+  friend bool operator==(const InitialTruncation&, const InitialTruncation&) = default;
+  FIELDS(state, leader, leader_epoch)
 };
 
 /// Outcome of the controller's answer to an AlterPartition (R2.25).

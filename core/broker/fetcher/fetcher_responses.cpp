@@ -63,6 +63,16 @@ void FetcherThread::settle(TopicPartition tp, const FollowerStep& step, const Fe
   }
 }
 
+// The fetch follows in the same pass. A partition that needs another round waits for the next pass.
+void FetcherThread::on_epochs_response(const OffsetForLeaderEpochResponse& response, FetcherTurn& in) {
+  const std::vector<OffsetForLeaderEpochRequest::Partition> asked = std::exchange(asked_epochs_, {});
+  INVARIANT(response.partitions.size() == asked.size(), "a leader returns an epoch for each requested partition");
+  for (std::size_t i = 0; i < asked.size(); ++i)
+    if (const TopicPartition tp = asked[i].partition; has(tp))
+      settle(tp, in.replicas.follow_epoch_end(response.partitions[i], asked[i], in.turn), {}, in.turn);
+  fetch_or_sleep(in);
+}
+
 void FetcherThread::ask_offsets(FetcherTurn& in) {
   ListOffsetsRequest request;
   request.replica_id = self_;

@@ -31,6 +31,7 @@ NetworkClient FetcherThread::fresh_client() const {
 void FetcherThread::add(TopicPartition tp) {
   if (has(tp)) return;
   partitions_.push_back(tp);
+  may_truncate_ = !config_.rules.truncation_on_fetch;
   if (named_) ++*named_;
 }
 
@@ -52,7 +53,7 @@ void FetcherThread::stop(Turn& turn) {
 void FetcherThread::on_connected(ChannelId channel, FetcherTurn& in) {
   client_.on_connected(channel, in.turn);
   INVARIANT(state_ == State::connecting, "a fetcher connects in order to send");
-  send_fetch(in);
+  send(in);
 }
 
 void FetcherThread::on_disconnected(ChannelId channel, bool refused, FetcherTurn& in) {
@@ -64,6 +65,8 @@ void FetcherThread::on_response(ChannelId channel, Correlation correlation, Resp
   client_.on_response(channel, correlation, in.turn);
   if (auto* fetched = std::get_if<FetchResponse>(&response)) {
     on_fetch_response(std::move(*fetched), in);
+  } else if (const auto* epochs = std::get_if<OffsetForLeaderEpochResponse>(&response)) {
+    on_epochs_response(*epochs, in);
   } else {
     on_offsets_response(std::get<ListOffsetsResponse>(response), in);
   }
@@ -87,18 +90,47 @@ void FetcherThread::on_timer(FetcherTurn& in) {
 }
 
 void FetcherThread::run(FetcherTurn& in) {
+  if (may_truncate_ && build_epoch_request(in))
+    connect(in);
+  else
+    fetch_or_sleep(in);
+}
+
+void FetcherThread::fetch_or_sleep(FetcherTurn& in) {
   if (!build_fetch(in)) {
     state_ = State::asleep;
     wake_at_ = later(in.turn.now, std::max<Duration>(config_.replica_fetch_backoff, 1ms));  // 0 is allowed
     arm(in.turn);
     return;
   }
+  connect(in);
+}
+
+void FetcherThread::connect(FetcherTurn& in) {
   state_ = State::connecting;
   if (client_.ready(leader_, in.turn)) {
-    send_fetch(in);
+    send(in);
   } else {
     arm(in.turn);
   }
+}
+
+void FetcherThread::send(FetcherTurn& in) {
+  if (asked_epochs_.empty()) return send_fetch(in);
+  state_ = State::asking_epochs;
+  client_.send(leader_, OffsetForLeaderEpochRequest{asked_epochs_}, config_.replica_socket_timeout, 0, in.turn);
+  arm(in.turn);
+}
+
+bool FetcherThread::build_epoch_request(FetcherTurn& in) {
+  may_truncate_ = false;
+  for (const TopicPartition tp : partitions_) {
+    const Partition* partition = in.replicas.partition(tp);
+    if (partition == nullptr || !partition->must_truncate()) continue;
+    may_truncate_ = true;
+    if (ready(tp, in.turn)) asked_epochs_.push_back(partition->next_epoch_request());
+  }
+  return !asked_epochs_.empty();
 }
 
 // What is fetched is settled before the connection stands (the blocking sender connects inside the call).
@@ -132,7 +164,7 @@ bool FetcherThread::build_fetch(FetcherTurn& in) {
 void FetcherThread::send_fetch(FetcherTurn& in) {
   FetchRequest request;
   request.replica_id = self_;
-  request.replica_epoch = in.broker_epoch;
+  if (config_.rules.isr_checks_broker_epoch) request.replica_epoch = in.broker_epoch;
   request.max_wait = std::exchange(next_wait_, config_.replica_fetch_wait_max);
   request.min_bytes = config_.replica_fetch_min_bytes;
   request.max_bytes = config_.replica_fetch_response_max_bytes;
@@ -150,6 +182,7 @@ void FetcherThread::fail(FetcherTurn& in) {
   named_.reset();
   requested_.clear();
   out_of_range_.clear();
+  asked_epochs_.clear();
   if (state_ != State::asleep) {
     for (const TopicPartition tp : partitions_) {
       if (ready(tp, in.turn)) delay(tp, in.turn);

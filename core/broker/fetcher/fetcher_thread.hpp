@@ -24,9 +24,11 @@ struct FetcherTurn {
 ///  - asleep: no partition was ready; until replica.fetch.backoff.ms are over or a partition is added;
 ///  - connecting: a request is built and waits for its connection;
 ///  - waiting: a Fetch, or the ListOffsets that follows OFFSET_OUT_OF_RANGE, is in flight.
+/// Before Kafka 2.8 each pass of the loop begins with one OffsetForLeaderEpoch request for the partitions that must
+/// truncate (R2.35).
 class FetcherThread {
  public:
-  enum class State : std::uint8_t { asleep, connecting, fetching, asking_offsets };
+  enum class State : std::uint8_t { asleep, connecting, fetching, asking_offsets, asking_epochs };
 
   FetcherThread() = default;
   /// `first_wait`: max wait of the first fetch (replica.fetch.wait.max.ms, or less to be out of step).
@@ -53,10 +55,15 @@ class FetcherThread {
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
   FIELDS(self_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_, as_before_,
-         untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_)
+         untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_, may_truncate_, asked_epochs_)
 
  private:
   void run(FetcherTurn& in);
+  void fetch_or_sleep(FetcherTurn& in);
+  void connect(FetcherTurn& in);
+  void send(FetcherTurn& in);
+  bool build_epoch_request(FetcherTurn& in);
+  void on_epochs_response(const OffsetForLeaderEpochResponse& response, FetcherTurn& in);
   bool build_fetch(FetcherTurn& in);
   void send_fetch(FetcherTurn& in);
   void ask_offsets(FetcherTurn& in);
@@ -90,6 +97,8 @@ class FetcherThread {
   Duration next_wait_{};
   Instant wake_at_ = Instant::min();  // while asleep
   Instant armed_ = kNever;            // when the timer rings
+  bool may_truncate_ = false;         // some partition may have to truncate before it fetches
+  std::vector<OffsetForLeaderEpochRequest::Partition> asked_epochs_;  // of the request that is built or in flight
 };
 
 }  // namespace kafkasim::core

@@ -49,6 +49,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   FetchResponse response;
   Budget budget{fetch.max_bytes};
   SmallVector<TopicPartition, 8> moved;
+  std::optional<TopicPartition> owing;
   bool at_once = request.max_wait <= Duration::zero() || fetch.partitions.empty();
   const bool may_be_idle = by_follower && !stale_epoch(request.replica_id, request.replica_epoch, image());
   const View now = view(turn);
@@ -88,6 +89,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
       if (hinted(answer.error)) answer.current_leader = leader_hint(part.partition);
     }
     if (effects.hw_moved) moved.push_back(part.partition);
+    if (by_follower && partition != nullptr && partition->owes_high_watermark(part)) owing = part.partition;
     if (effects.isr_proposed) propose_isr(*partition, turn);
   }
   for (const TopicPartition tp : moved) on_high_watermark(partitions_.at(tp), turn);
@@ -100,6 +102,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
       for (const FetchRequest::Partition& part : fetch.partitions)
         fetch.segments.push_back(find(part.partition)->log().segment_base(part.fetch_offset));
     fetches_.park(std::move(fetch), turn);
+    if (owing) recheck_fetches(*owing, turn);
   }
 }
 
@@ -158,7 +161,7 @@ bool ReplicaManager::satisfied(const ParkedFetch& fetch, TopicPartition touched)
   std::int64_t bytes = 0;
   const auto completes = [&](const FetchRequest::Partition& part) {
     const ParkedFacts now = facts(fetch, part);
-    if (judge_parked(now) != ParkedVerdict::wait) return true;
+    if (judge_parked(now) != ParkedVerdict::wait || now.owes_high_watermark) return true;
     bytes += countable_bytes(now);
     return bytes >= fetch.min_bytes;
   };

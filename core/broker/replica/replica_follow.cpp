@@ -28,10 +28,20 @@ FollowerStep ReplicaManager::follow_leader_offsets(TopicPartition tp, Offset lea
   return step;
 }
 
+FollowerStep ReplicaManager::follow_epoch_end(const OffsetForLeaderEpochResponse::Partition& response,
+                                              const OffsetForLeaderEpochRequest::Partition& requested, Turn& turn) {
+  Partition* partition = find(requested.partition);
+  INVARIANT(partition != nullptr, "a fetcher truncates only hosted replicas");
+  ++unrest_;
+  const FollowerStep step = partition->on_epoch_response(response, requested);
+  settle_step(*partition, step, turn);
+  return step;
+}
+
 void ReplicaManager::settle_step(Partition& partition, const FollowerStep& step, Turn& turn) {
   const TopicPartition tp = partition.topic_partition();
   if (step.outcome == FollowerStep::Outcome::truncated) {
-    turn.out.note(LogTruncated{tp, step.log_end_before, step.log_end, step.last_epoch});
+    turn.out.note(LogTruncated{tp, step.log_end_before, step.log_end, step.last_epoch, step.to_high_watermark});
     cleaned_log_cut(partition);
     recheck_fetches(tp, turn);  // consumers may wait at a follower (KIP-392)
   }
@@ -39,7 +49,7 @@ void ReplicaManager::settle_step(Partition& partition, const FollowerStep& step,
   if (step.outcome == FollowerStep::Outcome::appended && step.log_end > step.log_end_before)
     turn.out.note(LogAppended{tp, step.log_end_before, step.log_end, {}});
   if (step.flushed_to.known()) flushed(tp, step.flushed_to, step.synced, turn);
-  if (step.hw_moved) on_high_watermark(partition, turn);
+  if (step.hw_moved && rules_.follower_wakes_consumers) on_high_watermark(partition, turn);
 }
 
 }  // namespace kafkasim::core

@@ -71,6 +71,7 @@ std::vector<ReplicaManager::Transition> ReplicaManager::apply(const std::vector<
           turn.out.note(BecameFollower{tp, partition.leader_epoch(), partition.leader()});
         }
       }
+      if (!rules_.truncation_on_fetch) settle_step(partition, partition.truncate_without_leader(), turn);
       if (change.hw_moved) on_high_watermark(partition, turn);
       if (change.leader_epoch_grew || !leading) recheck_all(tp, turn);
       transitions.push_back({tp, partition.role(), partition.leader(), change.leader_epoch_grew});
@@ -182,6 +183,7 @@ void ReplicaManager::on_alter_response(ChannelId channel, Correlation correlatio
 }
 
 void ReplicaManager::check_isr(Turn& turn) {
+  if (!rules_.idle_follower_stays_in_sync) disturb_all(turn);  // the check needs the fetch times of idle partitions
   for (auto& [tp, partition] : partitions_) {
     if (!partition.is_leader() || !partition.check_isr(view(turn))) continue;
     for (const BrokerId follower : partition.isr())

@@ -98,6 +98,9 @@ class ReplicaManager {
   /// The leader's offsets for a replica out of range (R2.36).
   FollowerStep follow_leader_offsets(TopicPartition tp, Offset leader_log_start, Offset leader_log_end,
                                      LeaderEpoch requested_epoch, Turn& turn);
+  /// One partition of an OffsetForLeaderEpoch response arrived at the follower (R2.35).
+  FollowerStep follow_epoch_end(const OffsetForLeaderEpochResponse::Partition& response,
+                                const OffsetForLeaderEpochRequest::Partition& requested, Turn& turn);
   /// Grows when something besides follow() may have changed what followers' fetches ask for.
   std::uint64_t unrest() const { return unrest_; }
   /// Partitions of the coordinators' topics whose high watermark or leadership moved since the last call.

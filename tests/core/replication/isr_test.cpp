@@ -124,15 +124,16 @@ TEST_CASE("an expand restricts at once (R2.21)", "[replication]") {
   bench.fetch(b2, 1);
   CHECK(bench.partition.high_watermark() == Offset{0});
 
-  Bench committed_only;  // the rule before KIP-497
-  committed_only.settings.rules.hw_counts_maximal_isr = false;
-  committed_only.elect(b1, 1, {b1, b2});
-  committed_only.fetch(b2, 0);
-  committed_only.fetch(b3, 0);
-  committed_only.now += 60s;
-  committed_only.produce(1);
-  committed_only.fetch(b2, 1);
-  CHECK(committed_only.partition.high_watermark() == Offset{1});
+  Bench blocking;  // before KIP-497, the high watermark waits for the write to ZooKeeper
+  blocking.settings.rules.hw_counts_maximal_isr = false;
+  blocking.elect(b1, 1, {b1, b2});
+  blocking.fetch(b2, 0);
+  blocking.fetch(b3, 0);
+  blocking.now += 60s;
+  blocking.produce(1);
+  blocking.fetch(b2, 1);
+  blocking.fetch(b3, 1);
+  CHECK(blocking.partition.high_watermark() == Offset{0});
 }
 
 TEST_CASE("what the controller's answer does (R2.25)", "[replication]") {
