@@ -125,6 +125,19 @@ RULE(reassignment_ignores_kept_replicas, controller, (4, 3, 0), "KAFKA-19975",
 
 // --- The KRaft quorum ------------------------------------------------------------------------------------------------
 
+// R3.6
+RULE(quorum_check, controller, (3, 7, 0), "KAFKA-15489",
+     "The leader of the quorum keeps its role when it is cut off from the other voters.",
+     "The leader resigns if no majority of the voters fetches from it for 1.5 fetch timeouts.")
+// R3.1
+RULE(quorum_leader_repeats_announcement, controller, (3, 9, 0), "KIP-853",
+     "The leader of the quorum sends BeginQuorumEpoch to a voter until that voter has answered once.",
+     "The leader repeats BeginQuorumEpoch to every voter that has stopped fetching.")
+// R3.2, R3.3
+RULE(quorum_pre_vote, controller, (4, 0, 0), "KIP-996",
+     "A voter without a leader raises the epoch at once. When an isolated voter returns, it forces an election.",
+     "A voter first asks for pre-votes, and raises the epoch only if a majority would vote for it.")
+
 // --- ZooKeeper mode --------------------------------------------------------------------------------------------------
 
 // R3.41

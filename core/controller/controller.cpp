@@ -1,9 +1,11 @@
 #include "core/controller/controller.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "core/raft/voter.hpp"
 
 namespace kafkasim::core {
 
@@ -66,6 +68,7 @@ void Controller::form(MetadataImage initial, std::int64_t next_producer_id, Inst
   const std::int64_t end = initial.end;
   log_ = MetadataLog{DurableMetadata{std::move(initial), next_producer_id, end, {}}};
   formed_ = true;
+  if (voter_) voter_->form(image());
   load_brokers();
   for (const auto& [broker, registration] : image().brokers)
     if (!registration.fenced) sessions_.contact({broker, registration.epoch}, now);
@@ -84,6 +87,15 @@ void Controller::load_brokers() {
 
 void Controller::on_start(Turn& turn) {
   INVARIANT(!active_, "a controller starts once");
+  if (voter_) voter_->on_start(turn);
+  if (!voter_ || voter_->leads())
+    activate(turn);
+  else
+    deactivate(turn);
+}
+
+/// R3.9: every unfenced broker gets a whole session, because the times of its last heartbeats are unknown.
+void Controller::activate(Turn& turn) {
   active_ = true;
   if (!formed_) {
     load_brokers();
@@ -105,12 +117,17 @@ void Controller::on_start(Turn& turn) {
 
 void Controller::on_connection_closed(std::uint32_t connection, Turn& turn) {
   std::erase_if(replies_, [connection](const PendingReply& reply) { return reply.to.connection == connection; });
+  if (voter_) return voter_->on_connection_closed(connection);
   std::erase_if(fetches_, [connection](const ParkedFetch& fetch) { return fetch.from.connection == connection; });
   arm_fetch_timer(turn);
 }
 
 void Controller::on_timer(TimerKey key, Turn& turn) {
-  if (!active_) return;  // the process is about to end
+  if (key == kVoterTimer) {
+    voter_->on_timer(turn);
+    return follow_voter(turn);
+  }
+  if (!active_) return;  // it is a standby, or the process is about to end
   if (key == kStaleBrokerCheck) return check_sessions(turn);
   if (key == kCommit) return finish_commit(turn);
   if (key == kLeaderBalance) return balance_leaders(turn);
@@ -120,13 +137,17 @@ void Controller::on_timer(TimerKey key, Turn& turn) {
 }
 
 void Controller::on_shutdown(Turn& turn) {
+  if (voter_) {
+    voter_->on_shutdown(turn);
+    return follow_voter(turn);
+  }
   active_ = false;
   turn.out.add(Terminate{});
 }
 
 void Controller::append(Write&& write, Turn& turn, Decided decided) {
   if (write.empty()) return;
-  if (linger_end_ == kNever) linger_end_ = batch_end(config_, commit_delay_, turn.now);
+  if (!voter_ && linger_end_ == kNever) linger_end_ = batch_end(config_, commit_delay_, turn.now);
   for (PendingRecord& next : write) {
     if (const auto* registered = std::get_if<RegisterBrokerRecord>(&next.record))
       registry_.registered(registered->broker, registered->registration.fenced, log_.end());
@@ -136,16 +157,26 @@ void Controller::append(Write&& write, Turn& turn, Decided decided) {
       schedule_leader_balance(partition->registration, turn);
     const bool by_partition = decides_by_partition(decided.decision);
     if (by_partition) decided.partition = std::get<PartitionRecord>(next.record).partition;
-    log_.append(std::move(next.record), next.clean, by_partition ? decided : std::exchange(decided, {}));
+    Decided reported = by_partition ? decided : std::exchange(decided, {});
+    if (voter_) voter_->append({0, next.record, next.clean == Clean::no, reported}, turn);
+    log_.append(std::move(next.record), next.clean, std::move(reported));
   }
-  begin_commit(turn);
+  if (!voter_) begin_commit(turn);
 }
 
 void Controller::reply_when_committed(RequestToken to, Response&& response, Turn& turn) {
-  if (linger_end_ == kNever)
+  if (voter_ ? log_.end() == image().end : linger_end_ == kNever)
     turn.out.reply(to, std::move(response));
   else
     replies_.push_back({log_.end(), to, std::move(response)});
+}
+
+void Controller::send_committed_replies(Turn& turn) {
+  const auto waits = [&](const PendingReply& reply) { return reply.end > image().end; };
+  const auto first_waiting = std::find_if(replies_.begin(), replies_.end(), waits);
+  for (auto reply = replies_.begin(); reply != first_waiting; ++reply)
+    turn.out.reply(reply->to, std::move(reply->response));
+  replies_.erase(replies_.begin(), first_waiting);
 }
 
 /// One timer serves both the write and the end of the batch. A write that is in progress is awaited first.
@@ -165,11 +196,7 @@ void Controller::finish_commit(Turn& turn) {
     });
   if (turn.now >= linger_end_) {
     linger_end_ = kNever;
-    const auto waits = [&](const PendingReply& reply) { return reply.end > image().end; };
-    const auto first_waiting = std::find_if(replies_.begin(), replies_.end(), waits);
-    for (auto reply = replies_.begin(); reply != first_waiting; ++reply)
-      turn.out.reply(reply->to, std::move(reply->response));
-    replies_.erase(replies_.begin(), first_waiting);
+    send_committed_replies(turn);
     for (const ParkedFetch& fetch : std::exchange(fetches_, {})) answer_fetch(fetch.from, fetch.offset, turn);
     arm_fetch_timer(turn);
     if (log_.end() > image().end) linger_end_ = batch_end(config_, commit_delay_, turn.now);
@@ -283,6 +310,14 @@ void Controller::sweep_unclean(Turn& turn) {
   const bool more = add_unclean_elections(log_.latest(), rules_, kMaxElections, write);
   append(std::move(write), turn, {Decision::unclean_election_enabled});
   turn.out.timer(kUncleanSweep, turn.now + (more ? kImmediate : config_.unclean_leader_election_interval));
+}
+
+bool Controller::equals(const Controller& other) const {
+  const auto state = [](const Controller& of) {
+    return std::tie(of.id_, of.config_, of.rules_, of.commit_delay_, of.active_, of.formed_, of.log_, of.linger_end_,
+                    of.sessions_, of.registry_, of.replies_, of.fetches_, of.voter_, of.reported_end_);
+  };
+  return state(*this) == state(other);
 }
 
 DEFINE_SPECIAL_MEMBERS(Controller)

@@ -47,7 +47,7 @@ class Controller {
 
   /// Makes this controller one of `voters`, which include it. Call it directly after either constructor. With one
   /// voter, it does nothing. form() makes the first voter the leader of kFirstQuorumEpoch; call it on each voter.
-  void join_quorum(std::vector<NodeId> voters);
+  void join_quorum(const std::vector<NodeId>& voters);
   /// In a quorum, the host calls this before each step, with the highest committed end that any controller has had.
   /// A new leader then does not repeat the notes of the records that its predecessor committed. It affects only notes.
   void set_reported_end(std::int64_t end) { reported_end_ = end; }
@@ -133,7 +133,7 @@ class Controller {
   // controller_quorum.cpp
   /// False if the request is for the active controller, and this controller is active.
   bool answered_as_voter(RequestToken from, const Request& request, Turn& turn);
-  /// Call it after each step of the voter. It replays the committed records, and takes or gives up the active role.
+  /// Called after each step of the voter. It replays the committed records, and takes or gives up the active role.
   void follow_voter(Turn& turn);
   void replay_committed(Turn& turn);
   void deactivate(Turn& turn);

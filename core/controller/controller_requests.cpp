@@ -15,6 +15,7 @@ Decision decision_to_enter(BrokerControlState state) {
 }  // namespace
 
 void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
+  if (voter_ && answered_as_voter(from, request, turn)) return;
   if (!active_) return turn.out.drop(from);  // the process is about to end
   if (const auto* registration = std::get_if<BrokerRegistrationRequest>(&request))
     on_registration(from, *registration, turn);

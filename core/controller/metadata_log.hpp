@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
@@ -64,6 +65,8 @@ class MetadataLog {
   void commit_replicated(const MetadataRecord& record);
   /// Forgets all uncommitted records.
   void discard_pending();
+  /// The voter holds this part of the disk while the process runs.
+  VoterDisk take_voter_disk() { return std::exchange(disk_.voter, {}); }
 
   /// Offset of the first record kept; who asks for earlier ones is sent a snapshot.
   std::int64_t start() const { return disk_.start; }

@@ -56,8 +56,9 @@ struct VoteResponse {
   ErrorCode error = ErrorCode::NONE;
   LeaderAndEpoch current_leader{};
   bool vote_granted = false;
+  bool voted_for_another = false;  // not in Kafka's response; it only lets the candidate report a split vote
   friend bool operator==(const VoteResponse&, const VoteResponse&) = default;
-  FIELDS(error, current_leader, vote_granted)
+  FIELDS(error, current_leader, vote_granted, voted_for_another)
 };
 
 /// A leader announces itself to a voter.

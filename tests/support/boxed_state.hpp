@@ -9,4 +9,5 @@
 #include "core/client/share/client.hpp"
 #include "core/controller/controller.hpp"
 #include "core/group/consumer_groups.hpp"
+#include "core/raft/voter.hpp"
 #include "sim/run/history/share_history.hpp"
