@@ -51,9 +51,11 @@ void Broker::set_share_group_config(GroupId group, const ShareGroupConfig& confi
   shares_->set_group_config(group, config);
 }
 
-void Broker::host_controller(Controller&& controller) { controller_.emplace(std::move(controller)); }
-
 void Broker::on_start(Turn& turn) {
+  if (controller_) {
+    controller_->on_start(turn);
+    follow_quorum(turn);
+  }
   replicas_.open_dirs();
   coordinators_.start(formed_, turn);
   life_cycle_.set_offline_replicas(replicas_.offline_replicas(), turn);
@@ -124,6 +126,7 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
 }
 
 void Broker::on_connection_closed(std::uint32_t connection, Turn& turn) {
+  if (controller_) controller_->on_connection_closed(connection, turn);
   if (terminated_) return;
   replicas_.on_connection_closed(connection, turn);
   forwarder_.on_connection_closed(connection);
@@ -133,6 +136,10 @@ void Broker::on_connection_closed(std::uint32_t connection, Turn& turn) {
 }
 
 void Broker::on_connected(ChannelId channel, Turn& turn) {
+  if (controller_ && Controller::owns(channel)) {
+    controller_->on_connected(channel, turn);
+    return follow_quorum(turn);
+  }
   if (terminated_) return;
   FetcherTurn in = with_fetchers(turn);
   if (is_fetcher_channel(channel)) fetchers_.on_connected(channel, in);
@@ -148,6 +155,10 @@ void Broker::on_connected(ChannelId channel, Turn& turn) {
 }
 
 void Broker::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
+  if (controller_ && Controller::owns(channel)) {
+    controller_->on_disconnected(channel, refused, turn);
+    return follow_quorum(turn);
+  }
   if (terminated_) return;
   FetcherTurn in = with_fetchers(turn);
   if (is_fetcher_channel(channel)) fetchers_.on_disconnected(channel, refused, in);
@@ -163,6 +174,10 @@ void Broker::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
 }
 
 void Broker::on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
+  if (controller_ && Controller::owns(channel)) {
+    controller_->on_response(channel, correlation, std::move(response), turn);
+    return follow_quorum(turn);
+  }
   if (terminated_) return;
   if (is_fetcher_channel(channel)) {
     FetcherTurn in = with_fetchers(turn);
@@ -172,8 +187,7 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
   } else if (life_cycle_.owns(channel)) {
     life_cycle_.on_response(channel, correlation, response, turn);
   } else if (observer_.owns(channel)) {
-    observer_.on_response(channel, correlation, turn);
-    on_metadata(std::get<MetadataFetchResponse>(std::move(response)), turn);
+    on_observer_response(channel, correlation, std::move(response), turn);
   } else if (producer_ids_.owns(channel)) {
     producer_ids_.on_response(channel, correlation, std::get<AllocateProducerIdsResponse>(response), turn);
   } else if (forwarder_.owns(channel)) {
@@ -191,6 +205,10 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
 }
 
 void Broker::on_timer(TimerKey key, Turn& turn) {
+  if (controller_ && Controller::owns(key)) {
+    controller_->on_timer(key, turn);
+    return follow_quorum(turn);
+  }
   if (terminated_) return;
   FetcherTurn in = with_fetchers(turn);
   if (key.kind == TimerKind::heartbeat) {
@@ -218,31 +236,6 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
     replicas_.on_timer(key, turn);
   }
   settle(turn);
-}
-
-std::array<ControllerChannel*, 4> Broker::request_channels() {
-  return {&life_cycle_.controller_channel(), &replicas_.alter_partition().controller_channel(),
-          &producer_ids_.controller_channel(), &forwarder_.controller_channel()};
-}
-
-void Broker::set_active_controller(NodeId active, Turn& turn) {
-  for (ControllerChannel* channel : request_channels()) channel->set_active_controller(active, turn);
-}
-
-// True: the node is not the active controller, and the channel sends the request again.
-bool Broker::redirect(ChannelId channel, Correlation correlation, const Response& response, Turn& turn) {
-  const auto not_controller = [](const auto& body) {
-    if constexpr (requires { body.error == ErrorCode::NOT_CONTROLLER; })
-      return body.error == ErrorCode::NOT_CONTROLLER;
-    else
-      return false;
-  };
-  for (ControllerChannel* owner : request_channels()) {
-    if (!owner->owns(channel) || !std::visit(not_controller, response)) continue;
-    owner->on_not_controller(channel, correlation, turn);
-    return true;
-  }
-  return false;
 }
 
 void Broker::on_controller_channel_timer(ControllerLink link, Turn& turn) {
@@ -314,6 +307,7 @@ void Broker::settle(Turn& turn) {
   terminated_ = true;
   fetchers_.stop(turn);
   replicas_.close_cleanly(life_cycle_.epoch(), turn);
+  if (controller_) return controller_->on_shutdown(turn);  // it stops after the broker, and ends the process
   turn.out.add(Terminate{});
 }
 

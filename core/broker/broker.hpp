@@ -54,11 +54,16 @@ class Broker {
   /// The settings of a share group. Call it before on_start(), and only if the catalogue has `__share_group_state`.
   void set_share_group_config(GroupId group, const ShareGroupConfig& config);
 
+  /// The cluster has these controllers, and the broker has to find the active one. The constructor gets the first
+  /// voter for a formed broker, and an unknown controller otherwise. Call it before on_start().
+  void join_quorum(std::vector<NodeId> voters);
   /// Makes this process a combined node, which also runs this KRaft controller. Call it before on_start().
   void host_controller(Controller&& controller);
 
   void on_start(Turn& turn);
   void on_request(RequestToken from, Request&& request, Turn& turn);
+  /// A request on the controller's listener of a combined node.
+  void on_controller_request(RequestToken from, Request&& request, Turn& turn);
   void on_connection_closed(std::uint32_t connection, Turn& turn);
   void on_connected(ChannelId channel, Turn& turn);
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);
@@ -76,6 +81,8 @@ class Broker {
 
   /// The controller of a combined node, or null. It has its own listener, which is open from the start of the process.
   const Controller* controller() const { return controller_.get(); }
+  /// In KRaft mode: the leader of the quorum as far as this broker knows. It can be out of date.
+  LeaderAndEpoch known_controller() const;
 
   // --- for the judge ---------------------------------------------------------------------------------------------
 
@@ -129,11 +136,16 @@ class Broker {
   void publish_first(Turn& turn);
   void publish(const std::vector<TopicPartition>& changed, bool long_ago, Turn& turn);
   MetadataResponse metadata(const MetadataRequest& request) const;
+  // quorum/broker_quorum.cpp
+  void on_observer_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn);
+  /// Call it after each step of the observer and of the controller in this process.
+  void follow_quorum(Turn& turn);
   /// Tells all channels to the controller which node is active now (unknown: none). A channel that has a controller
   /// keeps it until a request fails.
   void set_active_controller(NodeId active, Turn& turn);
   std::array<ControllerChannel*, 4> request_channels();
   bool redirect(ChannelId channel, Correlation correlation, const Response& response, Turn& turn);
+  // broker.cpp
   void on_controller_channel_timer(ControllerLink link, Turn& turn);
   bool takes(const IncrementalAlterConfigsRequest& request) const;
   void follow_settings(Turn& turn);

@@ -44,6 +44,10 @@ constexpr ChannelId channel_base(ControllerLink link) {
 constexpr ChannelId fetcher_channel_base(std::int32_t fetcher) {
   return kFetcherChannels + fetcher * NetworkClient::kChannelSpan;
 }
+constexpr bool is_controller_channel(ChannelId channel) {
+  return channel >= kControllerChannels &&
+         channel < channel_base(ControllerLink::forwarding) + NetworkClient::kChannelSpan;
+}
 constexpr bool is_fetcher_channel(ChannelId channel) { return channel >= kFetcherChannels; }
 constexpr std::int32_t fetcher_of(ChannelId channel) {
   return (channel - kFetcherChannels) / NetworkClient::kChannelSpan;

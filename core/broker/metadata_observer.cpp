@@ -1,6 +1,9 @@
 #include "core/broker/metadata_observer.hpp"
 
+#include <utility>
+
 #include "core/base/invariant.hpp"
+#include "core/broker/quorum/quorum_observer.hpp"
 
 namespace kafkasim::core {
 
@@ -16,7 +19,18 @@ constexpr ControllerChannelTimes kChannelTimes{50ms, 500ms, 2s, Duration::max()}
 MetadataObserver::MetadataObserver(BrokerId id, NodeId controller)
     : id_{id}, channel_{ControllerLink::metadata, controller, kChannelTimes} {}
 
+void MetadataObserver::join_quorum(std::vector<NodeId> voters, LeaderAndEpoch known, const BrokerConfig& config) {
+  quorum_.emplace(id_, std::move(voters), known, config);
+}
+
+LeaderAndEpoch MetadataObserver::leader() const {
+  return quorum_ ? quorum_->known() : LeaderAndEpoch{channel_.controller(), kFirstQuorumEpoch};
+}
+
+void MetadataObserver::learn(LeaderAndEpoch news, Turn& turn) { quorum_->learn(news, turn); }
+
 void MetadataObserver::start(std::int64_t end, Duration max_wait, Turn& turn) {
+  if (quorum_) return quorum_->fetch(end, max_wait, turn);
   end_ = end;
   max_wait_ = max_wait;
   act(channel_.begin(turn), turn);
@@ -24,17 +38,27 @@ void MetadataObserver::start(std::int64_t end, Duration max_wait, Turn& turn) {
 
 void MetadataObserver::fetch_from(std::int64_t end, Turn& turn) { start(end, kFetchMaxWait, turn); }
 
-void MetadataObserver::on_connected(ChannelId channel, Turn& turn) { act(channel_.on_connected(channel, turn), turn); }
+void MetadataObserver::on_connected(ChannelId channel, Turn& turn) {
+  if (quorum_) return quorum_->on_connected(channel, turn);
+  act(channel_.on_connected(channel, turn), turn);
+}
 
 void MetadataObserver::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
+  if (quorum_) return quorum_->on_disconnected(channel, refused, turn);
   act(channel_.on_disconnected(channel, refused, turn), turn);
 }
 
-void MetadataObserver::on_response(ChannelId channel, Correlation correlation, Turn& turn) {
+bool MetadataObserver::on_response(ChannelId channel, Correlation correlation, const MetadataFetchResponse& response,
+                                   Turn& turn) {
+  if (quorum_) return quorum_->on_response(channel, correlation, response, turn);
   channel_.on_response(channel, correlation, turn);
+  return true;
 }
 
-void MetadataObserver::on_channel_timer(Turn& turn) { act(channel_.on_timer(turn), turn); }
+void MetadataObserver::on_channel_timer(Turn& turn) {
+  if (quorum_) return quorum_->on_timer(turn);
+  act(channel_.on_timer(turn), turn);
+}
 
 void MetadataObserver::act(ControllerChannel::Signal signal, Turn& turn) {
   INVARIANT(signal != ControllerChannel::Signal::timed_out, "an observer asks for ever");
@@ -42,5 +66,7 @@ void MetadataObserver::act(ControllerChannel::Signal signal, Turn& turn) {
     channel_.send(MetadataFetchRequest{id_, end_, max_wait_}, turn);
   }
 }
+
+DEFINE_SPECIAL_MEMBERS(MetadataObserver)
 
 }  // namespace kafkasim::core

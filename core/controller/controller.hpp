@@ -52,6 +52,9 @@ class Controller {
   /// A new leader then does not repeat the notes of the records that its predecessor committed. It affects only notes.
   void set_reported_end(std::int64_t end) { reported_end_ = end; }
 
+  /// The time that the disk takes for one write from now on. It must be positive.
+  void set_commit_delay(Duration delay) { commit_delay_ = delay; }
+
   /// Set-up for time 0: `initial` is committed and known to every broker in it, and this controller has been active for
   /// long, so that on_start() draws the phases of its periodic tasks (Choice::timer_phase, below the period, for
   /// stale-broker check, preferred-leader round and unclean sweep, in this order). Unfenced brokers were heard of

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/boxed.hpp"
+#include "core/broker/quorum/quorum_observer.hpp"
 #include "core/broker/share/share_host.hpp"
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"

@@ -117,6 +117,7 @@ constexpr Template kSummaryTemplates[] = {
     // Work that was not finished when the run ended.
     {"summary.pending", "[{variant}: ]still pending at the end: {work;}[; and {more} more]"},
     {"summary.pending-under-load", "[{variant}: ]in progress at the end (settle: 0s): {work;}[; and {more} more]"},
+    {"summary.pending.no-controller", "the quorum has no active controller"},
     {"summary.pending.broker-down", "{broker} is down"},
     {"summary.pending.broker-fenced", "{broker} is fenced"},
     {"summary.pending.partition.no-leader", "{partition} has no leader"},

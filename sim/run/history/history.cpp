@@ -106,6 +106,14 @@ void History::process_frozen(HostIndex who, bool frozen, Instant now) {
     if (partition.leading.contains(who)) follow_service(partition, now);
 }
 
+void History::on(HostIndex who, const ControllerChanged& note, Instant now) {
+  controllers_.activated({note.controller, who, note.epoch, now});
+}
+
+void History::on(HostIndex who, const QuorumRoleChanged& note, Instant now) {
+  if (note.role != QuorumRole::leader) controllers_.deactivated(who, now);
+}
+
 void History::tell(StoryEvent event) {
   if (worth_telling(event)) story_.push_back(std::move(event));
 }

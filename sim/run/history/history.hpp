@@ -443,6 +443,9 @@ class History {
   void on(HostIndex who, const PartitionChanged& note, Instant now);
   void on(HostIndex broker, const LogDirFailed& note, Instant now);
   void on(HostIndex broker, const LogTruncated& note, Instant now);
+  // history.cpp
+  void on(HostIndex who, const ControllerChanged& note, Instant now);
+  void on(HostIndex who, const QuorumRoleChanged& note, Instant now);
   template <class Other>
   void on(HostIndex, const Other&, Instant) {
     static_assert(!std::is_same_v<Other, BatchClosed>, "its records are taken over");

@@ -7,6 +7,7 @@
 
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/voters.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 
 namespace kafkasim::sim {
@@ -30,12 +31,8 @@ std::map<TopicPartition, Offset> log_ends(const Host& host) {
 
 // The process object is gone; what was on its disk stays there.
 void keep_disk(World& world, Host& host) {
-  if (auto* broker = std::get_if<core::Broker>(&host.program)) {
-    host.log_dir = std::move(*broker).take_disk();
-  } else if (auto* controller = std::get_if<core::Controller>(&host.program)) {
-    world.last_metadata = controller->image();
-    host.metadata = std::move(*controller).take_disk();
-  }
+  keep_metadata_disk(world, host);
+  if (core::Broker* broker = host.broker()) host.log_dir = std::move(*broker).take_disk();
   host.program = std::monostate{};
 }
 
@@ -110,6 +107,7 @@ void start_process(World& world, Host& host) {
 
 void on_started(World& world, Host& host, std::uint32_t generation) {
   if (generation != host.generation || host.state != ProcessState::starting) return;
+  if (host.metadata_disk_failed) return crash(world, host);
   host.program = make_program(world, host, false);
   host.state = ProcessState::running;
   world.touched |= domain::hosts;

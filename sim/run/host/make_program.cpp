@@ -4,6 +4,7 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/voters.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -65,23 +66,20 @@ Program make_program(World& world, Host& host, bool formed) {
       else
         incarnation = world.next_incarnation++;
       const std::int64_t scanned = formed ? 0 : disk.bytes_to_recover(config.num_recovery_threads_per_data_dir);
-      core::Broker broker{host.node, config, world.plan->names, NodeId{101}, std::move(disk), incarnation,
+      std::vector<NodeId> voters = voter_ids(cluster);
+      const bool knows_controller = voters.size() == 1 || (formed && !voters.empty());
+      const NodeId controller = knows_controller ? voters.front() : NodeId{};
+      core::Broker broker{host.node, config, world.plan->names, controller, std::move(disk), incarnation,
                           host.rack, formed, config.rules};
+      if (voters.size() > 1) broker.join_quorum(std::move(voters));
+      if (host.voter) broker.host_controller(make_controller(world, host, config));
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
       for (const GroupSpec& group : world.scenario().consumers)
         if (group.share()) broker.set_share_group_config(View{world}.group(group.name), group.prototype.share_group);
       return broker;
     }
-    case Role::controller: {
-      // A single controller commits a batch with one fsync (R3.8). Even the fastest disk takes some time for it.
-      const Duration commit = std::max(Duration{1}, Duration{world.plan->fsync.quantile(1, 2)});
-      if (host.metadata) {
-        core::DurableMetadata disk = std::move(*host.metadata);
-        host.metadata.reset();
-        return core::Controller{host.node, config, world.plan->names, cluster.elr, commit, std::move(disk)};
-      }
-      return core::Controller{host.node, config, world.plan->names, cluster.elr, commit};
-    }
+    case Role::controller:
+      return make_controller(world, host, config);
     case Role::producer: {
       host.node = NodeId{world.next_client_node++};
       const ProducerSpec& spec = world.scenario().producers[View{world}.producer_driver(host.index)->spec];

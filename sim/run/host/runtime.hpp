@@ -35,6 +35,10 @@ constexpr Domains domains_of(Role role) {
 /// Performs what a process put into the outbox, in order, and leaves it empty.
 void perform(World& world, Host& host, Outbox& outbox);
 
+/// Around each step of a process that has a KRaft controller (voters.cpp). They track the committed metadata.
+void before_voter_step(World& world, Host& host);
+void after_voter_step(World& world, Host& host);
+
 /// Calls `step(program, turn)` on the process of `host`, then performs its effects. The process must exist.
 template <class Step>
 void call_process(World& world, Host& host, Step&& step) {
@@ -44,6 +48,7 @@ void call_process(World& world, Host& host, Step&& step) {
   Outbox& outbox = world.outbox.effects().empty() ? world.outbox : own.emplace();
   Turn turn{
       .now = world.now(), .wall = host.wall(world.now()), .choices = world.rng.choices(host.rng_stream), .out = outbox};
+  if (host.voter) before_voter_step(world, host);
   std::visit(
       [&](auto& program) {
         using Process = std::decay_t<decltype(program)>;
@@ -60,6 +65,7 @@ void call_process(World& world, Host& host, Step&& step) {
         }
       },
       host.program);
+  if (host.voter) after_voter_step(world, host);
   world.touched |= domains_of(host.role);
   if (!outbox.effects().empty()) perform(world, host, outbox);
 }

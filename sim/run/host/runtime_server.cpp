@@ -4,6 +4,7 @@
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/voters.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 
 namespace kafkasim::sim {
@@ -24,7 +25,8 @@ bool server_end_alive(const World& world, const Connection& on) {
 [[gnu::noinline]] void on_syn(World& world, ConnectionId id) {
   Connection& on = world.network.connection(id);
   Host& server = world.hosts[on.server];
-  const bool accepted = listens(world, server, on.client);
+  const bool accepted =
+      uses_controller_listener(server, on) ? server.state == ProcessState::running : listens(world, server, on.client);
   if (accepted) {
     on.server_open = true;
     on.server_generation = server.generation;
@@ -155,6 +157,11 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
   --host.queued;
   world.splits.served(envelope, world.now(), world.history);
   call_process(world, host, [&](auto& program, Turn& turn) {
+    if (host.voter && uses_controller_listener(host, on)) [[unlikely]] {
+      host.broker()->on_controller_request({envelope.connection, envelope.correlation},
+                                           std::get<Request>(std::move(envelope.body)), turn);
+      return envelopes.drop(handle);
+    }
     if constexpr (requires { program.on_request(RequestToken{}, std::get<Request>(std::move(envelope.body)), turn); })
       program.on_request({envelope.connection, envelope.correlation}, std::get<Request>(std::move(envelope.body)),
                          turn);

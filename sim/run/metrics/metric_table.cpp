@@ -141,8 +141,11 @@ struct Binder {
 
   bool set_process(const std::vector<std::string>& words) {
     if (set_broker(words)) return true;
-    if (words.size() == 2 && words[0] == "controller" && words[1] == "101") {
-      subject.process = words[0] + " " + words[1];
+    if (words.size() == 2 && words[0] == "controller") {
+      const auto id = read_integer(words[1]);
+      if (!id.ok() || !std::in_range<int>(id.value) || !scenario.cluster.is_voter(static_cast<int>(id.value)))
+        return false;
+      subject.process = (scenario.cluster.combined ? "broker " : "controller ") + std::to_string(id.value);
       return true;
     }
     if (words.size() != 1) return false;

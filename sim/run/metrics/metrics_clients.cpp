@@ -261,8 +261,8 @@ BrokerId leader_known_to(const Host& host, TopicPartition tp) {
   if (const core::Consumer* consumer = host.consumer()) return consumer->believed_leader(tp);
   if (const core::ShareConsumer* consumer = host.share_consumer()) return consumer->metadata().leader(tp).id;
   const PartitionRegistration* at = nullptr;
-  if (const core::Broker* broker = host.broker()) at = broker->image().partition(tp);
   if (const core::Controller* controller = host.controller()) at = controller->image().partition(tp);
+  if (const core::Broker* broker = host.broker()) at = broker->image().partition(tp);  // also on a combined node
   return at == nullptr ? BrokerId{} : at->leader;
 }
 

@@ -297,9 +297,12 @@ Value leads(const Asked& asked) {
   return Value::integer(count);
 }
 Value controller(const Asked& asked) {
-  for (const Host& host : asked.view.hosts())
-    if (host.controller() != nullptr && host.controller()->active()) return Value::integer(host.node.value());
-  return Value::none();
+  const BrokerId active = asked.view.active_controller();
+  return active.known() ? Value::integer(active.value()) : Value::none();
+}
+Value controller_epoch(const Asked& asked) {
+  const std::vector<ControllerTerm>& terms = asked.view.history().controllers().terms();
+  return terms.empty() ? Value::none() : Value::integer(terms.back().epoch);
 }
 
 Value held(const Asked& asked) {
@@ -443,9 +446,17 @@ constexpr Name kClusterNames[] = {
     {"held", "hold", Measure::counter, Dimension::count, domain::timeline,
      "The number of messages that the `hold` entry with this id has held back so far.", held},
     {"controller_changes", "", Measure::counter, Dimension::count, kTruth | domain::hosts,
-     "The number of times that the controller process has started again.", controller_changes},
+     "The number of times that a controller has become active after time 0. It includes the restart of a single "
+     "controller and the re-election of the same one.",
+     controller_changes},
     {"controller", "", Measure::state, Dimension::broker, kTruth | domain::hosts,
-     "The node id of the active controller. It is `none` while no controller is active.", controller},
+     "The node id of the active controller. It is `none` while no controller is active. A frozen or isolated "
+     "controller counts until it resigns or another one is active.",
+     controller},
+    {"controller_epoch", "", Measure::state, Dimension::count, kTruth | domain::hosts,
+     "The epoch of the controller that is active or was active last. It is 1 at the start, and always with a single "
+     "KRaft controller.",
+     controller_epoch},
 };
 
 }  // namespace

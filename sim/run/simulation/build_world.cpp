@@ -139,6 +139,7 @@ struct Builder {
     host.node = node;
     host.name = std::move(name);
     host.role = role;
+    host.voter = scenario.cluster.is_voter(node.value());
     host.index = static_cast<HostIndex>(world.hosts.size());
     host.rng_stream = world.rng.stream_id(host.name);
     host.rack = std::move(rack);
@@ -159,7 +160,8 @@ struct Builder {
     const ClusterSpec& cluster = scenario.cluster;
     for (int i = 1; i <= cluster.brokers; ++i)
       add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(scenario, i));
-    add_host(Role::controller, NodeId{101}, "controller 101", "");  // on a machine that no rack takes down
+    for (int id = kFirstControllerId; id < kFirstControllerId + cluster.dedicated_controllers(); ++id)
+      add_host(Role::controller, NodeId{id}, "controller " + std::to_string(id), "");  // it is in no rack
     for (const ProducerSpec& producer : scenario.producers)
       add_host(Role::producer, NodeId{}, producer.name, producer.rack);
     for (std::size_t g = 0; g < scenario.consumers.size(); ++g) group_hosts(g);
@@ -294,10 +296,12 @@ struct Builder {
       const Duration phase = drawn(host, Choice::timer_phase, config_of(host.node).broker_heartbeat_interval);
       first_heartbeat[host.node] = phase;
       host.broker()->set_heartbeat_phase(phase);
-      call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
     }
     for (Host& host : world.hosts)
-      if (host.role == Role::controller) form_controller(host, image, first_heartbeat);
+      if (host.voter) form_controller(host, image, first_heartbeat);
+    for (Host& host : world.hosts)
+      if (host.up() && (host.role == Role::broker || host.voter))
+        call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
     for (const auto& [tp, registration] : image.partitions)
       if (const core::Log* log = View{world}.log(tp, registration.leader))
         world.history.from_the_start(tp, registration.leader, log->log_end());
@@ -305,13 +309,14 @@ struct Builder {
 
   // A broker whose next heartbeat is due at T was last heard of one interval before.
   void form_controller(Host& host, const MetadataImage& image, const std::map<BrokerId, Duration>& first_heartbeat) {
-    host.program = make_program(world, host, true);
-    auto& controller = std::get<core::Controller>(host.program);
+    if (host.role == Role::controller) host.program = make_program(world, host, true);
+    core::Controller& controller = *host.controller();
     controller.form(image, std::int64_t{scenario.cluster.brokers} * kProducerIdBlock, kStart);
     for (const auto& [broker, phase] : first_heartbeat)
       controller.assume_contact(broker, kStart + phase - config_of(broker).broker_heartbeat_interval);
     host.state = ProcessState::running;
-    call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
+    if (host.node.value() == scenario.cluster.first_controller())
+      world.history.controller_activated({host.node, host.index, kFirstQuorumEpoch, kStart});
   }
 
   void clients() {

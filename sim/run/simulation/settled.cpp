@@ -26,10 +26,16 @@ struct Pending {
   bool enough() const { return first_only && !found.empty(); }
 
   void collect() {
-    for (const auto step : {&Pending::brokers, &Pending::partitions, &Pending::producers,
+    for (const auto step : {&Pending::controllers, &Pending::brokers, &Pending::partitions, &Pending::producers,
                             &Pending::requests_without_acks, &Pending::groups, &Pending::restarts})
       if (!enough()) (this->*step)();
     for (Message& work : queues::pending(world)) found.push_back(std::move(work));
+  }
+
+  // Without an active controller, the committed metadata may list dead brokers as leaders.
+  void controllers() {
+    if (world.scenario().cluster.controllers > 1 && !view.active_controller().known())
+      found.push_back({"summary.pending.no-controller", {}});
   }
 
   void brokers() {

@@ -1,4 +1,4 @@
-// Data that is gone from the disk of a broker that is down.
+// Data that is gone from the disk of a broker or controller that is down.
 #include <algorithm>
 
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -37,6 +37,20 @@ void wipe(World& world, Host& host) {
   host.log_dir = std::move(fresh);
 }
 
+bool wipes_voter(const Host& host, const verbs::LoseData& fault) {
+  return host.voter && fault.partitions.empty() && !fault.to;
+}
+
+// The voter forgets its epoch, its vote and its log. Only the metadata of time 0 remains, which every voter has.
+// False: that could lose committed metadata, and the disk is unchanged.
+bool wipe_metadata_log(const World& world, Host& host) {
+  if (!world.invariants.quorum().may_lose_log(world, host.node)) return false;
+  const SharedValue<MetadataImage> snapshot = host.metadata->voter.snapshot;
+  const std::int64_t next_producer_id = std::int64_t{world.scenario().cluster.brokers} * kProducerIdBlock;
+  host.metadata = core::DurableMetadata{*snapshot, next_producer_id, snapshot->end, {}, {.snapshot = snapshot}};
+  return true;
+}
+
 void lose(World& world, Host& host, const verbs::LoseData& fault) {
   const std::optional<BrokerEpoch> marker = host.log_dir->clean_shutdown;
   if (fault.partitions.empty() && !fault.to) {
@@ -57,7 +71,7 @@ bool verbs::LoseData::apply(World& world, std::size_t index) const {
   const EntryState& state = world.timeline.entries[index];
   for (const HostIndex index_of_host : state.hosts) {
     const Host& host = world.hosts[index_of_host];
-    if (host.role != Role::broker) {
+    if (host.role != Role::broker && !wipes_voter(host, *this)) {
       fail_entry(world, index, host.name + " is not a broker");
       return false;
     }
@@ -66,7 +80,17 @@ bool verbs::LoseData::apply(World& world, std::size_t index) const {
       return false;
     }
   }
-  for (const HostIndex host : state.hosts) lose(world, world.hosts[host], *this);
+  for (const HostIndex index_of_host : state.hosts) {
+    Host& host = world.hosts[index_of_host];
+    if (wipes_voter(host, *this) && !wipe_metadata_log(world, host)) {
+      fail_entry(world, index,
+                 "without the disk of " + host.name +
+                     ", no majority of the controllers has the committed metadata; the loss of committed metadata is "
+                     "not modelled");
+      return false;
+    }
+    if (host.role == Role::broker) lose(world, host, *this);
+  }
   world.touched |= domain::logs;
   return true;
 }

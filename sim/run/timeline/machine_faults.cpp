@@ -1,6 +1,9 @@
 // Applies the faults of disks and wall clocks. Each change recomputes their state from all faults that are in force.
 #include "sim/run/timeline/verb_actions.hpp"
 
+#include <algorithm>
+
+#include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/world/view.hpp"
@@ -10,6 +13,7 @@ namespace kafkasim::sim {
 namespace {
 
 void set_broken(Host& host, std::size_t dir, bool broken) {
+  if (host.voter && dir == 0) host.metadata_disk_failed = broken;
   if (core::Broker* broker = host.broker())
     broker->set_broken(static_cast<std::int32_t>(dir), broken);
   else if (host.log_dir)
@@ -19,7 +23,7 @@ void set_broken(Host& host, std::size_t dir, bool broken) {
 std::vector<std::size_t> affected_dirs(const World& world, const Host& host, const verbs::DiskFault& fault) {
   std::vector<std::size_t> dirs;
   if (fault.dir > 0) {
-    dirs.push_back(static_cast<std::size_t>(fault.dir) - 1);
+    if (fault.dir <= std::ssize(host.disks)) dirs.push_back(static_cast<std::size_t>(fault.dir) - 1);
   } else if (fault.dir_of) {
     const TopicPartition tp{View{world}.topic(fault.dir_of->topic), fault.dir_of->partition};
     const core::LogDir* disk = disk_of(host);
@@ -30,9 +34,16 @@ std::vector<std::size_t> affected_dirs(const World& world, const Host& host, con
   return dirs;
 }
 
+// The target `others` of a disk fault does not include dedicated controllers.
+bool affects_disk_of(const Entry& entry, const Host& host) {
+  const auto is_others = [](const Target& target) { return target.kind == TargetKind::others; };
+  return host.role == Role::broker ||
+         (host.voter && std::none_of(entry.targets.begin(), entry.targets.end(), is_others));
+}
+
 void apply_disk_faults(World& world) {
   for (Host& host : world.hosts)
-    for (std::size_t dir = 0; host.role == Role::broker && dir < host.disks.size(); ++dir) {
+    for (std::size_t dir = 0; (host.role == Role::broker || host.voter) && dir < host.disks.size(); ++dir) {
       host.disks[dir].slower = host.disks[dir].than = 1;
       host.disks[dir].extra_fsync = {};
       set_broken(host, dir, false);
@@ -44,7 +55,7 @@ void apply_disk_faults(World& world) {
     if (!state.active || fault == nullptr) continue;
     for (const FaultOn& target : state.in_force) {
       Host& host = world.hosts[target.host];
-      if (host.role != Role::broker) continue;
+      if (!affects_disk_of(entry, host)) continue;
       for (const std::size_t dir : affected_dirs(world, host, *fault)) {
         DiskQueue& disk = host.disks[dir];
         if (entry.get_if<verbs::DiskFailure>() != nullptr) set_broken(host, dir, true);
@@ -56,6 +67,9 @@ void apply_disk_faults(World& world) {
       }
     }
   }
+  // A real quorum writes a record every metadata.max.idle.interval.ms, and a failed write halts the process.
+  for (Host& host : world.hosts)
+    if (host.metadata_disk_failed && host.up()) crash(world, host);
 }
 
 void apply_clock_faults(World& world) {

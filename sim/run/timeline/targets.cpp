@@ -161,12 +161,13 @@ struct Resolver {
         add_node(BrokerId{target.number});
         return;
       case TargetKind::controller:
-        if (target.number > 0) {
+        if (target.number > 0)
           add_node(BrokerId{target.number});
-        } else {
-          for (const Host& host : world.hosts)
-            if (host.role == Role::controller) return add(host.index);
-        }
+        else if (const auto& terms = world.history.controllers().terms(); !terms.empty())
+          add(terms.back().host);
+        return;
+      case TargetKind::all_controllers:
+        for (const Host* host : View{world}.voters()) add(host->index);
         return;
       case TargetKind::zookeeper:
         for (int number = 1; number <= world.scenario().cluster.zookeeper; ++number)

@@ -2,4 +2,4 @@
 kafkasim_module(world HOT PCH world
   DEPENDS history disk expression broker client controller queue
   SOURCES queue_state.cpp compacted_logs.cpp costs.cpp group_view.cpp host.cpp invariants.cpp slow_records.cpp
-    traffic.cpp view.cpp world.cpp)
+    traffic.cpp view.cpp world.cpp quorum_invariants.cpp)

@@ -69,11 +69,13 @@ struct Host {
   SPECIAL_MEMBERS(Host);
 
   NodeId node;       // brokers and controllers; a client's changes with each process it starts
-  std::string name;  // "broker 1", "controller 101", "checkout", "billing/2"
+  std::string name;  // "broker 1", "controller 102", "checkout", "billing/2"
   Role role = Role::broker;
   HostIndex index = 0;
   StreamId rng_stream = 0;  // of the machine and its processes
   std::string rack;
+
+  bool voter = false;  // it runs a KRaft controller, alone or in the process of a broker
 
   bool powered = true;
   bool frozen = false;
@@ -100,6 +102,7 @@ struct Host {
   std::vector<std::pair<std::string, std::string>> differing;  // settings that a `start` or `restart` has changed
   std::optional<core::LogDir> log_dir;                         // of a broker that is down
   std::optional<core::DurableMetadata> metadata;               // of a controller that is down
+  bool metadata_disk_failed = false;                           // of a voter
   Disk disk;
   std::vector<DiskQueue> disks{DiskQueue{}};  // of each log directory
   PageCache page_cache;
@@ -122,9 +125,9 @@ struct Host {
 
   TimerSlot& timer(TimerKey key, std::uint16_t& slot);
 
-  FIELDS(node, name, role, index, rack, rng_stream, powered, frozen, state, stop_begun, stop_waits, start_waits,
-         generation, program, timers, stash, socket, channels, accepted, orphans, network_threads, io_threads, queued,
-         waiting, differing, log_dir, metadata, disk, disks, page_cache, clock)
+  FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, powered, frozen, state, stop_begun,
+         stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
+         network_threads, io_threads, queued, waiting, differing, log_dir, metadata, disk, disks, page_cache, clock)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

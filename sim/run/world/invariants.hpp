@@ -11,6 +11,7 @@
 #include "core/base/dense_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/net/topology.hpp"
+#include "sim/run/world/quorum_invariants.hpp"
 
 namespace kafkasim {
 namespace core {
@@ -46,7 +47,9 @@ class Invariants {
   template <class What>
   void note(const World& world, HostIndex who, const What& what) {
     on(world, who, what);
+    if constexpr (requires { quorum_.on(world, what); }) quorum_.on(world, what);
   }
+  const QuorumInvariants& quorum() const { return quorum_; }
   /// A replica's disk lost records that its process had written (power, a damaged or emptied directory).
   void data_lost(TopicPartition tp, HostIndex who);
   const std::map<TopicPartition, Excuse>& excused() const { return excused_; }
@@ -57,7 +60,7 @@ class Invariants {
   }
 
   friend bool operator==(const Invariants&, const Invariants&) = default;
-  FIELDS(leaders_, marks_, committed_, excused_, written_twice_)
+  FIELDS(quorum_, leaders_, marks_, committed_, excused_, written_twice_)
 
  private:
   void on(const World& world, HostIndex who, const BecameLeader& note);
@@ -95,6 +98,7 @@ class Invariants {
     friend bool operator==(const Mark&, const Mark&) = default;
     FIELDS(epoch, high_watermark)
   };
+  QuorumInvariants quorum_;
   std::map<std::pair<TopicPartition, LeaderEpoch>, HostIndex> leaders_;  // who led each epoch
   DenseMap<HostIndex, PartitionMap<Mark>> marks_;                        // a leader's high watermark in its epoch
   PartitionMap<Committed> committed_;                                    // the furthest any leader has got

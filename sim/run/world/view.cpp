@@ -24,8 +24,7 @@ const std::vector<Host>& View::hosts() const { return world_->hosts; }
 const Host& View::host(HostIndex index) const { return world_->hosts.at(index); }
 
 const MetadataImage& View::metadata() const {
-  for (const Host& host : world_->hosts)
-    if (const core::Controller* controller = host.controller()) return controller->image();
+  if (world_->metadata_holder) return world_->hosts[*world_->metadata_holder].controller()->image();
   return world_->last_metadata;
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -82,8 +83,9 @@ struct World {
   Invariants invariants;
   LatencySplits splits;
   MetricHistory metric_history;
-  MetadataImage last_metadata;                                 // the committed truth when no controller runs
-  std::map<PayloadId, BatchContents> contents;                 // for applications that look at each one, and keys
+  std::optional<HostIndex> metadata_holder;     // the running KRaft controller that has the committed truth
+  MetadataImage last_metadata;                  // the committed truth without such a controller
+  std::map<PayloadId, BatchContents> contents;  // for applications that look at each one, and keys
   std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
   SlowRecords slow_records;
   Phase phase = Phase::traffic;
@@ -99,8 +101,8 @@ struct World {
   Instant now() const { return scheduler.now(); }
 
   FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, shares, invariants, splits,
-         metric_history, last_metadata, contents, processed, slow_records, phase, touched, next_incarnation,
-         next_client_node)
+         metric_history, metadata_holder, last_metadata, contents, processed, slow_records, phase, touched,
+         next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer)
 };
 

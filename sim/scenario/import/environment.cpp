@@ -84,7 +84,8 @@ void read_environment(const Variables& variables, const Variables& known, bool i
     else if (!setting.empty() && is_modelled(Section::broker, setting))
       imported.omit(variable, "neither the image nor KAFKA_LISTENERS identifies this service as a broker");
   }
-  if (is_broker && is_controller) ++imported.controllers;
+  broker.combined = roles != variables.end() && roles->second.find("controller") != std::string::npos;
+  if (is_broker && is_controller) imported.controllers += count;
   if (is_broker && !is_controller) imported.brokers.push_back(std::move(broker));
   const bool client = std::any_of(spring.properties.begin(), spring.properties.end(),
                                   [](const auto& property) { return property.first.starts_with("spring.kafka."); });

@@ -93,6 +93,7 @@ bool read_kafka_properties(const Variables& properties, const std::string& path,
     const bool controller = roles != properties.end() && roles->second.find("broker") == std::string::npos;
     for (const auto& [name, value] : properties)
       take_property(Section::broker, name, value, controller ? imported.controller_config : server.config, imported);
+    server.combined = roles != properties.end() && roles->second.find("controller") != std::string::npos;
     if (controller)
       ++imported.controllers;
     else

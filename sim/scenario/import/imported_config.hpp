@@ -23,6 +23,7 @@ using ImportedSettings = std::map<std::string, std::string>;
 struct ImportedBroker {
   int count = 1;
   ImportedSettings config;
+  bool combined = false;  // it is also a controller
 };
 
 struct ImportedTopic {
@@ -74,6 +75,7 @@ class ImportedConfig {
   int controllers = 0;                 // nodes that are only controllers
   ImportedSettings controller_config;  // the settings of those nodes
   int pool_brokers = 0;                // brokers in Strimzi node pools; if not 0, it replaces the counts in `brokers`
+  int pool_combined = 0;               // those of them that are also controllers
   std::vector<ImportedTopic> topics;
   std::vector<ImportedClient> producers, consumers;
   std::vector<SpringDocument> spring;  // consumed by read_spring()

@@ -6,6 +6,7 @@
 
 #include "sim/scenario/import/imported_config.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/sections/context.hpp"
 
 namespace kafkasim::sim {
@@ -133,12 +134,33 @@ class ScenarioWriter {
     return std::min(std::max(described, needed), 100);
   }
 
+  // The combined nodes of a scenario are its first brokers, so this also moves them to the front.
+  void put_controllers(Node& cluster, int brokers) {
+    int combined = imported_.pool_combined;
+    for (const ImportedBroker& broker : imported_.brokers) combined += broker.combined ? broker.count : 0;
+    const int described = combined + imported_.controllers;
+    const bool all_combined = combined > 0 && imported_.controllers == 0;
+    const int most = static_cast<int>(find_option("cluster/controllers")->high);
+    const int count = std::min({described, most, all_combined ? brokers : most});
+    if (count < described)
+      remark("The files describe " + std::to_string(described) + " controllers. The scenario has " +
+             std::to_string(count) + ".");
+    if (combined > 0 && !all_combined)
+      remark("The files mix combined nodes and dedicated controllers. In the scenario, all controllers are dedicated.");
+    if (count > 1) put_field(cluster, "controllers", text_node(std::to_string(count)));
+    if (!all_combined) return;
+    put_field(cluster, "combined", text_node("true"));
+    std::stable_partition(imported_.brokers.begin(), imported_.brokers.end(),
+                          [](const ImportedBroker& broker) { return broker.combined; });
+  }
+
   // Settings that all brokers share go to cluster.config, and the others to brokers.config. Topic defaults such as
   // num.partitions can only be set for the whole cluster.
   Node cluster() {
     Node node = map_node(), per_broker = map_node();
     const int count = count_brokers();
     put_field(node, "brokers", text_node(std::to_string(count)));
+    put_controllers(node, count);
     ImportedSettings common;
     for (const char* name : kControllerSettings)
       if (const std::string value = value_in(imported_.controller_config, name); !value.empty()) common[name] = value;

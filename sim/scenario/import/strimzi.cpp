@@ -36,9 +36,14 @@ void read_strimzi_resource(const Node& document, ImportedConfig& imported) {
     imported.brokers.push_back(std::move(broker));
   } else if (kind == "KafkaNodePool") {
     const Node* roles = find_below(spec, {"roles"});
-    const bool broker = roles == nullptr || std::any_of(roles->items.begin(), roles->items.end(),
-                                                        [](const Node& role) { return role.text == "broker"; });
-    if (broker) imported.pool_brokers += parse_count(text_of(find_below(spec, {"replicas"})));
+    const auto has_role = [roles](std::string_view wanted) {
+      return roles != nullptr && std::any_of(roles->items.begin(), roles->items.end(),
+                                             [wanted](const Node& role) { return role.text == wanted; });
+    };
+    const int replicas = parse_count(text_of(find_below(spec, {"replicas"})));
+    const bool broker = roles == nullptr || has_role("broker");
+    if (broker) imported.pool_brokers += replicas;
+    if (has_role("controller")) (broker ? imported.pool_combined : imported.controllers) += replicas;
   } else if (kind == "KafkaTopic") {
     read_topic(document, spec, imported);
   } else {

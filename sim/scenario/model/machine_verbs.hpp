@@ -47,7 +47,7 @@ struct SlowDisk final : DiskFault {
       .undoable = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/slow_disk", ValueKind::targets, "",
-       "Slows down the disk of a broker. The broker sees no error. The entry needs `by`, `fsync` or both.",
+       "Slows down the disk of a broker or controller. It sees no error. The entry needs `by`, `fsync` or both.",
        "{ at: 10s, slow_disk: broker 2, by: 100x, for: 20s }"},
       {"timeline/*/slow_disk/by", ValueKind::free_form, "",
        "The factor by which appends, disk reads and flushes take longer, from `1x` to `10000x`.", "100x", "10x"},
@@ -74,7 +74,7 @@ struct FillDisk final : DiskFailure {
   static constexpr Option kKeys[] = {
       {"timeline/*/fill_disk", ValueKind::targets, "",
        "Fills the disk of a broker, so that every write fails. The log directory goes offline at the next write. If it "
-       "is the broker's first directory, the broker halts.",
+       "is the broker's first directory, the broker halts. A KRaft controller halts at once.",
        "{ at: 10s, fill_disk: broker 2, for: 20s }"},
       {"timeline/*/fill_disk/dir", ValueKind::free_form, "all", kDir, "2", "2 or orders-0"},
       {"timeline/*/fill_disk/for", ValueKind::draw, "", kForDisk, "20s"},
@@ -119,7 +119,8 @@ struct LoseData final : Action {
        "100", "", 0},
       {"timeline/*/lose_data/all", ValueKind::boolean, "false",
        "Replaces the disk with an empty one. The broker also loses its copy of the metadata log. It cannot be combined "
-       "with `partitions` or `to`.",
+       "with `partitions` or `to`. It also applies to a KRaft controller, if a majority of the controllers still has "
+       "the committed metadata afterwards. Otherwise the run fails.",
        "true"},
       {"timeline/*/lose_data/marker", ValueKind::words, "",
        "With `clean`, the broker keeps the clean shutdown marker of an earlier `shutdown`, so the controller cannot "

@@ -179,6 +179,7 @@ enum class TargetKind : std::uint8_t {
   clients,
   entry,      // name: id of an entry: the hosts that it was applied to
   zookeeper,  // number; 0 = all servers
+  all_controllers,
 };
 
 struct Target {
@@ -187,6 +188,8 @@ struct Target {
   std::string name;    // group, rack, client, entry id, or topic of a partition
   int partition = -1;  // -1: every partition of the topic `name`
   std::string text;    // as written, for the story
+
+  bool names_controllers() const { return kind == TargetKind::controller || kind == TargetKind::all_controllers; }
 };
 
 struct When {

@@ -24,7 +24,11 @@ constexpr Option kClusterRows[] = {
     {"cluster", K::section, "", "The brokers, the controller, and the network and disks that they use."},
     {"cluster/brokers", K::count, "3", "The number of brokers. Their ids are 1, 2, 3 and so on.", "5", "", 1, 100},
     {"cluster/controllers", K::count, "1",
-     "The number of KRaft controllers. Only one is supported. It has the id 101 and its own machine.", "1", "", 1, 1},
+     "The number of KRaft controllers. Each has its own machine, and their ids are 101, 102 and so on. The first is "
+     "the active controller at the start. A change of metadata needs a majority of them.", "3", "", 1, 9},
+    {"cluster/combined", K::boolean, "false",
+     "Runs the controllers in the processes of the first brokers (`process.roles=broker,controller`). The controllers "
+     "then have the ids 1, 2 and so on, and each fault of such a node affects both roles.", "true"},
     {"cluster/racks", K::free_form, "",
      "The rack of each broker (`broker.rack`). A list assigns its racks to brokers 1, 2, 3 and so on, and repeats if "
      "it is too short. A map lists the brokers of each rack and must include every broker.",

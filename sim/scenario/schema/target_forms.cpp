@@ -8,11 +8,18 @@ namespace {
 constexpr TargetForm kTargetForms[] = {
     {"broker N", TargetKind::broker, "The broker with this id.", "broker 2"},
     {"all brokers", TargetKind::all_brokers,
-     "Every broker, running or not. The controller is not included.", "all brokers"},
+     "Every broker, running or not. Dedicated controllers are not included.", "all brokers"},
     {"random broker", TargetKind::random_broker, "One running broker, selected by the random seed.", "random broker"},
-    {"controller", TargetKind::controller, "The controller. You can also write `controller 101`.", "controller"},
+    {"controller", TargetKind::controller,
+     "The active controller. While there is none, it is the one that was active last. On combined nodes and in "
+     "ZooKeeper mode it is a broker.", "controller"},
+    {"active controller", TargetKind::controller, "The same as `controller`.", "active controller"},
+    {"controller N", TargetKind::controller,
+     "The KRaft controller with this id, active or not. Dedicated controllers have the ids 101, 102 and so on. A "
+     "combined node has the id of its broker.", "controller 101"},
+    {"all controllers", TargetKind::all_controllers, "Every KRaft controller, running or not.", "all controllers"},
     {"rack NAME", TargetKind::rack,
-     "Every broker in this rack, and every client with this `rack`. The controller is in no rack.", "rack a"},
+     "Every broker in this rack, and every client with this `rack`. A dedicated controller is in no rack.", "rack a"},
     {"leader of PARTITION", TargetKind::leader_of,
      "The broker that leads the partition according to the controller. If the partition has no leader, the target is "
      "empty.", "leader of orders-0"},

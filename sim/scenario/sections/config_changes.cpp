@@ -42,7 +42,7 @@ class SettingChanges {
       } else if (target.kind == TargetKind::client) {
         change_clients(producers_, target.name, user);
         change_clients(members_, target.name, user);
-      } else if (target.kind != TargetKind::controller) {
+      } else if (!context_.dedicated_controllers || !target.names_controllers()) {
         change_brokers(target, user);
       }
     }

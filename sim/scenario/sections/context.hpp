@@ -63,9 +63,12 @@ struct Context {
   int partitions = 1;              // of topics that do not say how many (num.partitions)
   int replicas = 0;                // the same (default.replication.factor); 0: 3, or as many as there are brokers
   int brokers = 0;
-  int dirs = 1;              // log directories of a broker
-  bool in_pipeline = false;  // a pipeline is being read: its clients' settings stand side by side
-  InputUsage usage{};        // what counts against the limits so far
+  int first_controller = kFirstControllerId;  // see ClusterSpec
+  int controllers = 1;                        // 0 in ZooKeeper mode
+  bool dedicated_controllers = true;          // false: the active controller is a broker
+  int dirs = 1;                               // log directories of a broker
+  bool in_pipeline = false;                   // a pipeline is being read: its clients' settings stand side by side
+  InputUsage usage{};                         // what counts against the limits so far
 
   Release release = kNewestRelease;  // the key `kafka`, which is read before all sections
   Rules rules{};

@@ -145,6 +145,21 @@ void read_topic_numbers(Context& context, const UserSettings& user) {
   read("default.replication.factor", "topics/*/replication.factor", context.replicas);
 }
 
+/// Call it after the keys `brokers` and `zookeeper` are read.
+void read_controllers(Context& context, const SectionReader& section, ClusterSpec& cluster) {
+  section.read("controllers", cluster.controllers);
+  section.read("combined", cluster.combined);
+  if (cluster.combined && cluster.controllers > cluster.brokers) {
+    section.error("controllers",
+                  "with 'combined: true' each controller is also a broker, so 'controllers' can be at most " +
+                      std::to_string(cluster.brokers) + "; add brokers or remove 'combined'");
+    cluster.controllers = cluster.brokers;
+  }
+  context.first_controller = cluster.first_controller();
+  context.controllers = cluster.zookeeper > 0 ? 0 : cluster.controllers;
+  context.dedicated_controllers = cluster.dedicated_controllers() > 0;
+}
+
 void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
   if (node == nullptr) return;
   const SectionReader section(context, *node, "cluster/features", "cluster.features");
@@ -166,13 +181,7 @@ void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   const SectionReader section(context, *node, "cluster", "cluster");
   section.read("brokers", cluster.brokers);
   context.brokers = cluster.brokers;
-  if (const Node* count = section.field("controllers") == nullptr ? nullptr : section.text("controllers")) {
-    const auto value = read_integer(count->text);
-    if (value.ok() && value.value > 1)
-      context.error(count->place, not_modelled("more than one controller (a Raft quorum)"));
-    else
-      section.read("controllers", cluster.controllers);
-  }
+  read_controllers(context, section, cluster);
   read_racks(context, section, cluster.racks);
   const UserSettings user = read_config(context, section.map("config"), Section::broker, cluster.config);
   read_topic_numbers(context, user);

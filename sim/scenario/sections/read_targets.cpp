@@ -48,11 +48,25 @@ bool read_broker(Context& context, const std::string& number, const Place& place
   return false;
 }
 
+bool has_kraft_controllers(Context& context, const Place& place) {
+  if (context.controllers == 0)
+    context.error(place, "in ZooKeeper mode any broker can be the controller; write 'controller' or 'broker N'");
+  return context.controllers > 0;
+}
+
 bool read_controller(Context& context, const std::string& number, const Place& place, Target& target) {
-  target.kind = TargetKind::controller;
-  target.number = 101;
-  if (number == "101") return true;
-  context.error(place, "there is no controller " + in_quotes(number) + "; the only one is 101");
+  if (!has_kraft_controllers(context, place)) return false;
+  const auto id = read_integer(number);
+  const int first = context.first_controller;
+  const int last = first + context.controllers - 1;
+  target.kind = context.dedicated_controllers ? TargetKind::controller : TargetKind::broker;
+  if (id.ok() && id.value >= first && id.value <= last) {
+    target.number = static_cast<int>(id.value);
+    return true;
+  }
+  const std::string known =
+      first == last ? "the only one is " : "the controllers are " + std::to_string(first) + " to ";
+  context.error(place, "there is no controller " + in_quotes(number) + "; " + known + std::to_string(last));
   return false;
 }
 
@@ -202,7 +216,7 @@ bool read_target(Context& context, const Node& node, Target& target) {
   for (const TargetForm& row : target_forms()) {
     if (is_fixed(row) && joined == row.form) {
       target.kind = row.kind;
-      return true;
+      return row.kind != TargetKind::all_controllers || has_kraft_controllers(context, node.place);
     }
     if (const std::string_view prefix = role_prefix(row); !prefix.empty() && joined.starts_with(prefix)) {
       target.kind = row.kind;

@@ -10,13 +10,21 @@ namespace kafkasim::sim {
 
 namespace {
 
-/// Disks and logs are modelled for brokers.
+/// Disks and logs are modelled for brokers and controllers.
 void check_brokers(const ActionReader& in) {
   for (const Target& target : in.entry.targets)
-    if (target.kind == TargetKind::client || target.kind == TargetKind::clients ||
-        target.kind == TargetKind::controller)
-      in.context.error(in.head.value.place,
-                       in_quotes(in.head.key) + " applies only to brokers, not to " + in_quotes(target.text));
+    if (target.kind == TargetKind::client || target.kind == TargetKind::clients)
+      in.context.error(
+          in.head.value.place,
+          in_quotes(in.head.key) + " applies only to brokers and controllers, not to " + in_quotes(target.text));
+}
+
+/// A dedicated controller has one disk, which holds only the metadata log.
+void reject_for_controllers(const ActionReader& in, std::string_view key, const std::string& fix) {
+  if (!in.context.dedicated_controllers || !in.section.wrote(key)) return;
+  const auto& targets = in.entry.targets;
+  if (std::any_of(targets.begin(), targets.end(), [](const Target& target) { return target.names_controllers(); }))
+    in.section.error(key, "the disk of a controller holds only the metadata log; " + fix);
 }
 
 std::optional<AssignedPartition> read_one_partition(Context& context, const Node& node) {
@@ -83,6 +91,7 @@ void verbs::LoseData::read(ActionReader& in) {
   section.read("to", to);
   bool all = false;
   section.read("all", all);
+  for (const std::string_view key : {"partitions", "to"}) reject_for_controllers(in, key, "write 'all: true' instead");
   std::string marker;
   keep_marker = section.read("marker", marker);
   if (all && (section.wrote("partitions") || section.wrote("to")))
@@ -93,6 +102,7 @@ void verbs::LoseData::read(ActionReader& in) {
 
 void verbs::DiskFault::read(ActionReader& in) {
   check_brokers(in);
+  reject_for_controllers(in, "dir", "remove 'dir'");
   read_dir(in.context, in.section, *this);
 }
 

@@ -22,6 +22,12 @@ bool is_cut_from_itself(const Entry& entry) {
          entry.targets.front().text == cut->from.front().text;
 }
 
+bool is_recovery_of_active_controller(const Entry& entry) {
+  return (entry.is<verbs::Start>() || entry.is<verbs::Thaw>()) &&
+         std::any_of(entry.targets.begin(), entry.targets.end(),
+                     [](const Target& target) { return target.kind == TargetKind::controller && target.number == 0; });
+}
+
 /// A partition that names no controller leaves it connected to all sides, so it fences no broker.
 bool leaves_controller_out(const Entry& entry) {
   if (!entry.is<verbs::Partition>()) return false;
@@ -31,8 +37,7 @@ bool leaves_controller_out(const Entry& entry) {
   int sides_with_brokers = 0;
   for (const std::vector<Target>& side : entry.get<verbs::Partition>().sides) {
     for (const Target& target : side)
-      if (target.kind == TargetKind::controller || target.kind == TargetKind::others ||
-          target.kind == TargetKind::entry)
+      if (target.names_controllers() || target.kind == TargetKind::others || target.kind == TargetKind::entry)
         return false;
     sides_with_brokers += std::all_of(side.begin(), side.end(), is_client) ? 0 : 1;
   }
@@ -167,7 +172,11 @@ void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const
     if (is_cut_from_itself(entry))
       context.warning(entry.place,
                       "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
-    if (leaves_controller_out(entry))
+    if (is_recovery_of_active_controller(entry) && context.controllers != 1)
+      context.warning(entry.place,
+                      "'controller' means the active controller, which changes after a failure; give the fault an id "
+                      "and write that id here");
+    if (context.dedicated_controllers && leaves_controller_out(entry))
       context.warning(
           entry.place,
           "the controller is not on any side of this network partition, so it still reaches every broker and elects no "

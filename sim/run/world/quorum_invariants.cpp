@@ -1,0 +1,72 @@
+#include "sim/run/world/quorum_invariants.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+[[noreturn, gnu::cold]] void quorum_breach(const std::string& rule, BrokerId voter, const char* what) {
+  fail_invariant("the metadata log", rule + ": controller " + std::to_string(voter.value()) + " " + what, __FILE__,
+                 __LINE__);
+}
+
+// Whether the voter's log, running or on its disk, has the record before `position`. It then has all earlier ones too.
+bool has_position(const Host& host, LogPosition position) {
+  if (position.epoch == 0) return true;
+  if (const core::Controller* controller = host.controller()) {
+    const std::vector<LogPosition> epochs = controller->status().epochs;
+    return std::any_of(epochs.begin(), epochs.end(),
+                       [position](LogPosition last) { return last.epoch == position.epoch && last >= position; });
+  }
+  if (!host.metadata || !host.metadata->voter.snapshot) return false;
+  const core::VoterDisk& disk = host.metadata->voter;
+  const std::int64_t index = position.end - 1 - disk.snapshot->end;
+  return index < 0 ||
+         (index < std::ssize(disk.entries) && disk.entries[static_cast<std::size_t>(index)].epoch == position.epoch);
+}
+
+// `absent` does not count, if it is known.
+bool is_on_majority(const World& world, LogPosition position, BrokerId absent) {
+  const std::vector<const Host*> voters = View{world}.voters();
+  const auto holders = std::count_if(voters.begin(), voters.end(), [&](const Host* host) {
+    return host->node != absent && has_position(*host, position);
+  });
+  return 2 * holders > std::ssize(voters);
+}
+
+}  // namespace
+
+void QuorumInvariants::on(const World& world, const QuorumRoleChanged& note) {
+  if (leaders_.empty()) leaders_[kFirstQuorumEpoch] = BrokerId{world.scenario().cluster.first_controller()};
+  if (note.leader.known() && leaders_.try_emplace(note.epoch, note.leader).first->second != note.leader)
+    quorum_breach("OneQuorumLeader", note.leader, "is the second leader of its epoch");
+  const bool is_later_leader = note.role == QuorumRole::leader && note.epoch > committed_.epoch;
+  if (is_later_leader && !has_position(*View{world}.node_host(note.voter), committed_))
+    quorum_breach("CommittedMetadataStays", note.voter, "was elected without a committed record");
+}
+
+void QuorumInvariants::on(const World& world, const MetadataCommitted& note) {
+  const LogPosition position{note.epoch, note.end};
+  if (position <= committed_) return;
+  if (!has_position(*View{world}.node_host(note.leader), committed_))
+    quorum_breach("CommittedMetadataStays", note.leader, "commits a log that lacks a committed record");
+  if (!is_on_majority(world, position, {}))
+    quorum_breach("CommittedByMajority", note.leader, "commits a record that no majority has");
+  committed_ = position;
+}
+
+void QuorumInvariants::on(const World& world, const MetadataTruncated& note) const {
+  if (!is_on_majority(world, committed_, {}))
+    quorum_breach("CommittedMetadataStays", note.voter, "truncated a committed record");
+}
+
+bool QuorumInvariants::may_lose_log(const World& world, BrokerId voter) const {
+  return is_on_majority(world, committed_, voter);
+}
+
+}  // namespace kafkasim::sim
