@@ -163,4 +163,12 @@ RULE(producer_ids_from_controller, zookeeper, (3, 0, 0), "KIP-730",
 
 // --- Logs and operations ---------------------------------------------------------------------------------------------
 
+// R1.24
+RULE(cleaner_stops_at_high_watermark, log, (3, 1, 0), "KAFKA-13194",
+     "The log cleaner also compacts closed segments above the high watermark.",
+     "The log cleaner stops at the last stable offset, which is never above the high watermark.")
+// R1.26
+RULE(cleaner_keeps_last_batch, log, (4, 0, 0), "KAFKA-17076",
+     "The log cleaner removes the last batch of a pass if none of its records remains.",
+     "The log cleaner keeps that batch without records, so that a new replica reaches the same log end offset.")
 // --- Coordinators and clients ----------------------------------------------------------------------------------------

@@ -9,5 +9,6 @@ kafkasim_module(broker HOT PCH effects
     replica/replica_retention.cpp replica/replica_selector.cpp transaction/broker_sender.cpp
     transaction/marker_sender.cpp transaction/producer_id_manager.cpp transaction/transaction_verifier.cpp
   SOURCES quorum/broker_quorum.cpp quorum/quorum_observer.cpp
+  SOURCES broker_costs.cpp
   SOURCES share/share_coordinator.cpp share/share_group_coordinator.cpp share/share_host.cpp
     share/share_partition_manager.cpp share/share_requests.cpp share/share_views.cpp share/state_persister.cpp)

@@ -57,6 +57,7 @@ void Broker::on_start(Turn& turn) {
     follow_quorum(turn);
   }
   replicas_.open_dirs();
+  begin_loading(turn);
   coordinators_.start(formed_, turn);
   life_cycle_.set_offline_replicas(replicas_.offline_replicas(), turn);
   const BrokerEpoch previous = replicas_.take_clean_shutdown();
@@ -229,7 +230,10 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
     coordinators_.on_timer(key, replicas_, ids, turn);
   } else if (key.kind == TimerKind::share) {
     shares_->on_timer(key, replicas_, turn);
+  } else if (key == kApplyTimer) {
+    apply_held_metadata(turn);
   } else if (key == kLoadTimer) {
+    if (!finish_loading(turn)) return;
     load_time_over_ = true;
     publish_first(turn);
   } else {

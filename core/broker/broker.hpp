@@ -24,6 +24,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/effects.hpp"
+#include "core/protocol/partition_costs.hpp"
 
 namespace kafkasim::core {
 
@@ -50,6 +51,11 @@ class Broker {
   void set_producer_ids(std::int64_t first) { producer_ids_.form(first); }
   /// How long the scan of the logs takes that an unclean stop left (R1.36).
   void set_recovery_time(Duration time) { recovery_time_ = time; }
+  void set_partition_costs(const PartitionCosts& costs) { costs_ = costs; }
+  /// What the broker is busy with because it has many partitions, if anything.
+  const std::optional<PartitionWork>& partition_work() const { return work_; }
+  /// The time that its partitions add to a clean shutdown.
+  Duration closing_time() const;
 
   /// The settings of a share group. Call it before on_start(), and only if the catalogue has `__share_group_state`.
   void set_share_group_config(GroupId group, const ShareGroupConfig& config);
@@ -118,8 +124,8 @@ class Broker {
 
   friend bool operator==(const Broker&, const Broker&) = default;
   FIELDS(id_, file_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_, coordinators_, verifier_,
-         transaction_version_, verifies_, heartbeat_phase_, recovery_time_, formed_, caught_up_, load_time_over_,
-         published_, terminated_, shares_, controller_)
+         transaction_version_, verifies_, heartbeat_phase_, recovery_time_, costs_, work_, held_metadata_, formed_,
+         caught_up_, load_time_over_, published_, terminated_, shares_, controller_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
@@ -149,6 +155,14 @@ class Broker {
   void on_controller_channel_timer(ControllerLink link, Turn& turn);
   bool takes(const IncrementalAlterConfigsRequest& request) const;
   void follow_settings(Turn& turn);
+  // broker_costs.cpp
+  static constexpr TimerKey kApplyTimer{TimerKind::startup, 9};
+  void begin_loading(Turn& turn);
+  /// Returns false if the broker halts because of a damaged log.
+  bool finish_loading(Turn& turn);
+  PartitionWork work_for(const std::vector<MetadataRecord>& records) const;
+  void receive_metadata(MetadataFetchResponse&& response, Turn& turn);
+  void apply_held_metadata(Turn& turn);
   // broker_transactions.cpp
   void verify(TransactionVerifier::HeldRequest&& held, Turn& turn);
   void go_on(TransactionVerifier::HeldRequest&& held, Turn& turn);
@@ -174,6 +188,9 @@ class Broker {
   bool verifies_ = true;  // transaction.partition.verification.enable
   std::optional<Duration> heartbeat_phase_;
   Duration recovery_time_{};
+  PartitionCosts costs_;
+  std::optional<PartitionWork> work_;
+  std::optional<MetadataFetchResponse> held_metadata_;  // takes effect when `work_` ends
   bool formed_ = false;
   bool caught_up_ = false;       // the observer has reached the committed end once
   bool load_time_over_ = false;  // logs and publishers are ready

@@ -147,8 +147,8 @@ CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, 
   return range;
 }
 
-CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Instant wall)
-    : wall_{wall}, end_{range.end} {
+CompactionPass::CompactionPass(const Log& log, const CleanableRange& range, Instant wall, bool keeps_last_batch)
+    : wall_{wall}, end_{range.end}, keeps_last_batch_{keeps_last_batch} {
   INVARIANT(end_ <= log.segments().back().base, "the active segment stays as it is");
   build_offset_map(log, range.first_dirty);
   group_segments(log);
@@ -231,7 +231,7 @@ void CompactionPass::clean_batch(const Batch& batch, const Log& log, Batches& ou
   if (!removed.empty() && batch.payload.client >= 0)
     written.records.push_back({batch.payload, batch.base_offset, removed});
   if (retained.count() == 0) {
-    if (holds_producer_state(batch, log.producers().entries()) || batch.next_offset() == end_)
+    if (holds_producer_state(batch, log.producers().entries()) || (keeps_last_batch_ && batch.next_offset() == end_))
       output.push_back(empty_batch_of(batch));
     return;
   }

@@ -46,8 +46,8 @@ CleanableRange cleanable(const Log& log, Offset cleaned, Offset high_watermark, 
 class CompactionPass {
  public:
   CompactionPass() = default;
-  /// `wall` is the wall-clock time that the whole pass uses.
-  CompactionPass(const Log& log, const CleanableRange& range, Instant wall);
+  /// `wall` is the wall-clock time that the whole pass uses. `keeps_last_batch` is Rules::cleaner_keeps_last_batch.
+  CompactionPass(const Log& log, const CleanableRange& range, Instant wall, bool keeps_last_batch = true);
 
   bool done() const { return next_ == groups_.size(); }
   /// Whether the segments of the next group still exist. Requires !done().
@@ -66,7 +66,7 @@ class CompactionPass {
   Written write_next(Log& log);
 
   friend bool operator==(const CompactionPass&, const CompactionPass&) = default;
-  FIELDS(wall_, end_, offset_map_, offset_map_bytes_, groups_, next_, transactions_)
+  FIELDS(wall_, end_, offset_map_, offset_map_bytes_, groups_, next_, transactions_, keeps_last_batch_)
 
  private:
   /// Segments that are merged into one.
@@ -89,6 +89,7 @@ class CompactionPass {
   std::vector<Group> groups_;
   std::size_t next_ = 0;  // index in `groups_`
   CleanedTransactions transactions_;
+  bool keeps_last_batch_ = true;
 };
 
 }  // namespace kafkasim::core

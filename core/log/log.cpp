@@ -217,6 +217,7 @@ bool Log::truncate_to(Offset to) {
   look_over_active_segment();
   epochs_.truncate_from_end(to);
   log_end_ = to;
+  if (defects_) drop_defects_from(to);
   log_start_ = std::min(log_start_, to);
   flushed_end_ = std::min(flushed_end_, to);
   std::erase_if(aborted_, [to](const CompletedTransaction& one) { return one.marker >= to; });

@@ -16,6 +16,7 @@
 #include "core/base/time.hpp"
 #include "core/log/epoch_cache.hpp"
 #include "core/log/held_batches.hpp"
+#include "core/log/log_defect.hpp"
 #include "core/log/producer_state.hpp"
 #include "core/log/producer_state_manager.hpp"
 #include "core/protocol/batch.hpp"
@@ -189,7 +190,9 @@ class Log {
   }
 
   const Segments& segments() const { return segments_; }
-  std::int64_t size_bytes() const { return end_position_ - segments_.front().position; }
+  std::int64_t size_bytes() const {
+    return end_position_ - segments_.front().position + (defects_ ? defect_bytes() : 0);
+  }
   /// Bytes ever written since the log began, less what was cut off.
   std::int64_t end_position() const { return end_position_; }
   /// Where the batch that holds `offset` begins, counted like end_position(); gaps and what is no more held count as
@@ -217,6 +220,29 @@ class Log {
   /// producer.id.expiration.ms (R4.6).
   void expire_producers(Instant wall, Duration age);
 
+  // --- damage: log_damage.cpp --------------------------------------------------------------------------------
+
+  /// Removes bytes from the end of the files. The rest of a batch that is cut stays there as a defect.
+  void cut_bytes(std::int64_t bytes);
+  void append_zeros(std::int64_t bytes);
+  /// Invalidates the checksum of the batch that holds `offset`. Returns false if there is no such batch.
+  bool flip_byte(Offset offset);
+  /// False if the log certainly has no defect.
+  bool may_be_damaged() const { return static_cast<bool>(defects_); }
+  /// The scan of an unclean start truncates the log at the first defect that it finds (R1.34). Returns false if it
+  /// finds none.
+  bool truncate_at_defect(Offset recovery_point);
+  /// Whether a start after a clean shutdown fails on this log (R1.39).
+  bool fails_clean_load() const;
+  /// Where a read from `from` meets a defect, or the log end offset (R1.40). Requires covers(from).
+  Offset readable_end(Offset from) const;
+  /// Whether `offset` is in the log and a defect keeps it from being read.
+  bool is_unreadable(Offset offset) const {
+    return defects_ && covers(offset) && offset < log_end_ && readable_end(offset) <= offset;
+  }
+  /// Whether a segment that begins below `end` has a defect.
+  bool has_defect_below(Offset end) const;
+
   // --- memory ------------------------------------------------------------------------------------------------
 
   /// First offset whose batch is still in memory; reading, truncating or losing below it is a broken invariant.
@@ -227,7 +253,7 @@ class Log {
 
   friend bool operator==(const Log&, const Log&) = default;
   FIELDS(config_, batches_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_, log_start_,
-         log_end_, flushed_end_, first_held_, end_position_)
+         log_end_, flushed_end_, first_held_, end_position_, defects_)
 
  private:
   void roll_if_full(std::int64_t bytes, Instant newest, Offset base, AppendResult& result);
@@ -260,6 +286,12 @@ class Log {
   void recover_producers(Offset recovery_point);
   void load_producers(bool clean);
   void forget_first(std::size_t count);
+  // log_damage.cpp
+  LogDefects defects() const;
+  void set_defects(LogDefects all);
+  void add_defect(LogDefect::Kind kind, Offset offset, std::int64_t bytes);
+  void drop_defects_from(Offset offset);
+  std::int64_t defect_bytes() const;
 
   TopicConfig config_;
   HeldBatches batches_;
@@ -274,6 +306,7 @@ class Log {
   Offset flushed_end_;
   Offset first_held_;
   std::int64_t end_position_ = 0;
+  SharedValue<LogDefects> defects_;  // null without any; their bytes count only in size_bytes()
 };
 
 }  // namespace kafkasim::core

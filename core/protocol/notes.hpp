@@ -236,6 +236,24 @@ struct LogDirFailed {
   friend bool operator==(const LogDirFailed&, const LogDirFailed&) = default;
   FIELDS(dir)
 };
+/// A starting broker found invalid bytes in a log. It truncated the log, or it halts (R1.34, R1.39).
+struct DamageFound {
+  TopicPartition partition;
+  Offset from;  // the log end offset before
+  Offset to;
+  LeaderEpoch last_epoch{};  // of the last batch before
+  bool fatal = false;
+  friend bool operator==(const DamageFound&, const DamageFound&) = default;
+  FIELDS(partition, from, to, last_epoch, fatal)
+};
+/// A broker begins work that takes longer because it concerns many partitions (R3.60).
+struct PartitionWork {
+  enum class Kind : std::uint8_t { loading, applying } kind = Kind::loading;
+  std::int64_t partitions = 0;  // loading: its logs; applying: the changed partitions in the cluster
+  Duration time{};              // in addition to the fixed time of a small cluster
+  friend bool operator==(const PartitionWork&, const PartitionWork&) = default;
+  FIELDS(kind, partitions, time)
+};
 /// The partition has other replicas now, or its topic was deleted: this one's log is deleted.
 struct ReplicaDeleted {
   TopicPartition partition;
@@ -365,7 +383,7 @@ struct Note
                    LogCompacted, BatchKnown, Decided, ShareRecordsChanged, ShareStateLoaded, ShareStateStored,
                    ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
                    MemberReconciled, TopicDeleted, ControllerChanged, QuorumRoleChanged, MetadataCommitted,
-                   MetadataTruncated, ZooKeeperEvent> {
+                   MetadataTruncated, ZooKeeperEvent, DamageFound, PartitionWork> {
   CLOSED_VARIANT(Note);
 };
 

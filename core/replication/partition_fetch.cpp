@@ -69,6 +69,10 @@ std::int64_t Partition::read(const FetchRequest::Partition& request, Offset boun
     refuse(ErrorCode::OFFSET_OUT_OF_RANGE, answer);
     return 0;
   }
+  if (log_.may_be_damaged() && request.fetch_offset < bound) [[unlikely]] {  // R1.40
+    bound = std::min(bound, log_.readable_end(request.fetch_offset));
+    if (bound <= request.fetch_offset) refuse(ErrorCode::CORRUPT_MESSAGE, answer);
+  }
   const std::int64_t limit = std::min<std::int64_t>(max_bytes, request.partition_max_bytes);
   return log_.read(request.fetch_offset, bound, limit, at_least_one, answer.records);
 }

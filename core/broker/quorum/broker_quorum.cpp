@@ -27,7 +27,7 @@ LeaderAndEpoch Broker::known_controller() const {
 
 void Broker::on_observer_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
   auto& fetched = std::get<MetadataFetchResponse>(response);
-  if (observer_.on_response(channel, correlation, fetched, turn)) on_metadata(std::move(fetched), turn);
+  if (observer_.on_response(channel, correlation, fetched, turn)) receive_metadata(std::move(fetched), turn);
   follow_quorum(turn);
 }
 

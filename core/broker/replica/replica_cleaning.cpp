@@ -61,12 +61,15 @@ bool ReplicaManager::begin_pass(const Turn& turn) {
   for (const auto& [tp, partition] : partitions_) {
     const Log& log = partition.log();
     if (!log.config().compacts) continue;
-    const CleanableRange range = cleanable(log, disk_.replicas.at(tp).cleaned, partition.high_watermark(), turn.wall);
+    const Offset bound = rules_.cleaner_stops_at_high_watermark ? partition.high_watermark() : log.log_end();
+    const CleanableRange range = cleanable(log, disk_.replicas.at(tp).cleaned, bound, turn.wall);
+    if (log.may_be_damaged() && log.has_defect_below(range.end)) continue;  // the log is uncleanable (R1.40)
     if (!range.due(log.config()) || (dirtiest && dirtiest->dirty_ratio() >= range.dirty_ratio())) continue;
     dirtiest = range;
     cleaner_.log = tp;
   }
-  if (dirtiest) cleaner_.pass.emplace(partitions_.at(cleaner_.log).log(), *dirtiest, turn.wall);
+  if (dirtiest)
+    cleaner_.pass.emplace(partitions_.at(cleaner_.log).log(), *dirtiest, turn.wall, rules_.cleaner_keeps_last_batch);
   return dirtiest.has_value();
 }
 

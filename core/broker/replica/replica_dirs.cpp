@@ -6,6 +6,23 @@
 
 namespace kafkasim::core {
 
+bool ReplicaManager::check_logs(Turn& turn) {
+  std::vector<TopicPartition> damaged;
+  for (const auto& [tp, stored] : disk_.replicas)
+    if (stored.log.may_be_damaged() && !disk_.offline(tp)) damaged.push_back(tp);
+  for (const TopicPartition tp : damaged) {
+    StoredReplica& stored = disk_.replicas[tp];
+    Log& log = stored.log;
+    DamageFound found{tp, log.log_end(), log.log_end(), log.last_batch_epoch(), !disk_.unclean};
+    if (disk_.unclean ? !log.truncate_at_defect(stored.recovery_point) : !log.fails_clean_load()) continue;
+    found.to = log.log_end();
+    stored.recovery_point = std::min(stored.recovery_point, found.to);
+    turn.out.note(found);
+    if (found.fatal) return false;
+  }
+  return true;
+}
+
 // The high-watermark checkpoint writes a file in every directory: what nobody appends to is noticed there.
 void ReplicaManager::check_dirs(Turn& turn) {
   for (std::size_t dir = 0; dir < disk_.dirs.size(); ++dir)

@@ -117,6 +117,9 @@ class ReplicaManager {
 
   // --- log directories: replica_dirs.cpp ---------------------------------------------------------------------------
 
+  /// A starting broker loads its logs. After an unclean shutdown it truncates damaged ones. Returns false if it cannot
+  /// load one, so that it has to halt (R1.34, R1.39).
+  bool check_logs(Turn& turn);
   /// What the disk does to every access from now on. Noticed by the next append or checkpoint (R6.5).
   void set_broken(std::int32_t dir, bool broken) { disk_.dirs.at(static_cast<std::size_t>(dir)).broken = broken; }
   /// No replica has gone offline since the last take_offline(), and the broker can go on.

@@ -80,6 +80,11 @@ void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
   cite(explanation, index.describe(impairment), facts.impairments[*impairment].begin);
 }
 
+void Analyzer::cite_damage(Explanation& explanation, const FailureFact& failure) const {
+  explanation.cause = Cause::unreadable_batch;
+  cite(explanation, failure.impairment);
+}
+
 void Analyzer::cite_decision(Explanation& explanation, DecisionId decision) const {
   if (!decision) return;
   const DecisionFact& fact = facts.decisions[*decision];

@@ -37,6 +37,8 @@ class Analyzer {
   /// twice.
   void cite(Explanation& explanation, ImpairmentId impairment) const;
   void cite_decision(Explanation& explanation, DecisionId decision) const;
+  /// Explains a poll() that threw because of a damaged log.
+  void cite_damage(Explanation& explanation, const FailureFact& failure) const;
   static void cite(Explanation& explanation, Message clause, Stamp stamp = {});
 
   /// The roots of a kind. `owner` is a HostIndex, or an index into Scenario::consumers if the kind is `consume` or

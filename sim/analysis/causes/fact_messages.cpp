@@ -19,8 +19,8 @@ constexpr std::string_view kImpairmentIds[] = {
     "impairment.exited",           "impairment.frozen",     "impairment.partitioned", "impairment.messages-held",
     "impairment.messages-dropped", "impairment.slow-link",  "impairment.lossy-link",  "impairment.narrow-link",
     "impairment.slow-disk",        "impairment.disk-full",  "impairment.disk-failed", "impairment.data-lost",
-    "impairment.slow-processing",  "impairment.sleeping",   "impairment.wrong-clock"};
-static_assert(std::size(kImpairmentIds) == static_cast<std::size_t>(ImpairmentKind::wrong_clock) + 1);
+    "impairment.slow-processing",  "impairment.sleeping",   "impairment.wrong-clock", "impairment.log-damaged"};
+static_assert(std::size(kImpairmentIds) == static_cast<std::size_t>(ImpairmentKind::log_damaged) + 1);
 
 // The templates of `limit` and `observed` choose their unit by the name of the argument.
 void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
@@ -81,6 +81,7 @@ Message FactIndex::describe(ImpairmentId impairment) const {
                    {"peers", names(peers_of(fault, facts.hosts.size()))},
                    {"value", std::chrono::abs(fault.value)},
                    {"cause", describe(fault.cause)}}};
+  if (fault.kind == ImpairmentKind::log_damaged) message.set({"partition", name(fault.partition)});
   if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})
     message.set({"direction", Message{fault.value < Duration{} ? "clock.behind" : "clock.ahead"}});
   return message;

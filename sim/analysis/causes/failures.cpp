@@ -23,6 +23,8 @@ class FailureAnalysis {
     if (failure_.source == FailureSource::buffer) {
       explanation_.cause = Cause::client_ended;
       analyzer_.cite(explanation_, failure_.impairment);
+    } else if (failure_.error == ErrorCode::CORRUPT_MESSAGE) {
+      analyzer_.cite_damage(explanation_, failure_);
     } else if (timed_out() && explanation_.cause != Cause::no_retries) {
       explain_timeout();
     } else if (failure_.rejection) {

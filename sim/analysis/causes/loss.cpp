@@ -137,6 +137,11 @@ class LossAnalysis {
     if (!unflushed.empty())
       Analyzer::cite(explanation_, {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}});
     cite_faults();
+    if (leader_loss.kind == LogLoss::Kind::damaged) {
+      explanation_.cause = Cause::log_damaged;
+      if (partition == nullptr || partition->replicas.size() > 1) return cite_successor("loss.led-without");
+      return Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}});
+    }
     if (partition != nullptr && partition->replicas.size() == 1) {
       explanation_.cause = Cause::only_one_copy;
       Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}});

@@ -61,6 +61,9 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::bandwidth, Cause::full_links},
     {WaitKind::disk, Cause::slow_disk},
     {WaitKind::cold_read, Cause::page_cache_miss},
+    {WaitKind::loading_logs, Cause::many_logs_to_load},
+    {WaitKind::applying_metadata, Cause::many_partitions},
+    {WaitKind::damaged_log, Cause::unreadable_batch},
     {WaitKind::share_joining, Cause::share_assignment_delay},
     {WaitKind::share_session, Cause::share_dead_member},
     {WaitKind::share_lock, Cause::share_lock_held},
@@ -187,6 +190,7 @@ class ChainAnalysis {
     if (const Wait* controller = find(WaitKind::controller);
         controller != nullptr && lacks_controller() && !find(WaitKind::stale_leader))
       return controller;
+    if (const Wait* busy = find(WaitKind::applying_metadata)) return busy;
     for (const WaitKind kind : kBindingWaits)
       if (const Wait* binding = find(kind)) return binding;
     const bool healthy = fault_ == nullptr && !find(WaitKind::disk) && !find(WaitKind::cold_read) &&
@@ -474,6 +478,7 @@ class ChainAnalysis {
                                 rejection == Cause::migration_not_allowed;
       explanation_.cause = not_admitted ? rejection : Cause::reader_ended;
       Analyzer::cite(explanation_, {"reason.uncaught", {{"exception", failure->exception}}}, failure->stamp);
+      if (failure->error == ErrorCode::CORRUPT_MESSAGE) return analyzer_.cite_damage(explanation_, *failure);
       return analyzer_.cite_decision(explanation_, failure->rejection ? failure->rejection : failure->decision);
     }
     if (const Message record = failing_record(analyzer_, fault_->host)) {

@@ -12,9 +12,11 @@ namespace {
 void narrate_halt(Narration& story, const Impairment& halt) {
   const FactIndex& index = story.index;
   const bool only_directory = index.view.scenario().cluster.disk.dirs == 1;
+  const bool damaged = halt.cause && index.facts.impairments[*halt.cause].kind == ImpairmentKind::log_damaged;
   StoryLine& line =
       story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
                 {!halt.cause      ? "story.not-registered"
+                 : damaged        ? "story.log-not-loaded"
                  : only_directory ? "story.only-log-dir-offline"
                                   : "story.needed-log-dir-offline"});
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
@@ -35,6 +37,23 @@ void narrate_log_directories(Narration& story) {
               {full ? "story.disk-full" : "story.disk-failed",
                {present_if(at_capacity, {"capacity", Bytes{disk.capacity_bytes.value_or(0)}})}});
   }
+}
+
+// Brokers that apply the same change share the line of the slowest one.
+void narrate_partition_work(Narration& story) {
+  std::vector<const PartitionWorkFact*> shown;
+  for (const PartitionWorkFact& work : story.index.facts.partition_work) {
+    if (work.time < 500ms) continue;
+    const bool same_change = !shown.empty() && !work.loading && !shown.back()->loading &&
+                             work.partitions == shown.back()->partitions &&
+                             work.stamp.at < shown.back()->stamp.at + 100ms;
+    if (!same_change) shown.push_back(&work);
+    if (work.time > shown.back()->time) shown.back() = &work;
+  }
+  for (const PartitionWorkFact* work : shown)
+    story.add(work->stamp, StoryKind::election, work->time < 5s ? 70 : 82,
+              {work->loading ? "story.loading-logs" : "story.applying-metadata",
+               {{"broker", story.index.name(work->broker)}, {"count", work->partitions}, {"span", work->time}}});
 }
 
 // Whether a `restart` entry caused this start. The line of that entry already shows it.
@@ -92,7 +111,9 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
     acknowledged = acknowledged || lost_acknowledged_records(index.verdict, loss);
   }
   const bool truncated = first.kind == LogLoss::Kind::truncated;
-  const Message message{truncated ? "story.truncation" : "story.unflushed-lost",
+  const Message message{truncated                              ? "story.truncation"
+                        : first.kind == LogLoss::Kind::damaged ? "story.damaged-lost"
+                                                               : "story.unflushed-lost",
                         {{"broker", index.name(first.broker)},
                          {"records", records},
                          {"partitions", index.names(partitions)},
@@ -113,7 +134,8 @@ void narrate_brokers(Narration& story) {
   std::vector<PartitionLoss> losses;
   for (const auto& [tp, facts] : story.index.facts.partitions)
     for (const LogLoss& loss : facts.losses)
-      if (loss.kind == LogLoss::Kind::truncated || loss.kind == LogLoss::Kind::power_lost) losses.push_back({loss, tp});
+      if (loss.kind != LogLoss::Kind::data_lost && loss.kind != LogLoss::Kind::replica_deleted)
+        losses.push_back({loss, tp});
   stable_order(losses, [](const LogLoss& a, const LogLoss& b) { return a.stamp < b.stamp; });
   const auto similar = [&](const PartitionLoss& a, const PartitionLoss& b) {
     return a.broker == b.broker && a.kind == b.kind &&
@@ -122,6 +144,7 @@ void narrate_brokers(Narration& story) {
   for (const std::vector<PartitionLoss>& burst : bursts_of(losses, 1s, similar)) narrate_log_loss(story, burst);
   narrate_log_directories(story);
   narrate_starts(story);
+  narrate_partition_work(story);
 }
 
 }  // namespace kafkasim::sim

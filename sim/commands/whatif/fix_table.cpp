@@ -46,6 +46,9 @@ std::span<const FixRow> fix_rows() {
       {{no_transactions_topic}, "cluster.config.transaction.state.log.replication.factor=1"},
       {{group_is_full}, "cluster.config.{size limit}>1000"},
 
+      {{log_damaged}, "topics.{t}.replication.factor=3"},
+      {{log_damaged}, "topics.{t}.assignment={more}"},
+      {{many_logs_to_load}, "cluster.config.num.recovery.threads.per.data.dir=8"},
       {{data_deleted}, "topics.{t}.replication.factor=3"},
       {{data_deleted}, "topics.{t}.assignment={more}"},
       {{data_deleted}, "topics.{t}.config.min.insync.replicas=2"},

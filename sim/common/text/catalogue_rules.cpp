@@ -75,6 +75,18 @@ std::span<const Template> rule_templates() {
        "a write to another system and a write to Kafka are not atomic. A failure between them leaves only one of them"},
       {"rule.broker-starting",
        "a broker serves requests only after it has recovered its logs and the controller has unfenced it"},
+      {"rule.many-logs-to-load",
+       "a broker loads all its logs before it serves requests, and after a crash it also recovers each of them. The "
+       "time grows with the number of replicas on the broker"},
+      {"rule.many-partitions",
+       "a broker applies a metadata change to its replicas one after another. The time grows with the number of "
+       "partitions that change"},
+      {"rule.log-damaged",
+       "a log ends at its last complete batch, and log recovery truncates it at the first invalid batch. Only another "
+       "replica that becomes the leader can restore the records"},
+      {"rule.unreadable-batch",
+       "a broker does not check the batches that it reads from disk. A consumer or follower that receives an invalid "
+       "batch fails at that offset every time"},
       {"rule.coordinator-unavailable",
        "a client needs its coordinator to join a group, to fetch or commit offsets, and to end a transaction"},
       {"rule.leader-changed",

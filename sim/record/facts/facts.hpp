@@ -85,6 +85,15 @@ struct StartFact {
   Duration log_recovery{};  // of a broker after an unclean shutdown
 };
 
+/// A broker began work that took longer because of many partitions.
+struct PartitionWorkFact {
+  Stamp stamp{};
+  HostIndex broker = 0;
+  bool loading = false;  // it loads its logs at a start; else it applies a metadata change
+  std::int64_t partitions = 0;
+  Duration time{};
+};
+
 /// The controller rejected a broker's registration because its previous session had not expired. Only the first
 /// rejection of a process is kept.
 struct RegistrationFact {
@@ -121,13 +130,13 @@ struct LeaderTerm {
 
 /// A replica lost the offsets [from, to).
 struct LogLoss {
-  enum class Kind : std::uint8_t { truncated, power_lost, data_lost, replica_deleted } kind = Kind::truncated;
+  enum class Kind : std::uint8_t { truncated, power_lost, data_lost, replica_deleted, damaged } kind = Kind::truncated;
   Stamp stamp{};
   HostIndex broker = 0;
   Offset from{}, to{};
   LeaderEpoch last_epoch{};   // of the last lost batch
   BrokerId leader{};          // truncated: the leader that it follows
-  ImpairmentId impairment{};  // power_lost, data_lost
+  ImpairmentId impairment{};  // power_lost, data_lost, damaged
 };
 
 /// A leader moved its log start offset, or a new leader had already deleted more than the last one.
@@ -410,6 +419,7 @@ struct Facts {
   std::vector<ActionFact> actions;
   std::map<std::size_t, PollFact> polls;  // by timeline entry
   std::vector<StartFact> starts;
+  std::vector<PartitionWorkFact> partition_work;
   std::vector<RegistrationFact> registrations;
   std::vector<FencingFact> fencings;
   /// Topics of clients, and the partitions of internal topics that a group or a transactional id of the scenario uses.

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/net/topology.hpp"
 
@@ -31,7 +32,7 @@ enum class ImpairmentKind : std::uint8_t {
   crashed,
   power_lost,
   shut_down,  // from the request on; also a member that leaves, and a restart
-  halted,     // a broker stopped itself; `cause` is the failed log directory, or empty if it could not register
+  halted,     // a broker stopped itself; `cause` is the failed log directory or the damaged log, if any
   exited,     // a consumer's application ended because of an exception or a failing record
   frozen,
   // Links: see Impairment::links.
@@ -50,6 +51,8 @@ enum class ImpairmentKind : std::uint8_t {
   slow_processing,  // `value` is the new mean time for a record, which is longer than the usual one
   sleeping,         // from the end of the work that the member had; `value` is its length
   wrong_clock,      // `value` is the offset
+  // Segment files.
+  log_damaged,  // no duration
 };
 
 /// Whether the process ends, so that only a new process can follow.
@@ -79,6 +82,7 @@ struct Impairment {
   std::optional<std::size_t> cause{};                    // the impairment that led to this one
   Duration value{};
   std::int32_t log_dir = 0;
+  TopicPartition partition{};  // log_damaged
 };
 
 /// An index into Facts::impairments.

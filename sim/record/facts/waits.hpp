@@ -120,6 +120,9 @@ enum class WaitKind : std::uint8_t {
   disk,               // host: the broker, limit: flush.messages if it flushes, else 0, observed: the log directory
                       // -> impaired (slow_disk), cold_read
   cold_read,          // host: the broker, peer: the client whose fetch reads from disk and not from the page cache
+  loading_logs,       // host: a starting broker, observed: its logs, limit: the time that they add -> impaired
+  applying_metadata,  // host: a broker, observed: the changed partitions, limit: the time that they add
+  damaged_log,        // host: a broker, partition. A fetch has reached invalid bytes in its log -> impaired
 
   // Share groups. Their `consume` stands for the records that are not complete, and follows the first of them.
   share_joining,      // group, partition, limit: the heartbeat interval. The group has not assigned the partition yet

@@ -95,7 +95,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     stop.entry = tracked.leaving;
     if (host.role == Role::broker) {
       stop.kind = ImpairmentKind::halted;
-      stop.cause = tracked.log_dirs.front();
+      stop.cause = tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : tracked.log_dirs.front();
     } else if (!tracked.leaving && kind_ != event_kind::stop_client) {
       stop.kind = ImpairmentKind::exited;
     }
@@ -107,6 +107,14 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
 void ImpairmentTracker::log_dir_failed(const World& world, HostIndex broker, std::int32_t dir) {
   ImpairmentId& id = hosts_[broker].log_dirs.at(static_cast<std::size_t>(dir));
   if (!id) id = open(log_dir_failure(world, world.hosts[broker], dir));
+}
+
+ImpairmentId ImpairmentTracker::damage_of(HostIndex broker, TopicPartition tp) const {
+  const auto found = index_.find({ImpairmentKind::log_damaged, broker, broker});
+  if (found == index_.end()) return std::nullopt;
+  for (auto id = found->second.rbegin(); id != found->second.rend(); ++id)
+    if (at(*id).partition == tp) return *id;
+  return std::nullopt;
 }
 
 void ImpairmentTracker::update_log_dirs(const World& world, const Host& host) {
@@ -164,13 +172,17 @@ void ImpairmentTracker::update_processing(const World& world) {
   }
 }
 
-// Handles the entries that act once and leave no fault in force: `lose_data`, `leave` and `sleep`.
+// Handles the entries that act once and leave no fault in force: `lose_data`, `damage`, `leave` and `sleep`.
 void ImpairmentTracker::update_one_time_faults(const World& world, std::size_t entry) {
   const Verb& verb = world.scenario().timeline[entry].verb();
   const EntryState& state = world.timeline.entries[entry];
   if ((world.touched & domain::timeline) == 0 || state.status == EntryStatus::failed) return;
   for (const HostIndex host : state.hosts) {
     if (verb.is<verbs::LoseData>()) close(open({.kind = ImpairmentKind::data_lost, .host = host, .entry = entry}));
+    if (const auto* damage = world.scenario().timeline[entry].get_if<verbs::Damage>()) {
+      const TopicPartition tp{View{world}.topic(damage->partition.topic), damage->partition.partition};
+      close(open({.kind = ImpairmentKind::log_damaged, .host = host, .entry = entry, .partition = tp}));
+    }
     if (!hosts_[host].driver) continue;
     if (verb.is<verbs::Leave>() && world.consumers[*hosts_[host].driver].close_after) hosts_[host].leaving = entry;
     const auto is_pending = [host](const Sleeper& sleeper) { return sleeper.host == host && !sleeper.id; };

@@ -24,6 +24,8 @@ class ImpairmentTracker {
   void before(const World& world, Stamp stamp, const Event& event);
   /// The current event took a log directory offline.
   void log_dir_failed(const World& world, HostIndex broker, std::int32_t dir);
+  /// The current event halts a broker, because it cannot load a log with this damage.
+  void load_failed(HostIndex broker, ImpairmentId damage) { hosts_[broker].fatal_damage = damage; }
   /// Records the changes of the last event. Call it once, after that event.
   void finish(const World& world);
 
@@ -35,6 +37,8 @@ class ImpairmentTracker {
   /// preference is: the process of `host`; a network partition, or held or dropped messages; the process of `peer`; a
   /// degraded link; a disk of `host`. A slow link counts only if it adds at least 1/500 of the time since `since`.
   ImpairmentId between(HostIndex host, HostIndex peer, Instant since) const;
+  /// The latest damage to the broker's log of this partition.
+  ImpairmentId damage_of(HostIndex broker, TopicPartition tp) const;
   /// Like find(), for one direction of a link.
   ImpairmentId on_link(HostIndex from, HostIndex to, ImpairmentKind kind, Instant since) const;
   /// The ids of all impairments of this kind that are in force on a direction of a link, or with `from` == `to` on that
@@ -60,6 +64,7 @@ class ImpairmentTracker {
     Ids stops{};                           // impairments that end when the next process runs
     ImpairmentId frozen{}, slowed{};
     std::vector<ImpairmentId> log_dirs{};
+    ImpairmentId fatal_damage{};
   };
   /// A member that a `sleep` entry applies to. It begins to sleep before its next poll().
   struct Sleeper {

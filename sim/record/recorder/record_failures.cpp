@@ -220,6 +220,15 @@ void Recording::on(HostIndex origin, const ConsumerException& note) {
     failure.partitions.push_back(tp);
     failure.decision = std::max<DecisionId>(failure.decision, decision);
   }
+  const core::Consumer* consumer = host(origin).consumer();
+  if (note.error == ErrorCode::CORRUPT_MESSAGE && consumer != nullptr)
+    for (const TopicPartition tp : consumer->subscriptions().order()) {
+      const core::consumer::PartitionState& state = *consumer->subscriptions().find(tp);
+      const core::Log* log = state.reads_from().known() ? view().log(tp, state.reads_from()) : nullptr;
+      if (log == nullptr || !log->is_unreadable(state.position.offset)) continue;
+      failure.partitions.push_back(tp);
+      failure.impairment = impairments_.damage_of(host_of(state.reads_from()), tp);
+    }
   record_failed_call(origin, std::move(failure));
 }
 

@@ -80,6 +80,13 @@ void Recording::on(HostIndex origin, const LogTruncated& note) {
                             replica == nullptr ? BrokerId{} : replica->leader()});
 }
 
+void Recording::on(HostIndex origin, const DamageFound& note) {
+  const ImpairmentId damage = impairments_.damage_of(origin, note.partition);
+  if (note.fatal) impairments_.load_failed(origin, damage);
+  add_loss(note.partition,
+           {LogLoss::Kind::damaged, now_, origin, note.to, note.from, note.last_epoch, BrokerId{}, damage});
+}
+
 void Recording::on(HostIndex origin, const ReplicaDeleted& note) {
   add_loss(note.partition,
            {LogLoss::Kind::replica_deleted, now_, origin, note.log_start, note.log_end, note.last_epoch});
@@ -99,6 +106,12 @@ void Recording::compare_logs() {
     const core::Log* log = view().log(before.partition, host(before.broker).node);
     const Offset kept = log == nullptr ? before.start : std::max(before.start, log->log_end());
     if (kept >= before.end) continue;
+    if (const ImpairmentId damage = impairments_.damage_of(before.broker, before.partition);
+        damage && facts_.impairments[*damage].begin.event == now_.event) {
+      add_loss(before.partition,
+               {LogLoss::Kind::damaged, now_, before.broker, kept, before.end, before.last_epoch, BrokerId{}, damage});
+      continue;
+    }
     const ImpairmentId wipe = impairments_.find(before.broker, ImpairmentKind::data_lost, now_.at);
     const bool wiped = wipe && facts_.impairments[*wipe].begin.event == now_.event;
     add_loss(before.partition, {wiped ? LogLoss::Kind::data_lost : LogLoss::Kind::power_lost, now_, before.broker, kept,

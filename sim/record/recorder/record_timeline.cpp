@@ -96,6 +96,11 @@ void Recording::on(HostIndex origin, const BrokerRegistered& note) {
     facts_.registrations.push_back({now_, broker, broker_settings(world(), host(origin)).broker_session_timeout});
 }
 
+void Recording::on(HostIndex origin, const PartitionWork& note) {
+  facts_.partition_work.push_back(
+      {now_, origin, note.kind == PartitionWork::Kind::loading, note.partitions, note.time});
+}
+
 void Recording::on(HostIndex origin, const LogDirFailed& note) {
   impairments_.log_dir_failed(world(), origin, note.dir);
 }

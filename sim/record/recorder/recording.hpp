@@ -213,6 +213,7 @@ class Recording {
   void record_scripted_poll(HostIndex origin, const PollReturned& returned);
   void on(HostIndex origin, const BrokerRegistered& note);
   void on(HostIndex origin, const LogDirFailed& note);
+  void on(HostIndex origin, const PartitionWork& note);
 
   // record_partitions.cpp
   PartitionState* add_partition(TopicPartition tp, BrokerId leader);
@@ -221,6 +222,7 @@ class Recording {
   void on(HostIndex origin, const PartitionChanged& note);
   void on(HostIndex origin, const BecameLeader& note);
   void on(HostIndex origin, const LogTruncated& note);
+  void on(HostIndex origin, const DamageFound& note);
   void on(HostIndex origin, const ReplicaDeleted& note);
   void snapshot_logs();
   void compare_logs();

@@ -19,6 +19,17 @@ Wait follower_wait(HostIndex leader, HostIndex follower, const core::Partition& 
           .limit = replica.settings().replica_lag_time_max.count()};
 }
 
+// The wait of a broker that is busy with many partitions.
+std::optional<Wait> partition_work_of(const Host& host) {
+  if (host.broker() == nullptr || host.frozen) return std::nullopt;
+  const std::optional<PartitionWork>& work = host.broker()->partition_work();
+  if (!work) return std::nullopt;
+  return Wait{.kind = work->kind == PartitionWork::Kind::loading ? WaitKind::loading_logs : WaitKind::applying_metadata,
+              .host = host.index,
+              .limit = work->time.count(),
+              .observed = work->partitions};
+}
+
 }  // namespace
 
 const Host* WaitReader::leader_of(TopicPartition tp) const {
@@ -140,6 +151,7 @@ void WaitReader::expand_no_leader(const Wait& wait) {
 
 // This function also expands `starting`.
 void WaitReader::expand_controller(const Wait& wait) {
+  if (add(partition_work_of(host_at(wait.host)))) return;
   if (wait.kind == WaitKind::starting) {
     if (lacks_controller(wait.host))
       add(Wait{.kind = WaitKind::controller, .host = wait.host});
@@ -211,6 +223,8 @@ void WaitReader::expand_follower(const Wait& wait) {
     return static_cast<void>(blame_process(follower));
   if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
+  if (replica.log().is_unreadable(copy->log().log_end()))
+    return add(Wait{.kind = WaitKind::damaged_log, .host = wait.host, .partition = wait.partition});
   expand_replica_fetch(wait);
 }
 

@@ -235,6 +235,8 @@ std::optional<Wait> WaitReader::unreadable(const Wait& wait, const Consumption& 
       return reason ? reason : replication(leader, wait.partition);
     }
   }
+  if (replica->log().is_unreadable(consumption.first))
+    return Wait{.kind = WaitKind::damaged_log, .host = broker_of(replica->self()).index, .partition = wait.partition};
   if (!consumer.config().read_committed || consumption.first < replica->last_stable_offset()) return std::nullopt;
   const std::optional<Wait> holder = blocking_transaction(wait.partition, *replica);
   return holder ? holder : replication(broker_of(replica->self()), wait.partition);  // its marker is not replicated yet

@@ -166,6 +166,10 @@ void WaitReader::expand_cluster_wait(const Wait& wait) {
     case controller:
     case starting:
       return expand_controller(wait);
+    case loading_logs:
+      return static_cast<void>(blame(last_stop(wait.host, kStart)));
+    case damaged_log:
+      return static_cast<void>(blame(impairments_->damage_of(wait.host, wait.partition)));
     case WaitKind::replication:
       return expand_replication(wait);
     case min_isr:

@@ -211,3 +211,9 @@ KAFKASIM_CAUSE(offset_stored_before_processing, none)
 KAFKASIM_CAUSE(client_session_expired, cites_rebalances)
 KAFKASIM_CAUSE(prefetch_queue_full, none)
 KAFKASIM_CAUSE(fetch_error_backoff, cites_partition_changes)
+
+// Damaged logs and many partitions.
+KAFKASIM_CAUSE(log_damaged, none)
+KAFKASIM_CAUSE(unreadable_batch, none)
+KAFKASIM_CAUSE(many_partitions, cites_partition_changes)
+KAFKASIM_CAUSE(many_logs_to_load, cites_partition_changes)

@@ -129,6 +129,14 @@ struct NoteWriter {
       for (const OffsetRun& run : one.records) records += run.count;
     kind("LogCompacted"), at(n.partition), number("upto", n.upto.value()), number("records", records);
   }
+  void operator()(const DamageFound& n) {
+    kind("DamageFound"), at(n.partition), number("from", n.from.value()), number("to", n.to.value());
+    number("fatal", n.fatal ? 1 : 0);
+  }
+  void operator()(const PartitionWork& n) {
+    kind(n.kind == PartitionWork::Kind::loading ? "LoadingLogs" : "ApplyingMetadata");
+    number("partitions", n.partitions), number("ns", nanoseconds(n.time));
+  }
   void operator()(const LogDirFailed& n) { kind("LogDirFailed"), number("dir", n.dir + 1); }
   void operator()(const ReplicaDeleted& n) { kind("ReplicaDeleted"), at(n.partition); }
   void operator()(const LogAppended& n) {

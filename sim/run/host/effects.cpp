@@ -124,6 +124,10 @@ struct Performer {
     constexpr bool closed = std::is_same_v<What, BatchClosed>;
     if constexpr (std::is_same_v<What, LogTruncated>)
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
+    if constexpr (std::is_same_v<What, DamageFound>) {
+      host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
+      if (what.to < what.from) world.invariants.data_lost(what.partition, host.index);
+    }
     if constexpr (std::is_same_v<What, ReplicaDeleted>) {
       host.disk.deleted(what.partition);
       host.page_cache.deleted(what.partition);

@@ -194,7 +194,8 @@ void begin_exit(World& world, Host& host) {
   host.state = ProcessState::stopping;
   world.touched |= domain::hosts;
   const Duration stop = draw(world, host, world.scenario().cluster.host.stop, Choice::service_time);
-  world.scheduler.schedule(world.now() + stop, host.index, event_kind::stopped, host.generation);
+  const Duration closing = host.broker() == nullptr ? Duration{} : host.broker()->closing_time();
+  world.scheduler.schedule(world.now() + stop + closing, host.index, event_kind::stopped, host.generation);
 }
 
 void on_stopped(World& world, Host& host, std::uint32_t generation) {

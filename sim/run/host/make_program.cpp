@@ -74,6 +74,7 @@ Program make_program(World& world, Host& host, bool formed) {
       if (voters.size() > 1) broker.join_quorum(std::move(voters));
       if (host.voter) broker.host_controller(make_controller(world, host, config));
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
+      broker.set_partition_costs(cluster.host.partition);
       for (const GroupSpec& group : world.scenario().consumers)
         if (group.share()) broker.set_share_group_config(View{world}.group(group.name), group.prototype.share_group);
       return broker;

@@ -10,6 +10,7 @@
 #include "core/base/time.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/config.hpp"
+#include "core/protocol/partition_costs.hpp"
 #include "sim/scenario/model/traffic_spec.hpp"
 #include "sim/scenario/model/values.hpp"
 
@@ -30,6 +31,7 @@ struct HostSpec {
   DurationRange teardown{20ms, 60ms};       // from a kill to the reset of the process's connections
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
+  PartitionCosts partition;
 };
 
 /// Occasional slow disk writes. `p99.9 200ms` means that one write in a thousand stalls for 200 ms.

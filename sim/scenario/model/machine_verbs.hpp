@@ -137,6 +137,38 @@ struct LoseData final : Action {
   bool apply(World& world, std::size_t index) const;
 };
 
+struct Damage final : Action {
+  static constexpr Verb kVerb{.name = "damage",
+                              .weight = 100,
+                              .words = {"has a damaged log", "have damaged logs"},
+                              .fault = true,
+                              .can_lose_data = true,
+                              .reports_failure = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/damage", ValueKind::targets, "",
+       "Damages a segment file of a broker. The broker must be down, or the run fails. After a crash, log recovery "
+       "truncates the log at the damage. After a clean shutdown, the broker does not check the log. The entry needs "
+       "`partition` and one of `cut`, `append` and `flip`.",
+       "[{ at: 10s, crash: broker 2, for: 15s }, { damage: broker 2, partition: orders-0, cut: 30B }]"},
+      {"timeline/*/damage/partition", ValueKind::free_form, "", "The partition whose log is damaged.", "orders-0",
+       "orders-0"},
+      {"timeline/*/damage/cut", ValueKind::size, "",
+       "Removes this many bytes from the end of the log, like an incomplete write.", "30B", "", 1},
+      {"timeline/*/damage/append", ValueKind::size, "", "Appends this many zero bytes to the active segment.", "50B",
+       "", 1, 1'073'741'824},
+      {"timeline/*/damage/flip", ValueKind::count, "",
+       "Changes a byte in the batch that holds this offset, so that its checksum is wrong.", "10", "", 0},
+  };
+
+  AssignedPartition partition;
+  std::optional<std::int64_t> cut, append;  // bytes
+  std::optional<std::int64_t> flip;         // an offset
+
+  std::string_view needs_history(const Scenario& /*scenario*/) const override { return kReplicaRereadsLog; }
+  void read(ActionReader& in);
+  bool apply(World& world, std::size_t index) const;
+};
+
 struct Clock final : Action {
   static constexpr Verb kVerb{
       .name = "clock",
@@ -167,6 +199,6 @@ struct Clock final : Action {
   static void revert(World& world, std::size_t index, const std::vector<FaultOn>& ended);
 };
 
-inline constexpr VerbList<SlowDisk, FillDisk, FailDisk, LoseData, Clock> kMachineVerbs;
+inline constexpr VerbList<SlowDisk, FillDisk, FailDisk, LoseData, Clock, Damage> kMachineVerbs;
 
 }  // namespace kafkasim::sim::verbs

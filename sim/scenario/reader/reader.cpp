@@ -113,6 +113,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   warn_of_idle_producers(context, scenario.producers, scenario.duration);
   warn_of_failing_keys(context, scenario);
   warn_of_missing_client_rack(context, scenario);
+  warn_of_many_partitions(context, scenario);
   add_senders(scenario);
   count_scenario(context, root, scenario);
   return scenario;

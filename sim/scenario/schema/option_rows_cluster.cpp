@@ -76,6 +76,29 @@ constexpr Option kClusterRows[] = {
     {"cluster/host/page.cache", K::size, "8GiB",
      "The size of each broker's page cache, which holds the most recently written data. A fetch of older data must "
      "read from the disk.", "512MiB", "", 1},
+    {"cluster/host/partitions.included", K::count, "100",
+     "The number of partitions whose cost the fixed times include. The following keys apply to each further "
+     "partition. The first 50 partitions of each internal topic are always included.", "0", "", 0, 1'000'000},
+    {"cluster/host/partition.metadata", K::duration, "30us",
+     "The time for each changed partition until a broker has read a metadata change. It includes the controller's "
+     "work.", "10us", "", 0, 10'000'000'000},
+    {"cluster/host/replica.change", K::duration, "600us",
+     "The time that a broker needs to apply a new leader or ISR to one of its replicas.", "100us", "", 0,
+     10'000'000'000},
+    {"cluster/host/replica.create", K::duration, "15ms",
+     "The time that a broker needs to create the log of a new replica.", "2ms", "", 0, 10'000'000'000},
+    {"cluster/host/log.open", K::duration, "12ms",
+     "The time that a recovery thread (`num.recovery.threads.per.data.dir`) needs to load one log at a start.", "1ms",
+     "", 0, 10'000'000'000},
+    {"cluster/host/segment.open", K::duration, "500us",
+     "The time that a recovery thread needs for each further segment of a log. The fixed times include 100 segments "
+     "for each included partition.", "100us", "", 0, 10'000'000'000},
+    {"cluster/host/log.recover", K::duration, "3ms",
+     "The time that an unclean shutdown adds to `log.open`, apart from the scan of the segments (`recovery`).", "2ms",
+     "", 0, 10'000'000'000},
+    {"cluster/host/log.close", K::duration, "4ms",
+     "The time that a recovery thread needs to flush and close one log at a clean shutdown.", "1ms", "", 0,
+     10'000'000'000},
 
     {"cluster/disk", K::section, "", "The disks of the brokers. The values apply to each log directory."},
     {"cluster/disk/throughput", K::throughput, "500MB/s",

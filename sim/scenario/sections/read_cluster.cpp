@@ -26,6 +26,14 @@ void read_host(Context& context, const Node* node, HostSpec& host) {
   section.read("teardown", host.teardown);
   section.read("recovery", host.recovery_bytes);
   section.read("page.cache", host.page_cache_bytes);
+  section.read("partitions.included", host.partition.included);
+  section.read("partition.metadata", host.partition.metadata);
+  section.read("replica.change", host.partition.change);
+  section.read("replica.create", host.partition.create);
+  section.read("log.open", host.partition.open);
+  section.read("segment.open", host.partition.open_segment);
+  section.read("log.recover", host.partition.recover);
+  section.read("log.close", host.partition.close);
 }
 
 /// `p99.9 200ms`: the share of writes above that percentile stands still for so long.

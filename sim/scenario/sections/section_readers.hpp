@@ -46,6 +46,8 @@ void warn_of_long_transactions(Context& context, const Place& place, Duration sp
 void warn_of_failing_keys(Context& context, const Scenario& scenario);
 /// Warns of consumers with a rack but without client.rack, if the brokers have a rack-aware replica selector.
 void warn_of_missing_client_rack(Context& context, const Scenario& scenario);
+/// Warns if the partitions exhaust a broker's memory maps or a producer's buffer.
+void warn_of_many_partitions(Context& context, const Scenario& scenario);
 /// Sets GroupSpec::used_by_timeline.
 void note_used_groups(Scenario& scenario);
 

@@ -100,6 +100,31 @@ void verbs::LoseData::read(ActionReader& in) {
     section.error("lose_data", "'lose_data' needs 'partitions', 'to' or 'all: true'");
 }
 
+void verbs::Damage::read(ActionReader& in) {
+  check_brokers(in);
+  const SectionReader& section = in.section;
+  if (!section.wrote("partition")) {
+    section.error("damage", "'damage' needs 'partition', such as orders-0");
+  } else if (const Node* node = section.text("partition")) {
+    if (node->text.starts_with("__"))
+      in.context.error(node->place, "'damage' is not modelled for internal topics; use 'lose_data'");
+    else
+      partition = read_one_partition(in.context, *node).value_or(AssignedPartition{});
+  }
+  section.read("cut", cut);
+  section.read("append", append);
+  section.read("flip", flip);
+  constexpr std::string_view kKinds[] = {"cut", "append", "flip"};
+  if (std::count_if(std::begin(kKinds), std::end(kKinds), [&](std::string_view key) { return section.wrote(key); }) !=
+      1)
+    section.error("damage", "'damage' needs exactly one of 'cut', 'append' and 'flip'");
+  const auto is_unmodelled = [](const GroupSpec& group) {
+    return group.share() || group.prototype.config.client.is_librdkafka();
+  };
+  if (std::any_of(in.groups.begin(), in.groups.end(), is_unmodelled))
+    section.error("damage", "'damage' is not modelled with share groups or librdkafka's consumer; use 'lose_data'");
+}
+
 void verbs::DiskFault::read(ActionReader& in) {
   check_brokers(in);
   reject_for_controllers(in, "dir", "remove 'dir'");

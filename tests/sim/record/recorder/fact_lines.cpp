@@ -70,7 +70,7 @@ class FactLines {
     return text("impairment", enumerator(fault.kind,
                                          "crashed power_lost shut_down halted exited frozen partitioned messages_held "
                                          "messages_dropped slow_link lossy_link narrow_link slow_disk disk_full "
-                                         "disk_failed data_lost slow_processing sleeping wrong_clock") +
+                                         "disk_failed data_lost slow_processing sleeping wrong_clock log_damaged") +
                                   ":" + host_name(fault.host));
   }
   std::string host_name(HostIndex index) const {

@@ -36,10 +36,10 @@ class Sampled : EventObserver {
 
   // "crashed:broker 1".
   std::string label(std::size_t id) const {
-    static const char* const kKinds[] = {"crashed",    "power_lost",      "shut_down", "halted",     "exited",
-                                         "frozen",     "partitioned",     "held",      "dropped",    "slow_link",
-                                         "lossy_link", "narrow_link",     "slow_disk", "disk_full",  "disk_failed",
-                                         "data_lost",  "slow_processing", "sleeping",  "wrong_clock"};
+    static const char* const kKinds[] = {"crashed",    "power_lost",      "shut_down", "halted",      "exited",
+                                         "frozen",     "partitioned",     "held",      "dropped",     "slow_link",
+                                         "lossy_link", "narrow_link",     "slow_disk", "disk_full",   "disk_failed",
+                                         "data_lost",  "slow_processing", "sleeping",  "wrong_clock", "log_damaged"};
     return kKinds[static_cast<int>(impairments[id].kind)] + (":" + world().hosts[impairments[id].host].name);
   }
 
