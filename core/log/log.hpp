@@ -288,7 +288,7 @@ class Log {
   void forget_first(std::size_t count);
   // log_damage.cpp
   LogDefects defects() const;
-  void set_defects(LogDefects all);
+  void set_defects(LogDefects list);
   void add_defect(LogDefect::Kind kind, Offset offset, std::int64_t bytes);
   void drop_defects_from(Offset offset);
   std::int64_t defect_bytes() const;

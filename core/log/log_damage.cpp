@@ -19,27 +19,27 @@ LogDefects Log::defects() const {
   return remaining;
 }
 
-void Log::set_defects(LogDefects all) {
-  defects_ = all.empty() ? SharedValue<LogDefects>{} : SharedValue<LogDefects>{std::move(all)};
+void Log::set_defects(LogDefects list) {
+  defects_ = list.empty() ? SharedValue<LogDefects>{} : SharedValue<LogDefects>{std::move(list)};
 }
 
 void Log::add_defect(LogDefect::Kind kind, Offset offset, std::int64_t bytes) {
-  LogDefects all = defects();
+  LogDefects list = defects();
   const auto precedes = [&](const LogDefect& other) {
     return other.offset < offset || (other.offset == offset && other.kind != LogDefect::Kind::flipped);
   };
-  all.insert(std::partition_point(all.begin(), all.end(), precedes), {kind, segment_base(offset), offset, bytes});
-  set_defects(std::move(all));
+  list.insert(std::partition_point(list.begin(), list.end(), precedes), {kind, segment_base(offset), offset, bytes});
+  set_defects(std::move(list));
 }
 
 // A segment that ends at `offset` stays as it is.
 void Log::drop_defects_from(Offset offset) {
-  LogDefects all = defects();
-  std::erase_if(all, [&](const LogDefect& defect) {
+  LogDefects list = defects();
+  std::erase_if(list, [&](const LogDefect& defect) {
     const bool in_cut_batch = defect.kind == LogDefect::Kind::flipped && batch_at(defect.offset) == nullptr;
     return defect.segment >= segments_.back().base && (defect.offset >= offset || in_cut_batch);
   });
-  set_defects(std::move(all));
+  set_defects(std::move(list));
 }
 
 std::int64_t Log::defect_bytes() const {
@@ -50,13 +50,13 @@ std::int64_t Log::defect_bytes() const {
 
 void Log::cut_bytes(std::int64_t bytes) {
   while (bytes > 0) {
-    LogDefects all = defects();
-    if (!all.empty() && all.back().bytes > 0 && all.back().offset >= log_end_) {
-      const std::int64_t taken = std::min(bytes, all.back().bytes);
+    LogDefects list = defects();
+    if (!list.empty() && list.back().bytes > 0 && list.back().offset >= log_end_) {
+      const std::int64_t taken = std::min(bytes, list.back().bytes);
       bytes -= taken;
-      all.back().bytes -= taken;
-      if (all.back().bytes == 0) all.pop_back();
-      set_defects(std::move(all));
+      list.back().bytes -= taken;
+      if (list.back().bytes == 0) list.pop_back();
+      set_defects(std::move(list));
       continue;
     }
     if (batches_.empty()) return;
@@ -65,10 +65,10 @@ void Log::cut_bytes(std::int64_t bytes) {
     const std::int64_t remainder = batches_.back().size_bytes - bytes;
     bytes = -remainder;
     truncate_to(last);
-    std::erase_if(all, [&](const LogDefect& defect) {
+    std::erase_if(list, [&](const LogDefect& defect) {
       return defect.offset > last || (defect.offset == last && defect.kind == LogDefect::Kind::flipped);
     });
-    set_defects(std::move(all));
+    set_defects(std::move(list));
     if (remainder > 0) add_defect(LogDefect::Kind::torn, last, remainder);
   }
 }
@@ -101,8 +101,8 @@ bool Log::truncate_at_defect(Offset recovery_point) {
 // A clean start reads the batch headers of the active segment from its last index entry on, and no checksums.
 bool Log::fails_clean_load() const {
   const Segment& active = segments_.back();
-  const LogDefects all = defects();
-  return std::any_of(all.begin(), all.end(), [&](const LogDefect& defect) {
+  const LogDefects list = defects();
+  return std::any_of(list.begin(), list.end(), [&](const LogDefect& defect) {
     if (defect.kind == LogDefect::Kind::flipped || defect.segment != active.base) return false;
     const std::int64_t following = end_position_ - position_at(defect.offset);
     if (following == 0) return defect.kind == LogDefect::Kind::zeros && defect.bytes > kIgnoredTailBytes;
@@ -127,8 +127,8 @@ Offset Log::readable_end(Offset from) const {
 }
 
 bool Log::has_defect_below(Offset end) const {
-  const LogDefects all = defects();
-  return !all.empty() && all.front().segment < end;
+  const LogDefects list = defects();
+  return !list.empty() && list.front().segment < end;
 }
 
 }  // namespace kafkasim::core
