@@ -53,7 +53,7 @@ class Controller {
   void set_reported_end(std::int64_t end) { reported_end_ = end; }
 
   /// The time that the disk takes for one write from now on. It must be positive.
-  void set_commit_delay(Duration delay) { commit_delay_ = delay; }
+  void set_commit_delay(Duration delay);
 
   /// Set-up for time 0: `initial` is committed and known to every broker in it, and this controller has been active for
   /// long, so that on_start() draws the phases of its periodic tasks (Choice::timer_phase, below the period, for

@@ -12,6 +12,11 @@ void Controller::join_quorum(const std::vector<NodeId>& voters) {
   voter_.emplace(id_, voters, config_, commit_delay_).restore(log_.take_voter_disk(), image().end);
 }
 
+void Controller::set_commit_delay(Duration delay) {
+  commit_delay_ = delay;
+  if (voter_) voter_->set_flush_time(delay);
+}
+
 DurableMetadata Controller::take_disk() && {
   DurableMetadata disk = std::move(log_).take_disk();
   if (voter_) disk.voter = std::move(*voter_).take_disk();

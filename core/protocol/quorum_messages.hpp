@@ -47,7 +47,7 @@ struct VoteRequest {
   BrokerId replica_id;
   std::int32_t replica_epoch = 0;
   LogPosition log_end;
-  bool pre_vote = false;  // the sender has not raised its epoch, and the answer binds nobody
+  bool pre_vote = false;  // the sender has not raised its epoch, and the answer is not a vote
   friend bool operator==(const VoteRequest&, const VoteRequest&) = default;
   FIELDS(replica_id, replica_epoch, log_end, pre_vote)
 };

@@ -88,7 +88,6 @@ void Voter::become_unattached(std::int32_t epoch, QuorumReason reason, Turn& tur
 }
 
 void Voter::become_follower(LeaderAndEpoch leader, QuorumReason reason, Turn& turn) {
-  INVARIANT(leader.leader != id_, "a voter knows the epochs that it has led");
   const NodeId vote = leader.epoch == election_.epoch ? election_.voted_for : NodeId{};
   enter(QuorumRole::follower, {leader.epoch, leader.leader, vote}, fetch_deadline(turn), reason, turn);
 }
@@ -156,12 +155,12 @@ void Voter::on_deadline(Turn& turn) {
   }
 }
 
-/// Applies what a message says about the epoch and its leader.
+/// Applies what a message says about the epoch and its leader. A voter that has lost its disk may hear its own id.
 void Voter::learn(LeaderAndEpoch leader, Turn& turn) {
   if (leader.epoch < election_.epoch) return;
   if (leader.epoch == election_.epoch && election_.leader.known()) {
     INVARIANT(!leader.leader.known() || leader.leader == election_.leader, "an epoch of the quorum has one leader");
-  } else if (leader.leader.known()) {
+  } else if (leader.leader.known() && leader.leader != id_) {
     become_follower(leader, QuorumReason::leader_found, turn);
   } else if (leader.epoch > election_.epoch) {
     become_unattached(leader.epoch, QuorumReason::higher_epoch, turn);
@@ -185,7 +184,7 @@ bool Voter::grants(const VoteRequest& request) const {
   const bool up_to_date = request.log_end >= log_.position();
   if (request.pre_vote) return up_to_date && role_ != QuorumRole::leader && !fetched_from_leader_;
   if (role_ != QuorumRole::unattached && role_ != QuorumRole::prospective) return false;
-  if (election_.voted_for.known()) return election_.voted_for == request.replica_id;
+  if (election_.voted_for.known()) return up_to_date && election_.voted_for == request.replica_id;
   return up_to_date && !election_.leader.known();
 }
 
@@ -220,7 +219,7 @@ ErrorCode Voter::on_end_epoch(const EndQuorumEpochRequest& request, Turn& turn) 
   return error;
 }
 
-/// The voter with the longest log is first. A leader that has restarted names nobody.
+/// The voter with the longest log is first. A leader that has restarted names no successors.
 std::vector<NodeId> Voter::successors() const {
   if (epoch_start_ < 0 && !formed_) return {};
   std::vector<std::pair<std::int64_t, NodeId>> order;

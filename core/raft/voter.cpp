@@ -11,7 +11,7 @@ namespace {
 
 constexpr Duration kGracefulShutdownTimeout = 5s;  // KafkaRaftClientDriver
 
-/// With a timeout or a backoff of 0, a voter would repeat a step for ever at one instant.
+/// With a timeout or a backoff of 0, a voter would repeat a step forever at one instant.
 Duration at_least_1ms(Duration value) { return std::max<Duration>(value, 1ms); }
 
 /// The values of KafkaRaftManager.
@@ -58,6 +58,7 @@ void Voter::form(const MetadataImage& initial) {
 void Voter::restore(VoterDisk disk, std::int64_t committed_end) {
   election_ = disk.election;
   log_ = ReplicatedLog{std::move(disk.snapshot), std::move(disk.entries)};
+  if (election_.epoch < kFirstQuorumEpoch) election_.epoch = kFirstQuorumEpoch;  // the disk was formatted again
   high_watermark_ = committed_end;
 }
 

@@ -34,6 +34,7 @@ class Voter {
   /// The state after a restart. The records before `committed_end` are known to be committed.
   void restore(VoterDisk disk, std::int64_t committed_end);
   VoterDisk take_disk() &&;
+  void set_flush_time(Duration time) { settings_.flush_time = time; }
 
   void on_start(Turn& turn);
   /// False if the request is not one of Raft.

@@ -19,10 +19,6 @@ std::string span(Draws& draws) {
   }
 }
 
-std::string lasting(const std::string& what, Draws& draws) { return what + ", for: " + span(draws); }
-
-std::string direction(Draws& draws) { return draws.word({"", "", ", direction: out", ", direction: in"}); }
-
 // [broker 1, broker 2], [broker 3, controller]: everybody on one side, now and then somebody on both.
 std::string sides(const Cast& cast, Draws& draws) {
   std::string left, right;
@@ -32,7 +28,9 @@ std::string sides(const Cast& cast, Draws& draws) {
     if (where <= 4) add(left, "broker " + number(broker));
     if (where >= 4) add(right, "broker " + number(broker));
   }
-  add(draws.one_in(2) ? left : right, "controller");
+  for (const std::string& server : cast.servers)
+    if (cast.zookeeper || !cast.controller_is_broker) add(draws.one_in(2) ? left : right, server);
+  if (cast.servers.empty()) add(draws.one_in(2) ? left : right, "controller");
   if (draws.one_in(2)) add(draws.one_in(2) ? left : right, "clients");
   if (left.empty() || right.empty()) return "";
   return "[[" + left + "], [" + right + "]]";
@@ -58,6 +56,10 @@ std::string client(const std::string& verb, const std::vector<std::string>& all,
 }
 
 }  // namespace
+
+std::string lasting(const std::string& what, Draws& draws) { return what + ", for: " + span(draws); }
+
+std::string direction(Draws& draws) { return draws.word({"", "", ", direction: out", ", direction: in"}); }
 
 std::string Cast::broker(Draws& draws) const {
   const std::string tp = draws.of(partitions);
@@ -95,7 +97,7 @@ const std::vector<FaultKind>& fault_kinds() {
        [](const Cast& c, Draws& d) { return lasting("power_loss: broker " + number(d.between(1, c.brokers)), d); }},
       {"shutdown", Takes::broker, [](const Cast& c, Draws& d) { return lasting("shutdown: " + c.broker(d), d); }},
       {"freeze", Takes::nothing, [](const Cast& c, Draws& d) { return lasting("freeze: " + c.machine(d), d); }},
-      {"controller", Takes::nothing,
+      {"controller", Takes::controller,
        [](const Cast&, Draws& d) {
          return lasting(d.word({"crash", "freeze", "isolate"}) + ": controller", d);
        }},

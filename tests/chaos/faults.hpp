@@ -16,6 +16,10 @@ struct Cast {
   std::vector<std::string> groups;
   std::vector<std::string> members;           // "g/1"
   std::vector<std::string> migrating_groups;  // members of both group protocols may join these groups
+  std::vector<std::string> servers;           // the controllers of a quorum, or "zookeeper"
+  bool controller_is_broker = false;
+  bool zookeeper = false;
+  int added_brokers = 0;  // their ids follow those of `brokers`
   /// A broker, by number or by role.
   std::string broker(Draws& draws) const;
   /// Any machine: a broker, the controller, a client.
@@ -28,6 +32,8 @@ enum class Takes : std::uint8_t {
   unflushed_data,  // records in the page cache of one machine
   broker,          // a broker's process: killed, it counts as one that may have lost data (KIP-966)
   producer,        // a producer's own state: what it held is gone, and nobody knows what was stored
+  controller,      // a controller's process, which may also be a broker
+  topic,           // all records of a topic
 };
 
 struct FaultKind {
@@ -38,5 +44,10 @@ struct FaultKind {
 };
 
 const std::vector<FaultKind>& fault_kinds();
+
+/// Adds `for` with a random duration to an entry.
+std::string lasting(const std::string& what, Draws& draws);
+/// Nothing, or the key `direction` of a cut.
+std::string direction(Draws& draws);
 
 }  // namespace kafkasim::chaos

@@ -4,6 +4,7 @@
 //   kafkasim_chaos --print N > chaos.yaml    one of them, for kafkasim run
 //   kafkasim_chaos --reduce N                the same without every line that its failure does not need
 //   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
+//   kafkasim_chaos --control quorum ...      the same for the control plane; also --old-releases, --operations
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
 #include <CLI/CLI.hpp>
@@ -141,11 +142,11 @@ int run_files(const std::vector<std::string>& files) {
   return code;
 }
 
-int run_all(Clients clients, std::uint64_t first, std::uint64_t last, std::size_t jobs) {
+int run_all(const Options& options, std::uint64_t first, std::uint64_t last, std::size_t jobs) {
   std::vector<Outcome> outcomes(last - first + 1);
   std::uint64_t events = 0, failed = 0, excused = 0;
   sim::OrderedWork pieces;
-  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i, clients)); };
+  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i, options)); };
   pieces.done = [&](std::size_t i) {
     if (sim::interrupted()) return false;
     const Outcome outcome = std::exchange(outcomes[i], {});
@@ -166,14 +167,14 @@ int run_all(Clients clients, std::uint64_t first, std::uint64_t last, std::size_
 }
 
 // Checks the files, or the seeds if there are none.
-int run_explanations(const std::vector<std::string>& files, Clients clients, std::uint64_t first, std::uint64_t last,
-                     std::size_t jobs) {
+int run_explanations(const std::vector<std::string>& files, const Options& options, std::uint64_t first,
+                     std::uint64_t last, std::size_t jobs) {
   std::vector<ExplanationCheck> checks(files.empty() ? last - first + 1 : files.size());
   std::map<std::string, std::size_t> comparisons;
   std::size_t failed = 0;
   sim::OrderedWork pieces;
   pieces.work = [&](std::size_t i) {
-    checks[i] = check_explanations(files.empty() ? scenario_text(first + i, clients) : file_text(files[i]));
+    checks[i] = check_explanations(files.empty() ? scenario_text(first + i, options) : file_text(files[i]));
   };
   pieces.done = [&](std::size_t i) {
     const ExplanationCheck check = std::exchange(checks[i], {});
@@ -208,19 +209,32 @@ int main(int argc, char** argv) {
   std::string kinds = "classic";
   app.add_option("--clients", kinds, "classic, or all: also the consumer protocol, share groups and librdkafka")
       ->check(CLI::IsMember({"classic", "all"}));
+  chaos::Options options;
+  const std::map<std::string, chaos::Control> controls{
+      {"single", chaos::Control::single}, {"quorum", chaos::Control::quorum}, {"zookeeper", chaos::Control::zookeeper}};
+  std::string control = "single";
+  app.add_option("--control", control, "single, quorum (also with combined nodes) or zookeeper")
+      ->check(CLI::IsMember({"single", "quorum", "zookeeper"}));
+  app.add_flag("--old-releases", options.old_releases, "Draw the Kafka release");
+  app.add_flag("--operations", options.operations, "Also add brokers, reassign, delete topics and damage logs");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);
-  const chaos::Clients clients = kinds == "all" ? chaos::Clients::all : chaos::Clients::classic;
+  options.control = controls.at(control);
+  options.clients = kinds == "all" ? chaos::Clients::all : chaos::Clients::classic;
+  if (options.clients == chaos::Clients::all && (options.old_releases || control == "zookeeper")) {
+    std::cerr << "kafkasim_chaos: --clients all needs the newest release\n";
+    return sim::exit_code::usage;
+  }
   if (*shown) {
-    std::cout << chaos::scenario_text(print, clients);
+    std::cout << chaos::scenario_text(print, options);
     return 0;
   }
   if (*shorter) {
     sim::watch_interrupts();
-    return chaos::reduce(chaos::scenario_text(reduced, clients));
+    return chaos::reduce(chaos::scenario_text(reduced, options));
   }
   if (!files.empty() && !explanations) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;
@@ -230,6 +244,6 @@ int main(int argc, char** argv) {
     return sim::exit_code::usage;
   }
   sim::watch_interrupts();
-  return explanations ? chaos::run_explanations(files, clients, first, last, jobs)
-                      : chaos::run_all(clients, first, last, jobs);
+  return explanations ? chaos::run_explanations(files, options, first, last, jobs)
+                      : chaos::run_all(options, first, last, jobs);
 }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tests/chaos/clients.hpp"
+#include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
 
 namespace kafkasim::chaos {
@@ -13,17 +14,20 @@ std::string number(int value) { return std::to_string(value); }
 
 class Writer {
  public:
-  Writer(std::uint64_t seed, Clients clients) : seed_{seed}, all_clients_{clients == Clients::all}, draws_{seed} {
+  Writer(std::uint64_t seed, const Options& options)
+      : seed_{seed}, all_clients_{options.clients == Clients::all}, operations_{options.operations}, draws_{seed} {
     cast_.brokers = draws_.of(std::vector<int>{1, 2, 3, 3, 3, 3, 4, 5});
     unclean_ = draws_.one_in(10);
     duration_ =
         draws_.between(8, 45) + (all_clients_ ? 10 : 0);  // the newer protocols take longer to assign partitions
+    plane_ = generate_control_plane(options, cast_, draws_);
+    if (operations_) cast_.added_brokers = draws_.between(0, 1);
   }
 
   std::string write() {
     const std::string seed = std::to_string(seed_);
     return text({"name: chaos ", seed, "\nseed: ", seed, "\nduration: ", number(duration_), "s\nsettle: 10min\n",
-                 cluster(), topics(), producers(), consumers(), timeline(), promises()});
+                 plane_.top_keys, cluster(), topics(), producers(), consumers(), timeline(), promises()});
   }
 
  private:
@@ -33,14 +37,17 @@ class Writer {
       if (draws_.one_in(3)) config += ", " + setting;
     };
     maybe("replica.lag.time.max.ms: " + draws_.word({"2000", "6000", "15000"}));
-    maybe("broker.session.timeout.ms: " + draws_.word({"3000", "6000"}) + ", broker.heartbeat.interval.ms: 500");
+    if (!cast_.zookeeper)
+      maybe("broker.session.timeout.ms: " + draws_.word({"3000", "6000"}) + ", broker.heartbeat.interval.ms: 500");
     maybe("log.segment.bytes: " + draws_.word({"1048576", "2000000"}));
     maybe("num.io.threads: 1");
     maybe("queued.max.requests: 2");
     if (all_clients_)
       config += ", group.consumer.min.session.timeout.ms: 6000, group.consumer.min.heartbeat.interval.ms: 1000";
-    std::string world;
-    if (draws_.one_in(4)) world += ", racks: [a, b]";
+    config += plane_.config;
+    std::string world = plane_.keys;
+    racks_ = draws_.one_in(4);
+    if (racks_) world += ", racks: [a, b]";
     if (draws_.one_in(4))
       world += ", network: " + draws_.word({"{ jitter: 20ms }", "{ latency: 40ms }", "{ bandwidth: 20Mbit/s }",
                                             "{ between.racks: +5ms, clients: +10ms }"});
@@ -71,15 +78,16 @@ class Writer {
 
   std::string java_producer(Producer& made) {
     made.acks = draws_.word({"all", "all", "all", "1", "0"});
-    made.idempotent = made.acks == "all" && !draws_.one_in(3);
-    std::string config = "acks: " + made.acks + ", enable.idempotence: " + (made.idempotent ? "true" : "false");
+    made.idempotent = made.acks == "all" && !draws_.one_in(3) && plane_.release >= 200;
+    std::string config = "acks: " + made.acks;
+    if (plane_.release >= 11) config += text({", enable.idempotence: ", made.idempotent ? "true" : "false"});
     const auto maybe = [&](const std::string& setting) {
       if (draws_.one_in(3)) config += ", " + setting;
     };
     maybe("linger.ms: " + draws_.word({"0", "20", "100"}));
     maybe("batch.size: " + draws_.word({"1000", "16384"}));
     maybe(text({"request.timeout.ms: ", draws_.word({"1000", "5000"}),
-                ", delivery.timeout.ms: ", draws_.word({"6000", "20000"})}));
+                plane_.release >= 201 ? ", delivery.timeout.ms: " + draws_.word({"6000", "20000"}) : ""}));
     maybe("max.in.flight.requests.per.connection: " + draws_.word({"1", "3"}));
     maybe("retries: " + draws_.word({"1", "5"}));
     maybe("buffer.memory: 40000, max.block.ms: 500");
@@ -134,6 +142,19 @@ class Writer {
     return lines.empty() ? "" : "consumers:\n" + lines;
   }
 
+  // These come before all faults, because they need a certain state. A damaged log counts as a power loss.
+  std::vector<std::pair<int, std::string>> planned_operations() {
+    std::vector<std::pair<int, std::string>> entries;
+    if (cast_.added_brokers > 0)
+      entries.emplace_back(100, "add_broker: " + number(cast_.brokers + 1) + (racks_ ? ", rack: a" : ""));
+    if (operations_ && draws_.one_in(4)) {
+      entries.emplace_back(400, lasting("id: damaged, crash: leader of a-0", draws_));
+      entries.emplace_back(410, "damage: damaged, partition: a-0, " + draws_.word({"cut: 30B", "append: 50B"}));
+      ++power_losses_;
+    }
+    return entries;
+  }
+
   // Half of the kinds are switched off; the others share up to eight entries.
   std::string timeline() {
     std::vector<const FaultKind*> on;
@@ -141,15 +162,20 @@ class Writer {
       if (draws_.one_in(2)) on.push_back(&kind);
     for (const FaultKind& kind : client_fault_kinds())
       if (all_clients_ && !draws_.one_in(4)) on.insert(on.end(), 2, &kind);
-    if (on.empty()) return "";
-    std::vector<std::pair<int, std::string>> entries;
-    for (int left = draws_.between(0, 8); left > 0; --left) {
+    for (const FaultKind& kind : control_fault_kinds())
+      if (!cast_.servers.empty() && !draws_.one_in(4)) on.insert(on.end(), 3, &kind);
+    for (const FaultKind& kind : operation_kinds())
+      if (operations_ && !draws_.one_in(3)) on.insert(on.end(), 3, &kind);
+    std::vector<std::pair<int, std::string>> entries = planned_operations();
+    for (int left = on.empty() ? 0 : draws_.between(0, 8); left > 0; --left) {
       const FaultKind& kind = *draws_.of(on);
       const int at = draws_.between(500, duration_ * 1000 - 500);
       const std::string what = kind.write(cast_, draws_);
       if (what.empty()) continue;
       if (kind.takes == Takes::unflushed_data) ++power_losses_;
       if (kind.takes == Takes::broker) ++brokers_ended_;
+      if (kind.takes == Takes::controller && cast_.controller_is_broker) ++brokers_ended_;
+      if (kind.takes == Takes::topic) topic_deleted_ = true;
       if (kind.takes == Takes::producer) producer_crashed_ = true;
       entries.emplace_back(at, what);
     }
@@ -168,10 +194,12 @@ class Writer {
   //   themselves: batches in flight then carry new sequences, and what the broker had stored of them is stored again
   //   (P-40, P-42; KAFKA-14034, KAFKA-14397, open);
   // - an idempotent librdkafka producer can report a record as delivered that no broker has written (L-20);
+  // - releases before 2.8 can lose records when they truncate or change an ISR, so they guarantee nothing here;
   // - a group that commits what it has worked through skips nothing that stays.
   std::string promises() const {
-    const bool durable =
-        !unclean_ && (power_losses_ == 0 || (power_losses_ == 1 && min_isr_ >= 2 && brokers_ended_ == 0));
+    const bool elr_protects = plane_.release >= 401 && !operations_ && min_isr_ >= 2 && brokers_ended_ == 0;
+    const bool durable = !unclean_ && !topic_deleted_ && plane_.release >= 208 &&
+                         (power_losses_ == 0 || (power_losses_ == 1 && elr_protects));
     std::string lines;
     bool all_durable = durable;
     for (const Producer& one : producers_) {
@@ -189,8 +217,12 @@ class Writer {
 
   std::uint64_t seed_;
   bool all_clients_;
+  bool operations_;
   Draws draws_;
   Cast cast_;
+  ControlPlane plane_;
+  bool racks_ = false;
+  bool topic_deleted_ = false;
   bool unclean_ = false;
   int duration_ = 10;
   int min_isr_ = 1;
@@ -203,6 +235,6 @@ class Writer {
 
 }  // namespace
 
-std::string scenario_text(std::uint64_t seed, Clients clients) { return Writer{seed, clients}.write(); }
+std::string scenario_text(std::uint64_t seed, const Options& options) { return Writer{seed, options}.write(); }
 
 }  // namespace kafkasim::chaos

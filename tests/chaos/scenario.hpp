@@ -9,7 +9,18 @@ namespace kafkasim::chaos {
 /// `classic` has only Java clients and the classic group protocol. For `all`, see clients.hpp.
 enum class Clients : std::uint8_t { classic, all };
 
+/// `quorum` has two to five dedicated controllers, or combined nodes. `zookeeper` uses Kafka 3.9.
+enum class Control : std::uint8_t { single, quorum, zookeeper };
+
+/// Each combination has its own scenarios for the seeds.
+struct Options {
+  Clients clients = Clients::classic;
+  Control control = Control::single;
+  bool old_releases = false;  // a random release that has this control plane; it needs classic clients
+  bool operations = false;    // added brokers, reassignments, deleted topics and damaged logs
+};
+
 /// The scenario of that seed as a file's text. Its `expect` lines are what Kafka promises of it, nothing more.
-std::string scenario_text(std::uint64_t seed, Clients clients);
+std::string scenario_text(std::uint64_t seed, const Options& options);
 
 }  // namespace kafkasim::chaos

@@ -38,5 +38,6 @@ kafkasim_unit_tests(core
     protocol/topic_settings_test.cpp
   SOURCES replication/broker_epoch_test.cpp replication/fetch_test.cpp replication/follower_test.cpp
     replication/isr_proposal_test.cpp replication/isr_test.cpp replication/partition_test.cpp
+  SOURCES raft/voter_test.cpp
   SOURCES share/share_partition_test.cpp share/simple_assignor_test.cpp
   SOURCES client/librdkafka_partitioner_test.cpp)
