@@ -90,8 +90,8 @@ const std::vector<std::string> kLines = {
     // brokers and controller
     "elections(orders-0) == 0", "unclean_elections(orders-0) == 0", "isr_shrinks(orders-0) == 0",
     "isr_expands(orders-0) == 0", "controller() == 101", "controller_changes() == 0", "fenced(broker 1)",
-    "registered(broker 1)", "alive(broker 1)", "alive(billing/1)", "alive(controller 101)", "leads(broker 1) == 1",
-    "anomalies(lost-write) == 0", "held(kept) == 1",
+    "controller_epoch() == 1", "registered(broker 1)", "alive(broker 1)", "alive(billing/1)", "alive(controller 101)",
+    "leads(broker 1) == 1", "anomalies(lost-write) == 0", "held(kept) == 1",
     // transactions
     "transaction_state(shop) == Ongoing", "transaction_epoch(shop) == 0", "client_state(shop) == READY",
     "open_transactions(orders-0) == 0", "aborted_reads(billing) == 0", "torn_transactions() == 0",

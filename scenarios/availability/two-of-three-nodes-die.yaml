@@ -1,0 +1,35 @@
+# My Docker Compose cluster has three nodes and three replicas. Does it survive the loss of two nodes?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: docker compose, combined mode, process.roles, three-node cluster, quorum lost, majority
+# keywords: two brokers down, broker and controller on one node, dedicated controllers
+name: Three combined nodes tolerate one failure, because the controllers need a majority
+about: |
+  No. Each node is both a broker and a controller, so the loss of two nodes also ends the majority of the controller
+  quorum. The remaining node has all records, but no controller can elect it as the partition leader. The partition is
+  unavailable until a second node is back, even with min.insync.replicas=1. With three dedicated controllers, the same
+  two brokers are fenced, and broker 3 takes over.
+duration: 70s
+cluster: { brokers: 3, controllers: 3 }
+topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } } }
+producers: { shop: { topic: orders, rate: 20/s } }
+timeline:
+  - { id: kill, at: 10s, crash: [broker 1, broker 2], for: 35s }
+variants:
+  combined: { cluster.combined: true }
+  dedicated: {}
+expect:
+  - combined: [controller() == none at 44s, leader(orders-0) == 1 at 44s, gap(shop) > 35s]
+  - dedicated: [controller_changes() == 0, leader(orders-0) == 3 at 25s, gap(shop) < 14s]
+  - lost(shop) == 0
+show:
+  - longest write outage: gap(shop)
+ask:
+  - question: Two of three combined nodes crash. The third has an in-sync replica, and min.insync.replicas is 1. When do writes resume?
+    until: kill
+    variant: combined
+    answers:
+      - at once, on the third node: gap(shop) < 2s
+      - after about 10 s, when the two brokers are fenced: gap(shop) between 2s and 30s
+      - only after a second node is back: gap(shop) > 30s
+    overlooked: Fencing and leader elections are metadata changes. They need two of the three controllers.
+    next: How many combined nodes do you need to tolerate two failures?
