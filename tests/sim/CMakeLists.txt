@@ -35,6 +35,7 @@ kafkasim_unit_tests(sim
   SOURCES analysis/causes/causes_test.cpp analysis/causes/json_patterns.cpp commands/why/answer_test.cpp
     common/text/catalogue_test.cpp common/text/message_test.cpp
   SOURCES commands/shrink/shrink_test.cpp
+  SOURCES run/world/quorum_invariants_test.cpp
   SOURCES commands/sweepplot/sweep_pictures_test.cpp
   SOURCES present/plot/plots_test.cpp
   SOURCES commands/sweep/statistics_test.cpp commands/sweep/sweep_command_test.cpp
