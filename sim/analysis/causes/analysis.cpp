@@ -14,7 +14,7 @@ namespace kafkasim::sim {
 namespace {
 
 // A rule is worded for the protocol of the deciding member, or else for that of the affected group.
-std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
+std::string_view client_variant(const FactIndex& index, const Finding& finding) {
   const std::optional<HostIndex> host = finding.explanation.host;
   if (host && index.host_fact(*host).kind == HostFact::Kind::consumer) return index.variant_of(*host, finding.from);
   for (const ProducerSpec& producer : index.view.scenario().producers)
@@ -26,6 +26,14 @@ std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
   for (const Rebalance& rebalance : group->rebalances)
     if (rebalance.begin <= finding.to) consumer_protocol = rebalance.first_epoch.known();
   return consumer_protocol ? kConsumerProtocolVariant : "";
+}
+
+// The wording for a client goes before that for the release or the mode.
+std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
+  const std::string_view client = client_variant(index, finding);
+  const std::string_view cluster = index.cluster_variant(finding.explanation.cause);
+  const std::string id = "rule." + id_of(finding.explanation.cause);
+  return cluster.empty() || variant_id(id, client) != id ? client : cluster;
 }
 
 // Fills in the finding's names, and the message arguments that all symptoms share.
@@ -79,6 +87,11 @@ void analyze(const FactIndex& index, Result& result) {
   }
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
   result.findings = std::move(analyzer.findings);
+  result.controller_outages = controller_outages(analyzer);
+  for (Finding& finding : result.controller_outages) {
+    fill_in_names(index, finding);
+    result.longest_controller_outage = std::max(result.longest_controller_outage, Duration{finding.amount});
+  }
   for (std::size_t group = 0; group < result.delivery.size(); ++group)
     for (const auto& [tp, partition] : index.facts.partitions)
       if (partition.compaction)

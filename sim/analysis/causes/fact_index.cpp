@@ -58,6 +58,24 @@ ImpairmentId FactIndex::outage_of(HostIndex host, Instant from, Instant to) cons
   return std::nullopt;
 }
 
+ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
+  const std::vector<HostIndex>& servers = control().servers;
+  const auto separates = [&](const std::pair<HostIndex, HostIndex>& link) {
+    const HostIndex other = link.first == host ? link.second : link.first;
+    return (link.first == host || link.second == host) && std::count(servers.begin(), servers.end(), other) > 0;
+  };
+  ImpairmentId found;
+  for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at <= at; ++id) {
+    const Impairment& fault = facts.impairments[id];
+    const bool hits = is_process_outage(fault.kind)
+                          ? fault.host == host
+                          : blocks_messages(fault.kind) && std::any_of(fault.links.begin(), fault.links.end(), separates);
+    // A fault that is still in force goes before one that has ended.
+    if (hits && (!found || fault.end.at > at || facts.impairments[*found].end.at <= fault.end.at)) found = id;
+  }
+  return found;
+}
+
 std::string FactIndex::name(HostIndex host) const {
   const HostFact& named = host_fact(host);
   if (named.instance) return say("name.instance", {{"name", host_fact(*named.instance).name}});

@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "sim/common/text/message.hpp"
+#include "sim/record/facts/control_facts.hpp"
 #include "sim/record/facts/facts.hpp"
+#include "sim/record/result/cause.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -41,6 +43,10 @@ class FactIndex {
   /// loss, shutdown, halt, exit, freeze or network partition.
   ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;
 
+  const ControlFacts& control() const { return *facts.control; }
+  /// The latest fault that began by `at` and stopped the host, or separated it from a voter or a ZooKeeper server.
+  ImpairmentId control_fault(HostIndex host, Instant at) const;
+
   /// The host's name with its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue
   /// jobs".
   std::string name(HostIndex host) const;
@@ -53,6 +59,10 @@ class FactIndex {
   /// The variant of messages about the process that ran on the host at that time (see variant_id()). It is empty if the
   /// usual wording applies.
   std::string_view variant_of(HostIndex host, Instant at) const;
+  /// The id of the template for the cluster's mode: "ID.zookeeper" in ZooKeeper mode if that exists, else `id`.
+  std::string mode_id(std::string id) const;
+  /// The variant of the cause's rule for the cluster's release and mode. It is empty if the usual wording applies.
+  std::string_view cluster_variant(Cause cause) const;
   /// Whether the host runs a producer or a consumer of librdkafka.
   bool uses_librdkafka(HostIndex host) const;
 

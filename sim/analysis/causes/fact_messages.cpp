@@ -71,6 +71,24 @@ std::string_view FactIndex::variant_of(HostIndex host, Instant at) const {
   return member != group->members.end() && member->second.uses_consumer_protocol(at) ? kConsumerProtocolVariant : "";
 }
 
+std::string FactIndex::mode_id(std::string id) const {
+  return variant_id(std::move(id), control().zookeeper ? kZooKeeperVariant : "");
+}
+
+std::string_view FactIndex::cluster_variant(Cause cause) const {
+  // The first release for which the usual wording of the rule is true.
+  static constexpr std::pair<Cause, Release> kFirstReleases[] = {
+      {Cause::data_deleted, {4, 1}},           {Cause::last_in_sync_replica_away, {4, 1}},
+      {Cause::min_isr_not_met, {3, 7}},        {Cause::hanging_transaction, {3, 6}},
+      {Cause::offset_out_of_range, {2, 3}},    {Cause::poll_interval_exceeded, {2, 3}},
+      {Cause::commits_expired, {2, 1}},        {Cause::delivery_timeout_too_short, {2, 1}},
+      {Cause::batch_too_large, {0, 11}},       {Cause::share_delivery_limit, {4, 3}}};
+  for (const auto& [changed, first] : kFirstReleases)
+    if (changed == cause && view.scenario().release < first) return kOlderReleaseVariant;
+  const std::string id = "rule." + id_of(cause);
+  return mode_id(id) == id ? "" : kZooKeeperVariant;
+}
+
 Message FactIndex::describe(ImpairmentId impairment) const {
   if (!impairment) return {};
   const Impairment& fault = facts.impairments[*impairment];
@@ -99,7 +117,7 @@ Message FactIndex::describe_decision(DecisionId decision) const {
   const std::string_view variant =
       decided.consumer_protocol ? kConsumerProtocolVariant : variant_of(fact.host, fact.stamp.at);
   Message message{
-      variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant),
+      mode_id(variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant)),
       {{"host", name(fact.host)},
        {"subject", subject},
        {"other", fact.other ? name(*fact.other) : ""},
@@ -130,7 +148,7 @@ Message FactIndex::describe(const Wait& wait) const {
       uses_librdkafka(wait.host) || (wait.group >= 0 && group_spec(wait.group).prototype.config.client.is_librdkafka());
   if (librdkafka) id = variant_id(id, kLibrdkafkaVariant);
   if (find_template(id) == nullptr) return {};
-  Message message{variant_id(id, wait.consumer_protocol ? kConsumerProtocolVariant : ""),
+  Message message{mode_id(variant_id(id, wait.consumer_protocol ? kConsumerProtocolVariant : "")),
                   {{"host", name(wait.host)},
                    {"peer", name(wait.peer)},
                    {"partition", name(wait.partition)},
@@ -147,6 +165,7 @@ Message FactIndex::describe(const Wait& wait) const {
     message.set({"setting", host_fact(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms"
                             : librdkafka                                        ? "socket.timeout.ms"
                                                                                 : "request.timeout.ms"});
+  if (wait.kind == WaitKind::fresh_session) message.set({"since", kStart + Duration{wait.observed}});
   if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
   return message;
 }

@@ -37,6 +37,8 @@ void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32
   if (has_property(explanation.cause, CauseProperty::cites_partition_changes))
     for (const PartitionFact& change : analyzer.index.partition_facts(explanation.partition).changes)
       if (during(change.stamp)) explanation.evidence.insert(change.stamp.event);
+  if (has_property(explanation.cause, CauseProperty::cites_partition_changes))
+    cite_control_changes(analyzer, explanation, from, to);
   if (explanation.host && has_property(explanation.cause, CauseProperty::cites_aborts))
     for (const AbortFact& abort : analyzer.index.producer_facts(*explanation.host).aborts)
       if (during(abort.stamp)) explanation.evidence.insert(abort.stamp.event);

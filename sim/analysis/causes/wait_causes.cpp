@@ -70,6 +70,7 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::share_lock_limit, Cause::share_lock_limit},
     {WaitKind::share_held_batch, Cause::share_batch_held},
     {WaitKind::share_commit, Cause::share_commit_wait},
+    {WaitKind::fresh_session, Cause::broker_session_restarted},
     {WaitKind::starting, Cause::broker_starting, true},
     {WaitKind::network, Cause::far_away, true},
     {WaitKind::request_queue, Cause::busy_broker, true},
@@ -87,7 +88,7 @@ constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::com
 bool has_host(WaitKind kind) {
   using enum WaitKind;
   return kind != topic_missing && kind != not_started && kind != no_members && kind != partition_unknown &&
-         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader;
+         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader && kind != no_majority && kind != zookeeper_down;
 }
 
 class ChainAnalysis {
@@ -114,11 +115,14 @@ class ChainAnalysis {
         Analyzer::cite(explanation_, describe(wait));
     }
     if (const Wait* deciding = deciding_state()) {
-      explanation_.cause =
-          deciding->kind == WaitKind::controller ? Cause::controller_down : rule_for(deciding->kind)->cause;
+      const WaitRule* rule = rule_for(deciding->kind);
+      explanation_.cause = rule != nullptr                          ? rule->cause
+                           : deciding->kind == WaitKind::controller ? Cause::controller_down
+                                                                    : control_cause(deciding->kind);
       if (has_host(deciding->kind))
         explanation_.host = deciding->kind == WaitKind::follower ? deciding->peer : deciding->host;
       explanation_.partition = deciding->partition;
+      if (deciding == control_state()) explanation_.partition = last_partition();
       refine(*deciding);
     }
     if (fault_ != nullptr) blame_fault();
@@ -142,6 +146,19 @@ class ChainAnalysis {
     for (const WaitId id : chain_)
       if (analyzer_.wait(id).kind == kind) return &analyzer_.wait(id);
     return nullptr;
+  }
+
+  // The state of the control plane that the chain ends in, if any.
+  const Wait* control_state() const {
+    for (const WaitId id : chain_)
+      if (control_cause(analyzer_.wait(id).kind) != Cause::unknown) return &analyzer_.wait(id);
+    return nullptr;
+  }
+
+  TopicPartition last_partition() const {
+    for (auto id = chain_.rbegin(); id != chain_.rend(); ++id)
+      if (analyzer_.wait(*id).partition.topic.known()) return analyzer_.wait(*id).partition;
+    return {};
   }
 
   // The slow record that a member in the state `processing` has at this time.
@@ -175,18 +192,21 @@ class ChainAnalysis {
 
   // A broker also waits for a healthy controller, for example until its previous session has expired.
   bool lacks_controller() const {
-    return fault_ != nullptr &&
-           (analyzer_.index.host_fact(fault_->host).kind == HostFact::Kind::controller || !fault_->links.empty());
+    if (fault_ == nullptr) return false;
+    const ControlFacts& control = analyzer_.index.control();
+    const bool is_voter = !control.zookeeper && std::count(control.servers.begin(), control.servers.end(), fault_->host) > 0;
+    return is_voter || !fault_->links.empty();
   }
 
   bool is_worth_citing(const Wait& wait) const {
     constexpr Duration kLocal = 2ms;
-    if (wait.kind == WaitKind::controller) return lacks_controller();
+    if (wait.kind == WaitKind::controller) return lacks_controller() && control_state() == nullptr;
     if (wait.kind == WaitKind::metadata) return !find(WaitKind::no_leader) && !find(WaitKind::failover);
     return wait.kind != WaitKind::network || Duration{wait.limit} >= kLocal || !find(WaitKind::follower);
   }
 
   const Wait* deciding_state() const {
+    if (const Wait* state = control_state(); state != nullptr && !find(WaitKind::stale_leader)) return state;
     if (const Wait* controller = find(WaitKind::controller);
         controller != nullptr && lacks_controller() && !find(WaitKind::stale_leader))
       return controller;

@@ -29,6 +29,7 @@ struct Narration {
 /// Each of these functions adds the lines about one part of the run.
 void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
+void narrate_controllers(Narration& story);
 void narrate_partitions(Narration& story);
 void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
@@ -39,6 +40,10 @@ void narrate_applications(Narration& story);
 /// end_message() is empty if other lines show the end.
 Message action_message(const FactIndex& index, std::size_t entry);
 Message end_message(const FactIndex& index, std::size_t entry);
+
+/// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
+/// admin request has to wait. Empty if neither applies, and with one dedicated controller.
+Message control_remark(const FactIndex& index, std::size_t entry);
 
 /// Returns the argument if the condition holds, else an absent argument.
 MessageArgument present_if(bool condition, MessageArgument argument);

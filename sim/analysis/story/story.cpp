@@ -136,6 +136,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   Narration story{index, {}};
   narrate_timeline(story);
   narrate_brokers(story);
+  narrate_controllers(story);
   narrate_partitions(story);
   narrate_groups(story);
   narrate_share_groups(story);

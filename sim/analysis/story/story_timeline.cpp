@@ -129,6 +129,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
                 action_message(story.index, action.entry),
                 clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
+                         control_remark(story.index, action.entry),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
@@ -151,7 +152,7 @@ void narrate_failed_entries(Narration& story) {
       continue;
     const Message message = entry.verb().admin_request ? action_message(index, i)
                                                        : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
-    story.add({state.applied_at, 0}, StoryKind::action, 90, message, result_of(story, entry, state)).entry = entry.id;
+    story.add({state.applied_at, 0}, StoryKind::action, 90, message, clauses({result_of(story, entry, state), control_remark(index, i)})).entry = entry.id;
   }
 }
 

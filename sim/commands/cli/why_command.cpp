@@ -40,6 +40,7 @@ class WhyCommand {
   std::optional<Answer> answer() {
     const ParsedSubject subject = read_subject(options_.subject);
     if (!subject.problem.empty()) throw OutputError{subject.problem};
+    if (subject.asked.kind == SymptomKind::controller) client_.clear();  // it concerns all clients
     const ProgressLine line{progress_};
     if (!run_all()) return std::nullopt;
     check_client();
@@ -59,6 +60,7 @@ class WhyCommand {
             !result.expectations[i].holds && std::find(failed.begin(), failed.end(), number) == failed.end())
           failed.push_back(number);
     const WhySubject asked = read_subject(options_.subject).asked;
+    if (asked.kind == SymptomKind::controller) return say("why.controller-works");
     const Message others =
         failed.empty() ? Message{} : Message{"why.failed-checks", {{"checks", failed}, {"first", failed.front()}}};
     return say(asked.expectation > 0 ? "why.check-passes"

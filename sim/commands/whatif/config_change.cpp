@@ -30,7 +30,9 @@ bool names_slow_record(const Message& clause) {
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
 class Placeholders {
  public:
-  Placeholders(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
+  Placeholders(const Finding& finding, const Symptom& symptom, const Scenario& scenario)
+      : cluster_{&scenario.cluster}, about_controller_{symptom.kind == SymptomKind::controller} {
+    if (about_controller_) return;  // no setting of a client or topic changes it
     for (const GroupSpec& group : scenario.consumers)
       if (group.name == symptom.client) group_ = &group;
     for (const ProducerSpec& producer : scenario.producers)
@@ -85,10 +87,23 @@ class Placeholders {
     if (placeholder == "10c") return capacity_ == 0 ? "" : std::to_string(capacity_ * 10) + "B";
     if (placeholder == "without") return assignment(true);
     if (placeholder == "more") return assignment(false);
-    return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder);  // at most one has it
+    // At most one of these has the placeholder.
+    return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) + control_value(placeholder);
   }
 
  private:
+  std::string control_value(std::string_view placeholder) const {
+    const auto next_odd = [](int count) { return std::to_string(count + 1 + count % 2); };
+    if (cluster_->zookeeper > 0) {
+      if (placeholder == "ZooKeeper session") return "zookeeper.session.timeout.ms";
+      return placeholder == "more servers" ? next_odd(cluster_->zookeeper) : "";
+    }
+    if (placeholder == "KRaft session") return about_controller_ ? "" : "broker.session.timeout.ms";
+    if (placeholder == "separate") return cluster_->combined ? "false" : "";
+    // One dedicated controller is the default, which stands for a quorum that works.
+    const bool chosen = about_controller_ || cluster_->combined || cluster_->controllers > 1;
+    return placeholder == "more voters" && chosen ? next_odd(cluster_->controllers) : "";
+  }
   std::string producer_value(std::string_view placeholder) const {
     if (producer_ == nullptr) return "";
     if (placeholder == "p" || (placeholder == "loop" && producer_->transaction))
@@ -187,6 +202,8 @@ class Placeholders {
     return assignment_text(replica_lists);
   }
 
+  const ClusterSpec* cluster_;
+  bool about_controller_;  // the symptom is the time without a working controller
   const ProducerSpec* producer_ = nullptr;
   const std::vector<ProducerSpec>* producers_ = nullptr;
   const std::vector<TopicSpec>* topics_ = nullptr;

@@ -26,6 +26,9 @@ namespace kafkasim::sim {
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
 ///   {max batch}                 the topic's max.message.bytes
+///   {KRaft session}             broker.session.timeout.ms, and {ZooKeeper session} its counterpart, each in its mode
+///   {more voters}               the next odd number of controllers, and {more servers} of ZooKeeper servers
+///   {separate}                  "false", if the controllers run on combined nodes
 ///   {unused} {calm}             a topic without a producer, and negligible disk stalls
 struct FixRow {
   std::array<Cause, 10> causes;  // the row applies to these; the unused elements are Cause::unknown

@@ -168,7 +168,7 @@ Selection select(const Result& result, const Symptom& symptom) {
   const SymptomKind kind =
       symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum ? SymptomKind::outage : symptom.kind;
   std::vector<const Finding*> findings;
-  for (const Finding& finding : result.findings)
+  for (const Finding& finding : kind == SymptomKind::controller ? result.controller_outages : result.findings)
     if (finding.kind == kind && matches_client(finding.client, symptom.client) &&
         (symptom.number == 0 || finding.number == symptom.number))
       findings.push_back(&finding);
@@ -263,6 +263,7 @@ bool is_startup_wait(const Result& result, const std::string& group, Duration lo
 }
 
 std::string most_affected_client(const Result& result, SymptomKind kind) {
+  if (kind == SymptomKind::controller) return {};
   std::string most_affected;
   std::int64_t largest = 0;
   const bool waits = kind == SymptomKind::outage || kind == SymptomKind::latency;
@@ -277,6 +278,8 @@ std::string most_affected_client(const Result& result, SymptomKind kind) {
 
 std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kind, std::size_t number,
                                      const std::string& client) {
+  if (asked_kind == SymptomKind::controller)
+    return result.controller_outages.empty() || !client.empty() ? std::nullopt : std::optional{Symptom{asked_kind}};
   // One name that users type can mean several kinds of symptom. The first kind that occurred is chosen.
   std::vector<SymptomKind> candidates{asked_kind};
   if (asked_kind == SymptomKind::lost) candidates = {SymptomKind::lost, SymptomKind::failed, SymptomKind::uncertain};

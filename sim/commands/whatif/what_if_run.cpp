@@ -6,6 +6,7 @@
 #include "sim/analysis/causes/outage_windows.hpp"
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/record/control/control_recorder.hpp"
 #include "sim/record/recorder/lag_meter.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/history/history.hpp"
@@ -54,6 +55,8 @@ WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& s
 WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget) {
   ObserverList observers;
   observers.add(lag);
+  std::optional<ControlRecorder> control;
+  if (symptom.kind == SymptomKind::controller) observers.add(control.emplace(simulation.world()));
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
   try {
@@ -67,6 +70,11 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   const View view = simulation.view();
   const Verdict verdict = judge(view);
   WhatIfRun run{make_result(simulation, verdict, evaluate_expectations(view, verdict), lag)};
+  if (control) {
+    const ControlFacts facts = control->finish(simulation.world());
+    for (const ControlOutage& outage : facts.outages)
+      run.result.longest_controller_outage = std::max(run.result.longest_controller_outage, outage.length(view.now()));
+  }
   run.remaining = amount_in(view, run.result, symptom);
   return run;
 }

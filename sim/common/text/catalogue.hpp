@@ -33,6 +33,11 @@ std::string variant_id(std::string id, std::string_view variant);
 inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
 inline constexpr std::string_view kLibrdkafkaVariant = "librdkafka";
 inline constexpr std::string_view kShareVariant = "share";
+/// The variant for ZooKeeper mode.
+inline constexpr std::string_view kZooKeeperVariant = "zookeeper";
+/// The variant of a rule for the releases before the rule's present form. FactIndex::cluster_variant() selects it.
+inline constexpr std::string_view kOlderReleaseVariant = "older";
+inline constexpr std::string_view kClusterVariants[] = {kZooKeeperVariant, kOlderReleaseVariant};
 
 /// All templates, sorted by id.
 const std::vector<Template>& templates();
@@ -46,5 +51,6 @@ std::span<const Template> why_templates();
 std::span<const Template> summary_templates();
 std::span<const Template> command_templates();
 std::span<const Template> share_templates();
+std::span<const Template> control_templates();
 
 }  // namespace kafkasim::sim

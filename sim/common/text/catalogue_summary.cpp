@@ -6,7 +6,7 @@ namespace {
 
 // The label of a row is the name of its metric. Where that name is not plain English, it follows in parentheses.
 constexpr Template kSummaryTemplates[] = {
-    {"summary.heading", "seed {seed}, Kafka {version}"},
+    {"summary.heading", "seed {seed}, Kafka {version}[, {mode}]"},
 
     // The headings of the metrics table.
     {"summary.subject.producer", "producer {name}"},

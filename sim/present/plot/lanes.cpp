@@ -54,6 +54,15 @@ std::vector<LaneEvent> change_events(const RunData& run, bool isr) {
   return events;
 }
 
+// Returns the changes of the active controller.
+std::vector<LaneEvent> controller_events(const RunData& run) {
+  std::vector<LaneEvent> events;
+  for (const JsonValue& term : run.result["controllers"].elements())
+    if (const double at = number_of(term["start_s"]); at > 0 && at <= run.last)
+      events.push_back({at, at, term["host"].string()});
+  return events;
+}
+
 std::vector<LaneEvent> rebalance_events(const RunData& run) {
   const JsonValue groups = run.result["groups"];
   const std::vector<std::string> names = groups.keys();
@@ -197,6 +206,7 @@ std::vector<EventLane> lanes_of(const RunData& run) {
     (mark.fault ? faults : actions).events.push_back({mark.begin, mark.fault ? mark.end : mark.begin, mark.label});
   return {std::move(faults),
           std::move(actions),
+          {"controller", Palette::black, Palette::black, 2, controller_events(run)},
           {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false)},
           {"new ISR", Palette::green, Palette::green, 2, change_events(run, true)},
           {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run)},

@@ -12,9 +12,17 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string heading(const Result& first, const TextOptions& options) {
+std::string heading(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
-  const std::string right = say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", first.kafka}});
+  // Variants can differ in their release and their mode.
+  const Result& first = variants.front();
+  std::vector<std::string> releases;
+  Message mode = first.control_plane;
+  for (const Result& result : variants) {
+    if (std::find(releases.begin(), releases.end(), result.kafka) == releases.end()) releases.push_back(result.kafka);
+    if (!(result.control_plane == first.control_plane)) mode = {};
+  }
+  const std::string right = say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", releases}, {"mode", mode}});
   std::string text;
   const std::vector<std::string> title = wrap(first.scenario, options.columns);
   for (const std::string& line : title) text += (text.empty() ? "" : "\n") + style(Colour::bold, line);

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,6 +17,8 @@
 #include "sim/record/facts/waits.hpp"
 
 namespace kafkasim::sim {
+
+struct ControlFacts;  // control_facts.hpp
 
 /// A host of the run.
 struct HostFact {
@@ -434,6 +437,7 @@ struct Facts {
   std::vector<HostIndex> repaired;  // hosts that were started or thawed when the traffic ended
   Stamp end{};
   WaitFacts waits;
+  std::shared_ptr<const ControlFacts> control;  // never null in the facts of a finished run
 };
 
 }  // namespace kafkasim::sim

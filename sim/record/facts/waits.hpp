@@ -92,7 +92,8 @@ enum class WaitKind : std::uint8_t {
   stale_leader,  // host: the client, peer: the broker that it uses, partition. Another broker leads
                  // -> controller if `peer` answers and believes that it leads, else request (to `peer`, or Metadata)
   failover,      // host: the leader, which does not serve, partition, limit: broker.session.timeout.ms. The controller
-                 // has not fenced it yet -> controller if that does not run, else starting or impaired
+                 // has not fenced it yet -> controller if that does not run, else fresh_session, starting or impaired.
+                 // In ZooKeeper mode, the limit is zookeeper.session.timeout.ms.
   no_leader,     // partition -> impaired, starting or controller, of each replica that could be elected
   controller,    // host: a broker that waits for a decision of the controller, or to hear of it -> impaired, request
   replication,   // host: the leader, partition. The high watermark is behind, or cannot advance -> min_isr, follower
@@ -139,6 +140,21 @@ enum class WaitKind : std::uint8_t {
   share_held_batch,   // group, host, partition, limit: max.poll.records. A member is idle while another one holds
                       // several records -> processing
   share_commit,       // host: inside commitSync() -> share_state
+
+  // The control plane, unless it is one dedicated KRaft controller. `controller` leads to the first seven states.
+  no_majority,          // limit: the voters, observed: the most that run and reach one of them -> impaired
+  controller_election,  // host: the last active controller, limit: controller.quorum.fetch.timeout.ms if that host does
+                        // not respond, else 0 -> impaired
+  zookeeper_down,       // limit: the servers, observed: as for no_majority -> impaired
+  controller_session,   // host: the controller, limit: zookeeper.session.timeout.ms. It does not work, and it still
+                        // owns the node /controller -> impaired
+  controller_loading,   // host: the broker that is taking over in ZooKeeper mode, or the last controller -> impaired
+  former_controller,    // host: a broker, peer: the replaced controller that it still uses -> impaired
+  no_session,           // host: a broker that has no working ZooKeeper session -> impaired
+  fresh_session,        // host: the leader of a `failover`, peer: the active controller, observed: the time at which the
+                        // timeout of its session began again -> starting, impaired
+  previous_session,     // host: a starting broker, limit: broker.session.timeout.ms. The registration of its previous
+                        // process is still active -> impaired
 };
 // clang-format on
 

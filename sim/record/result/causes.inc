@@ -217,3 +217,15 @@ KAFKASIM_CAUSE(log_damaged, none)
 KAFKASIM_CAUSE(unreadable_batch, none)
 KAFKASIM_CAUSE(many_partitions, cites_partition_changes)
 KAFKASIM_CAUSE(many_logs_to_load, cites_partition_changes)
+||||||| base
+
+
+// The control plane.
+KAFKASIM_CAUSE(no_controller_majority, cites_partition_changes)
+KAFKASIM_CAUSE(controller_election, cites_partition_changes)
+KAFKASIM_CAUSE(former_controller, cites_partition_changes)
+KAFKASIM_CAUSE(broker_session_restarted, cites_partition_changes)
+KAFKASIM_CAUSE(zookeeper_unavailable, cites_partition_changes)
+KAFKASIM_CAUSE(controller_session, cites_partition_changes)
+KAFKASIM_CAUSE(controller_loading, cites_partition_changes)
+KAFKASIM_CAUSE(no_zookeeper_session, cites_partition_changes)

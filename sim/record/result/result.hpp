@@ -234,6 +234,13 @@ struct PartitionFigures {
   std::vector<Span> windows;  // of unavailability, those of a second and more
 };
 
+/// The time in which one host was the active controller.
+struct ControllerFigures {
+  std::string host;
+  std::int64_t epoch = 0;
+  Span span;  // the end is kNever if it is still active
+};
+
 struct Result {
   Result();
   SPECIAL_MEMBERS(Result);
@@ -266,9 +273,18 @@ struct Result {
   Duration simulated{};
   std::vector<StoryLine> story;
   std::vector<Finding> findings;  // known with the story
+  // These two are empty for one dedicated KRaft controller.
+  Message control_plane;  // "3 controllers"; not in the document
+  std::vector<ControllerFigures> controllers;
+  // The times without a working controller. They are known with the story, and are not in the document.
+  std::vector<Finding> controller_outages;
+  Duration longest_controller_outage{};
 
   bool holds() const;
 };
+
+/// "3 controllers", "3 combined nodes" or "ZooKeeper mode". Empty for one dedicated KRaft controller.
+Message describe_control_plane(const ClusterSpec& cluster);
 
 /// Of a run that is over.
 Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,

@@ -32,6 +32,7 @@ constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
     {"blocked", SymptomSeverity::delay, true},
     {"retained", SymptomSeverity::delay, false},
     {"split", SymptomSeverity::reordering, false},
+    {"controller", SymptomSeverity::delay, true},
 }};
 const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
 
@@ -134,6 +135,7 @@ bool matches_client(std::string_view client, std::string_view filter) {
 }
 
 std::int64_t amount(const Result& result, SymptomKind kind, std::string_view filter) {
+  if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
   std::int64_t total = 0;
   const auto add = [&](std::int64_t value) { total = is_time(kind) ? std::max(total, value) : total + value; };
   for (const auto& [name, figures] : result.records)

@@ -33,8 +33,9 @@ enum class SymptomKind : std::uint8_t {
   blocked,   // the time that a call blocked
   retained,  // records that retention or compaction has not removed yet
   split,     // keys of a producer that another producer's partitioner puts into another partition
+  controller,  // the longest time without a working controller. Its findings are Result::controller_outages.
 };
-inline constexpr std::size_t kSymptomKinds = 17;
+inline constexpr std::size_t kSymptomKinds = 18;
 
 /// Classes of symptoms, the most serious first. A fix must not cause a problem that is as serious as the one that it
 /// prevents.

@@ -91,8 +91,10 @@ TEST_CASE("every id in the sources, and every cause, decision and harm, has a te
 TEST_CASE("every template is used", "[text]") {
   Ids used = literal_ids();
   used.merge(composed_ids());
-  for (int i = 0; i <= static_cast<int>(WaitKind::share_commit); ++i)  // a kind of wait may lack a template
+  for (int i = 0; i <= static_cast<int>(WaitKind::previous_session); ++i)  // a kind of wait may lack a template
     used.insert("wait." + std::string{name(static_cast<WaitKind>(i))});
+  for (const std::string_view variant : kClusterVariants)
+    for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant})
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   CHECK(lacking_in(used, catalogue_ids()) == "");

@@ -1,0 +1,108 @@
+// Finds the times without a working controller, and explains each by its phases.
+#include <algorithm>
+
+#include "sim/analysis/causes/analyzer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Consecutive phases of one kind, such as the loss of a second and then of a third voter.
+struct OutageStep {
+  Explanation explanation;
+  Duration time{};
+};
+
+std::vector<OutageStep> steps_of(const Analyzer& analyzer, const ControlOutage& outage, Instant end) {
+  std::vector<OutageStep> steps;
+  std::set<std::size_t> cited;
+  for (std::size_t i = 0; i < outage.phases.size(); ++i) {
+    const auto& [begin, block] = outage.phases[i];
+    const bool single = block.wait.kind == WaitKind::controller;
+    const Cause cause = single ? Cause::controller_down : control_cause(block.wait.kind);
+    if (steps.empty() || steps.back().explanation.cause != cause) {
+      steps.push_back({.explanation = {.cause = cause}});
+      if (!single) Analyzer::cite(steps.back().explanation, analyzer.index.describe(block.wait), begin);
+    }
+    steps.back().time += (i + 1 < outage.phases.size() ? outage.phases[i + 1].begin.at : end) - begin.at;
+    for (const HostIndex host : block.missing)
+      if (const ImpairmentId fault = analyzer.index.control_fault(host, begin.at); fault && cited.insert(*fault).second)
+        analyzer.cite(steps.back().explanation, fault);
+  }
+  return steps;
+}
+
+Explanation explain_outage(const Analyzer& analyzer, const ControlOutage& outage, Instant end) {
+  const std::vector<OutageStep> steps = steps_of(analyzer, outage, end);
+  const auto longest = std::max_element(steps.begin(), steps.end(),
+                                        [](const OutageStep& a, const OutageStep& b) { return a.time < b.time; });
+  Explanation explanation{.cause = longest->explanation.cause};
+  for (const OutageStep& step : steps) {
+    Explanation part = step.explanation;
+    if (steps.size() > 1) part.reasons = {Message{"share.time", {{"time", step.time}, {"reason", part.reason()}}}};
+    explanation.append(part);
+  }
+  for (const ControllerFact& controller : analyzer.index.control().controllers)
+    if (controller.split_votes > 0 && controller.stamp > outage.begin() && controller.stamp.at <= end)
+      Analyzer::cite(explanation, {"reason.split-votes", {{"count", controller.split_votes}}});
+  cite_control_changes(analyzer, explanation, outage.begin().at, end);
+  explanation.evidence.insert(outage.end.event);
+  explanation.evidence.erase(0);
+  return explanation;
+}
+
+}  // namespace
+
+Cause control_cause(WaitKind kind) {
+  switch (kind) {
+    case WaitKind::no_majority:
+      return Cause::no_controller_majority;
+    case WaitKind::controller_election:
+      return Cause::controller_election;
+    case WaitKind::zookeeper_down:
+      return Cause::zookeeper_unavailable;
+    case WaitKind::controller_session:
+      return Cause::controller_session;
+    case WaitKind::controller_loading:
+      return Cause::controller_loading;
+    case WaitKind::former_controller:
+      return Cause::former_controller;
+    case WaitKind::no_session:
+      return Cause::no_zookeeper_session;
+    default:
+      return Cause::unknown;
+  }
+}
+
+void cite_control_changes(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to) {
+  const ControlFacts& control = analyzer.index.control();
+  if (control.single) return;
+  const auto cite_if_during = [&](Stamp stamp) {
+    if (stamp.event != 0 && stamp.at >= from && stamp.at <= to) explanation.evidence.insert(stamp.event);
+  };
+  for (const ControllerFact& controller : control.controllers) {
+    cite_if_during(controller.stamp);
+    cite_if_during(controller.resigned);
+  }
+  for (const SessionExpiryFact& expiry : control.expiries) cite_if_during(expiry.stamp);
+}
+
+std::vector<Finding> controller_outages(const Analyzer& analyzer) {
+  std::vector<Finding> findings;
+  for (const ControlOutage& outage : analyzer.index.control().outages) {
+    const Duration length = outage.length(analyzer.facts.end.at);
+    const Instant end = outage.begin().at + length;
+    if (length <= Duration{}) continue;
+    findings.push_back({.kind = SymptomKind::controller,
+                        .client = {},
+                        .symptom = {outage.end.known() ? "finding.no-controller" : "finding.no-controller-to-end"},
+                        .amount = length.count(),
+                        .stamp = outage.begin(),
+                        .from = outage.begin().at,
+                        .to = end,
+                        .explanation = explain_outage(analyzer, outage, end),
+                        .weight = 50});
+  }
+  return findings;
+}
+
+}  // namespace kafkasim::sim

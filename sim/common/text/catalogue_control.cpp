@@ -1,0 +1,175 @@
+// Messages about the control plane, and the variants of other messages for ZooKeeper mode and for older releases.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+// NOLINTNEXTLINE(readability-function-size): the function is a table
+std::span<const Template> control_templates() {
+  static constexpr Template kTemplates[] = {
+      // The set-up.
+      {"name.mode.controllers", "{count:controller}"},
+      {"name.mode.combined", "{count:combined node}"},
+      {"name.mode.zookeeper", "ZooKeeper mode"},
+      {"name.release", "Kafka {version}"},
+
+      // Waits and reasons.
+      {"wait.no_majority", "the controller quorum had no majority (at most {observed} of {limit} voters connected)"},
+      {"wait.controller_election",
+       "the voters had not elected a new active controller yet[ (controller.quorum.fetch.timeout.ms = {nonzero_time})]"},
+      {"wait.zookeeper_down", "ZooKeeper had no majority (at most {observed} of {limit} servers connected)"},
+      {"wait.controller_session",
+       "{host} remained the controller until its ZooKeeper session expired (zookeeper.session.timeout.ms = {time})"},
+      {"wait.controller_loading", "the new controller had not loaded the cluster's state from ZooKeeper yet"},
+      {"wait.former_controller", "{host} still used the former controller, {peer}"},
+      {"wait.no_session", "{host} had no working ZooKeeper session"},
+      {"wait.fresh_session", "{peer} became the active controller at {since} and restarted all broker sessions"},
+      {"wait.fresh_session.zookeeper", "ZooKeeper recovered at {since} and restarted all session timeouts"},
+      {"wait.previous_session",
+       "{host} could not register until the session of its previous process expired (broker.session.timeout.ms = "
+       "{time})"},
+      {"wait.failover.zookeeper",
+       "the controller had not yet replaced {host} as the leader of {partition} (zookeeper.session.timeout.ms = "
+       "{time})"},
+      {"wait.isr_change.zookeeper", "the ISR change for {peer} had to be written to ZooKeeper"},
+      {"decision.broker_session_expired.zookeeper",
+       "the ZooKeeper session of {subject} expired[ (zookeeper.session.timeout.ms = {nonzero_time})]"},
+      {"decision.broker_restarted.zookeeper", "{subject} registered in ZooKeeper with a new session"},
+      {"decision.broker_unfenced.zookeeper", "{subject} registered in ZooKeeper"},
+      {"reason.split-votes", "{count:election} ended in a split vote"},
+      {"finding.no-controller", "the cluster has no working controller for {time}"},
+      {"finding.no-controller-to-end", "the cluster has no working controller for the last {time} of the run"},
+      {"total.controller", "the longest time without a working controller is {amount}"},
+      {"why.controller-works", "The cluster has a working controller during the whole run."},
+
+      // Key events.
+      {"story.controller.active", "{host} becomes the active controller in epoch {epoch}"},
+      {"story.controller.active.zookeeper", "{host} becomes the controller in controller epoch {epoch}"},
+      {"story.controller.fetch-timeout", "no fetch response from {host} for controller.quorum.fetch.timeout.ms = {time}"},
+      {"story.controller.handed-over", "{host} resigned when it was shut down"},
+      {"story.controller.majority-back", "a majority of the voters is connected again since {at}"},
+      {"story.controller.session-expired", "the ZooKeeper session of {host} expired at {at}"},
+      {"story.controller.session-closed", "{host} closed its ZooKeeper session when it was shut down"},
+      {"story.controller.resigns", "{host} resigns as the controller"},
+      {"story.controller.no-fetches", "a majority of the voters has stopped fetching from it"},
+      {"story.controller.zombie", "{host} still believes that it is the controller[, until {until}]"},
+      {"story.controller.stale-epoch", "it cannot commit a change, because the majority has left epoch {epoch}"},
+      {"story.controller.stale-epoch.zookeeper", "it cannot write to ZooKeeper, because its session has expired"},
+      {"story.controller.no-majority", "the controller quorum has no majority[ until {until}]"},
+      {"story.controller.no-majority.zookeeper", "ZooKeeper has no majority[ until {until}]"},
+      {"story.controller.needed", "it needs {needed} of {count:voter}; no leader or ISR can change"},
+      {"story.controller.needed.zookeeper",
+       "it needs {needed} of {count:server}; no leader or ISR can change, and no session expires"},
+      {"story.controller.session-expires", "the ZooKeeper session of {broker} expires"},
+      {"story.controller.session-timeout", "zookeeper.session.timeout.ms = {time}"},
+      {"story.controller.request-waits", "no controller can serve the request[ until {until}]"},
+      {"story.controller.request-waits.zookeeper", "the request cannot be served[ until {until}]"},
+      {"story.controller.is-active", "the active controller"},
+      {"story.controller.host-is-active", "{host} is the active controller"},
+      {"story.fenced.zookeeper", "controller marks {brokers#broker} as offline"},
+      {"story.unfenced.zookeeper", "controller marks {brokers#broker} as online"},
+      {"story.not-registered.zookeeper", "it could not register in ZooKeeper"},
+      {"story.node-exists",
+       "NodeExistsException: its node in ZooKeeper still belongs to the session of its previous process"},
+      {"summary.pending.broker-fenced.zookeeper", "{broker} is not registered in ZooKeeper"},
+
+      // The command `state`.
+      {"state.condition.fenced.zookeeper", "offline for the controller"},
+      {"state.control.title", "controller"},
+      {"state.control.active", "{host} is the active controller in epoch {epoch}"},
+      {"state.control.active.zookeeper", "{host} is the controller in controller epoch {epoch}"},
+      {"state.control.none", "there is no active controller"},
+      {"state.control.unavailable", "it cannot commit changes"},
+      {"state.control.no-majority", "the quorum has no majority (at most {available} of {count} voters connected)"},
+      {"state.control.no-majority.zookeeper",
+       "ZooKeeper has no majority (at most {available} of {count} servers connected)"},
+      {"state.control.loading", "it is loading the cluster's state from ZooKeeper"},
+      {"state.control.down", "down"},
+      {"state.control.voter", "{role}[ of {leader}] in epoch {epoch}, metadata log end offset {end}"},
+      {"state.control.believes", "believes that {host} is the controller"},
+      {"state.control.believes-itself", "acts as the controller"},
+      {"state.control.knows-none", "knows no controller"},
+      {"state.control.no-session", "has no ZooKeeper session"},
+      {"state.wrong.controller", "stale controller"},
+      {"state.wrong.zombie", "zombie controller"},
+
+      // Rules.
+      {"rule.no-controller-majority",
+       "every election and ISR change must be committed by a majority of the controllers. Without a majority, brokers "
+       "keep serving with the metadata that they have, and partitions that need a change stall"},
+      {"rule.controller-election",
+       "the other voters start an election when the active controller resigns, or when it has not responded for "
+       "controller.quorum.fetch.timeout.ms. No leader or ISR changes until one of them has won"},
+      {"rule.former-controller",
+       "a broker looks for the new active controller only after a request to the former one has failed or timed out"},
+      {"rule.broker-session-restarted",
+       "broker sessions exist only in the memory of the active controller. A new one gives every unfenced broker a "
+       "full broker.session.timeout.ms, even a broker that has already failed"},
+      {"rule.broker-session-restarted.zookeeper",
+       "after an outage, ZooKeeper gives every session its full timeout again, even the session of a broker that has "
+       "already failed"},
+      {"rule.zookeeper-unavailable",
+       "every election and ISR change must be written to ZooKeeper, which needs a majority of its servers. Without it, "
+       "brokers keep serving with the metadata that they have, and partitions that need a change stall"},
+      {"rule.controller-session",
+       "the controller is the broker that owns the ephemeral node /controller. Another broker can take over only after "
+       "the owner's ZooKeeper session has ended"},
+      {"rule.controller-loading",
+       "a new controller reads the state of all partitions from ZooKeeper before it elects a leader. That time grows "
+       "with the number of partitions"},
+      {"rule.no-zookeeper-session",
+       "the controller sends updates only to brokers that are registered in ZooKeeper. A broker without a session "
+       "keeps its old roles, and cannot change an ISR"},
+
+      // Rules in ZooKeeper mode.
+      {"rule.isr-waits-for-the-slowest.zookeeper",
+       "acks=all writes and consumers wait for every in-sync replica. A follower that stops fetching stays in the ISR "
+       "until its ZooKeeper session expires or replica.lag.time.max.ms has passed"},
+      {"rule.leader-dead-until-session-ends.zookeeper",
+       "failover starts only after the leader's ZooKeeper session has expired. ZooKeeper counts "
+       "zookeeper.session.timeout.ms from the last ping, and rounds it up to its next tick"},
+      {"rule.controller-down.zookeeper",
+       "only the controller elects leaders, and it sends the result to each broker. A broker that it cannot reach keeps "
+       "its old roles"},
+      {"rule.leader-silent.zookeeper",
+       "an interruption causes no failover if the leader's ZooKeeper session survives it "
+       "(zookeeper.session.timeout.ms). Clients wait for the same broker"},
+      {"rule.leader-out-of-reach.zookeeper",
+       "the leader's ZooKeeper session is still alive, so there is no failover. A client can use a partition only "
+       "through its leader"},
+      {"rule.broker-starting.zookeeper",
+       "a broker serves requests only after it has recovered its logs and registered in ZooKeeper"},
+
+      // Rules of older releases. FactIndex::cluster_variant() has the release of each.
+      {"rule.data-deleted.older",
+       "the last member of the ISR stays in the ISR. The controller elects it when it returns, even with an empty log, "
+       "and the other replicas truncate their logs to match it"},
+      {"rule.last-in-sync-replica-away.older",
+       "without an unclean election, only a member of the ISR can lead. The partition stays offline until one returns"},
+      {"rule.min-isr-not-met.older",
+       "below min.insync.replicas the leader rejects acks=all writes, including offset commits. Other writes still "
+       "succeed, and consumers can read them"},
+      {"rule.hanging-transaction.older",
+       "no timeout ends a hanging transaction, so an operator must abort it. From Kafka 3.6 on, the leader verifies "
+       "each transaction with its coordinator, which prevents it"},
+      {"rule.delivery-timeout-too-short.older",
+       "before Kafka 2.1 there is no delivery.timeout.ms. A batch that waits in the buffer expires after "
+       "request.timeout.ms"},
+      {"rule.offset-out-of-range.older",
+       "if a position is outside the log, auto.offset.reset decides: earliest reads the log again, latest skips it, and "
+       "none throws"},
+      {"rule.commits-expired.older",
+       "before Kafka 2.1, a committed offset expires offsets.retention.minutes after its commit, even if the group is "
+       "active"},
+      {"rule.poll-interval-exceeded.older",
+       "a member that exceeds max.poll.interval.ms loses its partitions. The next owner starts at the last commit"},
+      {"rule.batch-too-large.older",
+       "max.message.bytes limits what the broker accepts. Before Kafka 0.11, the producer does not split a rejected "
+       "batch"},
+      {"rule.share-delivery-limit.older",
+       "a share group archives a record that is not accepted within the limit of deliveries. Kafka reports no error "
+       "and has no dead letter topic for it"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim
