@@ -83,7 +83,8 @@ void cite_control_changes(const Analyzer& analyzer, Explanation& explanation, In
     cite_if_during(controller.stamp);
     cite_if_during(controller.resigned);
   }
-  for (const SessionExpiryFact& expiry : control.expiries) cite_if_during(expiry.stamp);
+  for (const ZooKeeperFact& fact : control.zookeeper_events)
+    if (fact.event.kind == ZooKeeperEvent::Kind::session_expired) cite_if_during(fact.stamp);
 }
 
 std::vector<Finding> controller_outages(const Analyzer& analyzer) {

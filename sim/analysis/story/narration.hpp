@@ -44,6 +44,8 @@ Message end_message(const FactIndex& index, std::size_t entry);
 /// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
 /// admin request has to wait. Empty if neither applies, and with one dedicated controller.
 Message control_remark(const FactIndex& index, std::size_t entry);
+/// The reason why a broker halted at its start.
+Message registration_failure(const FactIndex& index, const Impairment& halt);
 
 /// Returns the argument if the condition holds, else an absent argument.
 MessageArgument present_if(bool condition, MessageArgument argument);

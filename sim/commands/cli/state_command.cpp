@@ -58,6 +58,7 @@ int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant a
     beliefs->findings = findings_at(scenario, at, terminal);
   } else {
     beliefs->partitions.clear();
+    beliefs->controller.reset();
     std::erase_if(beliefs->groups, [&](const PartitionBeliefs& group) {
       return group.partition.substr(0, group.partition.find(' ')) != options.group;
     });

@@ -2,4 +2,4 @@
 kafkasim_module(state PCH world
   DEPENDS files terminal
   SOURCES beliefs.cpp described_group.cpp described_text.cpp group_beliefs.cpp
-  SOURCES share_beliefs.cpp)
+  SOURCES control_beliefs.cpp share_beliefs.cpp)

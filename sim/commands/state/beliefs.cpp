@@ -7,8 +7,10 @@
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/commands/state/control_beliefs.hpp"
 #include "sim/commands/state/group_beliefs.hpp"
 #include "sim/commands/state/share_beliefs.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
@@ -48,7 +50,7 @@ Message process_condition(const View& view, const Host& host) {
   if (host.up() && is_cut_off(view, host)) conditions.emplace_back("state.condition.isolated");
   if (const auto* broker = host.role == Role::broker ? view.metadata().broker(host.node) : nullptr;
       broker != nullptr && broker->fenced)
-    conditions.emplace_back("state.condition.fenced");
+    conditions.emplace_back(variant_id("state.condition.fenced", view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""));
   if (conditions.empty()) return {};
   return {"state.impaired", {{"process", process_label(host)}, {"conditions", conditions}}};
 }
@@ -126,6 +128,7 @@ class BeliefObserver : public EventObserver {
         add_share_beliefs(view, group, state.groups);
       else if (auto members = consumer_group_beliefs(view, group.name))
         state.groups.push_back(std::move(*members));
+    state.controller = control_beliefs(view);
     beliefs_ = std::move(state);
   }
 
@@ -221,10 +224,10 @@ class BeliefObserver : public EventObserver {
   std::optional<Beliefs> beliefs_;
 };
 
-std::string group_text(const PartitionBeliefs& group, std::size_t columns) {
+std::string section_text(const std::string& title, const PartitionBeliefs& group, std::size_t columns) {
   std::string text = "\n";
   for (const std::string& line :
-       wrap(say("state.group-title", {{"name", group.partition}}) + ": " + group.truth.text(), columns - 2))
+       wrap(title + ": " + group.truth.text(), columns - 2))
     text += "  " + line + "\n";
   std::size_t widest = 0;
   for (const Belief& belief : group.beliefs) widest = std::max(widest, width(belief.label.text()));
@@ -267,7 +270,7 @@ bool is_cut_off(const View& view, const Host& host) {
     return view.topology().reachable(host.index, other.index) && view.topology().reachable(other.index, host.index);
   };
   const auto matters = [&](const Host& other) {
-    return other.index != host.index && (other.role == Role::broker || other.role == Role::controller);
+    return other.index != host.index && (other.role == Role::broker || other.role == Role::controller || other.role == Role::zookeeper);
   };
   return host.role != Role::admin && std::any_of(hosts.begin(), hosts.end(), matters) &&
          std::none_of(hosts.begin(), hosts.end(), [&](const Host& other) { return matters(other) && reaches(other); });
@@ -286,6 +289,7 @@ std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Inst
 std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
   std::string text;
   for (const std::string& line : wrap(clauses(beliefs.impaired).text(), columns - 2)) text += "  " + line + "\n";
+  if (beliefs.controller) text += section_text(beliefs.controller->partition, *beliefs.controller, columns);
   std::size_t widest = 0;
   for (const PartitionBeliefs& partition : beliefs.partitions)
     for (const Belief& belief : partition.beliefs) widest = std::max(widest, width(belief.label.text()));
@@ -297,7 +301,7 @@ std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
       text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.description.text() +
               (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "") + "\n";
   }
-  for (const PartitionBeliefs& group : beliefs.groups) text += group_text(group, columns);
+  for (const PartitionBeliefs& group : beliefs.groups) text += section_text(say("state.group-title", {{"name", group.partition}}), group, columns);
   if (!beliefs.findings.empty()) text += "\n  " + say("state.findings") + "\n";
   for (const Finding& finding : beliefs.findings) text += finding_paragraph(finding, 4, columns);
   return text;
@@ -310,6 +314,7 @@ std::string beliefs_json(const Beliefs& beliefs) {
   json.key("away").begin_array(true);
   for (const Message& condition : beliefs.impaired) json.string(condition.text());
   json.end_array();
+  if (beliefs.controller) write_beliefs(json.key("control_plane"), "subject", {*beliefs.controller});
   write_beliefs(json.key("partitions"), "partition", beliefs.partitions);
   if (!beliefs.groups.empty()) write_beliefs(json.key("groups"), "group", beliefs.groups);
   json.key("findings").begin_array();

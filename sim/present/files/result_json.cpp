@@ -416,6 +416,15 @@ void write(JsonWriter& json, const Result& result) {
   if (!result.share_groups.empty())
     named(json, "share_groups", result.share_groups, [&](const ShareGroupFigures& one) { share_group(json, one); });
   named(json, "partitions", result.partitions, [&](const PartitionFigures& one) { partition(json, one); });
+  if (!result.controllers.empty())
+    list(json, "controllers", result.controllers, false, [&](const ControllerFigures& one) {
+      json.begin_object(true);
+      text(json, "host", one.host);
+      count(json, "epoch", one.epoch);
+      seconds(json, "start_s", one.span.begin);
+      seconds(json, "end_s", one.span.end);
+      json.end_object();
+    });
   if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) beside_kafka(json, result);
   list(json, "anomalies", result.anomalies, false, [&](const Anomaly& one) {
     json.begin_object(true);

@@ -375,7 +375,7 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
-  return heading(variants.front(), options) + paragraph(traits_text(variants, options)) +
+  return heading(variants, options) + paragraph(traits_text(variants, options)) +
          paragraph(story_text(variants, options)) + paragraph(table_text(variants, options)) +
          paragraph(assignment_table_text(variants, options)) + paragraph(expectations(variants, options)) +
          pending(variants, options) + closing(variants, options);

@@ -6,6 +6,8 @@
 #include <optional>
 #include <vector>
 
+#include "core/protocol/quorum_notes.hpp"
+#include "core/protocol/zookeeper_notes.hpp"
 #include "sim/record/facts/waits.hpp"
 
 namespace kafkasim::sim {
@@ -13,7 +15,7 @@ namespace kafkasim::sim {
 /// The reason why no controller can commit a change of the metadata.
 struct ControlBlock {
   /// `controller` if the only controller does not run. Otherwise no_majority, controller_election, zookeeper_down,
-  /// controller_session or controller_loading.
+  /// controller_session, controller_loading, or no_session while the controller reconnects to ZooKeeper.
   Wait wait{};
   std::vector<HostIndex> missing{};  // the hosts whose failure is the reason
   friend bool operator==(const ControlBlock&, const ControlBlock&) = default;
@@ -39,16 +41,19 @@ struct ControllerFact {
   HostIndex host = 0;
   std::int32_t epoch = 0;
   std::int32_t split_votes = 0;  // epochs since the previous term that had several candidates and no leader
+  std::optional<QuorumReason> trigger{};  // fetch_timeout or leader_resigned, if that made it stand for election
   Stamp resigned{};              // known if its process gave up the role
+  bool lost_majority = false;  // it resigned because too few voters fetched from it
   /// Known if its process still held the role when the next controller became active. It is the time at which that
   /// process learned of its successor or ended, or else the end of the run.
   Stamp stale_until{};
 };
 
-/// ZooKeeper ended the session of a broker.
-struct SessionExpiryFact {
+/// An event of ZooKeeper mode that concerns a broker.
+struct ZooKeeperFact {
   Stamp stamp{};
-  HostIndex broker = 0;
+  HostIndex broker = 0;  // of `event.broker`
+  ZooKeeperEvent event{};
 };
 
 struct ControlFacts {
@@ -57,7 +62,8 @@ struct ControlFacts {
   std::vector<HostIndex> servers;           // the voters, or the ZooKeeper servers
   std::vector<ControllerFact> controllers;  // the first one is active at time 0
   std::vector<ControlOutage> outages;
-  std::vector<SessionExpiryFact> expiries;
+  Instant zookeeper_recovered = kStart;  // the last time at which ZooKeeper regained its majority
+  std::vector<ZooKeeperFact> zookeeper_events;
 };
 
 }  // namespace kafkasim::sim

@@ -143,8 +143,7 @@ enum class WaitKind : std::uint8_t {
 
   // The control plane, unless it is one dedicated KRaft controller. `controller` leads to the first seven states.
   no_majority,          // limit: the voters, observed: the most that run and reach one of them -> impaired
-  controller_election,  // host: the last active controller, limit: controller.quorum.fetch.timeout.ms if that host does
-                        // not respond, else 0 -> impaired
+  controller_election,  // host: the last active controller -> impaired
   zookeeper_down,       // limit: the servers, observed: as for no_majority -> impaired
   controller_session,   // host: the controller, limit: zookeeper.session.timeout.ms. It does not work, and it still
                         // owns the node /controller -> impaired

@@ -1,6 +1,6 @@
 # Observers that record the facts, consumer lag and time series while a simulation runs.
 kafkasim_module(recorder WARM PCH world
-  DEPENDS facts timeline
+  DEPENDS control timeline
   SOURCES activity.cpp fact_recorder.cpp impairment_hosts.cpp impairment_links.cpp impairment_tracker.cpp labels.cpp
     lag_meter.cpp partition_availability.cpp record_cleanup.cpp record_decisions.cpp record_end_state.cpp
     record_failures.cpp record_groups.cpp record_partitions.cpp record_positions.cpp record_producers.cpp

@@ -22,7 +22,8 @@ TopicPartition partition_of_key(const View& view, TopicId topic, const std::stri
 Recording::Recording(const World& world)
     : world_{&world},
       impairments_{world, facts_.impairments},
-      waits_{world, impairments_, facts_.waits},
+      control_{world},
+      waits_{world, impairments_, control_.facts(), facts_.waits},
       hosts_(world.hosts.size()),
       entries_(world.scenario().timeline.size()) {
   static_assert(std::variant_size_v<Note::variant> <= 64);
@@ -84,7 +85,7 @@ constexpr bool Recording::handles() {
 
 bool Recording::watches(std::size_t note_kind) const {
   const auto handled = [](auto kind) { return handles<boost::mp11::mp_at<Note::variant, decltype(kind)>>(); };
-  return (sampled_notes_ >> note_kind & 1) != 0 ||
+  return (sampled_notes_ >> note_kind & 1) != 0 || control_.watches(note_kind) ||
          boost::mp11::mp_with_index<std::variant_size_v<Note::variant>>(note_kind, handled);
 }
 
@@ -95,6 +96,7 @@ void Recording::noted(HostIndex origin, const Note& note) {
         if constexpr (handles<NoteType>()) on(origin, typed_note);
       },
       note);
+  if (!control_.facts().single) control_.noted(world(), origin, note);
   if ((sampled_notes_ >> note.index() & 1) != 0) waits_.noted(world(), origin, note);
 }
 
@@ -102,6 +104,7 @@ void Recording::before(std::uint64_t number, const Event& event) {
   const Stamp stamp{event.at, number};
   impairments_.before(world(), stamp, event);
   after_event();
+  control_.executing(world(), number, event);
   waits_.before(world(), stamp, event);
   now_ = stamp;
   event_kind_ = event.kind;
@@ -132,7 +135,7 @@ void Recording::after_event() {
 std::optional<HostIndex> Recording::requester() const {
   if (event_kind_ != event_kind::served) return std::nullopt;
   const HostIndex client = world().network.connection(connection_).client;
-  return host(client).role == Role::broker ? std::nullopt : std::optional{client};
+  return facts_.hosts[client].is_server() ? std::nullopt : std::optional{client};
 }
 
 void Recording::call_returned(HostIndex origin, const CallReturned& returned) {
@@ -155,6 +158,7 @@ Facts Recording::finish() {
   impairments_.finish(world());
   after_event();
   waits_.finish(world());
+  facts_.control = std::make_shared<const ControlFacts>(control_.finish(world()));
   now_.at = world().now();
   facts_.end = now_;
   if (!facts_.traffic_end.known()) record_end_of_traffic();

@@ -16,6 +16,12 @@ bool forms_series(Decision decision) {
          decision == Decision::transaction_timeout_too_large;
 }
 
+// A combined node makes these decisions as well as those of a broker.
+bool is_controller_decision(Decision decision) {
+  return (decision >= Decision::broker_session_expired && decision <= Decision::reassignment_cancelled) ||
+         (decision >= Decision::topic_created_automatically && decision <= Decision::broker_unregistered);
+}
+
 bool has_activity(Decision decision) {
   return decision == Decision::poll_interval_exceeded || removes_member(decision);
 }
@@ -46,7 +52,7 @@ void Recording::on(HostIndex origin, const Decided& decided) {
   if (!is_relevant(origin, decided)) return;
   const std::size_t id = add_decision(origin, decided);
   const Role role = host(origin).role;
-  if (role == Role::controller)
+  if (role == Role::controller || role == Role::zookeeper || is_controller_decision(decided.decision))
     (decided.decision == Decision::reassignment_completed ? completed_reassignment_ : controller_decision_) = id;
   else if (role == Role::producer)
     hosts_[origin].process.own_decision = {decided.payload, id};

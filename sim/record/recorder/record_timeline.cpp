@@ -52,7 +52,7 @@ void Recording::record_processes() {
       facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
     state.up = machine.up();
     state.generation = machine.generation;
-    const bool server = machine.role == Role::broker || machine.role == Role::controller;
+    const bool server = facts_.hosts[machine.index].is_server();
     state.needs_repair = machine.frozen || (server && (machine.state == ProcessState::down || machine.stop_begun));
   }
 }
@@ -90,7 +90,7 @@ void Recording::record_scripted_poll(HostIndex origin, const PollReturned& retur
 }
 
 void Recording::on(HostIndex origin, const BrokerRegistered& note) {
-  if (note.error == ErrorCode::NONE) return;
+  if (note.error == ErrorCode::NONE || control_.facts().zookeeper) return;
   const HostIndex broker = host_of(note.broker);
   if (std::exchange(hosts_[broker].rejected_generation, host(broker).generation) != host(broker).generation)
     facts_.registrations.push_back({now_, broker, broker_settings(world(), host(origin)).broker_session_timeout});

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "sim/record/control/control_recorder.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/record/recorder/wait_sampler.hpp"
@@ -308,6 +309,7 @@ class Recording {
   const World* world_;
   Facts facts_;
   ImpairmentTracker impairments_;
+  ControlRecorder control_;
   WaitSampler waits_;
   std::uint64_t sampled_notes_ = 0;  // a bit for each kind that `waits_` watches
 

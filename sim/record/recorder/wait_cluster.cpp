@@ -44,7 +44,26 @@ const core::Partition* WaitReader::leading(const Host& broker, TopicPartition tp
 }
 
 bool WaitReader::lacks_controller(HostIndex broker) const {
-  return !runs(host_at(controller_)) || network_partition_between(broker, controller_).has_value();
+  if (network_partition_between(broker, controller_)) return true;
+  if (control_->single) return !runs(host_at(controller_));
+  return block_ || (control_->zookeeper && !plane_->reaches_zookeeper(host_at(broker)));
+}
+
+ImpairmentId WaitReader::cut_from_servers(HostIndex host) const {
+  for (const HostIndex server : control_->servers)
+    if (const ImpairmentId cut = network_partition_between(host, server)) return cut;
+  return std::nullopt;
+}
+
+ImpairmentId WaitReader::session_cut(const Host& broker) const {
+  if (control_->zookeeper) return plane_->reaches_zookeeper(broker) ? std::nullopt : cut_from_servers(broker.index);
+  if (broker.index == controller_ && block_) return cut_from_servers(broker.index);
+  return network_partition_between(broker.index, controller_);
+}
+
+Duration WaitReader::session_timeout() const {
+  return control_->zookeeper ? plane_->session_timeout()
+                             : broker_settings(*world_, host_at(controller_)).broker_session_timeout;
 }
 
 std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool replicated) const {
@@ -54,7 +73,7 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
                 .partition = tp};
   if (const core::Partition* replica = leading(*leader, tp)) {
     // A leader that cannot reach the controller is about to be fenced, but until then it may well serve.
-    if (!network_partition_between(leader->index, controller_)) return std::nullopt;
+    if (!session_cut(*leader)) return std::nullopt;
     const auto is_cut = [&](BrokerId id) {
       return network_partition_between(leader->index, broker_of(id).index).has_value();
     };
@@ -67,7 +86,7 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
   return Wait{.kind = WaitKind::failover,
               .host = leader->index,
               .partition = tp,
-              .limit = broker_settings(*world_, host_at(controller_)).broker_session_timeout.count()};
+              .limit = session_timeout().count()};
 }
 
 std::optional<Wait> WaitReader::stale_leader(HostIndex client, TopicPartition tp, NodeId used,
@@ -132,10 +151,32 @@ void WaitReader::expand_stale_leader(const Wait& wait) {
 }
 
 void WaitReader::expand_failover(const Wait& wait) {
-  if (!runs(host_at(controller_)))
-    add(Wait{.kind = WaitKind::controller, .host = wait.host});
-  else if (!add_unavailability(host_at(wait.host), wait.partition))
-    blame(network_partition_between(wait.host, controller_));
+  const Host& leader = host_at(wait.host);
+  bool needs_controller = control_->single ? !runs(host_at(controller_)) : block_.has_value();
+  // ZooKeeper ends a session without the controller, which is needed only after that.
+  if (needs_controller && control_->zookeeper && block_->wait.kind != WaitKind::zookeeper_down)
+    needs_controller = !metadata_->active(leader.node);
+  if (needs_controller) return add(Wait{.kind = WaitKind::controller, .host = wait.host});
+  if (add(fresh_session(wait)) || add_unavailability(leader, wait.partition)) return;
+  blame(session_cut(leader));
+}
+
+std::optional<Wait> WaitReader::fresh_session(const Wait& failover) const {
+  if (control_->single) return std::nullopt;
+  Instant since = plane_->last_term() == nullptr ? kStart : plane_->last_term()->begin;
+  if (control_->zookeeper) since = control_->zookeeper_recovered;
+  const Host& leader = host_at(failover.host);
+  ImpairmentId fault = session_cut(leader);
+  if (leading(leader, failover.partition) == nullptr) fault = impairments_->process_outage(failover.host, kStart);
+  // A broker that shuts down does not wait for its session to expire.
+  if (!fault || impairments_->at(*fault).begin.at >= since || impairments_->at(*fault).kind == ImpairmentKind::shut_down ||
+      now_ > since + 2 * Duration{failover.limit})
+    return std::nullopt;
+  return Wait{.kind = WaitKind::fresh_session,
+              .host = failover.host,
+              .peer = controller_,
+              .partition = failover.partition,
+              .observed = (since - kStart).count()};
 }
 
 void WaitReader::expand_no_leader(const Wait& wait) {
@@ -149,24 +190,59 @@ void WaitReader::expand_no_leader(const Wait& wait) {
   }
 }
 
-// This function also expands `starting`.
-void WaitReader::expand_controller(const Wait& wait) {
+// This function also expands previous_session.
+void WaitReader::expand_starting(const Wait& wait) {
   if (add(partition_work_of(host_at(wait.host)))) return;
   if (wait.kind == WaitKind::starting) {
-    if (lacks_controller(wait.host))
-      add(Wait{.kind = WaitKind::controller, .host = wait.host});
-    else
-      blame(last_stop(wait.host, kStart));
-    return;
+    if (lacks_controller(wait.host)) return add(Wait{.kind = WaitKind::controller, .host = wait.host});
+    const Host& broker = host_at(wait.host);
+    const bool unregistered = broker.broker() != nullptr && !broker.broker()->epoch().known();
+    if (!control_->single && !control_->zookeeper && unregistered && metadata_->active(broker.node))
+      return add(Wait{.kind = WaitKind::previous_session, .host = wait.host, .limit = session_timeout().count()});
   }
-  if (!runs(host_at(controller_))) return static_cast<void>(blame_process(host_at(controller_)));
+  blame(last_stop(wait.host, kStart));
+}
+
+bool WaitReader::add_control_state(const Host& broker) {
+  const bool lacks_session = control_->zookeeper && runs(broker) && !plane_->has_session(broker);
+  if (block_ && (!lacks_session || block_->wait.kind == WaitKind::zookeeper_down)) {
+    add(block_->wait);
+  } else if (lacks_session) {
+    add(Wait{.kind = WaitKind::no_session, .host = broker.index});
+  } else {
+    const Host* believed = control_->zookeeper ? nullptr : plane_->believed_controller(broker);
+    if (believed == nullptr || believed->index == controller_ || !believed->up()) return false;
+    add(Wait{.kind = WaitKind::former_controller, .host = broker.index, .peer = believed->index});
+  }
+  return true;
+}
+
+void WaitReader::expand_control_state(const Wait& wait) {
+  const auto blame_host = [&](HostIndex host) {
+    if (blame_process(host_at(host)) || blame(cut_from_servers(host))) return;
+    if (wait.kind == WaitKind::controller_session) blame(last_stop(host, kStart));  // a new process runs already
+  };
+  if (wait.kind == WaitKind::fresh_session) {
+    if (!add_unavailability(host_at(wait.host), wait.partition)) blame(session_cut(host_at(wait.host)));
+  } else if (wait.kind == WaitKind::former_controller) {
+    blame_host(wait.peer);
+  } else if (wait.kind == WaitKind::no_session) {
+    blame(session_cut(host_at(wait.host)));
+  } else if (block_) {
+    for (const HostIndex host : block_->missing) blame_host(host);
+  }
+}
+
+void WaitReader::expand_controller(const Wait& wait) {
+  if (!control_->single && add_control_state(host_at(wait.host))) return;
+  if (control_->single && !runs(host_at(controller_))) return static_cast<void>(blame_process(host_at(controller_)));
   if (blame(network_partition_between(wait.host, controller_))) return;
   // After a fault has ended, a connection to the controller may still be dead or wait for a retransmission.
   for (const auto& [channel, id] : host_at(wait.host).channels) {
     const Connection& connection = world_->network.connection(id);
     const bool stuck =
         !connection.to_server.lost.empty() || !connection.to_client.lost.empty() || !connection.overtaken.empty();
-    if (connection.server == controller_ && stuck)
+    if (connection.server == controller_ && stuck && !core::is_fetcher_channel(channel))
       return add(Wait{.kind = WaitKind::request, .host = wait.host, .peer = controller_, .channel = channel});
   }
 }
@@ -237,8 +313,7 @@ bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& f
   // A working controller would have fenced the follower by now, which removes it from the ISR.
   if (!in_sync || runs(follower) || !lacks_controller(broker_of(replica.self()).index)) return false;
   const ImpairmentId stop = impairments_->process_outage(follower.index, ImpairmentTracker::kInForce);
-  return stop && now_ - impairments_->at(*stop).begin.at >
-                     broker_settings(*world_, host_at(controller_)).broker_session_timeout;
+  return stop && now_ - impairments_->at(*stop).begin.at > session_timeout();
 }
 
 void WaitReader::expand_isr_change(const Wait& wait) {

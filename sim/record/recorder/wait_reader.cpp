@@ -9,10 +9,8 @@
 
 namespace kafkasim::sim {
 
-WaitReader::WaitReader(const World& world, const ImpairmentTracker& impairments)
-    : impairments_{&impairments}, clients_(world.hosts.size()), groups_(world.scenario().consumers.size()) {
-  for (const Host& host : world.hosts)
-    if (host.role == Role::controller) controller_ = host.index;
+WaitReader::WaitReader(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control)
+    : impairments_{&impairments}, control_{&control}, clients_(world.hosts.size()), groups_(world.scenario().consumers.size()) {
   for (std::size_t i = 0; i < groups_.size(); ++i)
     groups_[i].id = View{world}.group(world.scenario().consumers[i].name);
   for (std::size_t i = 0; i < world.producers.size(); ++i) clients_[world.producers[i].host].driver = i;
@@ -58,6 +56,8 @@ void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
 const std::vector<WaitReader::Root>& WaitReader::read(const World& world, Instant now) {
   world_ = &world;
   metadata_ = &View{world}.metadata();
+  controller_ = plane_.emplace(View{world}).controller().index;
+  if (!control_->single) block_ = plane_->block();
   previous_ = std::exchange(now_, now);
   work_ = 1 + std::ssize(world.producers) / 4 + std::ssize(world.consumers) / 2;
   roots_.clear();
@@ -164,12 +164,23 @@ void WaitReader::expand_cluster_wait(const Wait& wait) {
     case no_leader:
       return expand_no_leader(wait);
     case controller:
-    case starting:
       return expand_controller(wait);
     case loading_logs:
       return static_cast<void>(blame(last_stop(wait.host, kStart)));
     case damaged_log:
       return static_cast<void>(blame(impairments_->damage_of(wait.host, wait.partition)));
+    case starting:
+    case previous_session:
+      return expand_starting(wait);
+    case no_majority:
+    case controller_election:
+    case zookeeper_down:
+    case controller_session:
+    case controller_loading:
+    case former_controller:
+    case no_session:
+    case WaitKind::fresh_session:
+      return expand_control_state(wait);
     case WaitKind::replication:
       return expand_replication(wait);
     case min_isr:

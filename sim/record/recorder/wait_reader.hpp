@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/group/group_description.hpp"
+#include "sim/record/control/control_plane.hpp"
 #include "sim/record/facts/waits.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/run/world/world.hpp"
@@ -23,7 +24,7 @@ class WaitReader {
     std::int64_t records = 0;
   };
 
-  WaitReader(const World& world, const ImpairmentTracker& impairments);
+  WaitReader(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control);
 
   /// Notes supply the few things that components do not keep, such as the last error of a batch.
   static bool watches(std::size_t note_kind);
@@ -185,6 +186,17 @@ class WaitReader {
   /// Empty if the broker does not lead, or has neither unreplicated records nor too few in-sync replicas.
   std::optional<Wait> replication(const Host& broker, TopicPartition tp) const;
   bool lacks_controller(HostIndex broker) const;
+  /// The network partition that keeps the host from a voter or a ZooKeeper server.
+  ImpairmentId cut_from_servers(HostIndex host) const;
+  /// The network partition that keeps a running broker from renewing its session.
+  ImpairmentId session_cut(const Host& broker) const;
+  Duration session_timeout() const;
+  /// Empty unless the session of a failed leader has lasted longer because the control plane failed over.
+  std::optional<Wait> fresh_session(const Wait& failover) const;
+  /// Adds the state of the control plane that the broker waits for. Returns false if there is none.
+  bool add_control_state(const Host& broker);
+  void expand_control_state(const Wait& wait);
+  void expand_starting(const Wait& wait);
   bool add_unavailability(const Host& broker, TopicPartition tp);
   void expand_stale_leader(const Wait& wait);
   void expand_failover(const Wait& wait);
@@ -223,7 +235,7 @@ class WaitReader {
   void expand_disk(const Wait& wait);
 
   const ImpairmentTracker* impairments_;
-  HostIndex controller_ = 0;
+  const ControlFacts* control_;
   std::vector<Client> clients_;  // by host
   std::vector<Group> groups_;    // as in Scenario::consumers
   std::map<std::string, HostIndex> members_by_name_;
@@ -234,6 +246,9 @@ class WaitReader {
   // The current sample. All pointers into the world are valid only during it.
   const World* world_ = nullptr;
   const MetadataImage* metadata_ = nullptr;
+  std::optional<ControlPlane> plane_;
+  std::optional<ControlBlock> block_;
+  HostIndex controller_ = 0;  // the active one, or else the last one
   Instant previous_ = kStart, now_ = kStart;
   std::int64_t work_ = 0;
   std::vector<Root> roots_;

@@ -18,6 +18,7 @@ namespace kafkasim::sim {
 
 class ImpairmentTracker;
 class WaitReader;
+struct ControlFacts;
 struct Event;
 struct World;
 
@@ -26,7 +27,7 @@ struct World;
 class WaitSampler {
  public:
   /// The tracker and the facts must outlive the sampler.
-  WaitSampler(const World& world, const ImpairmentTracker& impairments, WaitFacts& facts);
+  WaitSampler(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control, WaitFacts& facts);
   ~WaitSampler();
 
   bool watches(std::size_t note_kind) const;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view kStopping = "stopping", kStopped = "stopped", kNotStarted = "not started";
 
-bool is_server(const Host& host) { return host.role == Role::broker || host.role == Role::controller; }
+bool is_server(const Host& host) { return host.role == Role::broker || host.role == Role::controller || host.role == Role::zookeeper; }
 
 std::string_view state_of_process(const Host& host, std::string_view before) {
   if (!host.powered) return "without power";
@@ -52,7 +52,7 @@ HostTracker::HostTracker(const World& world)
     : hosts_(world.hosts.size()), activations_(world.scenario().timeline.size()) {
   const BrokerConfig& broker = world.scenario().cluster.config;
   for (const Host& host : world.hosts)
-    if (host.role == Role::broker) {
+    if (host.role == Role::broker && world.scenario().cluster.zookeeper == 0) {
       HostRecord& record = hosts_[host.index];
       record.session_timeout = broker.broker_session_timeout;
       record.max_interval = broker.broker_heartbeat_interval * 5 / 4;

@@ -4,6 +4,7 @@
 
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/ack_tracker.hpp"
+#include "sim/record/replay/control_tracker.hpp"
 #include "sim/record/replay/group_tracker.hpp"
 #include "sim/record/replay/host_tracker.hpp"
 #include "sim/record/replay/json_helpers.hpp"
@@ -33,6 +34,7 @@ Duration step_of(const World& world) { return sampling_interval(world.scenario()
 struct PageRecorder::Trackers {
   explicit Trackers(const World& world)
       : hosts{world},
+        control{world, step_of(world)},
         logs{world, min_plateau_of(world)},
         acks{world, min_plateau_of(world), step_of(world)},
         groups{world, min_plateau_of(world)},
@@ -48,10 +50,12 @@ struct PageRecorder::Trackers {
     if ((world.touched & domain::consumers) != 0) groups.update(world, target, at);
     if ((world.touched & (domain::producers | domain::consumers)) != 0) queues.update(world, at);
     transactions.update(world, at);
+    control.update(world, at, host_changed || (world.touched & domain::hosts) != 0);
     host_changed = false;
   }
 
   page::HostTracker hosts;
+  page::ControlTracker control;
   page::LogTracker logs;
   page::AckTracker acks;
   page::GroupTracker groups;
@@ -77,7 +81,7 @@ bool PageRecorder::watches(std::size_t kind) const {
       kNoteKind<LogAppended>,      kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
       kNoteKind<SegmentsDeleted>,  kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
       kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
-      kNoteKind<LogCompacted>,     kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>};
+      kNoteKind<LogCompacted>,     kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>, kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
@@ -152,7 +156,8 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
     return trackers.groups.on(world, host, *position);
   } else if (const auto* committed = std::get_if<OffsetsCommitted>(&note)) {
     return trackers.groups.on(world, host, *committed);
-  } else if (std::holds_alternative<BrokerStateChanged>(note) || std::holds_alternative<LogDirFailed>(note)) {
+  } else if (std::holds_alternative<BrokerStateChanged>(note) || std::holds_alternative<LogDirFailed>(note) ||
+ std::holds_alternative<ControllerChanged>(note) || std::holds_alternative<QuorumRoleChanged>(note)) {
     trackers.host_changed = true;
   }
   trackers.diagrams.noted(world, host, note);
@@ -178,6 +183,7 @@ std::string PageRecorder::finish(const World& world, const Verdict& verdict, con
     page::write_faults(json, View{world}, trackers.hosts);
     page::write_settings(json, world);
     trackers.hosts.write(json, world, world.now());
+    trackers.control.write(json, world);
     trackers.logs.write(json, world, resolution);
     json.key("producers").begin_object();
     for (const Host& host : world.hosts) {

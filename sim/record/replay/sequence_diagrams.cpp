@@ -118,8 +118,12 @@ void SequenceDiagrams::noted(const World& world, HostIndex host, const Note& not
     } else if (const auto* learned = std::get_if<LeaderLearned>(&note)) {
       mark(world, host, learned->partition, "learns of leader ", std::to_string(learned->leader.value()));
     } else if (const auto* fencing = std::get_if<BrokerFencing>(&note)) {
-      mark(world, host, {}, fencing->fenced ? "fences broker " : "unfences broker ",
-           std::to_string(fencing->broker.value()));
+      const bool zookeeper = world.scenario().cluster.zookeeper > 0;
+      const char* removal = zookeeper ? "removes broker " : "fences broker ";
+      const char* addition = zookeeper ? "registers broker " : "unfences broker ";
+      mark(world, host, {}, fencing->fenced ? removal : addition, std::to_string(fencing->broker.value()));
+    } else if (const auto* controller = std::get_if<ControllerChanged>(&note)) {
+      mark(world, host, {}, "active controller in epoch ", std::to_string(controller->epoch));
     } else if (const auto* lost = std::get_if<ConnectionLost>(&note)) {
       mark(world, host, {}, "disconnected from broker ", std::to_string(lost->peer.value()));
     } else if (const auto* assigned = std::get_if<PartitionsAssigned>(&note)) {
@@ -221,7 +225,7 @@ void SequenceDiagrams::write(JsonWriter& json, const World& world, const Diagram
   std::set<std::tuple<int, HostIndex>> lanes;
   const auto lane = [&](HostIndex host) {
     const Role role = world.hosts[host].role;
-    lanes.emplace(role == Role::producer ? 0 : role == Role::broker ? 1 : role == Role::controller ? 2 : 3, host);
+    lanes.emplace(role == Role::producer ? 0 : role == Role::broker ? 1 : role == Role::controller || role == Role::zookeeper ? 2 : 3, host);
   };
   for (const Diagram::Message& message : diagram.messages)
     start = std::min(start, message.sent), lane(message.from), lane(message.to);

@@ -217,7 +217,6 @@ KAFKASIM_CAUSE(log_damaged, none)
 KAFKASIM_CAUSE(unreadable_batch, none)
 KAFKASIM_CAUSE(many_partitions, cites_partition_changes)
 KAFKASIM_CAUSE(many_logs_to_load, cites_partition_changes)
-||||||| base
 
 
 // The control plane.

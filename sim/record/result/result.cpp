@@ -424,6 +424,12 @@ std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std:
   return right;
 }
 
+Message describe_control_plane(const ClusterSpec& cluster) {
+  if (cluster.zookeeper > 0) return {"name.mode.zookeeper"};
+  if (!cluster.combined && cluster.controllers == 1) return {};
+  return {cluster.combined ? "name.mode.combined" : "name.mode.controllers", {{"count", cluster.controllers}}};
+}
+
 Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
                    const LagMeter& lag) {
   const View view = simulation.view();
@@ -436,6 +442,10 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.variant = scenario.variant;
   result.traits = scenario.traits;
   result.kafka = scenario.kafka;
+  result.control_plane = describe_control_plane(scenario.cluster);
+  if (result.control_plane)
+    for (const ControllerTerm& term : view.history().controllers().terms())
+      result.controllers.push_back({view.host(term.host).name, term.epoch, {term.begin, term.end}});
   result.seed = scenario.seed;
   result.fingerprint = simulation.fingerprint().hex();
   Filler filler{simulation, verdict, result};

@@ -1,4 +1,5 @@
 // The work that a run waits for in its settle phase.
+#include "sim/common/text/catalogue.hpp"
 #include "sim/run/simulation/settled.hpp"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ struct Pending {
       if (!host.up())
         found.push_back({"summary.pending.broker-down", {{"broker", host.name}}});
       else if (registration == nullptr || registration->fenced)
-        found.push_back({"summary.pending.broker-fenced", {{"broker", host.name}}});
+        found.push_back({variant_id("summary.pending.broker-fenced", view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""), {{"broker", host.name}}});
     }
   }
 

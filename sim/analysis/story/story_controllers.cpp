@@ -1,0 +1,168 @@
+// Lines about the control plane: changes of the active controller, lost majorities, and the events of ZooKeeper mode.
+#include "sim/analysis/story/narration.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool lacks_majority(const ControlOutage::Phase& phase) {
+  return phase.block.wait.kind == WaitKind::no_majority || phase.block.wait.kind == WaitKind::zookeeper_down;
+}
+
+// The outage that was in progress just before `at`, or null.
+const ControlOutage* outage_before(const ControlFacts& control, Instant at) {
+  const auto next = std::partition_point(control.outages.begin(), control.outages.end(),
+                                         [&](const ControlOutage& outage) { return outage.end.at < at; });
+  return next != control.outages.end() && next->begin().at < at ? &*next : nullptr;
+}
+
+// The time at which the last lack of a majority in the outage ended. It is kNever if there was none.
+Instant majority_regained(const ControlOutage* outage) {
+  if (outage == nullptr) return kNever;
+  const auto last = std::find_if(outage->phases.rbegin(), outage->phases.rend(), lacks_majority);
+  if (last == outage->phases.rend()) return kNever;
+  return last.base() == outage->phases.end() ? outage->end.at : last.base()->begin.at;
+}
+
+// The fault of a controller that was in force between the start of its term and `at`.
+ImpairmentId fault_in_term(const FactIndex& index, const ControllerFact& controller, Instant at) {
+  const ImpairmentId fault = index.control_fault(controller.host, at);
+  const ControlOutage* outage = outage_before(index.control(), at);
+  const Instant since = outage == nullptr ? at : outage->begin().at;
+  return fault && index.facts.impairments[*fault].end.at > std::max(since, controller.stamp.at) ? fault : std::nullopt;
+}
+
+// Why the node /controller became free.
+Message session_end(const FactIndex& index, const ControllerFact& previous, Stamp before) {
+  Message reason;
+  for (const auto& [stamp, broker, event] : index.control().zookeeper_events) {
+    if (broker != previous.host || stamp < previous.stamp || stamp > before || reason) continue;
+    if (event.kind == ZooKeeperEvent::Kind::session_expired)
+      reason = {"story.controller.session-expired", {{"host", index.name(broker)}}};
+    if (event.kind == ZooKeeperEvent::Kind::session_closed)
+      reason = {"story.controller.session-closed", {{"host", index.name(broker)}}};
+  }
+  return reason;
+}
+
+void narrate_takeover(Narration& story, const ControllerFact& previous, const ControllerFact& next) {
+  const FactIndex& index = story.index;
+  const MessageArgument former{"host", index.name(previous.host)};
+  const Instant regained = majority_regained(outage_before(index.control(), next.stamp.at));
+  ImpairmentId fault = fault_in_term(index, previous, next.stamp.at);
+  Message reason;
+  if (index.control().zookeeper) {
+    reason = session_end(index, previous, next.stamp);
+  } else if (regained != kNever) {
+    reason = {"story.controller.majority-back", {{"at", regained}}};
+    fault.reset();
+  } else if (next.trigger == QuorumReason::fetch_timeout) {
+    reason = {"story.controller.fetch-timeout", {former, {"time", index.view.scenario().cluster.config.quorum_fetch_timeout}}};
+  } else if (next.trigger == QuorumReason::leader_resigned) {
+    reason = {"story.controller.handed-over", {former}};
+  }
+  const Message splits = next.split_votes > 0 ? Message{"reason.split-votes", {{"count", next.split_votes}}} : Message{};
+  story.add(next.stamp, StoryKind::election, 89,
+           {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}},
+           clauses({reason, index.describe(fault), splits}))
+      .cause = story.event_of(fault);
+  if (!previous.stale_until.known() || previous.stale_until.at - next.stamp.at < 100ms) return;
+  const Instant until = previous.stale_until.event == 0 ? kNever : previous.stale_until.at;
+  story.add(next.stamp, StoryKind::election, 72, {"story.controller.zombie", {former, {"until", until}}},
+           {index.mode_id("story.controller.stale-epoch"), {{"epoch", previous.epoch}}});
+}
+
+void narrate_resignation(Narration& story, const ControllerFact& controller) {
+  const FactIndex& index = story.index;
+  Message reason = index.describe(fault_in_term(index, controller, controller.resigned.at + 1ns));
+  if (index.control().zookeeper) reason = session_end(index, controller, controller.resigned);
+  if (controller.lost_majority)
+    reason = {"story.controller.no-fetches", {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
+  story.add(controller.resigned, StoryKind::election, controller.lost_majority ? 80 : 45,
+            {"story.controller.resigns", {{"host", index.name(controller.host)}}}, reason);
+}
+
+void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
+  const FactIndex& index = story.index;
+  const std::int64_t servers = std::ssize(index.control().servers);
+  for (auto first = outage.phases.begin(); (first = std::find_if(first, outage.phases.end(), lacks_majority)) != outage.phases.end();) {
+    const auto next = std::find_if_not(first, outage.phases.end(), lacks_majority);
+    const Instant until = next == outage.phases.end() ? outage.end.at : next->begin.at;
+    story.add(first->begin, StoryKind::bad, 90, {index.mode_id("story.controller.no-majority"), {{"until", until}}},
+             {index.mode_id("story.controller.needed"), {{"needed", servers / 2 + 1}, {"count", servers}}})
+        .is_reaction = true;
+    first = next;
+  }
+}
+
+void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
+  using enum ZooKeeperEvent::Kind;
+  const auto add = [&](int weight, std::string_view id, Message reason = {}) {
+    story.add(fact.stamp, StoryKind::election, weight,
+              {id, {{"broker", story.index.name(fact.broker)}, {"count", fact.event.count}, {"time", fact.event.duration}}},
+              std::move(reason));
+  };
+  switch (fact.event.kind) {
+    case expiry_noticed:
+      return add(58, "story.zookeeper.expiry-noticed");
+    case controller_loaded:
+      return add(fact.event.duration >= 1s ? 84 : 20, "story.zookeeper.loaded");
+    case zombie_write:
+      return add(90, "story.zookeeper.zombie-write");
+    case stale_controller_epoch:
+      return add(70, "story.zookeeper.stale-controller", {"story.result", {{"result", "STALE_CONTROLLER_EPOCH"}}});
+    case controlled_shutdown_failed:
+      return add(84, "story.zookeeper.shutdown-failed");
+    default:
+      return;
+  }
+}
+
+}  // namespace
+
+void narrate_controllers(Narration& story) {
+  const ControlFacts& control = story.index.control();
+  if (control.single) return;
+  for (std::size_t i = 0; i < control.controllers.size(); ++i) {
+    if (i > 0) narrate_takeover(story, control.controllers[i - 1], control.controllers[i]);
+    if (control.controllers[i].resigned.known()) narrate_resignation(story, control.controllers[i]);
+  }
+  for (const ControlOutage& outage : control.outages) narrate_lost_majorities(story, outage);
+  for (const ZooKeeperFact& fact : control.zookeeper_events) narrate_zookeeper_event(story, fact);
+}
+
+Message control_remark(const FactIndex& index, std::size_t entry) {
+  const ControlFacts& control = index.control();
+  const Entry& spec = index.view.scenario().timeline[entry];
+  const EntryState& state = index.view.timeline().entries[entry];
+  if (control.single || spec.when.kind == When::Kind::every) return {};
+  if (spec.verb().fault) {
+    const auto next = std::partition_point(control.controllers.begin(), control.controllers.end(), [&](const ControllerFact& fact) {
+      return fact.stamp.event == 0 || fact.stamp.at < state.applied_at;
+    });
+    if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr ||
+        !has_element(state.hosts, std::prev(next)->host))
+      return {};
+    return {state.hosts.size() == 1 ? "story.controller.is-active" : "story.controller.host-is-active",
+            {{"host", index.name(std::prev(next)->host)}}};
+  }
+  const ControlOutage* outage = outage_before(control, state.applied_at + 1ns);
+  // In ZooKeeper mode, any broker writes a configuration to ZooKeeper.
+  const bool needs_controller = spec.is<verbs::CreateTopic, verbs::AddPartitions, verbs::Reassign, verbs::Elect>() ||
+                                (spec.is<verbs::AlterConfig>() && !control.zookeeper);
+  if (outage == nullptr || !needs_controller) return {};
+  return {"story.controller.request-waits", {{"until", outage->end.at}}};
+}
+
+Message registration_failure(const FactIndex& index, const Impairment& halt) {
+  for (const auto& [stamp, broker, event] : index.control().zookeeper_events) {
+    if (broker != halt.host || stamp.at != halt.begin.at) continue;
+    if (event.kind == ZooKeeperEvent::Kind::node_exists) return {"story.zookeeper.node-exists"};
+    if (event.kind == ZooKeeperEvent::Kind::connection_timed_out)
+      return {"story.zookeeper.no-connection", {{"time", event.duration}}};
+  }
+  return {index.mode_id("story.not-registered")};
+}
+
+}  // namespace kafkasim::sim

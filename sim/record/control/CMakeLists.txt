@@ -1,0 +1,4 @@
+# Reads and records the state of the control plane: the controllers of a KRaft quorum, or ZooKeeper and its controller.
+kafkasim_module(control PCH world
+  DEPENDS facts host
+  SOURCES control_plane.cpp control_recorder.cpp)

@@ -1,0 +1,128 @@
+#include "sim/record/control/control_plane.hpp"
+
+#include <algorithm>
+
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+bool executes(const Host& host) { return host.up() && !host.frozen; }
+
+std::optional<core::ZooKeeperStatus> zookeeper_status_of(const Host& host) {
+  return host.broker() == nullptr ? std::nullopt : host.broker()->zookeeper_status();
+}
+
+}  // namespace
+
+bool has_single_controller(const ClusterSpec& cluster) { return cluster.dedicated_controllers() == 1; }
+
+ControlPlane::ControlPlane(const View& view)
+    : view_{view},
+      single_{has_single_controller(view.scenario().cluster)},
+      zookeeper_{view.scenario().cluster.zookeeper > 0},
+      servers_{zookeeper_ ? view.zookeeper_servers() : view.voters()} {
+  std::erase(servers_, nullptr);  // a scenario that has only queues has no controller
+}
+
+const ControllerTerm* ControlPlane::last_term() const {
+  const std::vector<ControllerTerm>& terms = view_.history().controllers().terms();
+  return terms.empty() ? nullptr : &terms.back();
+}
+
+const Host& ControlPlane::controller() const {
+  if (const ControllerTerm* term = last_term()) return view_.host(term->host);
+  return servers_.empty() ? view_.host(0) : *servers_.front();
+}
+
+Duration ControlPlane::session_timeout() const {
+  const BrokerConfig& config = view_.scenario().cluster.config;
+  return zookeeper_ ? config.zookeeper_session_timeout : config.broker_session_timeout;
+}
+
+bool ControlPlane::linked(const Host& first, const Host& second) const {
+  const Topology& topology = view_.topology();
+  return &first == &second ||
+         (topology.reachable(first.index, second.index) && topology.reachable(second.index, first.index));
+}
+
+std::vector<HostIndex> ControlPlane::missing_for(const Host& center) const {
+  std::vector<HostIndex> missing;
+  for (const Host* server : servers_)
+    if (!executes(*server) || !linked(center, *server)) missing.push_back(server->index);
+  return missing;
+}
+
+std::optional<ControlBlock> ControlPlane::missing_majority(WaitKind kind) const {
+  std::vector<HostIndex> fewest;
+  for (const Host* server : servers_) fewest.push_back(server->index);
+  for (const Host* server : servers_)
+    if (std::vector<HostIndex> missing = missing_for(*server); executes(*server) && missing.size() < fewest.size())
+      fewest = std::move(missing);
+  if (is_majority(fewest)) return std::nullopt;
+  const Wait wait{.kind = kind, .limit = std::ssize(servers_), .observed = std::ssize(servers_) - std::ssize(fewest)};
+  return ControlBlock{wait, std::move(fewest)};
+}
+
+std::optional<ControlBlock> ControlPlane::block() const {
+  if (servers_.empty()) return std::nullopt;
+  if (!single_) return zookeeper_ ? zookeeper_block() : quorum_block();
+  const Host& host = *servers_.front();
+  if (executes(host) && !host.stop_begun) return std::nullopt;
+  return ControlBlock{{.kind = WaitKind::controller, .host = host.index}, {host.index}};
+}
+
+std::optional<ControlBlock> ControlPlane::quorum_block() const {
+  const Host& host = controller();
+  const bool reachable = executes(host) && is_majority(missing_for(host));
+  if (reachable && view_.active_controller().known()) return std::nullopt;
+  if (std::optional<ControlBlock> block = missing_majority(WaitKind::no_majority)) return block;
+  ControlBlock block{{.kind = WaitKind::controller_election, .host = host.index}};
+  if (!reachable || host.stop_begun) block.missing = {host.index};
+  return block;
+}
+
+std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
+  if (std::optional<ControlBlock> block = missing_majority(WaitKind::zookeeper_down)) return block;
+  const Host& host = controller();
+  const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(host);
+  const bool holds_role = view_.active_controller().known() && status && status->role != core::ZooKeeperStatus::Role::broker;
+  const bool healthy = holds_role && executes(host) && reaches_zookeeper(host);
+  if (healthy && has_session(host) && status->role == core::ZooKeeperStatus::Role::controller) return std::nullopt;
+  for (const Host& other : view_.hosts())
+    if (const auto own = zookeeper_status_of(other);
+        own && own->role == core::ZooKeeperStatus::Role::loading && executes(other) && has_session(other))
+      return ControlBlock{{.kind = WaitKind::controller_loading, .host = other.index}};
+  const auto* registration = view_.metadata().broker(host.node);
+  if (registration == nullptr || registration->fenced)
+    return ControlBlock{{.kind = WaitKind::controller_loading, .host = host.index}, {host.index}};
+  if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}};
+  return ControlBlock{{.kind = WaitKind::controller_session, .host = host.index, .limit = session_timeout().count()},
+                      {host.index}};
+}
+
+bool ControlPlane::reaches_zookeeper(const Host& host) const { return missing_for(host).size() < servers_.size(); }
+
+bool ControlPlane::has_session(const Host& broker) const {
+  const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(broker);
+  return status && status->session == core::ZooKeeperStatus::Session::connected && reaches_zookeeper(broker) &&
+         view_.metadata().broker(broker.node) != nullptr && !view_.metadata().broker(broker.node)->fenced;
+}
+
+const Host* ControlPlane::believed_controller(const Host& broker) const {
+  if (broker.broker() == nullptr) return nullptr;
+  const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(broker);
+  const NodeId node = status ? status->controller : broker.broker()->life_cycle().controller_channel().controller();
+  return node.known() ? view_.node_host(node) : nullptr;
+}
+
+std::optional<std::int32_t> ControlPlane::claimed_epoch(const Host& host) {
+  if (const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(host))
+    return status->role == core::ZooKeeperStatus::Role::broker ? std::nullopt : std::optional{status->own_epoch};
+  const core::Controller* voter = host.controller();
+  return voter != nullptr && voter->role() == QuorumRole::leader ? std::optional{voter->election().epoch} : std::nullopt;
+}
+
+}  // namespace kafkasim::sim
