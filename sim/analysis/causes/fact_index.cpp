@@ -67,9 +67,10 @@ ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
   ImpairmentId found;
   for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at <= at; ++id) {
     const Impairment& fault = facts.impairments[id];
-    const bool hits = is_process_outage(fault.kind)
-                          ? fault.host == host
-                          : blocks_messages(fault.kind) && std::any_of(fault.links.begin(), fault.links.end(), separates);
+    const bool hits =
+        is_process_outage(fault.kind)
+            ? fault.host == host
+            : blocks_messages(fault.kind) && std::any_of(fault.links.begin(), fault.links.end(), separates);
     // A fault that is still in force goes before one that has ended.
     if (hits && (!found || fault.end.at > at || facts.impairments[*found].end.at <= fault.end.at)) found = id;
   }

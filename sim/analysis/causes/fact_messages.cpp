@@ -78,11 +78,11 @@ std::string FactIndex::mode_id(std::string id) const {
 std::string_view FactIndex::cluster_variant(Cause cause) const {
   // The first release for which the usual wording of the rule is true.
   static constexpr std::pair<Cause, Release> kFirstReleases[] = {
-      {Cause::data_deleted, {4, 1}},           {Cause::last_in_sync_replica_away, {4, 1}},
-      {Cause::min_isr_not_met, {3, 7}},        {Cause::hanging_transaction, {3, 6}},
-      {Cause::offset_out_of_range, {2, 3}},    {Cause::poll_interval_exceeded, {2, 3}},
-      {Cause::commits_expired, {2, 1}},        {Cause::delivery_timeout_too_short, {2, 1}},
-      {Cause::batch_too_large, {0, 11}},       {Cause::share_delivery_limit, {4, 3}}};
+      {Cause::data_deleted, {4, 1}},        {Cause::last_in_sync_replica_away, {4, 1}},
+      {Cause::min_isr_not_met, {3, 7}},     {Cause::hanging_transaction, {3, 6}},
+      {Cause::offset_out_of_range, {2, 3}}, {Cause::poll_interval_exceeded, {2, 3}},
+      {Cause::commits_expired, {2, 1}},     {Cause::delivery_timeout_too_short, {2, 1}},
+      {Cause::batch_too_large, {0, 11}},    {Cause::share_delivery_limit, {4, 3}}};
   for (const auto& [changed, first] : kFirstReleases)
     if (changed == cause && view.scenario().release < first) return kOlderReleaseVariant;
   const std::string id = "rule." + id_of(cause);

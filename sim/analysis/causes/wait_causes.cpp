@@ -88,7 +88,8 @@ constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::com
 bool has_host(WaitKind kind) {
   using enum WaitKind;
   return kind != topic_missing && kind != not_started && kind != no_members && kind != partition_unknown &&
-         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader && kind != no_majority && kind != zookeeper_down;
+         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader &&
+         kind != no_majority && kind != zookeeper_down;
 }
 
 class ChainAnalysis {
@@ -194,7 +195,8 @@ class ChainAnalysis {
   bool lacks_controller() const {
     if (fault_ == nullptr) return false;
     const ControlFacts& control = analyzer_.index.control();
-    const bool is_voter = !control.zookeeper && std::count(control.servers.begin(), control.servers.end(), fault_->host) > 0;
+    const bool is_voter =
+        !control.zookeeper && std::count(control.servers.begin(), control.servers.end(), fault_->host) > 0;
     return is_voter || !fault_->links.empty();
   }
 

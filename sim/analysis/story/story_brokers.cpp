@@ -15,7 +15,8 @@ void narrate_halt(Narration& story, const Impairment& halt) {
   const bool damaged = halt.cause && index.facts.impairments[*halt.cause].kind == ImpairmentKind::log_damaged;
   StoryLine& line =
       story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
-                !halt.cause ? registration_failure(index, halt) : Message{damaged ? "story.log-not-loaded" : only_directory ? "story.only-log-dir-offline" : "story.needed-log-dir-offline"});
+                !halt.cause ? registration_failure(index, halt)
+                            : Message{damaged ? "story.log-not-loaded" : only_directory ? "story.only-log-dir-offline" : "story.needed-log-dir-offline"});
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }
@@ -66,7 +67,8 @@ void narrate_starts(Narration& story) {
   for (const StartFact& start : index.facts.starts) {
     const HostFact::Kind kind = index.host_fact(start.host).kind;
     const Message running{"story.running", {{"host", index.name(start.host)}}};
-    if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper) story.add(start.stamp, StoryKind::good, 75, running);
+    if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper)
+      story.add(start.stamp, StoryKind::good, 75, running);
     if (kind != HostFact::Kind::broker) continue;
     const bool recovered = start.log_recovery >= 1s;
     if (!recovered && ends_a_restart(index, start)) continue;

@@ -58,19 +58,22 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
     reason = {"story.controller.majority-back", {{"at", regained}}};
     fault.reset();
   } else if (next.trigger == QuorumReason::fetch_timeout) {
-    reason = {"story.controller.fetch-timeout", {former, {"time", index.view.scenario().cluster.config.quorum_fetch_timeout}}};
+    reason = {"story.controller.fetch-timeout",
+              {former, {"time", index.view.scenario().cluster.config.quorum_fetch_timeout}}};
   } else if (next.trigger == QuorumReason::leader_resigned) {
     reason = {"story.controller.handed-over", {former}};
   }
-  const Message splits = next.split_votes > 0 ? Message{"reason.split-votes", {{"count", next.split_votes}}} : Message{};
-  story.add(next.stamp, StoryKind::election, 89,
+  const Message splits =
+      next.split_votes > 0 ? Message{"reason.split-votes", {{"count", next.split_votes}}} : Message{};
+  story
+      .add(next.stamp, StoryKind::election, 89,
            {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}},
            clauses({reason, index.describe(fault), splits}))
       .cause = story.event_of(fault);
   if (!previous.stale_until.known() || previous.stale_until.at - next.stamp.at < 100ms) return;
   const Instant until = previous.stale_until.event == 0 ? kNever : previous.stale_until.at;
   story.add(next.stamp, StoryKind::election, 72, {"story.controller.zombie", {former, {"until", until}}},
-           {index.mode_id("story.controller.stale-epoch"), {{"epoch", previous.epoch}}});
+            {index.mode_id("story.controller.stale-epoch"), {{"epoch", previous.epoch}}});
 }
 
 void narrate_resignation(Narration& story, const ControllerFact& controller) {
@@ -78,7 +81,8 @@ void narrate_resignation(Narration& story, const ControllerFact& controller) {
   Message reason = index.describe(fault_in_term(index, controller, controller.resigned.at + 1ns));
   if (index.control().zookeeper) reason = session_end(index, controller, controller.resigned);
   if (controller.lost_majority)
-    reason = {"story.controller.no-fetches", {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
+    reason = {"story.controller.no-fetches",
+              {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
   story.add(controller.resigned, StoryKind::election, controller.lost_majority ? 80 : 45,
             {"story.controller.resigns", {{"host", index.name(controller.host)}}}, reason);
 }
@@ -86,10 +90,12 @@ void narrate_resignation(Narration& story, const ControllerFact& controller) {
 void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
   const FactIndex& index = story.index;
   const std::int64_t servers = std::ssize(index.control().servers);
-  for (auto first = outage.phases.begin(); (first = std::find_if(first, outage.phases.end(), lacks_majority)) != outage.phases.end();) {
+  for (auto first = outage.phases.begin();
+       (first = std::find_if(first, outage.phases.end(), lacks_majority)) != outage.phases.end();) {
     const auto next = std::find_if_not(first, outage.phases.end(), lacks_majority);
     const Instant until = next == outage.phases.end() ? outage.end.at : next->begin.at;
-    story.add(first->begin, StoryKind::bad, 90, {index.mode_id("story.controller.no-majority"), {{"until", until}}},
+    story
+        .add(first->begin, StoryKind::bad, 90, {index.mode_id("story.controller.no-majority"), {{"until", until}}},
              {index.mode_id("story.controller.needed"), {{"needed", servers / 2 + 1}, {"count", servers}}})
         .is_reaction = true;
     first = next;
@@ -99,9 +105,10 @@ void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
 void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
   using enum ZooKeeperEvent::Kind;
   const auto add = [&](int weight, std::string_view id, Message reason = {}) {
-    story.add(fact.stamp, StoryKind::election, weight,
-              {id, {{"broker", story.index.name(fact.broker)}, {"count", fact.event.count}, {"time", fact.event.duration}}},
-              std::move(reason));
+    story.add(
+        fact.stamp, StoryKind::election, weight,
+        {id, {{"broker", story.index.name(fact.broker)}, {"count", fact.event.count}, {"time", fact.event.duration}}},
+        std::move(reason));
   };
   switch (fact.event.kind) {
     case expiry_noticed:
@@ -138,9 +145,9 @@ Message control_remark(const FactIndex& index, std::size_t entry) {
   const EntryState& state = index.view.timeline().entries[entry];
   if (control.single || spec.when.kind == When::Kind::every) return {};
   if (spec.verb().fault) {
-    const auto next = std::partition_point(control.controllers.begin(), control.controllers.end(), [&](const ControllerFact& fact) {
-      return fact.stamp.event == 0 || fact.stamp.at < state.applied_at;
-    });
+    const auto next = std::partition_point(
+        control.controllers.begin(), control.controllers.end(),
+        [&](const ControllerFact& fact) { return fact.stamp.event == 0 || fact.stamp.at < state.applied_at; });
     if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr ||
         !has_element(state.hosts, std::prev(next)->host))
       return {};

@@ -148,7 +148,9 @@ class ControllerBatch {
         weight = 82;
         main_.cause = rejected.stamp.event;
       }
-    main_.add({index_.mode_id(fencing.fenced ? "story.fenced" : "story.unfenced"), {{"brokers", index_.name(fencing.broker)}}}, weight);
+    main_.add({index_.mode_id(fencing.fenced ? "story.fenced" : "story.unfenced"),
+               {{"brokers", index_.name(fencing.broker)}}},
+              weight);
   }
 
   Message isr_change(const PartitionChanged& change, std::string_view id) const {

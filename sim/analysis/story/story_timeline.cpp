@@ -152,7 +152,10 @@ void narrate_failed_entries(Narration& story) {
       continue;
     const Message message = entry.verb().admin_request ? action_message(index, i)
                                                        : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
-    story.add({state.applied_at, 0}, StoryKind::action, 90, message, clauses({result_of(story, entry, state), control_remark(index, i)})).entry = entry.id;
+    story
+        .add({state.applied_at, 0}, StoryKind::action, 90, message,
+             clauses({result_of(story, entry, state), control_remark(index, i)}))
+        .entry = entry.id;
   }
 }
 

@@ -50,7 +50,8 @@ Message process_condition(const View& view, const Host& host) {
   if (host.up() && is_cut_off(view, host)) conditions.emplace_back("state.condition.isolated");
   if (const auto* broker = host.role == Role::broker ? view.metadata().broker(host.node) : nullptr;
       broker != nullptr && broker->fenced)
-    conditions.emplace_back(variant_id("state.condition.fenced", view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""));
+    conditions.emplace_back(
+        variant_id("state.condition.fenced", view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""));
   if (conditions.empty()) return {};
   return {"state.impaired", {{"process", process_label(host)}, {"conditions", conditions}}};
 }
@@ -226,9 +227,7 @@ class BeliefObserver : public EventObserver {
 
 std::string section_text(const std::string& title, const PartitionBeliefs& group, std::size_t columns) {
   std::string text = "\n";
-  for (const std::string& line :
-       wrap(title + ": " + group.truth.text(), columns - 2))
-    text += "  " + line + "\n";
+  for (const std::string& line : wrap(title + ": " + group.truth.text(), columns - 2)) text += "  " + line + "\n";
   std::size_t widest = 0;
   for (const Belief& belief : group.beliefs) widest = std::max(widest, width(belief.label.text()));
   for (const Belief& belief : group.beliefs) {
@@ -270,7 +269,8 @@ bool is_cut_off(const View& view, const Host& host) {
     return view.topology().reachable(host.index, other.index) && view.topology().reachable(other.index, host.index);
   };
   const auto matters = [&](const Host& other) {
-    return other.index != host.index && (other.role == Role::broker || other.role == Role::controller || other.role == Role::zookeeper);
+    return other.index != host.index &&
+           (other.role == Role::broker || other.role == Role::controller || other.role == Role::zookeeper);
   };
   return host.role != Role::admin && std::any_of(hosts.begin(), hosts.end(), matters) &&
          std::none_of(hosts.begin(), hosts.end(), [&](const Host& other) { return matters(other) && reaches(other); });
@@ -301,7 +301,8 @@ std::string beliefs_text(const Beliefs& beliefs, std::size_t columns) {
       text += "    " + pad_right(belief.label.text(), widest) + "  " + belief.description.text() +
               (belief.stale_reason ? "   <- " + belief.stale_reason.text() : "") + "\n";
   }
-  for (const PartitionBeliefs& group : beliefs.groups) text += section_text(say("state.group-title", {{"name", group.partition}}), group, columns);
+  for (const PartitionBeliefs& group : beliefs.groups)
+    text += section_text(say("state.group-title", {{"name", group.partition}}), group, columns);
   if (!beliefs.findings.empty()) text += "\n  " + say("state.findings") + "\n";
   for (const Finding& finding : beliefs.findings) text += finding_paragraph(finding, 4, columns);
   return text;

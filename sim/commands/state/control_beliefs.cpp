@@ -12,7 +12,8 @@ Message control_truth(const View& view, const ControlPlane& plane) {
   const bool active = view.active_controller().known();
   std::vector<Message> parts{Message{"state.control.none"}};
   if (active)
-    parts = {Message{mode_id("state.control.active"), {{"host", plane.controller().name}, {"epoch", plane.last_term()->epoch}}}};
+    parts = {Message{mode_id("state.control.active"),
+                     {{"host", plane.controller().name}, {"epoch", plane.last_term()->epoch}}}};
   const std::optional<ControlBlock> block = plane.block();
   if (!block) return parts.front();
   const Wait& wait = block->wait;
@@ -71,7 +72,8 @@ std::optional<PartitionBeliefs> control_beliefs(const View& view) {
   PartitionBeliefs state{say("state.control.title"), control_truth(view, plane), {}};
   for (const Role role : {Role::controller, Role::broker})
     for (const Host& host : view.hosts())
-      if (host.role == role && (host.up() || host.generation > 0)) state.beliefs.push_back(control_belief(view, plane, host));
+      if (host.role == role && (host.up() || host.generation > 0))
+        state.beliefs.push_back(control_belief(view, plane, host));
   return state;
 }
 

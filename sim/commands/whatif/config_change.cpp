@@ -88,7 +88,8 @@ class Placeholders {
     if (placeholder == "without") return assignment(true);
     if (placeholder == "more") return assignment(false);
     // At most one of these has the placeholder.
-    return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) + control_value(placeholder);
+    return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) +
+           control_value(placeholder);
   }
 
  private:

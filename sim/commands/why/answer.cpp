@@ -70,7 +70,9 @@ std::array<std::string, 2> Answer::cause_paragraphs() const {
 
 std::vector<std::size_t> evidence_lines(const Result& result, const Finding& finding) {
   // No line shows a finding of Result::controller_outages.
-  const std::size_t finding_index = finding.kind == SymptomKind::controller ? result.findings.size() : static_cast<std::size_t>(&finding - result.findings.data());
+  const std::size_t finding_index = finding.kind == SymptomKind::controller
+                                        ? result.findings.size()
+                                        : static_cast<std::size_t>(&finding - result.findings.data());
   std::vector<std::size_t> lines;
   for (std::size_t i = 0; i < result.story.size(); ++i) {
     const StoryLine& line = result.story[i];

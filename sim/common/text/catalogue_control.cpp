@@ -14,11 +14,11 @@ std::span<const Template> control_templates() {
 
       // Waits and reasons.
       {"wait.no_majority", "the controller quorum had no majority (at most {observed} of {limit} voters connected)"},
-      {"wait.controller_election",
-       "the voters had not elected a new active controller yet"},
+      {"wait.controller_election", "the voters had not elected a new active controller yet"},
       {"wait.zookeeper_down", "ZooKeeper had no majority (at most {observed} of {limit} servers connected)"},
       {"wait.controller_session",
-       "no other broker could become the controller while the ZooKeeper session of {host} lasted (zookeeper.session.timeout.ms = {time})"},
+       "no other broker could become the controller while the ZooKeeper session of {host} lasted "
+       "(zookeeper.session.timeout.ms = {time})"},
       {"wait.controller_loading", "no new controller had loaded the cluster's state from ZooKeeper yet"},
       {"wait.former_controller", "{host} still used the former controller, {peer}"},
       {"wait.no_session", "{host} had no working ZooKeeper session"},
@@ -44,7 +44,8 @@ std::span<const Template> control_templates() {
       // Key events.
       {"story.controller.active", "{host} becomes the active controller in epoch {epoch}"},
       {"story.controller.active.zookeeper", "{host} becomes the controller in controller epoch {epoch}"},
-      {"story.controller.fetch-timeout", "no fetch response from {host} for controller.quorum.fetch.timeout.ms = {time}"},
+      {"story.controller.fetch-timeout",
+       "no fetch response from {host} for controller.quorum.fetch.timeout.ms = {time}"},
       {"story.controller.handed-over", "{host} resigned and named its successors"},
       {"story.controller.majority-back", "a majority of the voters has been connected again since {at}"},
       {"story.controller.session-expired", "the ZooKeeper session of {host} expired"},
@@ -67,7 +68,8 @@ std::span<const Template> control_templates() {
       {"story.not-registered.zookeeper", "it could not register in ZooKeeper"},
       {"story.zookeeper.expiry-noticed", "{broker} learns that its ZooKeeper session has expired"},
       {"story.zookeeper.loaded", "{broker} has loaded the state of {count:partition} from ZooKeeper in {time}"},
-      {"story.zookeeper.zombie-write", "{broker}, a replaced controller, overwrites the state of {count:partition} in ZooKeeper"},
+      {"story.zookeeper.zombie-write",
+       "{broker}, a replaced controller, overwrites the state of {count:partition} in ZooKeeper"},
       {"story.zookeeper.stale-controller", "a broker rejects a request from {broker}, a replaced controller"},
       {"story.zookeeper.shutdown-failed", "the controlled shutdown of {broker} fails after {count:attempt}"},
       {"story.zookeeper.no-connection", "it could not connect to ZooKeeper within {time}"},
@@ -132,7 +134,8 @@ std::span<const Template> control_templates() {
        "failover starts only after the leader's ZooKeeper session has expired. ZooKeeper counts "
        "zookeeper.session.timeout.ms from the last ping, and rounds it up to its next tick"},
       {"rule.controller-down.zookeeper",
-       "only the controller elects leaders, and it sends the result to each broker. A broker that it cannot reach keeps "
+       "only the controller elects leaders, and it sends the result to each broker. A broker that it cannot reach "
+       "keeps "
        "its old roles"},
       {"rule.leader-silent.zookeeper",
        "an interruption causes no failover if the leader's ZooKeeper session survives it "
@@ -159,7 +162,8 @@ std::span<const Template> control_templates() {
        "before Kafka 2.1 there is no delivery.timeout.ms. A batch that waits in the buffer expires after "
        "request.timeout.ms"},
       {"rule.offset-out-of-range.older",
-       "if a position is outside the log, auto.offset.reset decides: earliest reads the log again, latest skips it, and "
+       "if a position is outside the log, auto.offset.reset decides: earliest reads the log again, latest skips it, "
+       "and "
        "none throws"},
       {"rule.commits-expired.older",
        "before Kafka 2.1, a committed offset expires offsets.retention.minutes after its commit, even if the group is "

@@ -22,7 +22,8 @@ std::string heading(const std::vector<Result>& variants, const TextOptions& opti
     if (std::find(releases.begin(), releases.end(), result.kafka) == releases.end()) releases.push_back(result.kafka);
     if (!(result.control_plane == first.control_plane)) mode = {};
   }
-  const std::string right = say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", releases}, {"mode", mode}});
+  const std::string right =
+      say("summary.heading", {{"seed", std::to_string(first.seed)}, {"version", releases}, {"mode", mode}});
   std::string text;
   const std::vector<std::string> title = wrap(first.scenario, options.columns);
   for (const std::string& line : title) text += (text.empty() ? "" : "\n") + style(Colour::bold, line);

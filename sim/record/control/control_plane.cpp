@@ -88,7 +88,8 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
   if (std::optional<ControlBlock> block = missing_majority(WaitKind::zookeeper_down)) return block;
   const Host& host = controller();
   const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(host);
-  const bool holds_role = view_.active_controller().known() && status && status->role != core::ZooKeeperStatus::Role::broker;
+  const bool holds_role =
+      view_.active_controller().known() && status && status->role != core::ZooKeeperStatus::Role::broker;
   const bool healthy = holds_role && executes(host) && reaches_zookeeper(host);
   if (healthy && has_session(host) && status->role == core::ZooKeeperStatus::Role::controller) return std::nullopt;
   for (const Host& other : view_.hosts())
@@ -122,7 +123,8 @@ std::optional<std::int32_t> ControlPlane::claimed_epoch(const Host& host) {
   if (const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(host))
     return status->role == core::ZooKeeperStatus::Role::broker ? std::nullopt : std::optional{status->own_epoch};
   const core::Controller* voter = host.controller();
-  return voter != nullptr && voter->role() == QuorumRole::leader ? std::optional{voter->election().epoch} : std::nullopt;
+  return voter != nullptr && voter->role() == QuorumRole::leader ? std::optional{voter->election().epoch}
+                                                                 : std::nullopt;
 }
 
 }  // namespace kafkasim::sim

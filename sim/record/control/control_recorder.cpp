@@ -71,7 +71,8 @@ void ControlRecorder::add_controller(const World& world, const ControllerChanged
       zombies_.push_back(facts_.controllers.size() - 1);
   }
   ControllerFact fact{.stamp = now_, .host = View{world}.node_host(note.controller)->index, .epoch = note.epoch};
-  fact.split_votes = static_cast<std::int32_t>(std::distance(split_epochs_.begin(), split_epochs_.lower_bound(note.epoch)));
+  fact.split_votes =
+      static_cast<std::int32_t>(std::distance(split_epochs_.begin(), split_epochs_.lower_bound(note.epoch)));
   if (const auto trigger = triggers_.find(fact.host); trigger != triggers_.end()) fact.trigger = trigger->second;
   facts_.controllers.push_back(fact);
   triggers_.clear();

@@ -40,10 +40,10 @@ struct ControllerFact {
   Stamp stamp{};
   HostIndex host = 0;
   std::int32_t epoch = 0;
-  std::int32_t split_votes = 0;  // epochs since the previous term that had several candidates and no leader
+  std::int32_t split_votes = 0;           // epochs since the previous term that had several candidates and no leader
   std::optional<QuorumReason> trigger{};  // fetch_timeout or leader_resigned, if that made it stand for election
-  Stamp resigned{};              // known if its process gave up the role
-  bool lost_majority = false;  // it resigned because too few voters fetched from it
+  Stamp resigned{};                       // known if its process gave up the role
+  bool lost_majority = false;             // it resigned because too few voters fetched from it
   /// Known if its process still held the role when the next controller became active. It is the time at which that
   /// process learned of its successor or ended, or else the end of the run.
   Stamp stale_until{};

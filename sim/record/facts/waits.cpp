@@ -75,7 +75,16 @@ std::string_view name(WaitKind kind) {
                                                 "share_lock",
                                                 "share_lock_limit",
                                                 "share_held_batch",
-                                                "share_commit", "no_majority", "controller_election", "zookeeper_down", "controller_session", "controller_loading", "former_controller", "no_session", "fresh_session", "previous_session"};
+                                                "share_commit",
+                                                "no_majority",
+                                                "controller_election",
+                                                "zookeeper_down",
+                                                "controller_session",
+                                                "controller_loading",
+                                                "former_controller",
+                                                "no_session",
+                                                "fresh_session",
+                                                "previous_session"};
   static_assert(std::size(kNames) == static_cast<std::size_t>(WaitKind::previous_session) + 1);
   return kNames[static_cast<std::size_t>(kind)];
 }

@@ -83,10 +83,7 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
   } else if (runs(*leader) && leader->broker()->accepts_clients() && !leader->broker()->disk().offline(tp)) {
     return Wait{.kind = WaitKind::controller, .host = leader->index};  // it has not heard of its election yet
   }
-  return Wait{.kind = WaitKind::failover,
-              .host = leader->index,
-              .partition = tp,
-              .limit = session_timeout().count()};
+  return Wait{.kind = WaitKind::failover, .host = leader->index, .partition = tp, .limit = session_timeout().count()};
 }
 
 std::optional<Wait> WaitReader::stale_leader(HostIndex client, TopicPartition tp, NodeId used,
@@ -169,8 +166,8 @@ std::optional<Wait> WaitReader::fresh_session(const Wait& failover) const {
   ImpairmentId fault = session_cut(leader);
   if (leading(leader, failover.partition) == nullptr) fault = impairments_->process_outage(failover.host, kStart);
   // A broker that shuts down does not wait for its session to expire.
-  if (!fault || impairments_->at(*fault).begin.at >= since || impairments_->at(*fault).kind == ImpairmentKind::shut_down ||
-      now_ > since + 2 * Duration{failover.limit})
+  if (!fault || impairments_->at(*fault).begin.at >= since ||
+      impairments_->at(*fault).kind == ImpairmentKind::shut_down || now_ > since + 2 * Duration{failover.limit})
     return std::nullopt;
   return Wait{.kind = WaitKind::fresh_session,
               .host = failover.host,

@@ -10,7 +10,10 @@
 namespace kafkasim::sim {
 
 WaitReader::WaitReader(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control)
-    : impairments_{&impairments}, control_{&control}, clients_(world.hosts.size()), groups_(world.scenario().consumers.size()) {
+    : impairments_{&impairments},
+      control_{&control},
+      clients_(world.hosts.size()),
+      groups_(world.scenario().consumers.size()) {
   for (std::size_t i = 0; i < groups_.size(); ++i)
     groups_[i].id = View{world}.group(world.scenario().consumers[i].name);
   for (std::size_t i = 0; i < world.producers.size(); ++i) clients_[world.producers[i].host].driver = i;

@@ -40,7 +40,8 @@ std::size_t WaitSampler::Hash::operator()(const Wait& wait) const {
   return static_cast<std::size_t>(hash ^ hash >> 32);
 }
 
-WaitSampler::WaitSampler(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control, WaitFacts& facts)
+WaitSampler::WaitSampler(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control,
+                         WaitFacts& facts)
     : facts_{&facts}, reader_{std::make_unique<WaitReader>(world, impairments, control)} {}
 
 WaitSampler::~WaitSampler() = default;

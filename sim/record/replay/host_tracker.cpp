@@ -12,7 +12,9 @@ namespace {
 
 constexpr std::string_view kStopping = "stopping", kStopped = "stopped", kNotStarted = "not started";
 
-bool is_server(const Host& host) { return host.role == Role::broker || host.role == Role::controller || host.role == Role::zookeeper; }
+bool is_server(const Host& host) {
+  return host.role == Role::broker || host.role == Role::controller || host.role == Role::zookeeper;
+}
 
 std::string_view state_of_process(const Host& host, std::string_view before) {
   if (!host.powered) return "without power";

@@ -74,14 +74,15 @@ PageRecorder::~PageRecorder() = default;
 
 bool PageRecorder::watches(std::size_t kind) const {
   constexpr std::size_t kKinds[] = {
-      kNoteKind<BatchClosed>,      kNoteKind<BatchSent>,          kNoteKind<BatchAcked>,
-      kNoteKind<RecordsRejected>,  kNoteKind<ConnectionLost>,     kNoteKind<LeaderLearned>,
-      kNoteKind<PositionSet>,      kNoteKind<PartitionsAssigned>, kNoteKind<PartitionsRevoked>,
-      kNoteKind<OffsetsCommitted>, kNoteKind<BecameLeader>,       kNoteKind<BecameFollower>,
-      kNoteKind<LogAppended>,      kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
-      kNoteKind<SegmentsDeleted>,  kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
-      kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
-      kNoteKind<LogCompacted>,     kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>, kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>};
+      kNoteKind<BatchClosed>,       kNoteKind<BatchSent>,          kNoteKind<BatchAcked>,
+      kNoteKind<RecordsRejected>,   kNoteKind<ConnectionLost>,     kNoteKind<LeaderLearned>,
+      kNoteKind<PositionSet>,       kNoteKind<PartitionsAssigned>, kNoteKind<PartitionsRevoked>,
+      kNoteKind<OffsetsCommitted>,  kNoteKind<BecameLeader>,       kNoteKind<BecameFollower>,
+      kNoteKind<LogAppended>,       kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
+      kNoteKind<SegmentsDeleted>,   kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
+      kNoteKind<BrokerFencing>,     kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
+      kNoteKind<LogCompacted>,      kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>,
+      kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
@@ -157,7 +158,7 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
   } else if (const auto* committed = std::get_if<OffsetsCommitted>(&note)) {
     return trackers.groups.on(world, host, *committed);
   } else if (std::holds_alternative<BrokerStateChanged>(note) || std::holds_alternative<LogDirFailed>(note) ||
- std::holds_alternative<ControllerChanged>(note) || std::holds_alternative<QuorumRoleChanged>(note)) {
+             std::holds_alternative<ControllerChanged>(note) || std::holds_alternative<QuorumRoleChanged>(note)) {
     trackers.host_changed = true;
   }
   trackers.diagrams.noted(world, host, note);

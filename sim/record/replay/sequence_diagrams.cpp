@@ -225,7 +225,11 @@ void SequenceDiagrams::write(JsonWriter& json, const World& world, const Diagram
   std::set<std::tuple<int, HostIndex>> lanes;
   const auto lane = [&](HostIndex host) {
     const Role role = world.hosts[host].role;
-    lanes.emplace(role == Role::producer ? 0 : role == Role::broker ? 1 : role == Role::controller || role == Role::zookeeper ? 2 : 3, host);
+    lanes.emplace(role == Role::producer                                ? 0
+                  : role == Role::broker                                ? 1
+                  : role == Role::controller || role == Role::zookeeper ? 2
+                                                                        : 3,
+                  host);
   };
   for (const Diagram::Message& message : diagram.messages)
     start = std::min(start, message.sent), lane(message.from), lane(message.to);

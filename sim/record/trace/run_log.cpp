@@ -13,10 +13,10 @@ constexpr bool is_one_of(std::size_t kind) {
 }
 
 LogLevel level_of(std::size_t kind) {
-  const bool turn =
-      is_one_of<PartitionChanged, BrokerFencing, BrokerRegistered, LogTruncated, BatchFailed, RecordsRejected,
-                ConsumerException, BecameLeader, BecameFollower, BrokerStateChanged, GroupStateChanged, ConnectionLost,
-                PartitionsAssigned, PartitionsRevoked, ProducerIdentity, Decided, ControllerChanged, QuorumRoleChanged, ZooKeeperEvent>(kind);
+  const bool turn = is_one_of<PartitionChanged, BrokerFencing, BrokerRegistered, LogTruncated, BatchFailed,
+                              RecordsRejected, ConsumerException, BecameLeader, BecameFollower, BrokerStateChanged,
+                              GroupStateChanged, ConnectionLost, PartitionsAssigned, PartitionsRevoked,
+                              ProducerIdentity, Decided, ControllerChanged, QuorumRoleChanged, ZooKeeperEvent>(kind);
   return turn ? LogLevel::info : LogLevel::debug;
 }
 

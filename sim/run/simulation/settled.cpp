@@ -1,5 +1,4 @@
 // The work that a run waits for in its settle phase.
-#include "sim/common/text/catalogue.hpp"
 #include "sim/run/simulation/settled.hpp"
 
 #include <algorithm>
@@ -7,6 +6,7 @@
 #include <string_view>
 
 #include "core/group/coordinator.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
@@ -46,7 +46,9 @@ struct Pending {
       if (!host.up())
         found.push_back({"summary.pending.broker-down", {{"broker", host.name}}});
       else if (registration == nullptr || registration->fenced)
-        found.push_back({variant_id("summary.pending.broker-fenced", view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""), {{"broker", host.name}}});
+        found.push_back({variant_id("summary.pending.broker-fenced",
+                                    view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""),
+                         {{"broker", host.name}}});
     }
   }
 

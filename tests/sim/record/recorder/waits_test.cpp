@@ -5,6 +5,7 @@
 #include <sstream>
 #include <string>
 
+#include "sim/record/facts/control_facts.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/record/recorder/wait_sampler.hpp"
@@ -91,7 +92,8 @@ class Sampled : EventObserver {
   ImpairmentTracker tracker{simulation_.world(), impairments};
 
  private:
-  WaitSampler sampler_{simulation_.world(), tracker, facts};
+  ControlFacts control_;  // one dedicated controller
+  WaitSampler sampler_{simulation_.world(), tracker, control_, facts};
 };
 
 // Empty parts get a default: topic t with replicas 1, 2, 3, and producer p with 20 records per second.
