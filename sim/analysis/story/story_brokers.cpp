@@ -16,7 +16,9 @@ void narrate_halt(Narration& story, const Impairment& halt) {
   StoryLine& line =
       story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
                 !halt.cause ? registration_failure(index, halt)
-                            : Message{damaged ? "story.log-not-loaded" : only_directory ? "story.only-log-dir-offline" : "story.needed-log-dir-offline"});
+                            : Message{damaged          ? "story.log-not-loaded"
+                                      : only_directory ? "story.only-log-dir-offline"
+                                                       : "story.needed-log-dir-offline"});
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }

@@ -143,6 +143,14 @@ interface Run {
   /** The members whose latest process has group.protocol=consumer. Absent if there are none. */
   consumer_protocol?: string[];
   fenced: [number, number, boolean][];
+  /** The control plane. Absent for one dedicated KRaft controller. */
+  control?: {
+    zookeeper: boolean;
+    /** Steps: [t, the active controller or "", its epoch, the reason why it cannot commit or ""]. */
+    states: [number, string, number, string][];
+    /** Steps by broker and controller: [t, role or "", epoch, metadata log end offset, believed controller or ""]. */
+    nodes: Record<string, [number, string, number, number, string][]>;
+  };
   cuts: [number, [string, string][]][];
   left_out: number;
   partitions: Record<string, Partition>;

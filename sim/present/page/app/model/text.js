@@ -186,11 +186,37 @@ function describeProducer(run, producer, t) {
 }
 
 /**
+ * The active controller, in a few words.
+ * @param {Run} run @param {number} t
+ */
+export function describeController(run, t) {
+  const [, active, epoch, block] = stepAt(run.control?.states, t) || [0, "", 0, ""];
+  const controller = active ? `${active} is the active controller in epoch ${epoch}` : "there is no active controller";
+  return block === "no_majority" ? `${controller}; the controller quorum has no majority`
+    : block === "zookeeper_down" ? `${controller}; ZooKeeper has no majority`
+      : block && active ? `${controller} but cannot commit changes` : controller;
+}
+
+/**
+ * The role of a broker or controller in the control plane, and the controller that it believes in. `stale` is true if
+ * that is not the active controller.
+ * @param {Run} run @param {string} host @param {number} t
+ */
+export function describeControlRole(run, host, t) {
+  const [, role, epoch, logEnd, believed] = stepAt(run.control?.nodes[host], t) || [0, "", 0, 0, ""];
+  const active = stepAt(run.control?.states, t)?.[1], claims = role === "leader" || role === "controller";
+  const parts = [role === "controller" ? `controller, epoch ${epoch}` : role ? `voter: ${role}, epoch ${epoch}, log end ${formatCount(logEnd)}` : "",
+    believed && !claims ? `controller: ${believed}` : ""];
+  return { text: parts.filter(Boolean).join("; "), stale: claims ? host !== active : !!believed && believed !== active };
+}
+
+/**
  * Everything that is unusual at a time, the most important first.
  * @param {Run} run @param {number} t
  */
 export function observations(run, t) {
   const { major, minor } = describePartitions(run, t);
+  if (stepAt(run.control?.states, t)?.[3]) major.unshift(sentence(describeController(run, t)));
   major.push(...describeTransactions(run, t), ...Object.keys(run.producers).flatMap(producer => describeProducer(run, producer, t)));
   for (const misplaced of run.strays) if (misplaced.t <= t) major.push(`${pluralize(misplaced.records, "record")} from producer ${misplaced.who} ${misplaced.records > 1 ? "are" : "is"} ${misplacedLabel(misplaced)} in ${misplaced.partition}.`);
   for (const [name, group] of Object.entries(run.groups)) major.push(...describeGroup(run, name, group, t));

@@ -2,13 +2,13 @@
 // controller or the group coordinator sees below.
 import { make, setText } from "../common/dom.js";
 import { isBlocked, heartbeatStatus, ownerState, machineState, ownerOf, shareMembers, stepAt } from "../model/state.js";
-import { brokerColour, joinWithAnd, pluralize, stateLabel } from "../model/text.js";
+import { brokerColour, describeController, describeControlRole, joinWithAnd, pluralize, sentence, stateLabel } from "../model/text.js";
 
 const SYMBOLS = { running: "", crashed: "✕", "without power": "✕", frozen: "‖", "cut off": "⊘", "partly cut off": "⊘", starting: "↻", stopping: "■", stopped: "■", "not started": "○" };
 
 const MAX_BROKERS = 18;  // a larger cluster shows only its impaired brokers
 
-/** @typedef {{name: string, brokerId: number, node: HTMLElement, state: HTMLElement, text: HTMLElement, timeoutBar: HTMLElement}} Card */
+/** @typedef {{name: string, brokerId: number, node: HTMLElement, state: HTMLElement, text: HTMLElement, timeoutBar: HTMLElement, role: HTMLElement | null}} Card */
 
 export class MachinesView {
   /** @param {HTMLElement} root @param {Run} run */
@@ -29,11 +29,13 @@ export class MachinesView {
     root.classList.toggle("dense", run.settings.brokers.length > 4);
     this.crowded = run.settings.brokers.length > MAX_BROKERS;
     if (this.crowded) make(root, "p", "rest", `The cluster has ${run.settings.brokers.length} brokers. Only impaired brokers are shown.`);
-    const impaired = Object.keys(run.machines).filter(name => name.startsWith("controller") && run.machines[name].length > 1);
-    if (impaired.length) {
-      const { cards: rack } = this.addRack(root, impaired.length, "controller");
-      for (const name of impaired) this.addCard(rack, name, 0);
+    // A single controller is shown only if it is ever impaired.
+    const servers = Object.keys(run.machines).filter(name => /^(controller|zookeeper) \d+$/.test(name) && (run.control || run.machines[name].length > 1));
+    if (servers.length) {
+      const { cards: rack } = this.addRack(root, servers.length, run.control?.zookeeper ? "ZooKeeper" : servers.length > 1 ? "controllers" : "controller");
+      for (const name of servers) this.addCard(rack, name, 0);
     }
+    this.controller = run.control ? make(root, "p", "rest") : null;
     this.groups = Object.keys(run.groups).map(name => {
       const members = Object.keys(run.machines).filter(n => n.startsWith(name + "/"));
       const { box, title, cards } = this.addRack(root, members.length, ""), eventful = members.some(m => run.machines[m].length > 2) || run.groups[name].states.length > 8;
@@ -55,7 +57,8 @@ export class MachinesView {
     const node = make(parent, "div", "machine"), head = make(node, "div", "true");
     if (brokerId) make(head, "span", "badge " + brokerColour(brokerId), String(brokerId)); else make(head, "span", "member", name);
     const state = make(head, "b"), believed = make(node, "div", "believed"), text = make(believed, "span");
-    this.cards.push({ name, brokerId, node, state, text, timeoutBar: make(believed, "i", "patience") });
+    this.cards.push({ name, brokerId, node, state, text, timeoutBar: make(believed, "i", "patience"), role: this.run.control?.nodes[name] ? make(node, "div", "control") : null });
+    if (this.run.control && !brokerId && !name.includes("/")) believed.classList.add("absent");
   }
 
   /** @param {number} t */
@@ -66,11 +69,12 @@ export class MachinesView {
         : step[1] === "working" ? `${pluralize(step[3], "member")}${step[2] > 1 ? `, ${step[4] ? "epoch" : "generation"} ${step[2]}` : ""}`
           : step[1] === "dead" ? "deleted" : step[4] ? `${step[1]}, epoch ${step[2]}` : "rebalancing"}`);
     }
+    if (this.controller) setText(this.controller, sentence(describeController(this.run, t)));
     for (const card of this.cards) this.showCard(card, t);
   }
 
   /** @param {Card} card @param {number} t */
-  showCard({ name, brokerId, node, state, text, timeoutBar }, t) {
+  showCard({ name, brokerId, node, state, text, timeoutBar, role }, t) {
     const { run } = this, status = machineState(run, name, t), { silence, fenced } = heartbeatStatus(run, name, t), timeout = run.patience[name] || 0;
     const symbol = /** @type {Record<string, string>} */ (SYMBOLS)[status.state];
     const label = stateLabel(status.state);
@@ -80,12 +84,18 @@ export class MachinesView {
     const overdue = silence > Math.min(timeout / 3, brokerId ? 2.5 : 4) && !fenced && timeout > 0 && status.state !== "not started" && (brokerId > 0 || status.state !== "stopped");
     const expired = brokerId ? fenced : overdue && silence > timeout;
     const unreachable = Object.keys(run.machines).filter(other => !other.includes("/") && isBlocked(run, name, other, t) && status.state === "partly cut off");
-    setText(text, expired ? (brokerId ? "fenced" : "session timed out") : overdue ? `no heartbeat ${Math.floor(silence)}/${Math.round(timeout)} s`
-      : unreachable.length ? `cannot reach ${joinWithAnd(unreachable.slice(0, 2))}` : brokerId ? "not fenced"
+    const [removed, registered] = run.control?.zookeeper ? ["not registered", "registered"] : ["fenced", "not fenced"];
+    setText(text, expired ? (brokerId ? removed : "session timed out") : overdue ? `no heartbeat ${Math.floor(silence)}/${Math.round(timeout)} s`
+      : unreachable.length ? `cannot reach ${joinWithAnd(unreachable.slice(0, 2))}` : brokerId ? registered
         : !group ? "" : status.dead ? "not consuming" : consuming ? "has partitions" : owned.length ? "must rejoin" : timeout ? "no partitions" : "manual assignment");
     timeoutBar.style.width = overdue && !expired ? Math.min(100, 100 * silence / timeout) + "%" : "0";
     if (!brokerId && group) node.hidden = status.working && /** @type {HTMLElement} */ (node.parentNode).childElementCount > 7;  // a large group shows only its impaired members
     if (brokerId && this.crowded) node.hidden = status.working && !overdue && !expired;
+    if (role) {
+      const belief = describeControlRole(run, name, t);
+      setText(role, belief.text);
+      role.classList.toggle("stale", belief.stale);
+    }
     node.classList.toggle("down", !status.working);
     node.classList.toggle("wrong", expired ? status.working : !status.working && status.state !== "stopped" && status.state !== "not started");
   }
