@@ -103,7 +103,8 @@ void Controller::activate(Turn& turn) {
       if (!registration.fenced) sessions_.contact({broker, registration.epoch}, turn.now);
   }
   const auto first_run = [&](Duration period) {
-    if (!formed_) return turn.now + period;
+    // Real tasks run slightly late. The eighth check after a failover therefore finds the new sessions expired.
+    if (!formed_) return turn.now + period + (voter_ ? 1ms : 0ms);
     const auto drawn = turn.choices.below(Choice::timer_phase, static_cast<std::uint64_t>(nanoseconds(period)));
     return turn.now + Duration{static_cast<std::int64_t>(drawn)};
   };

@@ -1,0 +1,33 @@
+# Two brokers crash at the same time. Can the controller elect one of them as a leader?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: dead broker elected leader, leader epoch rises twice, two brokers fail at once, fencing order
+# keywords: several brokers time out together, double leader election, rack failure
+name: The controller fences brokers one by one, so it can elect a broker that is already dead
+about: |
+  Yes. Brokers 1 and 2 crash together. The controller fences one broker at a time, and each fencing has its own leader
+  elections. At the first fencing, the other dead broker is still unfenced and in the ISR, so it is elected. Its own
+  fencing then moves the leadership to broker 3. Partition 0 prefers broker 1 and then 2, and partition 1 prefers 2 and
+  then 1. In either order of fencing, one partition therefore has two elections for one outage. No record is lost.
+duration: 20s
+topics:
+  orders: { assignment: [[1, 2, 3], [2, 1, 3]] }
+producers:
+  checkout: { topic: orders, rate: 5/s, key: uniform(20) }
+timeline:
+  - { id: outage, at: 5s, crash: [broker 1, broker 2] }
+expect:
+  - leader_epoch(orders-0) + leader_epoch(orders-1) == 3
+  - leader(orders-0) == 3
+  - leader(orders-1) == 3
+  - lost() == 0
+ask:
+  - question: >-
+      One partition has the replicas 1, 2, 3, and another has 2, 1, 3. Brokers 1 and 2 crash at the same time. How many
+      leader elections follow in total?
+    until: outage
+    answers:
+      - three, because one partition first gets a dead leader: leader_epoch(orders-0) + leader_epoch(orders-1) == 3
+      - two, because both partitions go directly to broker 3: leader_epoch(orders-0) + leader_epoch(orders-1) == 2
+      - four, because both partitions first get a dead leader: leader_epoch(orders-0) + leader_epoch(orders-1) == 4
+    overlooked: The controller treats a broker as alive until it has fenced that broker.
+    next: What would change if the replicas of both partitions had broker 3 in second place?
