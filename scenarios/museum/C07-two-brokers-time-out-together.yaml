@@ -16,7 +16,7 @@ producers:
 timeline:
   - { id: outage, at: 5s, crash: [broker 1, broker 2] }
 expect:
-  - leader_epoch(orders-0) + leader_epoch(orders-1) == 3
+  - elections(orders) == 3
   - leader(orders-0) == 3
   - leader(orders-1) == 3
   - lost() == 0
@@ -26,8 +26,8 @@ ask:
       leader elections follow in total?
     until: outage
     answers:
-      - three, because one partition first gets a dead leader: leader_epoch(orders-0) + leader_epoch(orders-1) == 3
-      - two, because both partitions go directly to broker 3: leader_epoch(orders-0) + leader_epoch(orders-1) == 2
-      - four, because both partitions first get a dead leader: leader_epoch(orders-0) + leader_epoch(orders-1) == 4
+      - three, because one partition first gets a dead leader: elections(orders) == 3
+      - two, because both partitions go directly to broker 3: elections(orders) == 2
+      - four, because both partitions first get a dead leader: elections(orders) == 4
     overlooked: The controller treats a broker as alive until it has fenced that broker.
     next: What would change if the replicas of both partitions had broker 3 in second place?
