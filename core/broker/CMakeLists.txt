@@ -10,5 +10,6 @@ kafkasim_module(broker HOT PCH effects
     transaction/marker_sender.cpp transaction/producer_id_manager.cpp transaction/transaction_verifier.cpp
   SOURCES quorum/broker_quorum.cpp quorum/quorum_observer.cpp
   SOURCES broker_costs.cpp
+  SOURCES broker_topics.cpp replica/replica_throttling.cpp replica/replication_quota.cpp
   SOURCES share/share_coordinator.cpp share/share_group_coordinator.cpp share/share_host.cpp
     share/share_partition_manager.cpp share/share_requests.cpp share/share_views.cpp share/state_persister.cpp)

@@ -105,6 +105,7 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
     turn.out.reply(from, replicas_.offsets_for_leader_epochs(*epochs));
   } else if (const auto* topics = std::get_if<MetadataRequest>(&request)) {
     turn.out.reply(from, metadata(*topics));
+    create_missing_topics(*topics, turn);
   } else if (const auto* init = std::get_if<InitProducerIdRequest>(&request);
              init != nullptr && !init->transactional_id.known()) {
     turn.out.reply(from, producer_ids_.claim(life_cycle_.epoch(), turn));

@@ -123,9 +123,9 @@ class Broker {
   LogDir take_disk() && { return std::move(replicas_).take_disk(); }
 
   friend bool operator==(const Broker&, const Broker&) = default;
-  FIELDS(id_, file_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_, coordinators_, verifier_,
-         transaction_version_, verifies_, heartbeat_phase_, recovery_time_, costs_, work_, held_metadata_, formed_,
-         caught_up_, load_time_over_, published_, terminated_, shares_, controller_)
+  FIELDS(id_, file_, known_incarnations_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_,
+         coordinators_, verifier_, transaction_version_, verifies_, heartbeat_phase_, recovery_time_, costs_, work_,
+         held_metadata_, formed_, caught_up_, load_time_over_, published_, terminated_, shares_, controller_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
@@ -163,6 +163,10 @@ class Broker {
   PartitionWork work_for(const std::vector<MetadataRecord>& records) const;
   void receive_metadata(MetadataFetchResponse&& response, Turn& turn);
   void apply_held_metadata(Turn& turn);
+  // broker_topics.cpp
+  /// Deletes the replicas and the committed offsets of deleted topics. Call it after each change of the image.
+  void follow_deletions(Turn& turn);
+  void create_missing_topics(const MetadataRequest& request, Turn& turn);
   // broker_transactions.cpp
   void verify(TransactionVerifier::HeldRequest&& held, Turn& turn);
   void go_on(TransactionVerifier::HeldRequest&& held, Turn& turn);
@@ -184,6 +188,7 @@ class Broker {
   TransactionVerifier verifier_;
   Boxed<ShareHost> shares_;
   Boxed<Controller> controller_;
+  TopicIncarnations known_incarnations_;  // as of the last follow_deletions()
   std::int32_t transaction_version_ = 0;
   bool verifies_ = true;  // transaction.partition.verification.enable
   std::optional<Duration> heartbeat_phase_;

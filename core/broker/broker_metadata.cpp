@@ -21,6 +21,9 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
     if (const auto* partition = std::get_if<PartitionRecord>(&record)) changed.insert(partition->partition);
   }
   replicas_.replay(response.records);
+  if (!image().incarnations.empty())
+    std::erase_if(changed, [this](TopicPartition tp) { return image().partition(tp) == nullptr; });
+  follow_deletions(turn);
   life_cycle_.metadata_replayed(image().end - 1);
   if (image().end >= response.high_watermark) caught_up_ = true;
   if (published_) {
@@ -94,6 +97,7 @@ bool is_shareable(const MetadataResponse& response) {
 
 MetadataResponse Broker::metadata(const MetadataRequest& request) const {
   MetadataResponse response;
+  response.incarnations = image().incarnations;
   for (const auto& [broker, registration] : image().brokers) {
     if (!registration.fenced) response.brokers.push_back(broker);
   }

@@ -20,6 +20,19 @@ std::int32_t records_in(const RecordContents& contents) {
   return static_cast<std::int32_t>(std::get<TransactionRecords>(contents).size());
 }
 
+// OP-4: a deleted partition gets an error, and the offsets of the others are committed.
+void commit_offsets(GroupCoordinator& groups, RequestToken from, const OffsetCommitRequest& request,
+                    const MetadataImage& image, Turn& turn) {
+  if (image.incarnations.empty()) return groups.on_offset_commit(from, request, turn);
+  OffsetCommitRequest rest = request;
+  const auto deleted = std::erase_if(rest.partitions, [&image](const OffsetCommitRequest::Partition& one) {
+    return image.incarnations.of(one.partition.topic) > 0 && image.partition(one.partition) == nullptr;
+  });
+  const ErrorCode error = deleted > 0 ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::NONE;
+  if (deleted > 0 && rest.partitions.empty()) return turn.out.reply(from, OffsetCommitResponse{error});
+  groups.on_offset_commit(from, rest, turn, error);
+}
+
 }  // namespace
 
 CoordinatorHost::CoordinatorHost(BrokerId self, CataloguePtr catalogue, const BrokerConfig& config)
@@ -44,7 +57,7 @@ void CoordinatorHost::on_request(RequestToken from, Request&& request, const Met
   } else if (const auto* leave = std::get_if<LeaveGroupRequest>(&request)) {
     groups.on_leave(from, *leave, turn);
   } else if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
-    groups.on_offset_commit(from, *commit, turn);
+    commit_offsets(groups, from, *commit, image, turn);
   } else if (const auto* fetch = std::get_if<OffsetFetchRequest>(&request)) {
     groups.on_offset_fetch(from, *fetch, turn);
   } else if (const auto* group = std::get_if<DeleteGroupsRequest>(&request)) {

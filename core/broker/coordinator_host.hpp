@@ -30,6 +30,7 @@ class CoordinatorHost {
   /// Leadership changes of any topic. `at_once`: a broker that has led for long has loaded long ago.
   void apply(const std::vector<ReplicaManager::Transition>& transitions, bool at_once, ReplicaManager& replicas,
              Turn& turn);
+  void on_topic_deleted(TopicId topic, Turn& turn) { groups_.coordinator.on_topic_deleted(topic, turn); }
   /// These replicas are gone: their directory is offline.
   void resign(const std::vector<TopicPartition>& gone, Turn& turn);
   /// TimerKind::group and transaction: the coordinator's own, the end of a load, the time limit of a write.

@@ -33,6 +33,15 @@ void Forwarder::submit(RequestToken from, Request&& request, Turn& turn) {
   if (!channel_.busy()) act(channel_.begin(turn), turn);
 }
 
+void Forwarder::create_topic(CreateTopicsRequest&& request, Turn& turn) {
+  for (const Waiting& one : waiting_)
+    if (const auto* earlier = std::get_if<CreateTopicsRequest>(&one.request);
+        earlier != nullptr && earlier->automatic && earlier->topic == request.topic)
+      return;
+  waiting_.push_back({RequestToken{}, std::move(request), turn.now, false});
+  if (!channel_.busy()) act(channel_.begin(turn), turn);
+}
+
 void Forwarder::on_connection_closed(std::uint32_t connection) {
   for (Waiting& one : waiting_)
     if (one.from.connection == connection) one.wanted = false;

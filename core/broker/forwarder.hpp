@@ -17,6 +17,8 @@ class Forwarder {
   explicit Forwarder(NodeId controller);
 
   void submit(RequestToken from, Request&& request, Turn& turn);
+  /// The broker's own request for an automatic topic, unless one for that topic is waiting. Nobody gets the response.
+  void create_topic(CreateTopicsRequest&& request, Turn& turn);
   /// A client's connection is gone: nobody waits for its answer any more; what was sent is still carried out.
   void on_connection_closed(std::uint32_t connection);
 

@@ -104,8 +104,9 @@ bool ClientMetadata::update(NetworkClient& network, std::int64_t tag, Turn& turn
   }
   if (!node) return false;
   if (!network.ready(*node, turn)) return false;
-  network.send(*node, MetadataRequest{topics_, wants_racks_, wants_all_, accepts_shared_}, config_.request_timeout, tag,
-               turn);
+  network.send(*node,
+               MetadataRequest{topics_, wants_racks_, wants_all_, accepts_shared_, config_.allow_auto_create_topics},
+               config_.request_timeout, tag, turn);
   in_flight_ = true;
   topics_added_ = false;
   return true;
@@ -174,6 +175,20 @@ void ClientMetadata::copy_shared() {
   shared_.reset();
 }
 
+// OP-3: the leader epochs of a topic with another id begin anew.
+void ClientMetadata::forget_deleted_topics(const TopicIncarnations& seen, Turn& turn) {
+  for (const TopicId topic : topics_) {
+    if (seen.of(topic) == incarnations_.of(topic)) continue;
+    copy_shared();
+    partition_counts_.erase(topic);
+    const auto first = leaders_.lower_bound({topic, 0}), end = leaders_.lower_bound({TopicId{topic.value() + 1}, 0});
+    for (auto known = first; known != end; ++known) turn.out.note(LeaderLearned{known->first, {}, {}});
+    leaders_.erase(first, end);
+    near_ = {};
+  }
+  incarnations_ = seen;
+}
+
 void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
   INVARIANT(in_flight_, "one metadata request is in flight when its reply comes");
   if (response.brokers.empty()) return on_failure(turn);
@@ -185,6 +200,7 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
   ++no_progress_;
   ++version_;
   nodes_ = response.brokers;
+  if (response.incarnations != incarnations_) forget_deleted_topics(response.incarnations, turn);
   for (const TopicId topic : response.unknown) {
     partition_counts_.erase(topic);
     if (contains(topics_, topic)) request_update();  // it may be created any moment

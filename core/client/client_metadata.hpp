@@ -115,14 +115,16 @@ class ClientMetadata {
   /// bootstrap_node).
   const std::vector<NodeId>& nodes() const { return nodes_; }
   const std::vector<TopicId>& topics() const { return topics_; }
+  /// The topic ids of the last reply.
+  const TopicIncarnations& incarnations() const { return incarnations_; }
   /// Counts replies and hints taken: compare to see that something may have changed. Only raise_epoch(), which is a
   /// consumer's, changes a leader besides.
   std::int64_t version() const { return version_; }
 
   friend bool operator==(const ClientMetadata&, const ClientMetadata&) = default;
-  FIELDS(config_, bootstrap_, nodes_, topics_, partition_counts_, leaders_, update_requested_, topics_added_,
-         in_flight_, last_success_, last_refresh_, look_at_, tried_at_, trying_since_, failures_, no_progress_,
-         version_, wants_racks_, racks_, wants_all_, online_, accepts_shared_, shared_)
+  FIELDS(config_, incarnations_, bootstrap_, nodes_, topics_, partition_counts_, leaders_, update_requested_,
+         topics_added_, in_flight_, last_success_, last_refresh_, look_at_, tried_at_, trying_since_, failures_,
+         no_progress_, version_, wants_racks_, racks_, wants_all_, online_, accepts_shared_, shared_)
   NOT_STATE(near_)  // what was found lately
 
  private:
@@ -137,6 +139,7 @@ class ClientMetadata {
   bool learn(TopicPartition tp, Leader seen, Turn& turn);
   bool keep_shared(const MetadataResponse& response);
   void copy_shared();
+  void forget_deleted_topics(const TopicIncarnations& seen, Turn& turn);
   void on_failure(Turn& turn);
   void rebootstrap(Turn& turn);
   Instant start_over_at() const {
@@ -156,6 +159,7 @@ class ClientMetadata {
   std::vector<NodeId> bootstrap_;
   std::vector<NodeId> nodes_;
   std::vector<TopicId> topics_;  // sorted
+  TopicIncarnations incarnations_;
   DenseMap<TopicId, std::int32_t> partition_counts_;
   boost::container::flat_map<TopicPartition, Leader> leaders_;
   mutable Near near_;

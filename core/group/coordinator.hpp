@@ -71,7 +71,11 @@ class GroupCoordinator {
   void on_sync(RequestToken from, SyncGroupRequest&& request, Turn& turn);
   void on_heartbeat(RequestToken from, const HeartbeatRequest& request, Turn& turn);
   void on_leave(RequestToken from, const LeaveGroupRequest& request, Turn& turn);
-  void on_offset_commit(RequestToken from, const OffsetCommitRequest& request, Turn& turn);
+  /// `omitted`: the error of partitions that the broker has removed from the request. It replaces a success.
+  void on_offset_commit(RequestToken from, const OffsetCommitRequest& request, Turn& turn,
+                        ErrorCode omitted = ErrorCode::NONE);
+  /// Removes the topic's offsets from all groups that are loaded here (OP-4).
+  void on_topic_deleted(TopicId topic, Turn& turn);
   /// An operator's: the group has to be Empty.
   void on_delete_group(RequestToken from, const DeleteGroupsRequest& request, Turn& turn);
   void on_offset_fetch(RequestToken from, const OffsetFetchRequest& request, Turn& turn);

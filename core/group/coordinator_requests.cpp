@@ -121,7 +121,8 @@ void GroupCoordinator::on_leave(RequestToken from, const LeaveGroupRequest& requ
   arm(turn);
 }
 
-void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitRequest& request, Turn& turn) {
+void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitRequest& request, Turn& turn,
+                                        ErrorCode omitted) {
   const Route to = route(request.group);
   if (to.shard == nullptr) return turn.out.reply(from, OffsetCommitResponse{to.error});
   DeferredReply reply{.to = from, .api = DeferredReply::Api::offset_commit, .error = ErrorCode::NONE};
@@ -139,6 +140,7 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
   reply.error = consumer != nullptr ? consumer->validate_commit(request) : found->second.validate_commit(request, step);
   const bool writes = reply.error == ErrorCode::NONE && !request.partitions.empty();
   if (writes) {
+    reply.error = omitted;
     note_lowered_offsets(request, *this, to.shard->offsets, turn);
     GroupRecords records;
     for (const OffsetCommitRequest::Partition& one : request.partitions)

@@ -151,6 +151,23 @@ void GroupCoordinator::apply(GroupShard& shard, std::int32_t partition, const Wr
   group_wrote(shard, partition, step);
 }
 
+void GroupCoordinator::on_topic_deleted(TopicId topic, Turn& turn) {
+  for (std::int32_t number = 0; number < std::ssize(catalogue_->groups); ++number) {
+    const GroupId group{number};
+    const Route to = route(group);
+    if (to.shard == nullptr) continue;
+    GroupRecords tombstones;
+    for (const TopicPartition tp : to.shard->offsets.partitions(group)) {
+      if (tp.topic != topic) continue;
+      turn.out.note(Decided{.decision = Decision::deleted_topic_offsets_removed, .partition = tp, .group = group});
+      tombstones.push_back({OffsetTombstone{group, tp}});
+    }
+    if (!tombstones.empty())
+      write(*to.shard, to.partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
+  }
+  arm(turn);
+}
+
 /// R5.19: offsets that nobody has needed for offsets.retention.minutes, and Empty groups that have none left.
 void GroupCoordinator::sweep(GroupShard& shard, std::int32_t partition, Turn& turn) {
   shard.sweep_at = later(turn.now, config_.offsets_retention_check_interval);

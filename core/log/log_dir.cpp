@@ -9,6 +9,7 @@ LogDir::Loaded LogDir::take(TopicPartition tp, const TopicConfig& config) {
   if (!replicas.contains(tp)) {
     const std::int32_t dir = next_dir();
     replicas[tp].dir = dir;
+    replicas[tp].incarnation = metadata.incarnations.of(tp.topic);
   }
   StoredReplica& stored = replicas[tp];
   Loaded loaded{std::exchange(stored.log, Log{config}), stored.high_watermark};

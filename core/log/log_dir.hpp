@@ -18,13 +18,14 @@ namespace kafkasim::core {
 /// One replica on disk.
 struct StoredReplica {
   Log log;
-  Offset high_watermark{0};  // replication-offset-checkpoint (R1.35)
-  Offset recovery_point{0};  // recovery-point-offset-checkpoint: written every 60 s, not at each flush (S-5)
-  Offset cleaned;            // cleaner-offset-checkpoint: compacted up to there; unknown: never
-  std::int32_t dir = 0;      // log directory it lies in, from 0
+  Offset high_watermark{0};      // replication-offset-checkpoint (R1.35)
+  Offset recovery_point{0};      // recovery-point-offset-checkpoint: written every 60 s, not at each flush (S-5)
+  Offset cleaned;                // cleaner-offset-checkpoint: compacted up to there; unknown: never
+  std::int32_t dir = 0;          // log directory it lies in, from 0
+  std::int32_t incarnation = 0;  // of its topic (partition.metadata); see TopicIncarnations
 
   friend bool operator==(const StoredReplica&, const StoredReplica&) = default;
-  FIELDS(log, high_watermark, recovery_point, cleaned, dir)
+  FIELDS(log, high_watermark, recovery_point, cleaned, dir, incarnation)
 };
 
 /// The log directories (log.dirs), a disk each. The first one holds the metadata log too.

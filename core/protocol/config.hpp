@@ -6,14 +6,13 @@
 #include <limits>
 #include <map>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/rules.hpp"
-#include "core/base/shared_value.hpp"
+#include "core/base/shared_map.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/share_config.hpp"
 
@@ -186,10 +185,13 @@ struct BrokerConfig {
 
 /// The replicas of a topic to which a replication quota applies (KIP-73).
 struct ThrottledReplicas {
-  bool all = false;                                         // the value `*`
-  std::vector<std::pair<std::int32_t, BrokerId>> replicas;  // partition and broker, ascending
+  bool all = false;                                                    // the value `*`
+  SharedMap<std::map<std::int32_t, std::vector<BrokerId>>> brokers{};  // by partition
+
+  bool empty() const { return !all && brokers.empty(); }
+  bool contains(std::int32_t partition, BrokerId broker) const;
   friend bool operator==(const ThrottledReplicas&, const ThrottledReplicas&) = default;
-  FIELDS(all, replicas)
+  FIELDS(all, brokers)
 };
 
 /// Per topic: set values override the broker's.
@@ -214,8 +216,8 @@ struct TopicConfig {
   Duration delete_retention = 24h;                            // delete.retention.ms
   Duration min_compaction_lag{};                              // min.compaction.lag.ms
   Duration max_compaction_lag = kNever.time_since_epoch();    // max.compaction.lag.ms
-  SharedValue<ThrottledReplicas> leader_throttled{};          // leader.replication.throttled.replicas; null: none
-  SharedValue<ThrottledReplicas> follower_throttled{};        // follower.replication.throttled.replicas; null: none
+  ThrottledReplicas leader_throttled{};                       // leader.replication.throttled.replicas
+  ThrottledReplicas follower_throttled{};                     // follower.replication.throttled.replicas
   std::uint32_t own = 0;  // which of these it says itself (own_bit); each broker has its own defaults for the others
 
   friend bool operator==(const TopicConfig&, const TopicConfig&) = default;

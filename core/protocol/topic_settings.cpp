@@ -44,6 +44,13 @@ constexpr std::uint32_t bit_of(const TopicRow& row) { return std::uint32_t{1} <<
 
 }  // namespace
 
+bool ThrottledReplicas::contains(std::int32_t partition, BrokerId broker) const {
+  if (all) return true;
+  const auto listed = brokers.find(partition);
+  return listed != brokers.end() &&
+         std::find(listed->second.begin(), listed->second.end(), broker) != listed->second.end();
+}
+
 std::uint32_t own_bit(std::string_view setting) {
   if (setting == "internal.segment.bytes") setting = "segment.bytes";
   const TopicRow* row = std::find_if(std::begin(kTopicRows), std::end(kTopicRows),

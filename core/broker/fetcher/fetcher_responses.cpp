@@ -18,6 +18,7 @@ void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in)
     // Its next one is another.
     const FetchRequest::Partition request = std::exchange(requested_[asked], {});
     if (!has(tp)) continue;  // removed while the fetch was under way (R2.6)
+    if (incarnations_.of(tp.topic) != in.replicas.image().incarnations.of(tp.topic)) continue;  // a deleted topic
     const FollowerStep step = in.replicas.follow(answer, request, in.turn);
     if (step.appended_bytes > 0) to_the_end.push_back(tp);
     settle(tp, step, request, in.turn);
@@ -92,7 +93,7 @@ void FetcherThread::on_offsets_response(const ListOffsetsResponse& response, Fet
     const TopicPartition tp = asked[i].partition;
     const auto& earliest = response.partitions[2 * i];
     const auto& latest = response.partitions[2 * i + 1];
-    if (!has(tp)) continue;
+    if (!has(tp) || incarnations_.of(tp.topic) != in.replicas.image().incarnations.of(tp.topic)) continue;
     if (earliest.error != ErrorCode::NONE || latest.error != ErrorCode::NONE) {
       delay(tp, in.turn);
       continue;

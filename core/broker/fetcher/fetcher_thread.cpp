@@ -138,7 +138,8 @@ bool FetcherThread::build_fetch(FetcherTurn& in) {
   if (!delayed_until_.empty())
     std::erase_if(delayed_until_, [&](const auto& delayed) { return delayed.second <= in.turn.now; });
   const std::uint64_t unrest = std::exchange(unrest_, in.replicas.unrest());
-  const bool undisturbed = unrest == unrest_ && delayed_until_.empty();
+  const bool undisturbed = unrest == unrest_ && delayed_until_.empty() && !in.replicas.throttles();
+  if (unrest != unrest_) incarnations_ = in.replicas.image().incarnations;
   requested_.reserve(partitions_.size());
   // What they ask for stands as it was, but for those that were answered: mostly the last few.
   const std::size_t asked = undisturbed ? std::min(requested_.size(), partitions_.size()) : 0;
@@ -154,6 +155,7 @@ bool FetcherThread::build_fetch(FetcherTurn& in) {
     const Partition* partition = in.replicas.partition(tp);
     // Without one its directory has just failed: the manager takes it from here at the end of this step.
     if (partition == nullptr || !partition->can_fetch() || !ready(tp, in.turn)) continue;
+    if (in.replicas.throttles() && in.replicas.follower_throttles(*partition, in.turn)) continue;
     if (size == requested_.size()) requested_.emplace_back();
     requested_[size++] = partition->next_fetch(config_.replica_fetch_max_bytes);
   }
@@ -170,6 +172,7 @@ void FetcherThread::send_fetch(FetcherTurn& in) {
   request.max_bytes = config_.replica_fetch_response_max_bytes;
   request.as_before = named_ ? as_before_ : 0;  // a new session begins anew
   request.partitions = requested_;
+  request.incarnations = incarnations_;
   request.named = std::exchange(named_, 0);
   state_ = State::fetching;
   client_.send(leader_, std::move(request), config_.replica_socket_timeout, 0, in.turn);

@@ -54,8 +54,8 @@ class FetcherThread {
   const std::map<TopicPartition, Instant>& delayed_until() const { return delayed_until_; }
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
-  FIELDS(self_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_, as_before_,
-         untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_, may_truncate_, asked_epochs_)
+  FIELDS(self_, incarnations_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_,
+         as_before_, untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_, may_truncate_, asked_epochs_)
 
  private:
   void run(FetcherTurn& in);
@@ -94,6 +94,7 @@ class FetcherThread {
   std::vector<FetchRequest::Partition> out_of_range_;  // of the ListOffsets in flight
   /// Partitions that the next Fetch names: those that have changed since the last one, or all in a new session.
   std::optional<std::size_t> named_;
+  TopicIncarnations incarnations_;  // the topic ids with which the last Fetch was built
   Duration next_wait_{};
   Instant wake_at_ = Instant::min();  // while asleep
   Instant armed_ = kNever;            // when the timer rings

@@ -15,6 +15,8 @@ struct Budget {
   std::int64_t left;
   std::int64_t used = 0;
   bool at_least_one() const { return used == 0; }
+  /// A throttled partition gets no records.
+  Budget unless(bool throttled) const { return throttled ? Budget{0, 1} : *this; }
   void spend(std::int64_t bytes) {
     used += bytes;
     left = std::max<std::int64_t>(0, left - bytes);
@@ -55,7 +57,10 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   const View now = view(turn);
   for (std::size_t i = may_be_idle ? session->quiet : 0; i < fetch.partitions.size(); ++i) {
     const FetchRequest::Partition& part = fetch.partitions[i];
-    Partition* partition = find(part.partition);
+    // The sender means an earlier or a later topic with this name (OP-3).
+    const TopicId topic = part.partition.topic;
+    const bool other_topic = request.incarnations.of(topic) != image().incarnations.of(topic);
+    Partition* partition = other_topic ? nullptr : find(part.partition);
     if (by_follower && partition != nullptr && moves(part, request.replica_id, *partition))
       disturb(part.partition, turn);
     FetchEffects effects;
@@ -74,10 +79,12 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
       FetchResponse::Partition& answer = response.partitions.emplace_back();
       if (partition == nullptr) {
         answer.partition = part.partition;
-        answer.error = missing(part.partition);
+        answer.error = other_topic ? ErrorCode::UNKNOWN_TOPIC_ID : missing(part.partition);
       } else if (by_follower) {
-        effects = partition->fetch_by_follower(part, request.replica_id, request.replica_epoch, budget.left,
-                                               budget.at_least_one(), now, answer);
+        const Budget allowed =
+            budget.unless(throttles_ && leader_throttles(*partition, part, request.replica_id, turn));
+        effects = partition->fetch_by_follower(part, request.replica_id, request.replica_epoch, allowed.left,
+                                               allowed.at_least_one(), now, answer);
       } else {
         effects = read_for_consumer(*partition, part, fetch, budget.left, budget.at_least_one(), answer, turn);
         at_once |= answer.preferred_read_replica.known();
@@ -96,6 +103,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   if (by_follower && deletes_.size() > 0)
     for (const FetchRequest::Partition& part : fetch.partitions) recheck_deletes(part.partition, turn);
   if (at_once || budget.used >= fetch.min_bytes) {
+    if (throttles_ && by_follower) record_sent(response, fetch.replica_id, turn);
     turn.out.reply(from, std::move(response));
   } else {
     if (fetch.min_bytes > 1)
@@ -138,29 +146,33 @@ void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
       answer.partition = part.partition;
       answer.error = missing(part.partition);
     } else if (by_follower) {
-      effects = here->read_for_follower(part, fetch.replica_id, budget.left, budget.at_least_one(), answer);
+      const Budget allowed = budget.unless(throttles_ && leader_throttles(*here, part, fetch.replica_id, turn));
+      effects = here->read_for_follower(part, fetch.replica_id, allowed.left, allowed.at_least_one(), answer);
     } else {
       effects = read_for_consumer(*here, part, fetch, budget.left, budget.at_least_one(), answer, turn);
     }
     budget.spend(effects.size_bytes);
     if (hinted(answer.error)) answer.current_leader = leader_hint(part.partition);
   }
+  if (throttles_ && by_follower) record_sent(response, fetch.replica_id, turn);
   turn.out.reply(fetch.token, std::move(response));
 }
 
 void ReplicaManager::recheck_fetches(TopicPartition tp, Turn& turn) {
   fetches_.check(tp, [&](const ParkedFetch& fetch) {
-    if (!satisfied(fetch, tp)) return false;
+    if (!satisfied(fetch, tp, turn)) return false;
     answer_fetch(fetch, turn);
     return true;
   });
 }
 
 // With min.bytes = 1 the touched partition decides alone: the others did not satisfy the fetch when they last changed.
-bool ReplicaManager::satisfied(const ParkedFetch& fetch, TopicPartition touched) const {
+bool ReplicaManager::satisfied(const ParkedFetch& fetch, TopicPartition touched, Turn& turn) {
   std::int64_t bytes = 0;
   const auto completes = [&](const FetchRequest::Partition& part) {
-    const ParkedFacts now = facts(fetch, part);
+    ParkedFacts now = facts(fetch, part);
+    if (throttles_ && fetch.replica_id.known() && now.error == ErrorCode::NONE)
+      now.throttled = leader_throttles(partitions_.at(part.partition), part, fetch.replica_id, turn);
     if (judge_parked(now) != ParkedVerdict::wait || now.owes_high_watermark) return true;
     bytes += countable_bytes(now);
     return bytes >= fetch.min_bytes;

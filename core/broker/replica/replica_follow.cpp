@@ -15,6 +15,8 @@ FollowerStep ReplicaManager::follow(const FetchResponse::Partition& response, co
     return failed;
   }
   const FollowerStep step = partition->on_fetch_response(response, requested);
+  if (throttles_ && step.outcome == FollowerStep::Outcome::appended)
+    record_received(*partition, response, step.appended_bytes, turn);
   settle_step(*partition, step, turn);
   return step;
 }

@@ -85,13 +85,15 @@ std::vector<ReplicaManager::Transition> ReplicaManager::apply(const std::vector<
 /// A reassignment has given the partition to others (stopReplicas).
 void ReplicaManager::remove(TopicPartition tp, Turn& turn) {
   const Log& log = partitions_.contains(tp) ? partitions_.at(tp).log() : disk_.replicas.at(tp).log;
-  const ReplicaDeleted deleted{tp, log.log_start(), log.log_end(), log.last_batch_epoch()};
+  const bool topic_deleted = disk_.replicas.at(tp).incarnation < image().incarnations.of(tp.topic);
+  const ReplicaDeleted deleted{tp, log.log_start(), log.log_end(), log.last_batch_epoch(), topic_deleted};
   if (partitions_.contains(tp)) {
     disturb(tp, turn);
     partitions_.erase(tp);
   }
   disk_.remove(tp);
   flushed_at_.erase(tp);
+  caught_up_.erase(tp);
   turn.out.note(deleted);
   recheck_all(tp, turn);
 }
@@ -103,6 +105,17 @@ void ReplicaManager::remove_strays(Turn& turn) {
     if (registration != nullptr && !holds(registration->replicas, self_)) strays.push_back(tp);
   }
   for (const TopicPartition tp : strays) remove(tp, turn);
+}
+
+// OP-2.
+std::vector<TopicPartition> ReplicaManager::remove_deleted_topics(Turn& turn) {
+  std::vector<TopicPartition> deleted;
+  for (const auto& [topic, incarnation] : image().incarnations)
+    for (auto at = disk_.replicas.lower_bound({topic, 0}); at != disk_.replicas.end() && at->first.topic == topic; ++at)
+      if (at->second.incarnation < incarnation) deleted.push_back(at->first);
+  if (!deleted.empty()) ++unrest_;
+  for (const TopicPartition tp : deleted) remove(tp, turn);
+  return deleted;
 }
 
 /// Parked requests are looked at again (R2.43).
@@ -174,6 +187,7 @@ void ReplicaManager::on_alter_response(ChannelId channel, Correlation correlatio
   for (const auto& verdict : alter_.on_response(channel, correlation, std::move(response), turn)) {
     Partition* partition = find(verdict.partition);
     if (partition == nullptr) continue;  // its directory has failed, or it has other replicas now
+    if (verdict.incarnation != image().incarnations.of(verdict.partition.topic)) continue;
     disturb(verdict.partition, turn);
     const AlterOutcome outcome = partition->on_alter_response(verdict, view(turn));
     if (outcome.hw_moved) on_high_watermark(*partition, turn);
@@ -197,7 +211,8 @@ void ReplicaManager::check_isr(Turn& turn) {
 }
 
 void ReplicaManager::propose_isr(Partition& partition, Turn& turn) {
-  const auto change = partition.take_alter_request(alter_.epoch());
+  auto change = partition.take_alter_request(alter_.epoch());
+  if (change) change->incarnation = image().incarnations.of(change->partition.topic);
   if (change && !alter_.submit(*change, turn)) partition.on_alter_refused();
 }
 
@@ -207,6 +222,7 @@ void ReplicaManager::checkpoint_high_watermarks() {
 
 Partition& ReplicaManager::hosted(TopicPartition tp, const Turn& turn) {
   if (Partition* known = find(tp)) return *known;
+  follow_throttles(tp.topic, turn);
   LogDir::Loaded loaded = disk_.take(tp, topic_config(tp.topic));
   loaded.log.expire_producers(turn.wall, config_.producer_id_expiration);  // snapshots are read without the old ones
   return partitions_.add(tp, Partition{tp, self_, std::move(loaded.log), loaded.high_watermark});
@@ -219,6 +235,7 @@ ReplicaSettings ReplicaManager::settings(TopicId topic) const {
 TopicConfig ReplicaManager::topic_config(TopicId topic) const { return on_broker(image().topics.at(topic), config_); }
 
 void ReplicaManager::reconfigure(TopicId topic, Turn& turn) {
+  follow_throttles(topic, turn);
   for (auto& [tp, partition] : partitions_)
     if (tp.topic == topic) partition.configure(settings(topic));
   wake_cleaner(turn);

@@ -14,6 +14,7 @@
 #include "core/broker/replica/delayed_operations.hpp"
 #include "core/broker/replica/partition_table.hpp"
 #include "core/broker/replica/purgatory.hpp"
+#include "core/broker/replica/replication_quota.hpp"
 #include "core/log/log_dir.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/config.hpp"
@@ -24,7 +25,7 @@ namespace kafkasim::core {
 /// Owns the partitions, the log directory with the replayed metadata, the purgatories and the ISR changes under way.
 /// Its files: replica_manager.cpp (metadata, periodic tasks), replica_produce.cpp, replica_fetch.cpp,
 /// replica_follow.cpp, replica_dirs.cpp, replica_retention.cpp, replica_delete.cpp, replica_flush.cpp,
-/// replica_cleaning.cpp.
+/// replica_throttling.cpp, replica_cleaning.cpp.
 class ReplicaManager {
  public:
   ReplicaManager() = default;
@@ -49,6 +50,8 @@ class ReplicaManager {
   std::vector<Transition> apply(const std::vector<TopicPartition>& changed, Turn& turn);
   /// A process starts: what lies on its disk and belongs to others by now is deleted.
   void remove_strays(Turn& turn);
+  /// Deletes the replicas of topics that the image shows as deleted, even if the name exists again. Returns them.
+  std::vector<TopicPartition> remove_deleted_topics(Turn& turn);
   /// All partitions of the image that have a replica here.
   std::vector<TopicPartition> assigned() const;
 
@@ -101,6 +104,10 @@ class ReplicaManager {
   /// One partition of an OffsetForLeaderEpoch response arrived at the follower (R2.35).
   FollowerStep follow_epoch_end(const OffsetForLeaderEpochResponse::Partition& response,
                                 const OffsetForLeaderEpochRequest::Partition& requested, Turn& turn);
+  /// Whether this process has seen a topic with throttled replicas. Until then it measures no rates.
+  bool throttles() const { return throttles_; }
+  /// Whether the next fetch must leave this replica out, because it lags and the follower's quota is exceeded (R2.8).
+  bool follower_throttles(const Partition& partition, Turn& turn);
   /// Grows when something besides follow() may have changed what followers' fetches ask for.
   std::uint64_t unrest() const { return unrest_; }
   /// Partitions of the coordinators' topics whose high watermark or leadership moved since the last call.
@@ -159,9 +166,9 @@ class ReplicaManager {
   LogDir take_disk() &&;
 
   friend bool operator==(const ReplicaManager&, const ReplicaManager&) = default;
-  FIELDS(self_, config_, rules_, disk_, partitions_, produces_, fetches_, sessions_, unrest_, deletes_, alter_,
-         touched_, advanced_, next_marker_, closed_cleanly_, went_offline_, retention_armed_, started_, flushed_at_,
-         cleaner_)
+  FIELDS(self_, config_, throttles_, leader_quota_, follower_quota_, caught_up_, rules_, disk_, partitions_, produces_,
+         fetches_, sessions_, unrest_, deletes_, alter_, touched_, advanced_, next_marker_, closed_cleanly_,
+         went_offline_, retention_armed_, started_, flushed_at_, cleaner_)
   NOT_STATE(catalogue_)
 
  private:
@@ -199,7 +206,14 @@ class ReplicaManager {
                                  const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
                                  FetchResponse::Partition& answer, const Turn& turn);
   void answer_fetch(const ParkedFetch& fetch, Turn& turn);
-  bool satisfied(const ParkedFetch& fetch, TopicPartition touched) const;
+  bool satisfied(const ParkedFetch& fetch, TopicPartition touched, Turn& turn);
+  // replica_throttling.cpp
+  void follow_throttles(TopicId topic, const Turn& turn);
+  bool leader_throttles(const Partition& partition, const FetchRequest::Partition& part, BrokerId follower, Turn& turn);
+  void record_sent(const FetchResponse& response, BrokerId follower, const Turn& turn);
+  void record_received(const Partition& partition, const FetchResponse::Partition& response, std::int64_t bytes,
+                       const Turn& turn);
+  bool has_no_lag(TopicPartition tp) const;
   // Fetches of followers, and the partitions in them that need no look.
   FetchSession& continue_session(RequestToken from, FetchRequest& request, const Turn& turn);
   std::size_t quiet_in(const ParkedFetch& fetch) const;
@@ -267,6 +281,9 @@ class ReplicaManager {
   Instant started_ = Instant::min();
   std::map<TopicPartition, Instant> flushed_at_;  // kept while logs are flushed by time; none: started_
   CleanerThread cleaner_;
+  bool throttles_ = false;
+  ReplicationQuota leader_quota_, follower_quota_;
+  std::map<TopicPartition, bool> caught_up_;  // throttled followers: the last records reached the high watermark
 };
 
 }  // namespace kafkasim::core

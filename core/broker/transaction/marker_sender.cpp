@@ -29,7 +29,10 @@ void MarkerSender::run(TransactionCoordinator& coordinator, const MetadataImage&
     std::map<NodeId, std::vector<TopicPartition>> leaders;
     for (const TopicPartition tp : pending.marker.partitions) {
       const PartitionRegistration* partition = image.partition(tp);
-      INVARIANT(partition != nullptr, "only partitions that exist take part");
+      if (partition == nullptr) {  // its topic was deleted, so it needs no marker (OP-4)
+        coordinator.on_marker(pending, tp, ErrorCode::NONE, turn);
+        continue;
+      }
       const BrokerRegistration* leader = image.broker(partition->leader);
       leaders[leader == nullptr || leader->fenced ? NodeId{} : partition->leader].push_back(tp);
     }

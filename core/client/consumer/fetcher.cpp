@@ -85,6 +85,7 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
     request.min_bytes = config.fetch_min_bytes;
     request.max_bytes = config.fetch_max_bytes;
     request.read_committed = config.read_committed;
+    request.incarnations = metadata.incarnations();
     if (!config.client_rack.empty()) request.rack_id = SharedValue<std::string>{config.client_rack};
     for (; next != wanted.end() && next->first == node; ++next) {
       const FetchPosition& position = subscriptions.find(next->second)->position;

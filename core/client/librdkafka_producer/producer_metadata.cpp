@@ -60,6 +60,7 @@ void ProducerMetadata::serve(NetworkClient& network, Turn& turn) {
   const std::optional<NodeId> node = usable_broker(network, turn);
   if (!node) return;
   MetadataRequest request;
+  request.allow_auto_topic_creation = config_.allow_auto_create_topics;
   for (const auto& [topic, known] : topics_) request.topics.push_back(topic);
   network.send(*node, std::move(request), config_.request_timeout, kMetadataRequestTag, turn);
   asked_.insert(*node);
@@ -153,7 +154,9 @@ std::vector<Disconnection> ProducerMetadata::on_response(NodeId from, const Meta
   }
   for (const MetadataResponse::Partition& partition : response.partitions) {
     Topic& topic = topics_.at(partition.partition.topic);
-    if (topic.leaders.empty()) topic = {.since = turn.now};
+    const std::int32_t incarnation = response.incarnations.of(partition.partition.topic);
+    if (topic.leaders.empty() || topic.incarnation != incarnation)
+      topic = {.since = turn.now, .incarnation = incarnation};
     topic.leaders.resize(std::max(topic.leaders.size(), static_cast<std::size_t>(partition.partition.partition) + 1));
     const BrokerId leader = is_listed(brokers_, partition.leader) ? partition.leader : BrokerId{};
     learn(partition.partition, {leader, partition.leader_epoch}, turn);

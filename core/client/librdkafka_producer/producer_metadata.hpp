@@ -53,8 +53,9 @@ class ProducerMetadata {
     Instant since{};  // when the producer first used the topic, or learned that it exists
     bool missing = false;
     std::vector<Leader> leaders{};  // by partition
+    std::int32_t incarnation = 0;
     friend bool operator==(const Topic&, const Topic&) = default;
-    FIELDS(since, missing, leaders)
+    FIELDS(since, missing, leaders, incarnation)
   };
   friend bool operator==(const ProducerMetadata&, const ProducerMetadata&) = default;
   FIELDS(config_, propagation_max_, bootstrap_, brokers_, failed_, asked_, topics_, wanted_, leader_rejected_,

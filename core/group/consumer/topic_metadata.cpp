@@ -34,7 +34,8 @@ void SubscribableTopics::update(const MetadataImage& image) {
     const std::int32_t partitions = image.partition_count(topic);
     if (partitions == 0) continue;
     if (partition_count(topic) == 0) new_topic_version_ = version_;
-    const KeyHash hash = key_hash(std::to_string(topic.value()) + ' ' + std::to_string(partitions));
+    const KeyHash hash = key_hash(std::to_string(topic.value()) + ' ' + std::to_string(partitions)) +
+                         static_cast<KeyHash>(image.incarnations.of(topic));
     entries.resize(static_cast<std::size_t>(topic.value()));
     entries.push_back({partitions, racks.empty() ? hash : with_racks(hash, topic, image, racks)});
   }

@@ -78,7 +78,7 @@ void analyze(const FactIndex& index, Result& result) {
   // A rule may use the findings of the rules before it.
   for (const auto rule :
        {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions, find_processing,
-        find_latency, find_lag, find_queue_problems, find_split_keys, find_share_problems})
+        find_latency, find_lag, find_queue_problems, find_split_keys, find_share_problems, find_reassignments})
     rule(analyzer);
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {

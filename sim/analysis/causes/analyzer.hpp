@@ -105,6 +105,7 @@ void find_duplicates(Analyzer& analyzer);
 void find_failures(Analyzer& analyzer);
 void find_split_keys(Analyzer& analyzer);
 void find_cleanup(Analyzer& analyzer);
+void find_reassignments(Analyzer& analyzer);
 /// cleanup.cpp: explains why a leader deleted records.
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion);
 void find_positions(Analyzer& analyzer);

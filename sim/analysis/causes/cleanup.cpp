@@ -19,7 +19,9 @@ void find_deletions(Analyzer& analyzer) {
         if (deletion.stamp < finding.stamp)
           finding = {.kind = SymptomKind::removed,
                      .client = analyzer.index.host_fact(producer).name,
-                     .symptom = {decision == Decision::deleted_by_request ? "finding.deleted" : "finding.removed",
+                     .symptom = {decision == Decision::deleted_by_request || decision == Decision::topic_deleted
+                                     ? "finding.deleted"
+                                     : "finding.removed",
                                  {{"client", analyzer.index.name(producer)}}},
                      .amount = finding.amount,
                      .stamp = deletion.stamp,
@@ -87,6 +89,7 @@ Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& delet
   const Decided& decided = analyzer.facts.decisions[*deletion.decision].decided;
   explanation.cause = decided.decision == Decision::deleted_by_request ? Cause::deleted_by_an_operator
                                                                        : Cause::retention_by_size_or_age;
+  if (decided.decision == Decision::topic_deleted) explanation.cause = Cause::topic_deleted;
   analyzer.cite_decision(explanation, deletion.decision);
   if (decided.decision != Decision::deleted_by_age) return explanation;
   const Duration retention{decided.limit};

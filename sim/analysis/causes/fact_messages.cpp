@@ -122,6 +122,7 @@ Message FactIndex::describe_decision(DecisionId decision) const {
        {"subject", subject},
        {"other", fact.other ? name(*fact.other) : ""},
        {"partition", name(decided.partition)},
+       {"topic", name(TopicPartition{decided.partition.topic, -1})},
        {"error", variant == kLibrdkafkaVariant ? librdkafka_name(decided.error) : kafkasim::name(decided.error)},
        {"at", fact.stamp.at}}};
   set_values(message, decided.limit, decided.observed);

@@ -37,10 +37,11 @@ class PositionAnalysis {
       Finding finding = starts ? make_finding(SymptomKind::passed, "finding.started-at-end", position_.skipped,
                                               position_.stamp.at > kStart + 10s ? 88 : 60)
                                : make_finding(SymptomKind::skipped, "finding.skipped", position_.skipped, 88);
-      if (added != nullptr && position_.first)
+      if (added != nullptr && position_.first && !position_.topic_deletion)
         Analyzer::cite(finding.explanation, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
       explain_source(finding.explanation, Cause::told_to_go_forward);
-      if (position_.source == PositionSource::never_committed) finding.explanation.cause = Cause::no_offset_and_latest;
+      if (position_.source == PositionSource::never_committed && !position_.topic_deletion)
+        finding.explanation.cause = Cause::no_offset_and_latest;
       if (position_.source == PositionSource::committed)
         Analyzer::cite(finding.explanation, {"position.committed-ahead"});
       analyzer_.add(std::move(finding));
@@ -80,12 +81,19 @@ class PositionAnalysis {
                         {PositionSource::seek_after_failure,
                          group_.prototype.failure.given ? Cause::failing_record : moved, "position.seek-after-failure"},
                         {PositionSource::own_offsets, moved, "position.own-offsets"},
-                        {PositionSource::truncation, Cause::offset_out_of_range, "position.truncated"},
+                        {PositionSource::truncation, Cause::offset_out_of_range,
+                         position_.topic_deletion ? "position.out-of-range" : "position.truncated"},
                         {PositionSource::out_of_range, Cause::offset_out_of_range, "position.out-of-range"},
                         {PositionSource::never_committed, Cause::nothing_committed, "position.never-committed"},
                         {PositionSource::offsets_expired, Cause::commits_expired, ""},
                         {PositionSource::offsets_deleted, Cause::commits_gone, ""},
-                        {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost"}};
+                        {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost"},
+                        {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
+    if (position_.topic_deletion) {
+      explanation.cause = Cause::topic_recreated;
+      analyzer_.cite_decision(explanation, position_.topic_deletion);
+      Analyzer::cite(explanation, {"position.new-topic"});
+    }
     static constexpr std::string_view kResets[] = {"", "earliest", "latest", "by_duration"};
     for (const Row& row : rows) {
       if (row.source != position_.source) continue;

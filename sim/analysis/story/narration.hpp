@@ -31,6 +31,7 @@ void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
 void narrate_controllers(Narration& story);
 void narrate_partitions(Narration& story);
+void narrate_operations(Narration& story);
 void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
 void narrate_clients(Narration& story);

@@ -225,16 +225,25 @@ class EntryMessages {
     if (const auto* deletion = entry_.get_if<verbs::DeleteRecords>())
       return {deletion->before < 0 ? "story.admin.delete-all-records" : "story.admin.delete-records",
               {{"offset", deletion->before}}};
-    if (const auto* reassign = entry_.get_if<verbs::Reassign>()) {
-      std::vector<std::string> replicas;
-      for (const int broker : reassign->replicas) replicas.push_back(std::to_string(broker));
-      return {replicas.empty() ? "story.admin.cancel-reassignment" : "story.admin.reassign", {{"ids", replicas}}};
-    }
+    if (const auto* reassign = entry_.get_if<verbs::Reassign>()) return reassignment(*reassign);
+    if (entry_.is<verbs::DeleteTopic>()) return {"story.admin.delete-topic"};
+    if (entry_.is<verbs::RemoveBroker>()) return {"story.admin.remove-broker"};
     if (entry_.is<verbs::Fence>()) return {"story.admin.fence"};
     if (entry_.is<verbs::AbortTransaction>()) return {"story.admin.abort-transaction"};
     if (const auto* elect = entry_.get_if<verbs::Elect>())
       return {elect->unclean ? "story.admin.unclean-election" : "story.admin.preferred-election"};
     return {"story.admin.request", {{"verb", entry_.verb().name}}};
+  }
+
+  static Message reassignment(const verbs::Reassign& reassign) {
+    std::vector<std::string> replicas;
+    for (const int broker : reassign.replicas) replicas.push_back(std::to_string(broker));
+    const bool removes = reassign.throttle == kUnlimited;
+    const MessageArgument rate =
+        present_if(reassign.throttle && !removes, {"rate", Bytes{reassign.throttle.value_or(0)}});
+    if (!replicas.empty()) return {"story.admin.reassign", {{"ids", replicas}, rate}};
+    if (!reassign.throttle) return {"story.admin.cancel-reassignment"};
+    return {removes ? "story.admin.remove-throttle" : "story.admin.set-throttle", {rate}};
   }
 
   Message configuration_change(const verbs::AlterConfig& change) const {

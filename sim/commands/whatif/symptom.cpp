@@ -331,6 +331,7 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
   if (!found)
     found = notable(result, client,
                     {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed, SymptomKind::split}, 75);
+  if (!found) found = notable(result, client, {SymptomKind::reassignment}, 1);
   if (!found)
     found =
         measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});

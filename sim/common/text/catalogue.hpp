@@ -52,5 +52,6 @@ std::span<const Template> summary_templates();
 std::span<const Template> command_templates();
 std::span<const Template> share_templates();
 std::span<const Template> control_templates();
+std::span<const Template> operation_templates();
 
 }  // namespace kafkasim::sim

@@ -78,7 +78,8 @@ std::span<const Template> story_templates() {
       {"story.admin.delete-all-records",
        "an admin client {succeeded?deletes|tries to delete} all records of {partitions}"},
       {"story.admin.reassign",
-       "an admin client {succeeded?starts|tries} to reassign {partitions} to {ids?broker|brokers} {ids}"},
+       "an admin client {succeeded?starts|tries} to reassign {partitions} to {ids?broker|brokers} {ids}"
+       "[ with a throttle of {rate}/s]"},
       {"story.admin.cancel-reassignment",
        "an admin client {succeeded?cancels|tries to cancel} the reassignment of {partitions}"},
       {"story.admin.fence", "an admin client {succeeded?fences|tries to fence} {hosts}"},

@@ -142,12 +142,13 @@ struct LogLoss {
   ImpairmentId impairment{};  // power_lost, data_lost, damaged
 };
 
-/// A leader moved its log start offset, or a new leader had already deleted more than the last one.
+/// A leader moved its log start offset, a new leader had already deleted more than the last one, or the topic was
+/// deleted.
 struct DeletionFact {
   Stamp stamp{};
   HostIndex broker = 0;
   Offset from{}, to{};
-  DecisionId decision{};         // deleted_by_age, deleted_by_size or deleted_by_request
+  DecisionId decision{};         // deleted_by_age, deleted_by_size, deleted_by_request or topic_deleted
   Duration stored_for{};         // the simulated time since the newest deleted record was appended; negative if unknown
   DecisionId roll{};             // the roll that closed the newest deleted segment, if time decided it
   Duration oldest_stored_for{};  // like stored_for, for the oldest deleted record
@@ -354,6 +355,7 @@ struct PositionFact {
     offsets_expired,     // auto.offset.reset after `decision`
     offsets_deleted,     // auto.offset.reset after `decision`
     offsets_lost,        // auto.offset.reset: a commit had been acknowledged, and the coordinator's log lost it
+    deleted_topic,       // the member kept its position in a deleted topic, and read a new topic from there
   } source = Source::committed;
   enum class Reset : std::uint8_t { none, earliest, latest, by_duration } reset = Reset::none;
   Stamp stamp{};
@@ -369,6 +371,7 @@ struct PositionFact {
   Instant last_commit = kNever;  // the group's last successful commit for the partition
   DecisionId decision{};
   std::optional<Handover> previous{};
+  DecisionId topic_deletion{};  // the first position since the topic was deleted and created again
 };
 
 /// A member that had been removed kept consuming partitions that had a new owner. Without `removal`, two members

@@ -8,6 +8,7 @@
 #include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/machine_verbs.hpp"
@@ -90,7 +91,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     stop.kind = ImpairmentKind::crashed;
   } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
-  } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave>()) {
+  } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker>()) {
     if (host.role == Role::admin) return;
     stop.entry = tracked.leaving;
     if (host.role == Role::broker) {

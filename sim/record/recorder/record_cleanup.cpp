@@ -1,4 +1,4 @@
-// Records the data that retention, DeleteRecords and compaction remove from the leader's log.
+// Records the data that retention, DeleteRecords, compaction and the deletion of a topic remove from the leader's log.
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
@@ -117,6 +117,28 @@ void Recording::on(HostIndex /*origin*/, const LogCompacted& note) {
   for (std::int32_t group = 0; group < std::ssize(groups_); ++group)
     if (const Offset position = next_offset_of(*groups_[group].history(world()), note.partition); position.known())
       if (const std::int64_t unread = compacted_from(note, position); unread > 0) fact->unread[group] += unread;
+}
+
+void Recording::on(HostIndex origin, const TopicDeleted& note) {
+  for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
+    PartitionState* state = partition(tp);
+    if (state == nullptr) continue;
+    DeletionFact fact{.stamp = now_, .broker = origin, .decision = controller_decision_, .stored_for = Duration{-1}};
+    count_removed(tp, fact.records);
+    for (std::int32_t group = 0; group < std::ssize(groups_); ++group) {
+      const GroupHistory& history = *groups_[group].history(world());
+      if (const auto unread = history.unread_at_deletion.find(tp);
+          unread != history.unread_at_deletion.end() && unread->second > 0)
+        fact.unread[group] = unread->second;
+      if (const auto found = groups_[group].partitions.find(tp); found != groups_[group].partitions.end()) {
+        found->second.windows.clear();
+        found->second.lowered.reset();
+        found->second.topic_deletion = controller_decision_;
+      }
+    }
+    state->facts->deletions.push_back(std::move(fact));
+    *state = {.facts = state->facts, .removed = std::move(state->removed)};
+  }
 }
 
 }  // namespace kafkasim::sim

@@ -72,6 +72,7 @@ bool Recording::is_relevant(HostIndex origin, const Decided& decided) {
     const PartitionState* state = partition(tp);
     return state != nullptr && state->leader == host(origin).node;
   };
+  if (decided.decision == Decision::topic_created_automatically) return true;  // it precedes the partition
   if (decided.group.known()) {
     const auto group = group_of(decided.group);
     if (!group) return false;

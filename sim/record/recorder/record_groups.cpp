@@ -58,7 +58,8 @@ void Recording::follow_group_decision(std::size_t id) {
   // A downgrade follows from the previous decision, which stays the trigger of the rebalance.
   if (decided.decision != Decision::group_downgraded) group.last_decision = id;
   if (decided.decision == Decision::committed_offset_lowered) group.partitions[decided.partition].lowered = id;
-  if (decided.decision == Decision::offsets_expired) group.partitions[decided.partition].erased = id;
+  if (decided.decision == Decision::offsets_expired || decided.decision == Decision::deleted_topic_offsets_removed)
+    group.partitions[decided.partition].erased = id;
   if (decided.decision == Decision::offsets_deleted)
     for (auto& [tp, consumption] : group.partitions) consumption.erased = id;
   if (!removes_member(decided.decision) && !rejects_member(decided.decision)) return;

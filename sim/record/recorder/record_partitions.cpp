@@ -88,6 +88,12 @@ void Recording::on(HostIndex origin, const DamageFound& note) {
 }
 
 void Recording::on(HostIndex origin, const ReplicaDeleted& note) {
+  if (note.topic_deleted) {  // the leader may have accepted records since the controller deleted the topic
+    const PartitionState* state = partition(note.partition);
+    if (state != nullptr && !state->facts->deletions.empty())
+      count_removed(note.partition, state->facts->deletions.back().records);
+    return;
+  }
   add_loss(note.partition,
            {LogLoss::Kind::replica_deleted, now_, origin, note.log_start, note.log_end, note.last_epoch});
 }
@@ -95,8 +101,8 @@ void Recording::on(HostIndex origin, const ReplicaDeleted& note) {
 // No process sees the data that a power loss or `lose_data` destroys, so the logs are compared before and after the
 // event.
 void Recording::snapshot_logs() {
-  for (const auto& [tp, state] : partitions_)
-    for (const BrokerId replica : view().metadata().partition(tp)->replicas)
+  for (const auto& [tp, registration] : view().metadata().partitions)
+    for (const BrokerId replica : partition(tp) == nullptr ? std::vector<BrokerId>{} : registration.replicas)
       if (const core::Log* log = view().log(tp, replica))
         logs_before_.push_back({tp, host_of(replica), log->log_start(), log->log_end(), log->last_batch_epoch()});
 }

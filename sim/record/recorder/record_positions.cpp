@@ -44,6 +44,7 @@ void Recording::on(HostIndex origin, const PositionSet& note) {
                     .first = !consumption.owner,
                     .last_commit = last_commit(driver.group, note.partition)};
   set_source(fact, note.why, consumption);
+  fact.topic_deletion = std::exchange(consumption.topic_deletion, std::nullopt);
   // A member that has lost the partition can still seek in it.
   const bool seeks =
       fact.source == PositionFact::Source::seek || fact.source == PositionFact::Source::seek_after_failure;
@@ -156,6 +157,8 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
       consumption.admin_offset = {};
       consumption.lowered.reset();
     }
+    if (world().history.is_deleted(range)) continue;
+    follow_new_topic(origin, range, consumption);
     count_redelivered(origin, range, consumption);
   }
 }
@@ -230,6 +233,21 @@ void Recording::record_offset_reset(const OffsetCommitRequest& request) {
     consumption.admin_offset = commit.offset;
     consumption.other_commit = now_.at;
   }
+}
+
+// The consumer sets no position if its old one is valid in the new log, so only its first records show the gap.
+void Recording::follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption) {
+  if (!consumption.topic_deletion) return;
+  PositionFact fact{.source = PositionFact::Source::deleted_topic,
+                    .stamp = now_,
+                    .member = member,
+                    .partition = range.partition,
+                    .to = range.first,
+                    .first = true,
+                    .topic_deletion = std::exchange(consumption.topic_deletion, std::nullopt)};
+  count_skipped(fact);
+  fact.first = false;
+  if (fact.skipped > 0) facts_.groups[consumer_driver(member).group].positions.push_back(fact);
 }
 
 }  // namespace kafkasim::sim

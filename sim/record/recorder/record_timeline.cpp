@@ -53,7 +53,8 @@ void Recording::record_processes() {
     state.up = machine.up();
     state.generation = machine.generation;
     const bool server = facts_.hosts[machine.index].is_server();
-    state.needs_repair = machine.frozen || (server && (machine.state == ProcessState::down || machine.stop_begun));
+    state.needs_repair =
+        machine.frozen || (server && machine.in_cluster && (machine.state == ProcessState::down || machine.stop_begun));
   }
 }
 

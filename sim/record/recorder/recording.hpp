@@ -162,6 +162,7 @@ class Recording {
     Instant other_commit = kNever;   // by a transaction or an admin client
     DecisionId lowered{}, erased{};  // the decisions that lowered and removed the committed offset
     Offset admin_offset{};           // set by an admin client; kept until a member reads from there
+    DecisionId topic_deletion{};     // until the group has a position in a new topic with the same name
   };
   struct GroupState {
     GroupId id{};
@@ -230,6 +231,7 @@ class Recording {
   void add_loss(TopicPartition tp, const LogLoss& loss);
 
   // record_cleanup.cpp
+  void on(HostIndex origin, const TopicDeleted& note);
   static void extend_spans(PartitionState& state, const SegmentSpan& batch);
   void on(HostIndex origin, const SegmentsDeleted& note);
   void on(HostIndex origin, const LogCompacted& note);
@@ -282,6 +284,7 @@ class Recording {
   void stop_consuming(HostIndex member, Consumption& consumption, bool ended) const;
 
   // record_positions.cpp
+  void follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption);
   void on(HostIndex origin, const PositionSet& note);
   void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);
   PositionFact::Source source_of_seek(HostIndex member) const;

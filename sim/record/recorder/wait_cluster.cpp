@@ -278,7 +278,8 @@ void WaitReader::expand_follower(const Wait& wait) {
     const Host* leader = leader_of(wait.partition);
     const core::Partition* replica = leader == nullptr ? nullptr : leading(*leader, wait.partition);
     if (replica == nullptr || leader == &follower) return;
-    const bool lacks = follower.broker()->partition(wait.partition)->log().log_end() < replica->high_watermark();
+    const core::Partition* held = follower.broker()->partition(wait.partition);
+    const bool lacks = held == nullptr || held->log().log_end() < replica->high_watermark();
     if (lacks || network_partition_between(leader->index, wait.peer))
       add(follower_wait(leader->index, wait.peer, *replica));
     return;
@@ -292,7 +293,8 @@ void WaitReader::expand_follower(const Wait& wait) {
   if (copy != nullptr && copy->leader_epoch() > replica.leader_epoch())
     return add(Wait{.kind = WaitKind::controller, .host = wait.host});
   const bool barred = !has_broker(replica.isr(), follower.node) && !leader.broker()->image().active(follower.node);
-  if (follower.stop_begun && (barred || !has_broker(metadata_->partition(wait.partition)->isr, follower.node)))
+  const PartitionRegistration* registration = metadata_->partition(wait.partition);
+  if (follower.stop_begun && (barred || registration == nullptr || !has_broker(registration->isr, follower.node)))
     return static_cast<void>(blame_process(follower));
   if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});

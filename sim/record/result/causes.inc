@@ -228,3 +228,11 @@ KAFKASIM_CAUSE(zookeeper_unavailable, cites_partition_changes)
 KAFKASIM_CAUSE(controller_session, cites_partition_changes)
 KAFKASIM_CAUSE(controller_loading, cites_partition_changes)
 KAFKASIM_CAUSE(no_zookeeper_session, cites_partition_changes)
+
+// Reassignments and deleted topics.
+KAFKASIM_CAUSE(reassignment_copies_the_log, none)
+KAFKASIM_CAUSE(reassignment_throttled, none)
+KAFKASIM_CAUSE(throttle_below_traffic, none)
+KAFKASIM_CAUSE(new_replica_unavailable, none)
+KAFKASIM_CAUSE(topic_deleted, none)
+KAFKASIM_CAUSE(topic_recreated, moves_position)

@@ -33,6 +33,7 @@ constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
     {"retained", SymptomSeverity::delay, false},
     {"split", SymptomSeverity::reordering, false},
     {"controller", SymptomSeverity::delay, true},
+    {"reassignment", SymptomSeverity::delay, true},
 }};
 const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
 

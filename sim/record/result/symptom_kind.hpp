@@ -28,14 +28,15 @@ enum class SymptomKind : std::uint8_t {
   lag,         // consumer lag when the traffic ended
   latency,     // the 99th percentile
   // amount() measures `aborted`. Only findings have an amount of the other three.
-  aborted,     // delivered records of aborted transactions
-  errors,      // calls that threw, and requests that were rejected
-  blocked,     // the time that a call blocked
-  retained,    // records that retention or compaction has not removed yet
-  split,       // keys of a producer that another producer's partitioner puts into another partition
-  controller,  // the longest time without a working controller. Its findings are Result::controller_outages.
+  aborted,       // delivered records of aborted transactions
+  errors,        // calls that threw, and requests that were rejected
+  blocked,       // the time that a call blocked
+  retained,      // records that retention or compaction has not removed yet
+  split,         // keys of a producer that another producer's partitioner puts into another partition
+  controller,    // the longest time without a working controller. Its findings are Result::controller_outages.
+  reassignment,  // the time that a reassignment was in progress
 };
-inline constexpr std::size_t kSymptomKinds = 18;
+inline constexpr std::size_t kSymptomKinds = 19;
 
 /// Classes of symptoms, the most serious first. A fix must not cause a problem that is as serious as the one that it
 /// prevents.

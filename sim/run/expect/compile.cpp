@@ -37,8 +37,8 @@ bool is_own_name(const Scenario& scenario, const std::string& word) {
     return std::any_of(all.begin(), all.end(),
                        [&word](const auto& one) { return one.name == word || one.name.starts_with(word + "/"); });
   };
-  return in(scenario.topics) || in(scenario.producers) || in(scenario.consumers) || in(scenario.queues) ||
-         in(scenario.senders) || in(scenario.receivers) ||
+  return in(scenario.topics) || in(scenario.automatic_topics) || in(scenario.producers) || in(scenario.consumers) ||
+         in(scenario.queues) || in(scenario.senders) || in(scenario.receivers) ||
          std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&word](const Entry& entry) {
            const auto* request = entry.get_if<verbs::TopicRequest>();
            return entry.id == word || (request != nullptr && request->topic.name == word);

@@ -4,4 +4,5 @@ kafkasim_module(history HOT PCH effects
   SOURCES append_times.cpp burrow_window.cpp controller_history.cpp dated_count.cpp histogram.cpp history.cpp
     history_groups.cpp history_partitions.cpp history_producers.cpp interval_set.cpp latency_split.cpp pause_parts.cpp
     log_summary.cpp takeovers.cpp
+  SOURCES history_deletions.cpp
   SOURCES share_history.cpp)

@@ -43,6 +43,8 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
     const auto found = std::find(names_->topics.begin(), names_->topics.end(), topic);
     return TopicId{static_cast<std::int32_t>(found - names_->topics.begin())};
   };
+  for (const TopicSpec& topic : scenario.automatic_topics)
+    min_isr_.try_emplace(id_of(topic.name), topic.config.min_insync_replicas);
   for (const GroupSpec& group : scenario.consumers) {
     const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
     const bool from_start = member.share ? member.share_group.auto_offset_reset == ShareOffsetReset::earliest

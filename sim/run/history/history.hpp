@@ -219,6 +219,8 @@ struct GroupHistory {
   std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
   std::map<TopicPartition, std::vector<PositionJump>> jumps;             // in order of time
   std::map<std::pair<TopicPartition, std::string>, Offset> latest_done;  // the same by key: where the last one was
+  std::map<TopicPartition, std::int64_t>
+      unread_at_deletion;  // offsets that it had not read when the topic was last deleted
   std::vector<Unworked> unworked() const;
   /// Distinct records that poll() returned and whose transaction was aborted.
   std::int64_t aborted_reads() const;
@@ -227,10 +229,10 @@ struct GroupHistory {
   /// The first jump that passed this offset; null if none did.
   const PositionJump* jump_over(TopicPartition tp, std::int64_t offset) const;
   friend bool operator==(const GroupHistory&, const GroupHistory&) = default;
-  FIELDS(name, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors, exceptions,
-         rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state, takeovers,
-         behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on, jumps,
-         latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
+  FIELDS(name, unread_at_deletion, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors,
+         exceptions, rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state,
+         takeovers, behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on,
+         jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -272,11 +274,13 @@ struct PartitionHistory {
   OffsetsByEpoch aborted;                          // records for which a leader appended an abort marker
   IntervalSet read_and_lost;                       // offsets that poll() returned and that a new leader lacked
   DatedCount read_and_lost_dates;                  // the same, dated by the election
+  std::map<PayloadId, Offset> deleted_batches;  // the batches of deleted topics with this name, and their base offsets
+  std::int64_t preloaded_deleted = 0;  // preloaded records that were deleted with the topic, or had gone before
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
-  FIELDS(elections_clean, elections_unclean, isr_shrinks, isr_expands, unavailable, created, log_end, ends, appended,
-         latest, overtaken, preloaded, preloaded_removed, preloaded_compacted, believed, leading, dead, truncations,
-         under_replicated, under_min_isr, offline, under_replicated_since, under_min_isr_since, offline_since,
-         compacted, undecided, aborted, read_and_lost, read_and_lost_dates)
+  FIELDS(deleted_batches, preloaded_deleted, elections_clean, elections_unclean, isr_shrinks, isr_expands, unavailable,
+         created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed, preloaded_compacted,
+         believed, leading, dead, truncations, under_replicated, under_min_isr, offline, under_replicated_since,
+         under_min_isr_since, offline_since, compacted, undecided, aborted, read_and_lost, read_and_lost_dates)
 };
 
 /// A note worth telling, with its time and teller.
@@ -345,6 +349,12 @@ class History {
     if constexpr (Told<std::remove_const_t<What>>) tell({now, who, event, what});
   }
   bool has_transactions() const { return has_transactions_; }
+  /// The topic ids after the deletions that were committed so far.
+  const TopicIncarnations& incarnations() const { return incarnations_; }
+  /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
+  void batch_deleted(TopicPartition tp, const Batch& batch);
+  /// Whether poll() returned these records from a topic that has been deleted.
+  bool is_deleted(const PolledRecords& range) const;
   /// A leader has appended this batch. Only transactional records and markers matter.
   void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
   void polled(HostIndex member, const PollReturned& returned, Instant now);
@@ -410,8 +420,8 @@ class History {
   static std::pair<std::int64_t, Instant> record(const Payload& payload, std::int32_t delta);
 
   friend bool operator==(const History&, const History&) = default;
-  FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
-         story_, retired_, controllers_, keep_deliveries_, has_transactions_)
+  FIELDS(hosts_, incarnations_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_,
+         idle_, lacks_dir_, story_, retired_, controllers_, keep_deliveries_, has_transactions_)
   NOT_STATE(names_)
 
  private:
@@ -435,6 +445,10 @@ class History {
   void on(HostIndex who, const GroupStateChanged& note, Instant now);
   void on(HostIndex who, const PositionSet& note, Instant now);
   void on(HostIndex who, const Decided& note, Instant now);
+  // history_deletions.cpp
+  void on(HostIndex who, const TopicDeleted& note, Instant now);
+  /// Whether the application got this offset from a topic that has been deleted since.
+  bool was_deleted(const DeliveredPartition& delivered, TopicPartition tp, Offset offset) const;
   // history_partitions.cpp
   void on(HostIndex broker, const LogAppended& note, Instant now);
   void on(HostIndex broker, const BecameLeader& note, Instant now);
@@ -465,6 +479,7 @@ class History {
   void tell(StoryEvent event);
 
   CataloguePtr names_;
+  TopicIncarnations incarnations_;
   std::vector<std::string> hosts_;
   DenseMap<HostIndex, std::size_t> group_by_host_;  // its place in groups_
   Producers producers_;

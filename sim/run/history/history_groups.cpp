@@ -36,6 +36,20 @@ void count_aborted(DeliveredPartition& at, const PartitionHistory& partition, co
            [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
 }
 
+// Returns the number of records that were handed out before.
+std::int64_t hand_out(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range,
+                      Instant now) {
+  const std::int64_t begin = range.first.value(), end = begin + range.count;
+  at.forget_cut(range.batch->leader_epoch, begin);
+  if (!at.dropped.empty()) at.take_up(begin, end);
+  if (range.batch->transactional) count_aborted(at, partition, range, now);
+  const std::int64_t again = at.handed_out.insert(begin, end);
+  at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
+  std::int64_t& reached = at.reached[range.batch->leader_epoch];
+  reached = std::max(reached, end);
+  return again;
+}
+
 }  // namespace
 
 void DeliveredPartition::forget_cut(LeaderEpoch epoch, std::int64_t begin) {
@@ -121,20 +135,16 @@ std::int64_t DeliveredPartition::end() const {
 void History::polled(HostIndex member, const PollReturned& returned, Instant now) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
+  std::vector<TopicPartition> deleted;  // their offsets say nothing about a new topic with the same name
   for (const PolledRecords& range : returned.records) {
     DeliveredPartition& at = group->partitions[range.partition];
-    const std::int64_t begin = range.first.value();
-    const std::int64_t end = begin + range.count;
-    at.forget_cut(range.batch->leader_epoch, begin);
-    if (!at.dropped.empty()) at.take_up(begin, end);
-    if (range.batch->transactional) count_aborted(at, partition(range.partition), range, now);
     group->delivered += range.count;
     group->members[member].delivered += range.count;
-    group->redelivered += at.handed_out.insert(begin, end);
     at.delivered += range.count;
-    at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
-    std::int64_t& reached = at.reached[range.batch->leader_epoch];
-    reached = std::max(reached, end);
+    if (is_deleted(range))
+      deleted.push_back(range.partition);
+    else
+      group->redelivered += hand_out(at, partition(range.partition), range, now);
     group->gap_by_partition[range.partition].answered(0, now);
     if (keep_deliveries_)
       group->deliveries.push_back(
@@ -150,6 +160,7 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
   }
   std::int64_t change = 0;
   for (const auto& [tp, next] : returned.next_offsets) {
+    if (std::find(deleted.begin(), deleted.end(), tp) != deleted.end()) continue;
     group->standing[tp] = {next.value(), true};
     if (!group->behind.empty()) record_takeover_poll(*group, member, tp, false, now);
     change += renew_partition(*group, tp, partitions_[tp].log_end, now);
@@ -223,6 +234,7 @@ void History::processed(HostIndex member, TopicPartition tp, Offset first, std::
   group->processed += count;
   DeliveredPartition& at = group->partitions[tp];
   at.processed += count;
+  if (was_deleted(at, tp, first)) return;
   const std::int64_t again = at.worked.insert(first.value(), first.value() + count);
   if (again == 0) return;
   WorkIncident incident;
@@ -257,10 +269,12 @@ void History::worked_through(HostIndex member, const WorkedRecord& what, Instant
   ++group->processed;
   DeliveredPartition& at = group->partitions[what.record.partition];
   ++at.processed;
-  at.worked.insert(what.record.offset.value(), what.record.offset.value() + 1);
+  const bool deleted = was_deleted(at, what.record.partition, what.record.offset);
+  if (!deleted) at.worked.insert(what.record.offset.value(), what.record.offset.value() + 1);
   const RecordOrigin& origin = what.record.origin;
   if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0)
     return acted(member, WorkAct::again, what, now, event);
+  if (deleted) return;
   // Without keys it is the partition that has an order.
   Offset& latest =
       group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, origin.offset).first->second;
@@ -271,7 +285,8 @@ void History::worked_through(HostIndex member, const WorkedRecord& what, Instant
 void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
-  if (count > 0) group->partitions[tp].dropped[first.value()] = {first.value() + count, member, now};
+  if (count > 0 && !was_deleted(group->partitions[tp], tp, first))
+    group->partitions[tp].dropped[first.value()] = {first.value() + count, member, now};
 }
 
 // The member's partitions have no owner since then, unless somebody else has them already.

@@ -9,9 +9,17 @@
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/observer.hpp"
+#include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
+
+// The notes that a broker writes about the log or the role of one replica.
+template <class What>
+concept AboutReplica =
+    std::is_same_v<What, BecameLeader> || std::is_same_v<What, BecameFollower> || std::is_same_v<What, LogAppended> ||
+    std::is_same_v<What, BatchKnown> || std::is_same_v<What, LogTruncated> || std::is_same_v<What, SegmentsDeleted> ||
+    std::is_same_v<What, LogCompacted> || std::is_same_v<What, HighWatermarkMoved>;
 
 struct Performer {
   World& world;
@@ -117,6 +125,23 @@ struct Performer {
       world.history.leader_appended(appended.partition, *batch, world.now());
   }
 
+  // Call it while View::log() still shows the logs of the topic.
+  void report_deletion(const TopicDeleted& deleted) {
+    for (const Host& broker : world.hosts)
+      for (TopicPartition tp{deleted.topic, 0}; broker.role == Role::broker && tp.partition < deleted.partitions;
+           ++tp.partition)
+        if (const core::Log* log = View{world}.log(tp, broker.node))
+          for (const Batch& batch : log->batches()) world.history.batch_deleted(tp, batch);
+  }
+
+  // A leader that has not heard of the deletion of its topic still accepts records.
+  void report_obsolete_append(const LogAppended& appended) {
+    const core::Partition* replica = host.broker()->partition(appended.partition);
+    if (replica == nullptr || !replica->is_leader()) return;
+    if (const Batch* batch = replica->log().batch_at(appended.from))
+      world.history.batch_deleted(appended.partition, *batch);
+  }
+
   // `what` is what `note` holds.
   template <class What>
   void tell(What& what, const Note& note) {
@@ -132,6 +157,12 @@ struct Performer {
       host.disk.deleted(what.partition);
       host.page_cache.deleted(what.partition);
     }
+    if constexpr (std::is_same_v<What, TopicDeleted>) report_deletion(what);
+    if constexpr (AboutReplica<What>)
+      if (!world.history.incarnations().empty() && View{world}.is_obsolete(what.partition, host)) {
+        if constexpr (std::is_same_v<What, LogAppended>) report_obsolete_append(what);
+        return;
+      }
     if constexpr (std::is_same_v<What, SegmentsDeleted>)  // no event shows what retention has taken
       world.scheduler.fingerprint().absorb(host.index,
                                            static_cast<std::uint64_t>(what.partition.topic.value()) << 32 |

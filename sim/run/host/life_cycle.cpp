@@ -91,6 +91,7 @@ void close_sockets(World& world, Host& host, Envelope::Kind kind) {
 }  // namespace
 
 void start_process(World& world, Host& host) {
+  host.in_cluster = true;
   if (host.state != ProcessState::down) {
     host.start_waits = host.stop_begun;
     return;

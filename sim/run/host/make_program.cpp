@@ -6,6 +6,7 @@
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -16,7 +17,17 @@ std::vector<NodeId> bootstrap_of(const World& world, const std::vector<int>& lis
   for (const int id : listed) nodes.push_back(NodeId{id});
   if (nodes.empty())
     for (const Host& host : world.hosts)
-      if (host.role == Role::broker) nodes.push_back(host.node);
+      if (host.role == Role::broker && host.in_cluster) nodes.push_back(host.node);
+  if (nodes.empty()) nodes.push_back(world.hosts.front().node);  // every broker was removed
+  return nodes;
+}
+
+// The admin client lives for the whole run, so it also needs the brokers that replace the initial ones.
+std::vector<NodeId> admin_bootstrap(const World& world) {
+  std::vector<NodeId> nodes = bootstrap_of(world, {});
+  const std::vector<Entry>& timeline = world.scenario().timeline;
+  if (std::any_of(timeline.begin(), timeline.end(), [](const Entry& entry) { return entry.is<verbs::RemoveBroker>(); }))
+    for (const int id : world.scenario().cluster.added_brokers) nodes.push_back(NodeId{id});
   return nodes;
 }
 
@@ -93,7 +104,7 @@ Program make_program(World& world, Host& host, bool formed) {
       return make_consumer(world, host);
     case Role::admin:
       host.node = NodeId{world.next_client_node++};
-      return core::Admin{host.node, bootstrap_of(world, {})};
+      return core::Admin{host.node, admin_bootstrap(world)};
     case Role::queue:
     case Role::sender:
     case Role::worker:

@@ -24,6 +24,7 @@ BrokerConfig broker_settings(const World& world, const Host& host) {
   const auto own = cluster.broker_configs.find(host.node.value());
   BrokerConfig config = own == cluster.broker_configs.end() ? cluster.config : own->second;
   change(config, host);
+  config.leader_throttled_rate = config.follower_throttled_rate = kUnlimited;  // they are only dynamic settings
   return config;
 }
 

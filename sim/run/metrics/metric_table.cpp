@@ -63,6 +63,8 @@ int partitions_ever(const Scenario& scenario, std::string_view name) {
   int count = 0;
   for (const TopicSpec& topic : scenario.topics)
     if (topic.name == name) count = count_of(topic);
+  for (const TopicSpec& topic : scenario.automatic_topics)
+    if (topic.name == name) count = std::max(count, topic.partitions);
   for (const Entry& entry : scenario.timeline) {
     const auto* request = entry.get_if<verbs::TopicRequest>();
     if (request == nullptr || request->topic.name != name) continue;
@@ -133,7 +135,7 @@ struct Binder {
   bool set_broker(const std::vector<std::string>& words) {
     if (words.size() != 2 || words[0] != "broker") return false;
     const auto id = read_integer(words[1]);
-    if (!id.ok() || id.value < 1 || id.value > scenario.cluster.brokers) return false;
+    if (!id.ok() || !scenario.cluster.has_broker(id.value)) return false;
     subject.broker = static_cast<int>(id.value);
     subject.process = "broker " + words[1];
     return true;
@@ -310,6 +312,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
     for (int p = 0; p < std::min(count, 50); ++p) words.push_back(topic.name + "-" + std::to_string(p));
   };
   for (const TopicSpec& topic : scenario.topics) add(topic);
+  for (const TopicSpec& topic : scenario.automatic_topics) add(topic);
   for (const Entry& entry : scenario.timeline)
     if (const auto* create = entry.get_if<verbs::CreateTopic>()) add(create->topic);
   return words;

@@ -37,6 +37,8 @@ Value partition_epoch_of(const PartitionRegistration& of) { return Value::intege
 Value isr_of(const PartitionRegistration& of) { return brokers(of.isr, false); }
 Value elr_of(const PartitionRegistration& of) { return brokers(of.elr, false); }
 Value replicas_of(const PartitionRegistration& of) { return brokers(of.replicas, true); }
+Value adding_of(const PartitionRegistration& of) { return brokers(of.adding, false); }
+Value removing_of(const PartitionRegistration& of) { return brokers(of.removing, false); }
 Value last_known_of(const PartitionRegistration& of) {
   return of.last_known_elr.empty() ? Value::none() : Value::integer(of.last_known_elr.front().value());
 }
@@ -344,6 +346,10 @@ constexpr Name kClusterNames[] = {
      registered<last_known_of>},
     {"replicas", "tp", Measure::state, Dimension::list, kTruth,
      "The list of assigned replicas, with the preferred leader first.", registered<replicas_of>},
+    {"adding", "tp", Measure::state, Dimension::list, kTruth,
+     "The replicas that a reassignment in progress adds. The list is empty if there is none.", registered<adding_of>},
+    {"removing", "tp", Measure::state, Dimension::list, kTruth,
+     "The replicas that a reassignment in progress removes when it completes.", registered<removing_of>},
     {"high_watermark", "tp | replica", Measure::state, each_partition(Dimension::count), kLogs,
      "The high watermark of the leader, or of the named replica. It is `none` if there is no leader to ask or the "
      "broker is down.",

@@ -91,7 +91,7 @@ Value indeterminate(const Asked& asked) {
 
 // Retention takes them from the front; of what was left, compaction may have taken some before.
 std::int64_t preloaded_gone(const PartitionHistory& of) {
-  return of.preloaded_removed + of.preloaded_compacted.count(of.preloaded_removed, of.preloaded);
+  return of.preloaded_deleted + of.preloaded_removed + of.preloaded_compacted.count(of.preloaded_removed, of.preloaded);
 }
 
 // Those that lay in the logs at time 0 are nobody's, but their partition's.

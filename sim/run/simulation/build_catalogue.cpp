@@ -22,7 +22,7 @@ bool commits_offsets(const Scenario& scenario) {
 CataloguePtr build_catalogue(const Scenario& scenario) {
   auto names = std::make_shared<Catalogue>();
   for (const TopicSpec& topic : scenario.topics) names->topics.push_back(topic.name);
-  const auto internal = [&](std::string_view topic, bool wanted) {
+  const auto id_of = [&](std::string_view topic, bool wanted) {
     const auto listed = std::find(names->topics.begin(), names->topics.end(), topic);
     if (listed != names->topics.end()) return TopicId{static_cast<std::int32_t>(listed - names->topics.begin())};
     if (!wanted) return TopicId{};
@@ -34,16 +34,18 @@ CataloguePtr build_catalogue(const Scenario& scenario) {
     auto& ids = names->transactional_ids;
     if (!id.empty() && std::find(ids.begin(), ids.end(), id) == ids.end()) ids.push_back(id);
   }
-  names->offsets_topic = internal(kOffsetsTopic, commits_offsets(scenario));
-  if (!names->transactional_ids.empty()) names->transactions_topic = internal(kTransactionsTopic, true);
+  names->offsets_topic = id_of(kOffsetsTopic, commits_offsets(scenario));
+  if (!names->transactional_ids.empty()) names->transactions_topic = id_of(kTransactionsTopic, true);
   if (std::any_of(scenario.consumers.begin(), scenario.consumers.end(),
                   [](const GroupSpec& group) { return group.share(); }))
-    names->share_state_topic = internal(kShareStateTopic, true);
+    names->share_state_topic = id_of(kShareStateTopic, true);
   for (const Entry& entry : scenario.timeline)
     if (const auto* create = entry.get_if<verbs::CreateTopic>();
         create != nullptr &&
         std::find(names->topics.begin(), names->topics.end(), create->topic.name) == names->topics.end())
       names->topics.push_back(create->topic.name);
+  for (const TopicSpec& topic : scenario.automatic_topics) names->automatic_topics.push_back(id_of(topic.name, true));
+  std::sort(names->automatic_topics.begin(), names->automatic_topics.end());
   for (const GroupSpec& group : scenario.consumers) names->groups.push_back(group.name);
   return names;
 }

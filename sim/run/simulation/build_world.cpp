@@ -160,6 +160,8 @@ struct Builder {
     const ClusterSpec& cluster = scenario.cluster;
     for (int i = 1; i <= cluster.brokers; ++i)
       add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(scenario, i));
+    for (const int id : cluster.added_brokers)
+      add_host(Role::broker, NodeId{id}, "broker " + std::to_string(id), rack_of(scenario, id)).in_cluster = false;
     for (int id = kFirstControllerId; id < kFirstControllerId + cluster.dedicated_controllers(); ++id)
       add_host(Role::controller, NodeId{id}, "controller " + std::to_string(id), "");  // it is in no rack
     for (const ProducerSpec& producer : scenario.producers)
@@ -265,7 +267,7 @@ struct Builder {
     for (Host& host : world.hosts) {
       if (host.role != Role::broker) continue;
       core::LogDir disk;
-      disk.metadata = image;
+      if (host.in_cluster) disk.metadata = image;
       const DiskSpec& spec = scenario.cluster.disk;
       disk.dirs.assign(static_cast<std::size_t>(spec.dirs), {.capacity = spec.capacity_bytes.value_or(kUnlimited)});
       host.disks.resize(static_cast<std::size_t>(spec.dirs));
@@ -281,6 +283,10 @@ struct Builder {
           host.disk.flushed(tp, {replica.log.log_end(), replica.log.end_position()});
         }
       host.log_dir = std::move(disk);
+      if (!host.in_cluster) {
+        world.scheduler.schedule(kStart + Disk::kScan, host.index, event_kind::writeback, 0);
+        continue;
+      }
       fill_page_cache(world, host);
       host.program = make_program(world, host, true);
       host.state = ProcessState::running;
@@ -292,7 +298,7 @@ struct Builder {
       if (registration.leader.known()) world.history.add_partition(tp);
     std::map<BrokerId, Duration> first_heartbeat;
     for (Host& host : world.hosts) {
-      if (host.role != Role::broker) continue;
+      if (host.role != Role::broker || !host.in_cluster) continue;
       const Duration phase = drawn(host, Choice::timer_phase, config_of(host.node).broker_heartbeat_interval);
       first_heartbeat[host.node] = phase;
       host.broker()->set_heartbeat_phase(phase);

@@ -108,6 +108,7 @@ void for_each_compacted(const Scenario& scenario, Visit&& visit) {
     if ((topic.config.compacts || inherits) && !topic.name.empty() && !internal) visit(topic.name, place);
   };
   for (const TopicSpec& topic : scenario.topics) check_topic(topic, topic.place);
+  for (const TopicSpec& topic : scenario.automatic_topics) check_topic(topic, topic.place);
   for (const Entry& entry : scenario.timeline)
     if (entry.is<verbs::CreateTopic, verbs::AlterConfig>())
       check_topic(entry.get<verbs::TopicRequest>().topic, entry.place);

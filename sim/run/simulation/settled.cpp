@@ -41,7 +41,7 @@ struct Pending {
 
   void brokers() {
     for (const Host& host : world.hosts) {
-      if (host.role != Role::broker) continue;
+      if (host.role != Role::broker || !host.in_cluster) continue;
       const BrokerRegistration* registration = view.metadata().broker(host.node);
       if (!host.up())
         found.push_back({"summary.pending.broker-down", {{"broker", host.name}}});
@@ -63,9 +63,12 @@ struct Pending {
         pending("summary.pending.partition.no-leader");
         continue;
       }
-      if (registration.isr.size() < registration.replicas.size()) pending("summary.pending.partition.under-replicated");
+      // The replica of a removed broker never catches up.
+      std::vector<BrokerId> replicas = registration.replicas;
+      std::erase_if(replicas, [this](BrokerId id) { return !view.broker_host(id)->in_cluster; });
+      if (registration.isr.size() < replicas.size()) pending("summary.pending.partition.under-replicated");
       if (leader->high_watermark() < leader->log().log_end()) pending("summary.pending.partition.uncommitted");
-      for (const BrokerId replica : registration.replicas)
+      for (const BrokerId replica : replicas)
         if (const core::Log* log = view.log(tp, replica); log != nullptr && log->log_end() != leader->log().log_end()) {
           pending("summary.pending.partition.replicas-differ");
           break;

@@ -3,7 +3,9 @@
 #include <optional>
 #include <set>
 
+#include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
+#include "sim/run/timeline/throttle_requests.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
@@ -147,10 +149,53 @@ bool verbs::AlterConfig::apply(World& world, std::size_t index) const {
   return ask(world, index, {IncrementalAlterConfigsRequest{id, topic.config, topic.invalid_config}});
 }
 
+// Kafka's tool sets the throttle before it starts a reassignment, and removes it after it has cancelled one.
 bool verbs::Reassign::apply(World& world, std::size_t index) const {
-  std::vector<BrokerId> brokers;
-  for (const int id : replicas) brokers.push_back(BrokerId{id});
-  return ask(world, index, {AlterPartitionReassignmentsRequest{ids_of(world, partitions), std::move(brokers)}});
+  const MetadataImage& image = View{world}.metadata();
+  AlterPartitionReassignmentsRequest move{ids_of(world, partitions), {}};
+  for (const int id : replicas) move.replicas.push_back(BrokerId{id});
+  std::vector<Request> requests;
+  if (throttle)
+    requests = *throttle == kUnlimited ? unthrottle_requests(image, move) : throttle_requests(image, move, *throttle);
+  if (!throttle || !replicas.empty()) requests.emplace_back(move);
+  if (!throttle && replicas.empty() && is_throttled(image, move))
+    for (Request& request : unthrottle_requests(image, move)) requests.push_back(std::move(request));
+  return ask(world, index, std::move(requests));
+}
+
+bool verbs::DeleteTopic::apply(World& world, std::size_t index) const {
+  return ask(world, index, {DeleteTopicsRequest{View{world}.topic(topic.name)}});
+}
+
+bool verbs::AddBroker::apply(World& world, std::size_t index) {
+  for_each_target(world, index, [&](Host& host) { start_process(world, host); });
+  return false;
+}
+
+bool verbs::RemoveBroker::apply(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  Host& host = world.hosts[state.hosts.front()];
+  host.in_cluster = host.start_waits = false;
+  state.stopping.emplace_back(host.index, host.generation);
+  shut_down(world, host);
+  world.touched |= domain::hosts;
+  return false;
+}
+
+void observe_broker_change(World& world, std::size_t index) {
+  EntryState& state = world.timeline.entries[index];
+  const Host& host = world.hosts[state.hosts.front()];
+  if (world.scenario().timeline[index].is<verbs::AddBroker>()) {
+    if (View{world}.metadata().active(host.node)) finish(world, index);
+    return;
+  }
+  if (state.stopping.empty() || host.state != ProcessState::down) return;
+  state.stopping.clear();
+  // In ZooKeeper mode the registration ends with the broker's session.
+  if (world.scenario().cluster.zookeeper > 0)
+    finish(world, index);
+  else
+    ask(world, index, {UnregisterBrokerRequest{host.node}});
 }
 
 // Each partition's leader gets its own request.

@@ -158,7 +158,7 @@ void put_right(World& world) {
       thaw(world, host);
       thawed.push_back(host.index);
     }
-    if (!is_client(host) && (host.state == ProcessState::down || host.stop_begun)) {
+    if (!is_client(host) && host.in_cluster && (host.state == ProcessState::down || host.stop_begun)) {
       start_process(world, host);
       started.push_back(host.index);
     }

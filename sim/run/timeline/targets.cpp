@@ -178,11 +178,11 @@ struct Resolver {
         return;
       case TargetKind::rack:
         for (const Host& host : world.hosts)
-          if (host.rack == target.name) add(host.index);
+          if (host.rack == target.name && host.in_cluster) add(host.index);
         return;
       case TargetKind::all_brokers:
         for (const Host& host : world.hosts)
-          if (host.role == Role::broker) add(host.index);
+          if (host.role == Role::broker && host.in_cluster) add(host.index);
         return;
       case TargetKind::random_broker:
         random_broker();

@@ -7,6 +7,7 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/view.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
@@ -191,6 +192,7 @@ Domains awaited_by(const World& world, std::size_t index) {
     return entry.when.kind == When::Kind::condition ? world.plan->conditions->when[index].domains() : 0;
   if (state.status != EntryStatus::started) return 0;
   if (entry.is<verbs::Shutdown>()) return domain::hosts;
+  if (entry.is<verbs::AddBroker, verbs::RemoveBroker>()) return domain::hosts | domain::metadata;
   if (!verbs::waits_for_condition(entry)) return 0;
   return state.applied_at == kNever ? world.plan->conditions->wait[index].domains() : domain::brokers;
 }
@@ -379,7 +381,8 @@ void look_at_the_end(World& world) {
 }
 
 bool watches(const Entry& entry) {
-  return entry.when.kind == When::Kind::condition || entry.is<verbs::Restart, verbs::Shutdown>() ||
+  return entry.when.kind == When::Kind::condition ||
+         entry.is<verbs::Restart, verbs::Shutdown, verbs::AddBroker, verbs::RemoveBroker>() ||
          verbs::waits_for_condition(entry);
 }
 
@@ -394,6 +397,7 @@ void observe_timeline(World& world) {
     if (entries[i].is<verbs::Restart>()) observe_restart(world, i);
     if (state.status != EntryStatus::started) continue;
     if (verbs::waits_for_condition(entries[i])) observe_wait(world, i);
+    if (entries[i].is<verbs::AddBroker, verbs::RemoveBroker>()) observe_broker_change(world, i);
     if (entries[i].is<verbs::Shutdown>() && (world.touched & domain::hosts) != 0) {
       const bool gone = std::all_of(state.stopping.begin(), state.stopping.end(), [&](const auto& process) {
         return world.hosts[process.first].generation != process.second;

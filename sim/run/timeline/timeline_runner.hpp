@@ -79,4 +79,7 @@ Instant patience_of(const World& world);
 /// After the traffic, a restart stops no more processes, but it still starts the consumers that it has stopped.
 void complete_restarts(World& world);
 
+/// Continues an `add_broker` or `remove_broker` entry that has started.
+void observe_broker_change(World& world, std::size_t index);
+
 }  // namespace kafkasim::sim

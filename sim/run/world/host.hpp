@@ -77,6 +77,7 @@ struct Host {
 
   bool voter = false;  // it runs a KRaft controller, alone or in the process of a broker
 
+  bool in_cluster = true;  // false for a broker before `add_broker` and after `remove_broker`
   bool powered = true;
   bool frozen = false;
   ProcessState state = ProcessState::down;
@@ -125,8 +126,8 @@ struct Host {
 
   TimerSlot& timer(TimerKey key, std::uint16_t& slot);
 
-  FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, powered, frozen, state, stop_begun,
-         stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
+  FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
+         stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, disk, disks, page_cache, clock)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }

@@ -192,6 +192,16 @@ void Invariants::on(const World& world, HostIndex who, const LogTruncated& note)
   }
 }
 
+// A new topic with this name begins with epoch 0 and offset 0.
+void Invariants::on(const World& /*world*/, HostIndex /*who*/, const TopicDeleted& note) {
+  std::erase_if(leaders_, [&note](const auto& term) { return term.first.first.topic == note.topic; });
+  std::erase_if(written_twice_, [&note](const auto& epoch) { return epoch.first.topic == note.topic; });
+  for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
+    for (auto& [broker, marks] : marks_) marks[tp] = {};
+    committed_[tp] = {};
+  }
+}
+
 void Invariants::excuse(TopicPartition tp, Excuse why) { excused_.try_emplace(tp, why); }
 
 }  // namespace kafkasim::sim

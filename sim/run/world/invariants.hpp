@@ -68,6 +68,7 @@ class Invariants {
   void on(const World& world, HostIndex who, const PartitionChanged& note);
   void on(const World& world, HostIndex who, const LogAppended& note);
   void on(const World& world, HostIndex who, const LogTruncated& note);
+  void on(const World& world, HostIndex who, const TopicDeleted& note);
   template <class Other>
   void on(const World&, HostIndex, const Other&) {
     static_assert(!std::is_same_v<Other, Note>, "a note is told by its own type");

@@ -87,14 +87,25 @@ const core::Broker* View::broker(BrokerId id) const {
   return host == nullptr ? nullptr : host->broker();
 }
 
+bool View::is_obsolete(TopicPartition tp, const Host& broker_machine) const {
+  const std::int32_t incarnation = history().incarnations().of(tp.topic);
+  if (incarnation == 0) return false;
+  const core::Broker* process = broker_machine.broker();
+  if (process == nullptr && !broker_machine.log_dir) return false;
+  const core::LogDir& disk = process != nullptr ? process->disk() : *broker_machine.log_dir;
+  const auto stored = disk.replicas.find(tp);
+  return stored != disk.replicas.end() && stored->second.incarnation < incarnation;
+}
+
 const core::Partition* View::replica(TopicPartition tp, BrokerId id) const {
-  const core::Broker* on = broker(id);
-  return on == nullptr ? nullptr : on->partition(tp);
+  const Host* host = broker_host(id);
+  const core::Broker* on = host == nullptr ? nullptr : host->broker();
+  return on == nullptr || is_obsolete(tp, *host) ? nullptr : on->partition(tp);
 }
 
 const core::Log* View::log(TopicPartition tp, BrokerId id) const {
   const Host* host = broker_host(id);
-  if (host == nullptr) return nullptr;
+  if (host == nullptr || is_obsolete(tp, *host)) return nullptr;
   const core::LogDir* dir = host->log_dir ? &*host->log_dir : nullptr;
   if (const core::Broker* on = host->broker()) {
     if (const core::Partition* running = on->partition(tp)) return &running->log();

@@ -73,6 +73,8 @@ class View {
 
   /// The broker's process, running or frozen; null while it is down.
   const core::Broker* broker(BrokerId id) const;
+  /// Whether the broker still has a replica of a deleted topic. replica() and log() ignore such a replica.
+  bool is_obsolete(TopicPartition tp, const Host& broker_machine) const;
   /// The replica on that running broker; null when it is down or holds none.
   const core::Partition* replica(TopicPartition tp, BrokerId id) const;
   /// The replica's log on that broker, running or on its disk; null when it holds none.

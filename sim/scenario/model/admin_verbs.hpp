@@ -126,20 +126,81 @@ struct Reassign final : PartitionRequest {
        "controller has accepted the request.",
        "{ at: 10s, reassign: orders-0, to: [2, 3, 4] }"},
       {"timeline/*/reassign/to", ValueKind::free_form, "",
-       "The broker ids of the new replicas, with the preferred leader first. The entry needs either `to` or `cancel`.",
+       "The broker ids of the new replicas, with the preferred leader first. The entry needs `to`, `throttle` or "
+       "`cancel`.",
        "[2, 3, 4]", "[2, 3, 1]"},
-      {"timeline/*/reassign/cancel", ValueKind::boolean, "false", "Cancels a reassignment that is in progress.",
-       "true"},
+      {"timeline/*/reassign/cancel", ValueKind::boolean, "false",
+       "Cancels a reassignment that is in progress, and removes the throttle.", "true"},
+      {"timeline/*/reassign/throttle", ValueKind::free_form, "",
+       "Limits the replication traffic of the moving partitions on each broker, like `--throttle`. A later entry "
+       "changes the rate. The throttle outlasts the reassignment until an entry with `throttle: none` removes it.",
+       "10MB/s", "10MB/s"},
       {"timeline/*/reassign/gets", ValueKind::text, "", kGets, "ok"},
   };
 
-  std::vector<int> replicas;  // empty: cancels the reassignment
+  std::vector<int> replicas;             // empty: cancels the reassignment, unless there is a throttle
+  std::optional<std::int64_t> throttle;  // bytes per second; kUnlimited removes the throttle
 
   std::string_view needs_history(const Scenario& /*scenario*/) const override {
     return "a new replica copies the log from its start";
   }
   void read(ActionReader& in);
   bool apply(World& world, std::size_t index) const;
+};
+
+struct DeleteTopic final : TopicRequest {
+  static constexpr Verb kVerb{.name = "delete_topic", .weight = 92, .admin_request = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/delete_topic", ValueKind::name, "",
+       "Deletes this topic with its records and its committed offsets. A client that still uses the topic creates it "
+       "again, unless `auto.create.topics.enable` is false.",
+       "{ at: 10s, delete_topic: orders }"},
+      {"timeline/*/delete_topic/gets", ValueKind::text, "", kGets, "UNKNOWN_TOPIC_OR_PARTITION"},
+  };
+
+  std::string_view needs_history(const Scenario& /*scenario*/) const override {
+    return "the records of a deleted topic are counted when it is deleted";
+  }
+  void read(ActionReader& in);
+  bool apply(World& world, std::size_t index) const;
+};
+
+/// The reader stores the rack and the settings of the new broker in ClusterSpec. The broker is the entry's target.
+struct AddBroker final : Action {
+  static constexpr Verb kVerb{.name = "add_broker",
+                              .weight = 90,
+                              .words = {"is added to the cluster", "are added to the cluster"},
+                              .harmless = true,
+                              .ok_when_done = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/add_broker", ValueKind::count, "",
+       "Starts a new broker with this id and an empty disk. No existing partition moves to it. The entry is complete "
+       "when the broker is unfenced.",
+       "{ at: 10s, add_broker: 7 }", "", 1, kFirstZooKeeperId - 1},
+      {"timeline/*/add_broker/rack", ValueKind::name, "",
+       "The rack of the new broker. It is required if the cluster has racks.", "a"},
+      {"timeline/*/add_broker/config", ValueKind::config, "", "Kafka broker settings that override `cluster.config`.",
+       "{ num.replica.fetchers: 4 }", "broker"},
+      {"timeline/*/add_broker/gets", ValueKind::text, "", kNoResult, "ok"},
+  };
+
+  static void read(ActionReader& in);
+  static bool apply(World& world, std::size_t index);
+};
+
+/// The broker is the entry's target.
+struct RemoveBroker final : Action {
+  static constexpr Verb kVerb{.name = "remove_broker", .weight = 92, .admin_request = true, .ok_when_done = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/remove_broker", ValueKind::count, "",
+       "Shuts the broker with this id down for good, and unregisters it like `kafka-cluster.sh unregister`. Its "
+       "replicas are not moved, so `reassign` them first.",
+       "{ at: 10s, remove_broker: 3 }", "", 1, kFirstZooKeeperId - 1},
+      {"timeline/*/remove_broker/gets", ValueKind::text, "", kGets, "ok"},
+  };
+
+  static void read(ActionReader& in);
+  static bool apply(World& world, std::size_t index);
 };
 
 struct DeleteRecords final : PartitionRequest {
@@ -240,7 +301,7 @@ struct AbortTransaction final : PartitionRequest {
 };
 
 inline constexpr VerbList<Elect, CreateTopic, AddPartitions, AlterConfig, Reassign, DeleteRecords, ResetOffsets,
-                          DeleteGroup, Fence, AbortTransaction>
+                          DeleteGroup, Fence, AbortTransaction, DeleteTopic, AddBroker, RemoveBroker>
     kAdminVerbs;
 
 }  // namespace kafkasim::sim::verbs

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -49,13 +50,14 @@ struct DiskSpec {
   int dirs = 1;  // log directories, each on its own disk; the first also holds the metadata log
 };
 
-/// The node id of the first dedicated controller. It is above every broker id.
+/// The node id of the first dedicated controller. It is above the ids of the initial brokers.
 inline constexpr int kFirstControllerId = 101;
 /// The node id of `zookeeper 1`. It is above every controller id.
 inline constexpr int kFirstZooKeeperId = 901;
 
 struct ClusterSpec {
   int brokers = 3;
+  std::set<int> added_brokers;       // ids above `brokers`: `add_broker` starts them later
   int controllers = 1;               // the voters of the KRaft quorum; unused in ZooKeeper mode
   bool combined = false;             // the voters are the brokers 1 to `controllers`
   int zookeeper = 0;                 // the number of ZooKeeper servers; 0 means KRaft
@@ -70,6 +72,10 @@ struct ClusterSpec {
   HostSpec host;
   DiskSpec disk;
 
+  /// True if the cluster has this broker at any time.
+  bool has_broker(std::int64_t id) const {
+    return id >= 1 && id < kFirstZooKeeperId && (id <= brokers || added_brokers.contains(static_cast<int>(id)));
+  }
   /// The node id of the first KRaft controller. The others have the next ids.
   int first_controller() const { return combined ? 1 : kFirstControllerId; }
   /// True if this node is a KRaft controller, dedicated or combined.

@@ -351,6 +351,8 @@ struct Scenario {
   Duration settle = 2min;
   ClusterSpec cluster;
   std::vector<TopicSpec> topics;  // in file order; internal topics listed by the user included
+  /// The topics that a broker may create when a client asks for them: undeclared ones, and those that an entry deletes.
+  std::vector<TopicSpec> automatic_topics;
   std::vector<ProducerSpec> producers;
   std::vector<GroupSpec> consumers;
   std::vector<QueueSpec> queues;          // and services

@@ -21,6 +21,7 @@
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
+#include "sim/scenario/verbs/read_operations.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -89,6 +90,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   if (context.first)
     for (const Field* variant : context.variants) declare_name(context, variant->key, "variant", variant->place);
   const Node* entries = timeline == nullptr ? nullptr : &timeline->value;
+  declare_operations(context, entries, scenario.cluster);
   declare_entries(context, entries);
   read_producers(context, top.map("producers"), scenario.producers);
   read_consumers(context, top.map("consumers"), scenario.consumers);
@@ -102,6 +104,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   add_group_settings(scenario);
   check_queue_entries(context, scenario.timeline);
   check_share_groups(context, scenario);
+  complete_operations(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)
       if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)

@@ -93,6 +93,25 @@ std::string unusable_number(Section section, std::string_view name, std::string_
   return {};
 }
 
+/// librdkafka also accepts `t` and `1`.
+bool allows(std::string_view text) { return text.starts_with('t') || text.starts_with('T') || text == "1"; }
+
+/// The list has passed Kafka's validator: `*`, or entries such as `0:1`. An entry without both numbers is ignored.
+ThrottledReplicas throttled_replicas(std::string_view text) {
+  ThrottledReplicas replicas{.all = trimmed(text) == "*"};
+  while (!text.empty()) {
+    const std::string_view entry = trimmed(text.substr(0, text.find(',')));
+    text.remove_prefix(std::min(text.find(','), text.size() - 1) + 1);
+    const std::size_t colon = entry.find(':');
+    if (colon == std::string_view::npos) continue;
+    const auto partition = read_integer(entry.substr(0, colon)), broker = read_integer(entry.substr(colon + 1));
+    if (partition.ok() && broker.ok() && std::in_range<std::int32_t>(std::max(partition.value, broker.value)))
+      replicas.brokers[static_cast<std::int32_t>(partition.value)].push_back(
+          BrokerId{static_cast<std::int32_t>(broker.value)});
+  }
+  return replicas;
+}
+
 template <class Config>
 void store(Config& config, const Binding<Config>& binding, const KafkaSetting& setting, std::string_view text) {
   if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) {
@@ -259,6 +278,9 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
     const auto value = read_integer(text);
     return !value.ok() || value.value < 0 ? std::int64_t{-1} : value.value * unit;
   };
+  const auto count = [&] { return static_cast<std::int32_t>(read_integer(text).value); };
+  if (name == "num.partitions") config.num_partitions = count();
+  if (name == "default.replication.factor") config.default_replication_factor = count();
   if (name == "log.retention.minutes") config.log_retention_ms = in_ms(60'000);
   if (name == "log.retention.hours") config.log_retention_ms = in_ms(3'600'000);
   if (name == "log.roll.hours") config.log_roll_ms = in_ms(3'600'000);
@@ -288,6 +310,8 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
 }
 
 std::string apply_setting(TopicConfig& config, std::string_view name, std::string_view text) {
+  if (name == "leader.replication.throttled.replicas") config.leader_throttled = throttled_replicas(text);
+  if (name == "follower.replication.throttled.replicas") config.follower_throttled = throttled_replicas(text);
   if (name == "message.timestamp.type") config.log_append_time = text == "LogAppendTime";
   if (name == "min.cleanable.dirty.ratio") config.min_cleanable_dirty_ratio = millionths(text);
   if (name == "cleanup.policy") {
@@ -301,6 +325,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
 std::string apply_java_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
   if (std::string problem = unusable_number(Section::producer, name, text); !problem.empty()) return problem;
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
+  if (name == "allow.auto.create.topics") config.client.allow_auto_create_topics = allows(text);  // librdkafka
   if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
   if (name == "partitioner.class" && text != kRoundRobinPartitioner)  // the reader of producers sees to it
     return not_modelled("partitioner.class '" + std::string(text) + "'") + "; the only supported class is " +
@@ -331,6 +356,7 @@ std::string apply_java_setting(ConsumerConfig& config, std::string_view name, st
     }
   }
   apply_share_setting(config.share, name, text);
+  if (name == "allow.auto.create.topics") config.client.allow_auto_create_topics = allows(text);
   if (name == "isolation.level") config.read_committed = text == "read_committed";
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "partition.assignment.strategy") return apply_strategy(config, text);

@@ -201,6 +201,20 @@ constexpr Binding<BrokerConfig> kBroker[] = {
     {"log.cleaner.max.compaction.lag.ms", &BrokerConfig::log_cleaner_max_compaction_lag,
      "The age of an uncompacted record at which its log is due for compaction regardless of the dirty ratio. A "
      "topic can override it with max.compaction.lag.ms."},
+    {"auto.create.topics.enable", &BrokerConfig::auto_create_topics_enable,
+     "Whether a broker creates a missing topic when a client asks for its metadata. Clients can name an undeclared "
+     "topic only if `cluster.config` has this setting."},
+    {"delete.topic.enable", &BrokerConfig::delete_topic_enable, "Whether the controller accepts requests to delete a topic."},
+    {"leader.replication.throttled.rate", &BrokerConfig::leader_throttled_rate,
+     "The bytes per second that a leader sends for throttled replicas. In-sync followers count against the rate, but "
+     "they are never throttled. Only `alter_config` and `reassign` can set it."},
+    {"follower.replication.throttled.rate", &BrokerConfig::follower_throttled_rate,
+     "The bytes per second that a follower fetches for throttled replicas. Only `alter_config` and `reassign` can set "
+     "it."},
+    {"replication.quota.window.num", &BrokerConfig::replication_quota_window_num,
+     "The number of samples over which a broker measures the rate of throttled replicas."},
+    {"replication.quota.window.size.seconds", &BrokerConfig::replication_quota_window_size,
+     "The length of one sample of the rate of throttled replicas."},
 };
 
 constexpr Binding<TopicConfig> kTopic[] = {
@@ -372,10 +386,17 @@ constexpr Special kSpecial[] = {
     {Section::broker, "log.message.timestamp.type",
      "The source of record timestamps: the producer (CreateTime) or the leader (LogAppendTime). A topic can "
      "override it with message.timestamp.type."},
-    {Section::broker, "num.partitions", "The number of partitions of a topic that has no `partitions` key."},
+    {Section::broker, "num.partitions", 
+     "The number of partitions of an automatically created topic, and of a topic that has no `partitions` key."},
+    {Section::topic, "leader.replication.throttled.replicas",
+     "The replicas that count against leader.replication.throttled.rate: a list of PARTITION:BROKER, or `*`."},
+    {Section::topic, "follower.replication.throttled.replicas",
+     "The replicas that count against follower.replication.throttled.rate: a list of PARTITION:BROKER, or `*`."},
+    {Section::consumer, "allow.auto.create.topics",
+     "Whether the client's metadata requests let a broker create a missing topic (see auto.create.topics.enable)."},
     {Section::broker, "default.replication.factor",
-     "The replication factor of a topic that has no `replication.factor` key. If it is not set, the simulator uses "
-     "3, or the number of brokers if there are fewer, instead of Kafka's default."},
+     "The replication factor of an automatically created topic, and of a topic that has no `replication.factor` key. "
+     "If it is not set, the latter has 3 replicas, or one on each broker if there are fewer."},
     {Section::broker, "log.cleanup.policy",
      "The default cleanup policy: delete, compact or both. A topic can override it with cleanup.policy."},
     {Section::broker, "log.cleaner.min.cleanable.ratio",

@@ -3,6 +3,9 @@
 {Users::both, "socket.timeout.ms", "request.timeout.ms", Shares::member,
  "The time for which the client waits for a response. After it, the client closes the connection and retries the "
  "requests on it. With a transactional.id, the default is transaction.timeout.ms minus 100."},
+{Users::both, "allow.auto.create.topics", "allow.auto.create.topics", Shares::member,
+ "Whether the client's metadata requests let a broker create a missing topic. The default is true for a producer and "
+ "false for a consumer."},
 {Users::both, "retry.backoff.ms", "retry.backoff.ms", Shares::member, ""},
 {Users::both, "retry.backoff.max.ms", "retry.backoff.max.ms", Shares::member, ""},
 {Users::both, "reconnect.backoff.ms", "reconnect.backoff.ms", Shares::member,

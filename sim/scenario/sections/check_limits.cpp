@@ -83,7 +83,8 @@ class ScenarioCounter {
       : context_{context}, usage_{context.usage}, root_{root}, scenario_{scenario} {}
 
   void count() {
-    machines(scenario_.cluster.brokers + scenario_.cluster.controllers, root_.place);
+    machines(scenario_.cluster.brokers + std::ssize(scenario_.cluster.added_brokers) + scenario_.cluster.controllers,
+             root_.place);
     for (const QueueSpec& queue : scenario_.queues) machines(1, queue.place);
     for (const TopicSpec& spec : scenario_.topics) topic(spec);
     internal_topics();

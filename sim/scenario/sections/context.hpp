@@ -80,6 +80,9 @@ struct Context {
   /// The `config` of each `start` and `restart`, by the line and column of its entry.
   std::map<std::pair<int, int>, UserSettings> changed_settings{};
 
+  std::set<int> added_brokers{};                    // by `add_broker`
+  std::map<std::string, Place> automatic_topics{};  // see Scenario::automatic_topics
+
   /// What stands beside Kafka: a queue, or who uses one.
   bool beside_kafka(const std::string& name) const {
     return queues.contains(name) || senders.contains(name) || receivers.contains(name);
@@ -96,6 +99,13 @@ std::string name_problem(const std::map<std::string, int>& topics, std::string_v
 /// Checks a name the user chose (letters, digits, `_`, `-`, of topics `.` too; no word of the targets, not used before)
 /// and remembers it.
 void declare_name(Context& context, const std::string& name, const std::string& what, const Place& place);
+
+/// Reads the id of a broker that the cluster has at any time. Reports an error and returns 0 if there is none.
+int read_broker_id(Context& context, std::string_view text, const Place& place);
+
+/// Checks the topic that a client names, and reports an error if it is unknown. If the scenario sets
+/// auto.create.topics.enable, an unknown name becomes an automatic topic instead.
+bool use_topic(Context& context, const Node& name);
 
 template <class Map>
 std::vector<std::string> keys_of(const Map& map) {

@@ -2,6 +2,7 @@
 #include <array>
 #include <cctype>
 
+#include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/context.hpp"
 
@@ -63,6 +64,35 @@ void declare_name(Context& context, const std::string& name, const std::string& 
   if (!fresh && !(first->second.what == what && first->second.place == place))
     context.error(place, shown + " is also the name of a " + first->second.what + " (line " +
                              std::to_string(first->second.place.line) + "); all names must be different");
+}
+
+int read_broker_id(Context& context, std::string_view text, const Place& place) {
+  const auto id = read_integer(text);
+  const int number = id.ok() && id.value >= 1 && id.value < kFirstZooKeeperId ? static_cast<int>(id.value) : 0;
+  if (number > 0 && (number <= context.brokers || context.added_brokers.contains(number))) return number;
+  std::string brokers = "1 to " + std::to_string(context.brokers);
+  for (const int added : context.added_brokers) brokers += ", " + std::to_string(added);
+  context.error(place, "there is no broker " + in_quotes(text) + "; the brokers are " + brokers);
+  return 0;
+}
+
+bool use_topic(Context& context, const Node& name) {
+  if (context.topics.contains(name.text)) return true;
+  const std::string similar = hint(name.text, keys_of(context.topics));
+  const auto setting = context.cluster_settings.texts.find("auto.create.topics.enable");
+  if (setting == context.cluster_settings.texts.end() || name.text.starts_with("__")) {
+    context.error(name.place, "unknown topic " + in_quotes(name.text) + similar);
+    return false;
+  }
+  const bool enabled = setting->second.starts_with('t') || setting->second.starts_with('T');
+  if (!enabled || nearest(name.text, keys_of(context.topics)))
+    context.warning(name.place,
+                    "the topic " + in_quotes(name.text) + " is not declared, " +
+                        (enabled ? "so a broker creates it automatically" : "and brokers do not create it") + similar);
+  declare_name(context, name.text, "topic", name.place);
+  context.topics[name.text] = context.partitions;
+  context.automatic_topics.emplace(name.text, name.place);
+  return true;
 }
 
 }  // namespace kafkasim::sim

@@ -67,15 +67,6 @@ void read_disk(Context& context, const Node* node, DiskSpec& disk) {
   read_stalls(context, section, disk);
 }
 
-/// Reads a broker id that exists; 0 when it does not (reported).
-int broker_id(Context& context, std::string_view text, const Place& place) {
-  const auto id = read_integer(text);
-  if (id.ok() && id.value >= 1 && id.value <= context.brokers) return static_cast<int>(id.value);
-  context.error(
-      place, "there is no broker '" + std::string(text) + "'; the brokers are 1 to " + std::to_string(context.brokers));
-  return 0;
-}
-
 void read_rack_map(Context& context, const Node& node, std::map<int, std::string>& racks) {
   for (const Field& field : node.fields) {
     context.racks.insert(field.key);
@@ -84,7 +75,7 @@ void read_rack_map(Context& context, const Node& node, std::map<int, std::string
       continue;
     }
     for (const Node* item : sound_items(context, field.value)) {
-      const int id = broker_id(context, item->text, item->place);
+      const int id = read_broker_id(context, item->text, item->place);
       if (id == 0) continue;
       if (racks.contains(id))
         context.error(item->place, "broker " + item->text + " is already in rack '" + racks[id] + "'");
@@ -122,7 +113,7 @@ void warn_of_session_bounds(Context& context, const BrokerConfig& config, const 
 void read_broker_configs(Context& context, const Node* node, ClusterSpec& cluster) {
   if (node == nullptr) return;
   for (const Field& field : node->fields) {
-    const int id = broker_id(context, field.key, field.place);
+    const int id = read_broker_id(context, field.key, field.place);
     if (id == 0) continue;
     if (!field.value.is_map()) {
       context.error(field.place, "'" + field.key + "' needs a map of Kafka broker settings");

@@ -72,8 +72,8 @@ void read_topics_of(Context& context, const SectionReader& section, std::vector<
     const bool known = context.topics.contains(item->text);
     if (!known && context.queues.contains(item->text))
       context.error(item->place, "'" + item->text + "' is not a topic; write queue: " + item->text);
-    else if (!known)
-      context.error(item->place, "unknown topic '" + item->text + "'" + hint(item->text, keys_of(context.topics)));
+    else
+      use_topic(context, *item);
     topics.push_back(item->text);
   }
 }

@@ -92,9 +92,7 @@ void read_input_and_output(Context& context, const SectionReader& section, Pipel
   if (!section.read("from", names) && !section.wrote("from"))
     section.error("from", section.shown() + " needs 'from': the input topics");
   for (const Node* name : names) {
-    if (!context.topics.contains(name->text))
-      context.error(name->place, "unknown topic " + in_quotes(name->text) + hint(name->text, keys_of(context.topics)));
-    else if (std::find(from.begin(), from.end(), name->text) != from.end())
+    if (use_topic(context, *name) && std::find(from.begin(), from.end(), name->text) != from.end())
       context.error(name->place, in_quotes(name->text) + " is listed twice");
     from.push_back(name->text);
   }
@@ -103,10 +101,7 @@ void read_input_and_output(Context& context, const SectionReader& section, Pipel
     if (!section.wrote("to")) section.error("to", section.shown() + " needs 'to': the output topic");
     return;
   }
-  if (context.topics.contains(to->text))
-    pipeline.to = to->text;
-  else
-    context.error(to->place, "unknown topic " + in_quotes(to->text) + hint(to->text, keys_of(context.topics)));
+  if (use_topic(context, *to)) pipeline.to = to->text;
   if (std::find(from.begin(), from.end(), to->text) != from.end())
     context.error(to->place, section.shown() + " consumes " + in_quotes(to->text) +
                                  ", so its output would loop; write to a separate topic");

@@ -165,8 +165,8 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
     const bool known = context.topics.contains(name->text);
     if (!known && context.queues.contains(name->text))
       context.error(name->place, "'" + name->text + "' is not a topic; write queue: " + name->text);
-    else if (!known)
-      context.error(name->place, "unknown topic '" + name->text + "'" + hint(name->text, keys_of(context.topics)));
+    else
+      use_topic(context, *name);
     producer.topics.push_back(name->text);
   }
 }

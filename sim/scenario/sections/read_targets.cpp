@@ -37,15 +37,9 @@ bool read_partition_of(Context& context, const std::string& text, const Place& p
 }
 
 bool read_broker(Context& context, const std::string& number, const Place& place, Target& target) {
-  const auto id = read_integer(number);
   target.kind = TargetKind::broker;
-  if (id.ok() && id.value >= 1 && id.value <= context.brokers) {
-    target.number = static_cast<int>(id.value);
-    return true;
-  }
-  context.error(
-      place, "there is no broker " + in_quotes(number) + "; the brokers are 1 to " + std::to_string(context.brokers));
-  return false;
+  target.number = read_broker_id(context, number, place);
+  return target.number != 0;
 }
 
 bool has_kraft_controllers(Context& context, const Place& place) {

@@ -20,15 +20,11 @@ std::vector<int> read_replicas(Context& context, const Node& row) {
     return replicas;
   }
   for (const Node* item : sound_items(context, row)) {
-    const auto id = read_integer(item->is_text() ? item->text : "");
-    if (!id.ok() || id.value < 1 || id.value > context.brokers) {
-      context.error(item->place,
-                    "there is no broker '" + item->text + "'; the brokers are 1 to " + std::to_string(context.brokers));
-    } else if (std::find(replicas.begin(), replicas.end(), static_cast<int>(id.value)) != replicas.end()) {
+    const int id = read_broker_id(context, item->text, item->place);
+    if (std::find(replicas.begin(), replicas.end(), id) != replicas.end())
       context.error(item->place, "broker " + item->text + " holds two replicas of the same partition");
-    } else {
-      replicas.push_back(static_cast<int>(id.value));
-    }
+    else if (id != 0)
+      replicas.push_back(id);
   }
   if (row.items.empty()) context.error(row.place, "a partition needs at least one replica");
   return replicas;

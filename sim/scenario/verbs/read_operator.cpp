@@ -100,12 +100,13 @@ void declare_topics(Context& context, const Node& node, const Field& head, const
     if (known != context.topics.end()) known->second = std::max(known->second, number("to", 1));
     return;
   }
-  if (context.topics.contains(head.value.text)) return;  // the controller will say so
-  declare_name(context, head.value.text, "topic", head.value.place);
+  const bool known = context.topics.contains(head.value.text);
+  if (known && !context.automatic_topics.contains(head.value.text)) return;  // the controller will say so
+  if (!known) declare_name(context, head.value.text, "topic", head.value.place);
   const Node* assignment = node.find("assignment");
   const bool listed = assignment != nullptr && assignment->is_list() && !assignment->items.empty();
-  context.topics[head.value.text] =
-      listed ? static_cast<int>(assignment->items.size()) : number("partitions", context.partitions);
+  int& most = context.topics[head.value.text];
+  most = std::max(most, listed ? static_cast<int>(assignment->items.size()) : number("partitions", context.partitions));
 }
 
 void verbs::Elect::read(ActionReader& in) {
@@ -120,9 +121,10 @@ void verbs::CreateTopic::read(ActionReader& in) {
   topic.partitions = in.context.partitions;
   topic.replication_factor = in.context.replicas > 0 ? in.context.replicas : std::min(3, in.context.brokers);
   section.read("partitions", topic.partitions);
-  if (section.read("replication.factor", topic.replication_factor) && topic.replication_factor > in.context.brokers)
+  const int brokers = in.context.brokers + static_cast<int>(in.context.added_brokers.size());
+  if (section.read("replication.factor", topic.replication_factor) && topic.replication_factor > brokers)
     in.context.warning(section.field("replication.factor")->value.place,
-                       "the replication factor is above the number of brokers, " + std::to_string(in.context.brokers) +
+                       "the replication factor is above the number of brokers, " + std::to_string(brokers) +
                            ": the request fails with INVALID_REPLICATION_FACTOR");
   read_assignment(in.context, section, topic);
   read_topic_settings(in, section.map("config"), true, topic);
@@ -189,22 +191,12 @@ void verbs::ResetOffsets::read(ActionReader& in) {
 
 void verbs::DeleteGroup::read(ActionReader& in) { read_group_name(in, group); }
 
-void verbs::Reassign::read(ActionReader& in) {
-  read_partitions(in.context, in.section, "reassign", true, partitions);
-  bool cancel = false;
-  in.section.read("cancel", cancel);
-  if (cancel == in.section.wrote("to"))
-    in.section.error("reassign", "'reassign' needs exactly one of 'to: [BROKERS]' and 'cancel: true'");
-  std::vector<const Node*> brokers;
-  if (!in.section.read("to", brokers)) return;
-  for (const Node* node : brokers) {
-    const auto id = read_integer(node->text);
-    if (!id.ok() || id.value < 1 || id.value > in.context.brokers)
-      in.context.error(node->place, in_quotes(node->text) + " is not a broker; the brokers are 1 to " +
-                                        std::to_string(in.context.brokers));
-    else
-      replicas.push_back(static_cast<int>(id.value));
-  }
+void verbs::DeleteTopic::read(ActionReader& in) {
+  const Node* name = in.section.text("delete_topic");
+  if (name == nullptr) return;
+  if (name->text == "__consumer_offsets" || name->text == "__transaction_state" || name->text == "__share_group_state")
+    return in.context.error(name->place, not_modelled("deleting an internal topic"));
+  known_topic(in.context, *name, topic.name);
 }
 
 }  // namespace kafkasim::sim

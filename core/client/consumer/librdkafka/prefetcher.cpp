@@ -139,6 +139,7 @@ void Prefetcher::send_fetch(NodeId node, std::vector<TopicPartition> partitions,
   request.min_bytes = config.fetch_min_bytes;
   request.max_bytes = response_limit(config);
   request.read_committed = config.read_committed;
+  request.incarnations = context.metadata.incarnations();
   if (!config.client_rack.empty()) request.rack_id = SharedValue<std::string>{config.client_rack};
   for (const TopicPartition tp : partitions) {
     const FetchPosition& position = fetch_positions_.find(tp)->position;

@@ -1,0 +1,134 @@
+// Finds the reassignments that took long or did not complete, and explains their duration.
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/protocol/catalogue.hpp"
+#include "sim/analysis/causes/analyzer.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kLongReassignment = 5s;
+
+/// One reassignment of one partition.
+struct Move {
+  TopicPartition partition;
+  Stamp begin;
+  Instant end = kNever;
+  std::vector<BrokerId> adding;
+  bool completed = false;
+};
+
+bool is_moving(const PartitionRegistration& partition) {
+  return !partition.adding.empty() || !partition.removing.empty();
+}
+
+// A move that is cancelled, or whose topic is deleted, ends without being completed.
+std::vector<Move> moves_of(const Facts& facts, TopicPartition tp, const PartitionFacts& partition) {
+  std::vector<Move> moves;
+  for (const PartitionFact& fact : partition.changes) {
+    const PartitionChanged& change = fact.change;
+    if (is_moving(change.after) && !is_moving(change.before)) moves.push_back({tp, fact.stamp, kNever, {}});
+    if (moves.empty()) continue;
+    if (is_moving(change.after)) moves.back().adding = change.after.adding;
+    if (is_moving(change.after) || !is_moving(change.before)) continue;
+    moves.back().end = fact.stamp.at;
+    moves.back().completed = std::any_of(fact.decisions.begin(), fact.decisions.end(), [&](std::size_t id) {
+      return facts.decisions[id].decided.decision == Decision::reassignment_completed;
+    });
+  }
+  for (const DeletionFact& deletion : partition.deletions)
+    if (deletion.decision && facts.decisions[*deletion.decision].decided.decision == Decision::topic_deleted)
+      for (Move& move : moves)
+        if (move.begin < deletion.stamp) move.end = std::min(move.end, deletion.stamp.at);
+  return moves;
+}
+
+// The fault of a new replica's broker that lasted for at least half of the move.
+ImpairmentId blocking_outage(const Analyzer& analyzer, const Move& move) {
+  const Instant end = std::min(move.end, analyzer.facts.end.at);
+  for (const BrokerId broker : move.adding) {
+    const ImpairmentId id = analyzer.index.outage_of(analyzer.index.host_of(broker), move.begin.at, end);
+    if (!id) continue;
+    const Impairment& outage = analyzer.facts.impairments[*id];
+    if ((std::min(outage.end.at, end) - std::max(outage.begin.at, move.begin.at)) * 2 >= end - move.begin.at) return id;
+  }
+  return std::nullopt;
+}
+
+// Of the reports during the move, the one in which in-sync replicas left the least of the throttle.
+DecisionId tightest_throttle(const Facts& facts, const Move& move, const std::vector<std::size_t>& reports) {
+  DecisionId tightest;
+  const auto remainder = [&](std::size_t id) {
+    return facts.decisions[id].decided.limit - facts.decisions[id].decided.observed;
+  };
+  for (const std::size_t id : reports) {
+    const Stamp stamp = facts.decisions[id].stamp;
+    if (stamp < move.begin || stamp.at > move.end) continue;
+    if (!tightest || remainder(id) < remainder(*tightest)) tightest = id;
+  }
+  return tightest;
+}
+
+Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::vector<std::size_t>& reports) {
+  Explanation explanation{.evidence = {move.begin.event}, .partition = move.partition};
+  if (const ImpairmentId outage = blocking_outage(analyzer, move)) {
+    explanation.cause = Cause::new_replica_unavailable;
+    Analyzer::cite(explanation, {"reason.new-replica-behind"});
+    analyzer.cite(explanation, outage);
+  } else if (const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports)) {
+    const DecisionFact& fact = analyzer.facts.decisions[*throttle];
+    const bool exhausted = fact.decided.observed > 0 && fact.decided.observed >= fact.decided.limit;
+    explanation.cause = exhausted ? Cause::throttle_below_traffic : Cause::reassignment_throttled;
+    explanation.host = fact.host;
+    analyzer.cite_decision(explanation, throttle);
+    if (fact.decided.observed > 0)
+      Analyzer::cite(explanation, {"reason.in-sync-traffic", {{"rate", Bytes{fact.decided.observed}}}});
+  } else if (move.completed && !move.adding.empty() &&
+             std::all_of(
+                 analyzer.facts.impairments.begin(), analyzer.facts.impairments.end(),
+                 [&](const Impairment& fault) { return fault.end.at < move.begin.at || fault.begin.at > move.end; })) {
+    explanation.cause = Cause::reassignment_copies_the_log;
+    Analyzer::cite(explanation, {"reason.copies-the-log"});
+  }
+  return explanation;
+}
+
+}  // namespace
+
+// The moves of one topic with the same cause and outcome are one finding, which has the time of the longest.
+void find_reassignments(Analyzer& analyzer) {
+  const Facts& facts = analyzer.facts;
+  std::map<TopicPartition, std::vector<std::size_t>> reports;
+  for (std::size_t id = 0; id < facts.decisions.size(); ++id)
+    if (const Decided& decided = facts.decisions[id].decided;
+        decided.decision == Decision::leader_throttled || decided.decision == Decision::follower_throttled)
+      reports[decided.partition].push_back(id);
+  std::map<std::tuple<TopicId, Cause, std::string_view>, Finding> findings;
+  for (const auto& [tp, partition] : facts.partitions)
+    for (const Move& move : moves_of(facts, tp, partition)) {
+      const Instant end = std::min(move.end, facts.end.at);
+      if (end - move.begin.at < kLongReassignment) continue;
+      const std::string_view symptom = move.completed       ? "finding.reassignment-long"
+                                       : move.end == kNever ? "finding.reassignment-incomplete"
+                                                            : "finding.reassignment-abandoned";
+      Explanation explanation = explain_move(analyzer, move, reports[tp]);
+      Finding& finding = findings[{tp.topic, explanation.cause, symptom}];
+      finding.partitions.push_back(tp);
+      if (nanoseconds(end - move.begin.at) <= finding.amount) continue;
+      finding = {.kind = SymptomKind::reassignment,
+                 .client = analyzer.index.view.names().topic(tp.topic),
+                 .symptom = {symptom},
+                 .amount = nanoseconds(end - move.begin.at),
+                 .stamp = move.begin,
+                 .from = move.begin.at,
+                 .to = end,
+                 .partitions = std::move(finding.partitions),
+                 .explanation = std::move(explanation),
+                 .weight = move.completed ? 84 : 91};
+    }
+  for (auto& [key, finding] : findings) analyzer.add(std::move(finding));
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,102 @@
+// Lines about brokers that are added or removed, and about topics that are deleted or created automatically.
+#include <map>
+#include <set>
+
+#include "core/protocol/catalogue.hpp"
+#include "sim/analysis/story/narration.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::int64_t replicas_at_the_end(const MetadataImage& image, BrokerId broker) {
+  return std::count_if(image.partitions.begin(), image.partitions.end(),
+                       [broker](const auto& entry) { return has_element(entry.second.replicas, broker); });
+}
+
+void narrate_added_broker(Narration& story, BrokerId broker) {
+  const FactIndex& index = story.index;
+  const HostIndex host = index.host_of(broker);
+  const auto unfenced = std::find_if(index.facts.fencings.begin(), index.facts.fencings.end(),
+                                     [host](const FencingFact& fact) { return fact.broker == host && !fact.fenced; });
+  if (unfenced == index.facts.fencings.end()) return;
+  for (const auto& [tp, facts] : index.facts.partitions)
+    if (const PartitionRegistration* partition = index.registration(tp, unfenced->stamp.at);
+        partition != nullptr && has_element(partition->replicas, broker))
+      return;
+  const MetadataImage& image = index.view.metadata();
+  const std::int64_t replicas = replicas_at_the_end(image, broker);
+  const MessageArgument name{"broker", index.name(host)};
+  story.add(unfenced->stamp, StoryKind::action, replicas == 0 ? 88 : 70, {"story.new-broker-empty", {name}},
+            {"story.no-automatic-move"});
+  const bool leads_nothing = std::none_of(image.partitions.begin(), image.partitions.end(),
+                                          [broker](const auto& entry) { return entry.second.leader == broker; });
+  if (replicas > 0 && leads_nothing && image.active(broker))
+    story.add({index.facts.end.at, 0}, StoryKind::action, 60,
+              {"story.new-broker-follows", {name, {"count", replicas}}});
+}
+
+void narrate_unregistration(Narration& story, const DecisionFact& fact) {
+  const FactIndex& index = story.index;
+  std::vector<TopicPartition> partitions;
+  for (const auto& [tp, facts] : index.facts.partitions)
+    if (const PartitionRegistration* partition = index.registration(tp, fact.stamp.at);
+        partition != nullptr && has_element(partition->replicas, fact.decided.broker))
+      partitions.push_back(tp);
+  const MessageArgument name{"broker", index.name(index.host_of(fact.decided.broker))};
+  if (partitions.empty())
+    story.add(fact.stamp, StoryKind::action, 70, {"story.unregistered", {name}});
+  else
+    story.add(fact.stamp, StoryKind::bad, 92,
+              {"story.unregistered-with-replicas", {name, {"partitions", index.names(partitions)}}},
+              {"story.no-replacement"});
+}
+
+void narrate_automatic_topic(Narration& story, const DecisionFact& fact) {
+  const TopicId topic = fact.decided.partition.topic;
+  std::int64_t partitions = 0, replicas = 0;
+  for (const auto& [tp, facts] : story.index.facts.partitions)
+    for (const PartitionFact& creation : facts.changes)
+      if (tp.topic == topic && creation.stamp.at == fact.stamp.at && creation.change.before.replicas.empty()) {
+        ++partitions;
+        replicas = std::ssize(creation.change.after.replicas);
+      }
+  story.add(fact.stamp, StoryKind::action, 90,
+            {"story.topic-created-automatically",
+             {{"topic", story.index.view.names().topic(topic)}, {"partitions", partitions}, {"replicas", replicas}}},
+            {"story.metadata-request-creates"});
+}
+
+void narrate_unread_records(Narration& story) {
+  const FactIndex& index = story.index;
+  std::map<std::pair<std::size_t, std::int32_t>, std::int64_t> unread;  // by decision and group
+  for (const auto& [tp, facts] : index.facts.partitions)
+    for (const DeletionFact& deletion : facts.deletions)
+      if (deletion.decision && index.facts.decisions[*deletion.decision].decided.decision == Decision::topic_deleted)
+        for (const auto& [group, records] : deletion.unread) unread[{*deletion.decision, group}] += records;
+  for (const auto& [key, records] : unread)
+    story.add(index.facts.decisions[key.first].stamp, StoryKind::bad, 89,
+              {"story.deleted-unread", {{"group", index.group_spec(key.second).name}, {"count", records}}});
+}
+
+}  // namespace
+
+void narrate_operations(Narration& story) {
+  const FactIndex& index = story.index;
+  for (const int id : index.view.scenario().cluster.added_brokers) narrate_added_broker(story, BrokerId{id});
+  std::set<std::pair<GroupId, std::uint64_t>> reported;  // by event
+  for (const DecisionFact& fact : index.facts.decisions) {
+    const Decided& decided = fact.decided;
+    if (decided.decision == Decision::broker_unregistered) narrate_unregistration(story, fact);
+    if (decided.decision == Decision::topic_created_automatically) narrate_automatic_topic(story, fact);
+    if (decided.decision == Decision::deleted_topic_offsets_removed &&
+        reported.emplace(decided.group, fact.stamp.event).second)
+      story.add(fact.stamp, StoryKind::group, 72,
+                {"story.deleted-topic-offsets",
+                 {{"group", index.view.names().group(decided.group)},
+                  {"topic", index.view.names().topic(decided.partition.topic)}}});
+  }
+  narrate_unread_records(story);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,65 @@
+// The wording of reassignments, of added and removed brokers, and of deleted and automatically created topics.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> operation_templates() {
+  static constexpr Template kTemplates[] = {
+      {"decision.topic_created_automatically", "{topic} was created automatically at {at}"},
+      {"decision.topic_deleted", "{topic} was deleted at {at}"},
+      {"decision.broker_unregistered", "an admin client unregistered {subject}"},
+      {"decision.deleted_topic_offsets_removed", "the coordinator removed the committed offsets of the deleted topic"},
+      {"decision.leader_throttled",
+       "{host} throttled the fetches of {subject} (leader.replication.throttled.rate = {size}/s)"},
+      {"decision.follower_throttled",
+       "{subject} throttled its fetches (follower.replication.throttled.rate = {size}/s)"},
+      {"finding.reassignment-long", "the reassignment of {partitions#partition} takes {time}"},
+      {"finding.reassignment-incomplete",
+       "the reassignment of {partitions#partition} is still in progress after {time}"},
+      {"finding.reassignment-abandoned",
+       "the reassignment of {partitions#partition} ends after {time} without completing"},
+      {"total.reassignment", "the longest reassignment of {of} takes {amount}"},
+      {"reason.new-replica-behind", "a new replica could not catch up"},
+      {"reason.in-sync-traffic", "in-sync replicas used up to {rate}/s, which counts against the throttle"},
+      {"reason.copies-the-log", "the new replicas had to copy the whole log"},
+      {"position.new-topic", "a new topic with the same name began at offset 0"},
+      {"position.of-deleted-topic", "the consumer continued at its position in the deleted topic"},
+      {"rule.reassignment-copies-the-log",
+       "a reassignment completes when every new replica has copied the log and joined the ISR"},
+      {"rule.reassignment-throttled",
+       "a new replica copies the log at the throttle rate minus the throttled traffic of in-sync replicas, and it must "
+       "also keep up with new records"},
+      {"rule.throttle-below-traffic",
+       "in-sync replicas are never throttled, but their traffic counts against the throttle, so a throttle below that "
+       "traffic leaves nothing for a new replica"},
+      {"rule.new-replica-unavailable",
+       "a reassignment has no timeout: it waits until every new replica is in the ISR, or until it is cancelled"},
+      {"rule.topic-deleted",
+       "deleting a topic removes its records from all replicas, whether or not consumers have read them"},
+      {"rule.topic-recreated",
+       "a topic that is created again begins at offset 0 without committed offsets, but a running consumer can keep "
+       "its old position"},
+      {"story.admin.delete-topic", "an admin client {succeeded?deletes|tries to delete} topic {topic}"},
+      {"story.admin.remove-broker", "{hosts} begins to shut down, and is removed from the cluster"},
+      {"story.admin.set-throttle",
+       "an admin client {succeeded?sets|tries to set} the replication throttle to {rate}/s"},
+      {"story.admin.remove-throttle",
+       "an admin client {succeeded?removes|tries to remove} the replication throttle of {partitions}"},
+      {"story.new-broker-empty", "{broker} has no replicas"},
+      {"story.no-automatic-move", "Kafka does not move existing partitions to a new broker"},
+      {"story.new-broker-follows", "{broker} has {count:replica} at the end, but leads no partition"},
+      {"story.unregistered", "the controller unregisters {broker}"},
+      {"story.unregistered-with-replicas",
+       "the controller unregisters {broker}, which is still a replica of {partitions#partition}"},
+      {"story.no-replacement", "Kafka does not replace these replicas until they are reassigned"},
+      {"story.topic-created-automatically",
+       "topic {topic} is created automatically with {partitions:partition} and a replication factor of {replicas}"},
+      {"story.metadata-request-creates", "a client asked for its metadata (auto.create.topics.enable = true)"},
+      {"story.deleted-topic-offsets",
+       "the coordinator removes the committed offsets of group {group} for topic {topic}"},
+      {"story.deleted-unread", "the deleted topic had {count:record} that group {group} had not received"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim

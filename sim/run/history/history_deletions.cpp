@@ -1,0 +1,82 @@
+// The part of History that follows the deletion of a topic. A new topic with the same name begins at offset 0 again, so
+// everything that is kept by offset is reset. The counts go on.
+#include <utility>
+
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+void forget_offsets(PartitionHistory& partition) {
+  partition.preloaded_deleted += std::exchange(partition.preloaded, 0);
+  partition.preloaded_removed = 0;
+  partition.preloaded_compacted = partition.compacted = {};
+  partition.appended = {};
+  partition.undecided.clear();
+  partition.aborted.clear();
+}
+
+void end_periods(PartitionHistory& partition, Instant now) {
+  const auto end_period = [now](Instant& since, Duration& total) {
+    if (since != kNever) total += now - std::exchange(since, kNever);
+  };
+  end_period(partition.under_replicated_since, partition.under_replicated);
+  end_period(partition.under_min_isr_since, partition.under_min_isr);
+  end_period(partition.offline_since, partition.offline);
+  if (!partition.dead.empty() && partition.dead.back().end == kNever) partition.dead.back().end = now;
+  partition.believed = {};
+  partition.leading.clear();
+}
+
+// All records of a new topic with this name are meant for a group that read the old one.
+void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end) {
+  if (const auto delivered = group.partitions.find(tp); delivered != group.partitions.end()) {
+    delivered->second.handed_out = delivered->second.worked = {};
+    delivered->second.reached = {};
+    delivered->second.dropped.clear();
+  }
+  if (const auto standing = group.standing.find(tp); standing != group.standing.end())
+    group.unread_at_deletion[tp] = log_end - std::exchange(standing->second.next, 0);
+  if (const auto began = group.began.find(tp); began != group.began.end()) began->second = 0;
+  group.committed.erase(tp);
+  group.commits.erase(tp);
+  group.jumps.erase(tp);
+  std::erase_if(group.latest_done, [tp](const auto& entry) { return entry.first.first == tp; });
+}
+
+}  // namespace
+
+void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
+  incarnations_.count_deletion(note.topic);
+  for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
+    forget_offsets(partitions_[tp]);
+    end_periods(partitions_[tp], now);
+    for (auto& [name, group] : groups_) forget_offsets(group, tp, partitions_[tp].log_end);
+    log_ends_at(tp, 0, now);
+  }
+}
+
+void History::batch_deleted(TopicPartition tp, const Batch& batch) {
+  if (batch.kind != Batch::Kind::data) return;
+  partitions_[tp].deleted_batches[batch.payload] = batch.base_offset;
+  const auto host = producer_of(batch.payload);
+  if (!host) return;
+  ProducerHistory& producer = producers_.at(*host);
+  Removal& removal = producer.removed.try_emplace(batch.payload, Removal{batch.next_offset()}).first->second;
+  if (std::exchange(removal.counted, true)) return;
+  producer.counts.removed += batch.record_count;
+  producer.by_partition[tp].removed += batch.record_count;
+}
+
+bool History::is_deleted(const PolledRecords& range) const {
+  if (incarnations_.of(range.partition.topic) == 0) return false;
+  const std::map<PayloadId, Offset>& deleted = partition(range.partition).deleted_batches;
+  const auto found = deleted.find(range.batch->payload);
+  return found != deleted.end() && found->second == range.batch->base_offset;
+}
+
+bool History::was_deleted(const DeliveredPartition& delivered, TopicPartition tp, Offset offset) const {
+  return incarnations_.of(tp.topic) > 0 && !delivered.handed_out.contains(offset.value());
+}
+
+}  // namespace kafkasim::sim
