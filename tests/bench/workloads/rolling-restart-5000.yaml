@@ -1,0 +1,11 @@
+# Half of rolling-restart-10000.yaml.
+name: a rolling restart of 100 brokers with 5,000 partitions
+settle: 0s
+cluster: { brokers: 100 }
+topics: { t: { partitions: 5000 } }
+producers: { p: { topic: t, rate: 10/s, key: uniform(100000), config: { batch.size: 1024 } } }
+timeline:
+  - { at: 1s, restart: all brokers, one_by_one: true, next.when: under_replicated() == 0 }
+expect:
+  - lost(p) == 0
+  - under_replicated() == 0
