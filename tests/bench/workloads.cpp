@@ -114,6 +114,8 @@ std::vector<Benchmark> workload_benchmarks() {
           run("group/500-members", "group-500.yaml"),
           run("group/consumer-500-members", "consumer-group-500.yaml"),
           run("group/consumer-1000-members", "consumer-group-1000.yaml"),
+          run("cluster/restart-5000-partitions", "rolling-restart-5000.yaml", false, true),
+          run("cluster/restart-10000-partitions", "rolling-restart-10000.yaml", false, true),
           {"fork/copy", "us", [] { return std::make_unique<Copy>("teaching.yaml"); }},
           {"trace/on", "ns/event", [] { return std::make_unique<Traced>("teaching.yaml"); }}};
 }

@@ -240,17 +240,15 @@ bool is_offline(const Asked&, const PartitionRegistration& of, TopicPartition) {
 bool is_under_min_isr(const Asked& asked, const PartitionRegistration& of, TopicPartition tp) {
   return static_cast<std::int32_t>(of.isr.size()) < asked.view.metadata().effective_min_isr(tp.topic);
 }
-template <bool (*test)(const Asked&, const PartitionRegistration&, TopicPartition)>
+template <bool (*test)(const Asked&, const PartitionRegistration&, TopicPartition),
+          std::int64_t PartitionCounts::*total>
 Value flag(const Asked& asked) {
   if (!asked.subject.topic.empty())
     return per_partition(asked, [](const Asked& of, TopicPartition tp) {
       const PartitionRegistration* registration = at(of, tp);
       return registration == nullptr ? Value::none() : Value::boolean(test(of, *registration, tp));
     });
-  std::int64_t count = 0;
-  for (const auto& [tp, registration] : asked.view.metadata().partitions)
-    count += test(asked, registration, tp) ? 1 : 0;
-  return Value::integer(count);
+  return Value::integer(asked.view.partition_counts().*total);
 }
 
 template <std::int64_t PartitionHistory::*member>
@@ -409,15 +407,15 @@ constexpr Name kClusterNames[] = {
     {"under_replicated", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,
      "True if the ISR is smaller than the set of assigned replicas. Without an argument, it is the number of such "
      "partitions, including those of internal topics.",
-     flag<is_under_replicated>},
+     flag<is_under_replicated, &PartitionCounts::under_replicated>},
     {"under_min_isr", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,
      "True if the ISR is smaller than min.insync.replicas, capped at the replication factor. Without an argument, "
      "it is the number of such partitions, including those of internal topics.",
-     flag<is_under_min_isr>},
+     flag<is_under_min_isr, &PartitionCounts::under_min_isr>},
     {"offline", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,
      "True if the partition has no leader according to the controller. Without an argument, it is the number of "
      "such partitions, including those of internal topics.",
-     flag<is_offline>},
+     flag<is_offline, &PartitionCounts::offline>},
     {"dead", "tp", Measure::statistic, Dimension::duration, kTruth | domain::hosts | domain::brokers,
      "The total time in which no running, unfrozen broker acted as leader of the partition, whether or not the "
      "controller knew it. A leader that is only unreachable still counts as running. For a topic, the value is the "

@@ -28,6 +28,23 @@ const MetadataImage& View::metadata() const {
   return world_->last_metadata;
 }
 
+const PartitionCounts& View::partition_counts() const {
+  const MetadataImage& image = metadata();
+  PartitionCounts& counts = world_->partition_counts;
+  if (counts.metadata_end == image.end) return counts;
+  counts = {.metadata_end = image.end};
+  TopicId topic;
+  std::int32_t min_isr = 0;
+  for (const auto& [tp, partition] : image.partitions) {
+    if (tp.topic != topic) min_isr = image.effective_min_isr(tp.topic);
+    topic = tp.topic;
+    counts.under_replicated += partition.isr.size() < partition.replicas.size() ? 1 : 0;
+    counts.under_min_isr += std::ssize(partition.isr) < min_isr ? 1 : 0;
+    counts.offline += partition.leader.known() ? 0 : 1;
+  }
+  return counts;
+}
+
 BrokerId View::active_controller() const { return history().controllers().active(); }
 
 std::vector<const Host*> View::voters() const {

@@ -42,6 +42,12 @@ struct ShareGroupHistory;
 class LatencySplits;
 struct MetricHistory;
 
+/// The numbers of partitions in each state, for the committed metadata that ends at `metadata_end`.
+struct PartitionCounts {
+  std::int64_t metadata_end = -1;
+  std::int64_t under_replicated = 0, under_min_isr = 0, offline = 0;
+};
+
 class View {
  public:
   explicit View(const World& world) : world_{&world} {}
@@ -83,6 +89,8 @@ class View {
   const core::Partition* leader_replica(TopicPartition tp) const;
   /// The controller's committed truth (the last one known while no controller runs).
   const MetadataImage& metadata() const;
+  /// Counts again only after a change of the metadata, so that a condition can ask after every event.
+  const PartitionCounts& partition_counts() const;
   /// The node that leads the highest controller epoch, even if it is frozen or unreachable. It is unknown if that node
   /// has resigned or its process has ended. It is a broker id on combined nodes and in ZooKeeper mode.
   BrokerId active_controller() const;

@@ -30,6 +30,7 @@
 #include "sim/run/world/queue_state.hpp"
 #include "sim/run/world/slow_records.hpp"
 #include "sim/run/world/timeline.hpp"
+#include "sim/run/world/view.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -93,8 +94,9 @@ struct World {
   Domains awaited = domain::all;  // by the timeline, as of its last look; all: an entry has moved on since
   std::uint64_t next_incarnation = 1;
   std::int32_t next_client_node = 1001;
-  Outbox outbox;                      // scratch; empty between events
-  EventObserver* observer = nullptr;  // not state: sees, never acts
+  Outbox outbox;                             // scratch; empty between events
+  EventObserver* observer = nullptr;         // not state: sees, never acts
+  mutable PartitionCounts partition_counts;  // the cache of View::partition_counts()
 
   const Scenario& scenario() const { return *plan->scenario; }
   const Hooks& hooks() const { return plan->hooks; }
@@ -103,7 +105,7 @@ struct World {
   FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, shares, invariants, splits,
          metric_history, metadata_holder, last_metadata, contents, processed, slow_records, phase, touched,
          next_incarnation, next_client_node)
-  NOT_STATE(plan, awaited, outbox, observer)
+  NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 
 }  // namespace kafkasim::sim

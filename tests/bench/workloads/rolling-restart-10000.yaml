@@ -1,7 +1,11 @@
 # Time and memory should be about twice those of rolling-restart-5000.yaml.
 name: a rolling restart of 100 brokers with 10,000 partitions
 settle: 0s
-cluster: { brokers: 100 }
+cluster:
+  brokers: 100
+  # Short sessions keep the run short. Most events are the fetches of idle followers.
+  config: { broker.session.timeout.ms: 2000, broker.heartbeat.interval.ms: 500 }
+  host: { start: 500ms }
 topics: { t: { partitions: 10000 } }
 producers: { p: { topic: t, rate: 10/s, key: uniform(100000), config: { batch.size: 1024 } } }
 timeline:
