@@ -158,11 +158,14 @@ bool Message::absorb(const Message& other) {
   }
   if (differing == nullptr) return true;
   std::vector<std::string>& names = differing->names;
-  for (const std::string& name : other.find(differing->name)->names)
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
-  std::sort(names.begin(), names.end(), [](const std::string& a, const std::string& b) {
+  const auto precedes = [](const std::string& a, const std::string& b) {
     return a.size() != b.size() ? a.size() < b.size() : a < b;
-  });
+  };
+  if (!std::is_sorted(names.begin(), names.end(), precedes)) std::sort(names.begin(), names.end(), precedes);
+  for (const std::string& name : other.find(differing->name)->names) {
+    const auto place = std::lower_bound(names.begin(), names.end(), name, precedes);
+    if (place == names.end() || *place != name) names.insert(place, name);
+  }
   return true;
 }
 
