@@ -55,7 +55,7 @@ std::vector<const Host*> View::voters() const {
 }
 
 const Host* View::node_host(BrokerId node) const {
-  if (node.value() < kFirstControllerId) return broker_host(node);
+  if (scenario().cluster.has_broker(node.value())) return broker_host(node);
   for (const Host& host : world_->hosts)
     if (host.role == Role::controller && host.node == node) return &host;
   return nullptr;

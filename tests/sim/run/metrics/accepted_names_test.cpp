@@ -75,10 +75,10 @@ const std::vector<std::string> kLines = {
     // partitions
     "leader(orders-0) == 1", "leader_epoch(orders-0) == 0", "isr(orders-0) == [1, 2, 3]", "elr(orders-0) == []",
     "last_known_leader(orders-0) == none", "partition_epoch(orders-0) == 0", "replicas(orders-0) == [1, 2, 3]",
-    "high_watermark(orders-0) == 0", "log_start(orders-0) == 0", "log_end(orders-0) == 0",
-    "last_stable_offset(orders-0) == 0", "under_replicated(orders-0)", "under_replicated() == 0",
-    "not under_min_isr(orders-0)", "under_min_isr() == 0", "offline(orders-0)", "offline() == 0", "dead(orders-0) < 1s",
-    "unnoticed(orders) < 1s",
+    "adding(orders-0) == []", "removing(orders-0) == []", "high_watermark(orders-0) == 0", "log_start(orders-0) == 0",
+    "log_end(orders-0) == 0", "last_stable_offset(orders-0) == 0", "under_replicated(orders-0)",
+    "under_replicated() == 0", "not under_min_isr(orders-0)", "under_min_isr() == 0", "offline(orders-0)",
+    "offline() == 0", "dead(orders-0) < 1s", "unnoticed(orders) < 1s",
     // replicas
     "log_end(orders-0 on broker 1) == 0", "high_watermark(orders-0 on broker 1) == 0",
     "log_start(orders-0 on broker 1) == 0", "epochs(orders-0 on broker 1) == [[0, 0]]", "values(orders-0) == []",
