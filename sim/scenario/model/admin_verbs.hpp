@@ -154,7 +154,7 @@ struct DeleteTopic final : TopicRequest {
       {"timeline/*/delete_topic", ValueKind::name, "",
        "Deletes this topic with its records and its committed offsets. A client that still uses the topic creates it "
        "again, unless `auto.create.topics.enable` is false.",
-       "{ at: 10s, delete_topic: orders }"},
+       "{ at: 10s, delete_topic: payments }"},
       {"timeline/*/delete_topic/gets", ValueKind::text, "", kGets, "UNKNOWN_TOPIC_OR_PARTITION"},
   };
 
@@ -176,7 +176,7 @@ struct AddBroker final : Action {
       {"timeline/*/add_broker", ValueKind::count, "",
        "Starts a new broker with this id and an empty disk. No existing partition moves to it. The entry is complete "
        "when the broker is unfenced.",
-       "{ at: 10s, add_broker: 7 }", "", 1, kFirstZooKeeperId - 1},
+       "{ at: 10s, add_broker: 7, rack: a }", "", 1, kFirstZooKeeperId - 1},
       {"timeline/*/add_broker/rack", ValueKind::name, "",
        "The rack of the new broker. It is required if the cluster has racks.", "a"},
       {"timeline/*/add_broker/config", ValueKind::config, "", "Kafka broker settings that override `cluster.config`.",

@@ -348,6 +348,15 @@ const std::vector<FactCase> kFactCases = {
                   "{ reassign: t-0, to: [3, 4] }, { reassign: t-0, cancel: true }"),
      {"reassignment_started partition=t-0", "reassignment_completed", "reassignment_cancelled", "requested_election",
       "change decision=isr_altered decision=reassignment_completed", "loss kind=replica_deleted broker=broker2 to=10"}},
+    {"operations",
+     "duration: 20s\ncluster: { brokers: 4 }\n"
+     "topics: { t: { assignment: [[1]], preload: { records: 90, value.size: 100KB } } }\n"
+     "consumers: { g: { topics: [t], config: { auto.commit.interval.ms: 100 } } }\n" +
+         timeline("{ reassign: t-0, to: [1, 2], throttle: 100KB/s }, { at: 3s, reassign: t-0, to: [1, 2, 3], throttle: "
+                  "10KB/s }, "
+                  "{ at: 10s, delete_topic: t }, { remove_broker: 4 }"),
+     {"follower_throttled partition=t-0", "leader_throttled partition=t-0", "topic_deleted",
+      "deleted_topic_offsets_removed", "topic_created_automatically", "broker_unregistered"}},
     {"a log directory fails",
      "duration: 10s\ncluster: { disk: { dirs: 2 } }\ntopics: { t: { assignment: [[1, 2], [1, 2]] } }\n" +
          timeline("{ at: 2s, fail_disk: broker 1, dir: 2 }"),
