@@ -16,11 +16,4 @@ void ControllerHistory::deactivated(HostIndex host, Instant now) {
   if (!terms_.empty() && terms_.back().host == host && terms_.back().end == kNever) terms_.back().end = now;
 }
 
-Duration ControllerHistory::vacant(Instant now) const {
-  Duration total{};
-  for (std::size_t i = 0; i < terms_.size(); ++i)
-    if (terms_[i].end != kNever) total += (i + 1 < terms_.size() ? terms_[i + 1].begin : now) - terms_[i].end;
-  return total;
-}
-
 }  // namespace kafkasim::sim

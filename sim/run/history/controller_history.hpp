@@ -35,8 +35,6 @@ class ControllerHistory {
   const std::vector<ControllerTerm>& terms() const { return terms_; }
   /// Unknown between two terms.
   BrokerId active() const { return terms_.empty() || terms_.back().end != kNever ? BrokerId{} : terms_.back().node; }
-  /// The total time without an active controller until `now`.
-  Duration vacant(Instant now) const;
 
   friend bool operator==(const ControllerHistory&, const ControllerHistory&) = default;
   FIELDS(terms_)
