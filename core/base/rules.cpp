@@ -25,6 +25,7 @@ std::span<const NamedRule> named_rules() { return kNamedRules; }
 
 Rules rules_of(Release release) {
   Rules rules;
+  rules.release = release;
   for (const NamedRule& rule : kNamedRules) rules.*rule.member = release >= rule.since;
   return rules;
 }

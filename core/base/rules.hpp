@@ -14,6 +14,7 @@ namespace kafkasim {
 
 /// One switch for each row of rules.inc. The default is the newest release, in which all are on.
 struct Rules {
+  Release release = kNewestRelease;  // it decides which settings exist, and their defaults
 #define RULE(name, ...) bool name = true;
 #include "core/base/rules.inc"
 #undef RULE
@@ -21,6 +22,7 @@ struct Rules {
   friend bool operator==(const Rules&, const Rules&) = default;
   template <class Visitor>
   void each_field(Visitor&& visit) const {
+    visit("release", release);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

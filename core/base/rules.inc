@@ -172,3 +172,97 @@ RULE(cleaner_keeps_last_batch, log, (4, 0, 0), "KAFKA-17076",
      "The log cleaner removes the last batch of a pass if none of its records remains.",
      "The log cleaner keeps that batch without records, so that a new replica reaches the same log end offset.")
 // --- Coordinators and clients ----------------------------------------------------------------------------------------
+
+// P-30
+RULE(delivery_timeout, producer, (2, 1, 0), "KIP-91",
+     "A batch expires when it has waited request.timeout.ms to be sent. Nothing limits the total time of its retries.",
+     "A batch expires delivery.timeout.ms after its creation, in the queue or in flight.")
+// P-23
+RULE(producer_splits_batches, producer, (0, 11, 0), "KIP-126", "A batch that is too large for the broker fails.",
+     "The producer splits a batch that is too large for the broker, and sends the parts.")
+// P-43
+RULE(idempotence_allows_five_in_flight, producer, (1, 0, 0), "KAFKA-5494",
+     "The idempotent producer allows 1 request in flight per connection.",
+     "The idempotent producer allows 5 requests in flight per connection.")
+// P-43
+RULE(in_flight_limit_is_an_error, producer, (4, 0, 0), "KIP-679",
+     "More than 5 requests in flight disable idempotence, unless enable.idempotence is set.",
+     "More than 5 requests in flight are a configuration error, unless idempotence is disabled.")
+// P-57
+RULE(sticky_partitioner, producer, (2, 4, 0), "KIP-480",
+     "Each record without a key goes to the next partition (round robin).",
+     "Records without a key go to one partition until its batch is full or sent.")
+// P-54
+RULE(uniform_sticky_partitioner, producer, (3, 3, 0), "KIP-794",
+     "The sticky partitioner switches with each new batch, so a slow broker gets more records.",
+     "The sticky partitioner switches after batch.size bytes, and prefers partitions with short queues.")
+// P-48
+RULE(leader_hints, replication, (3, 7, 0), "KIP-951",
+     "After NOT_LEADER_OR_FOLLOWER, a client requests metadata. The producer also waits for its retry backoff.",
+     "The response names the new leader. The producer retries at once when it knows a newer leader epoch.")
+// C-25
+RULE(clients_use_leader_epochs, replication, (2, 3, 0), "KIP-320",
+     "Clients accept outdated metadata. A consumer does not notice that the log was truncated below its position.",
+     "Clients ignore metadata with an older leader epoch. A consumer validates its position with each new leader.")
+// P-25
+RULE(exponential_retry_backoff, clients, (3, 7, 0), "KIP-580", "A client waits retry.backoff.ms before each retry.",
+     "The retry backoff doubles up to retry.backoff.max.ms, with 20% jitter.")
+// P-33
+RULE(exponential_reconnect_backoff, clients, (0, 11, 0), "KIP-144",
+     "A client waits reconnect.backoff.ms before each connection attempt.",
+     "The reconnect backoff doubles up to reconnect.backoff.max.ms, with 20% jitter.")
+// C-41
+RULE(heartbeat_thread, consumer, (0, 10, 1), "KIP-62",
+     "A consumer sends heartbeats only inside its calls. Processing for longer than the session timeout removes it.",
+     "A background thread sends the heartbeats, and max.poll.interval.ms limits the processing time.")
+// C-9
+RULE(fetch_waits_for_buffered_records, consumer, (4, 0, 0), "KAFKA-17182",
+     "A consumer fetches each partition of which it has no buffered records.",
+     "A consumer does not fetch from a broker while it has buffered records of that broker.")
+// C-47
+RULE(close_ends_fetch_sessions, consumer, (3, 5, 0), "KAFKA-7109", "close() does not wait for fetch requests.",
+     "close() ends the fetch sessions, so it waits for the fetch requests in flight.")
+// R5.5
+RULE(member_id_required, groups, (2, 2, 0), "KIP-394", "The first JoinGroup request adds a new member to the group.",
+     "The coordinator answers MEMBER_ID_REQUIRED, and adds the member when it joins again with that id.")
+// R5.10
+RULE(pending_sync_timeout, groups, (2, 8, 0), "KAFKA-9751",
+     "A member that sends heartbeats but no SyncGroup request stays in the group.",
+     "The coordinator removes a member that sends no SyncGroup request within the rebalance timeout.")
+// R5.16
+RULE(static_leader_skips_assignment, groups, (3, 2, 0), "KIP-814",
+     "A static group leader that restarts joins as a follower, so nobody watches the partition counts.",
+     "A static group leader that restarts stays the leader, and skips the assignment.")
+// R5.19
+RULE(active_groups_keep_offsets, groups, (2, 1, 0), "KIP-211",
+     "An offset expires offsets.retention.minutes after its commit, even if the group has members.",
+     "The retention time of a group's offsets starts when the group becomes empty.")
+// R5.19
+RULE(unsubscribed_offsets_expire, groups, (2, 4, 0), "KIP-496",
+     "A group with members keeps the offsets of topics that it no longer subscribes to.",
+     "The offsets of a topic that no member subscribes to expire.")
+// R5.17
+RULE(commit_reports_missing_group, groups, (4, 0, 0), "KIP-848",
+     "A member's commit for a group that does not exist gets ILLEGAL_GENERATION.",
+     "A member's commit for a group that does not exist gets GROUP_ID_NOT_FOUND.")
+RULE(uniform_assignor_keeps_extra_partitions, groups, (4, 1, 0), "KAFKA-18688",
+     "The uniform assignor gives the extra partitions to the first members.",
+     "The uniform assignor leaves the extra partitions with the members that have them.")
+RULE(assignment_follows_subscription, groups, (4, 2, 0), "KAFKA-19431",
+     "A member of the consumer protocol keeps an unsubscribed topic until its target assignment changes.",
+     "A member of the consumer protocol revokes an unsubscribed topic at once.")
+RULE(revocation_keeps_member_epoch, groups, (4, 2, 0), "KAFKA-19974",
+     "The member epoch rises by one between two revocations.", "The member epoch stays the same between two revocations.")
+RULE(known_member_may_rejoin, groups, (4, 2, 0), "KAFKA-19233",
+     "The coordinator fences a known member of the consumer protocol that sends epoch 0.",
+     "A known member of the consumer protocol can join again with epoch 0.")
+RULE(group_epoch_starts_at_one, groups, (4, 3, 0), "KAFKA-20268", "A new group of the consumer protocol has epoch 0.",
+     "A new group of the consumer protocol has epoch 1.")
+// R5.18
+RULE(transactional_offsets_are_fenced, transactions, (2, 5, 0), "KIP-447",
+     "Any producer can add a group's offsets to its transaction. OffsetFetch ignores open transactions.",
+     "The coordinator rejects the offsets of an old generation. OffsetFetch waits for open transactions.")
+// R4.15
+RULE(markers_need_newer_epoch, transactions, (4, 2, 0), "KIP-1228",
+     "A leader accepts a transaction marker with the producer's current epoch.",
+     "With transaction.version 2, a marker that ends a transaction must have a newer epoch.")

@@ -6,7 +6,8 @@ kafkasim_module(client HOT PCH effects
     consumer/membership_replies.cpp consumer/offsets_for_times.cpp consumer/poll_loop.cpp consumer/position_updates.cpp
     consumer/positions.cpp consumer/response_dispatch.cpp consumer/subscription_state.cpp consumer/transport.cpp
     consumer/validation.cpp producer.cpp producer/accumulator.cpp producer/accumulator_drain.cpp
-    producer/accumulator_load.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
+    producer/accumulator_load.cpp
+    producer/accumulator_older.cpp producer/accumulator_queues.cpp producer/completion.cpp producer/murmur2.cpp
     producer/producer_batch.cpp producer/send.cpp producer/sender.cpp producer/sequences.cpp
     producer/transaction_manager.cpp producer/transactional_requests.cpp producer/wake.cpp
   SOURCES consumer/consumer_heartbeats.cpp consumer/consumer_membership.cpp consumer/network_thread.cpp

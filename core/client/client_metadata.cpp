@@ -219,7 +219,8 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
     std::int32_t& count = partition_counts_[tp.topic];
     count = std::max(count, tp.partition + 1);
     const bool reachable = partition.leader.known() && contains(nodes_, partition.leader);
-    const Leader seen{reachable ? partition.leader : BrokerId{}, partition.leader_epoch};
+    const Leader seen{reachable ? partition.leader : BrokerId{},
+                      config_.rules.clients_use_leader_epochs ? partition.leader_epoch : LeaderEpoch{}};
     if (learn(tp, seen, turn)) no_progress_ = 0;
     if (partition.error != ErrorCode::NONE && invalidates_metadata(partition.error)) request_update();
   }
@@ -238,7 +239,7 @@ void ClientMetadata::on_failure(Turn& turn) {
 }
 
 bool ClientMetadata::apply_hint(TopicPartition tp, const CurrentLeader& hint, Turn& turn) {
-  if (!hint.leader_id.known() || !hint.leader_epoch.known()) return false;
+  if (!config_.rules.leader_hints || !hint.leader_id.known() || !hint.leader_epoch.known()) return false;
   if (!knows(tp.topic) || hint.leader_epoch <= leader(tp).epoch) return false;
   if (!contains(nodes_, hint.leader_id))
     nodes_.insert(std::upper_bound(nodes_.begin(), nodes_.end(), hint.leader_id), hint.leader_id);

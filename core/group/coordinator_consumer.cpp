@@ -28,7 +28,16 @@ void change_timers(const std::vector<ConsumerTimerChange>& changes, GroupId grou
 
 }  // namespace
 
-ConsumerGroups& GroupCoordinator::consumer_groups() { return consumer_ ? *consumer_ : consumer_.emplace(); }
+ConsumerGroups& GroupCoordinator::consumer_groups() {
+  if (consumer_) return *consumer_;
+  const Rules& rules = config_.rules;
+  consumer_.emplace().rules = {.starts_at_epoch_one = rules.group_epoch_starts_at_one,
+                               .known_member_may_rejoin = rules.known_member_may_rejoin,
+                               .revocation_keeps_epoch = rules.revocation_keeps_member_epoch,
+                               .follows_subscription = rules.assignment_follows_subscription,
+                               .extra_partitions_stay = rules.uniform_assignor_keeps_extra_partitions};
+  return *consumer_;
+}
 
 const ConsumerGroup* GroupCoordinator::consumer_group(GroupId id) const {
   if (!consumer_) return nullptr;

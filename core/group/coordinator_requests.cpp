@@ -130,7 +130,7 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
   const ConsumerGroup* consumer = consumer_group(request.group);
   if (found == to.shard->groups.end() && consumer == nullptr) {
     if (request.generation.known()) {
-      reply.error = ErrorCode::GROUP_ID_NOT_FOUND;  // OffsetCommit v9+; ILLEGAL_GENERATION before
+      reply.error = config_.rules.commit_reports_missing_group ? ErrorCode::GROUP_ID_NOT_FOUND : ErrorCode::ILLEGAL_GENERATION;
       return answer(*to.shard, std::move(reply), false, turn), arm(turn);
     }
     // Somebody without membership: a simple group (R5.17).
@@ -160,6 +160,8 @@ void GroupCoordinator::on_txn_offset_commit(RequestToken from, const TxnOffsetCo
   auto found = to.shard->groups.find(request.group);
   if (const ConsumerGroup* consumer = consumer_group(request.group)) {
     reply.error = consumer->validate_commit(request);
+  } else if (!config_.rules.transactional_offsets_are_fenced) {  // the request names no member
+    to.shard->groups.try_emplace(request.group, request.group);
   } else {
     if (found == to.shard->groups.end() && !request.generation.known())
       found = to.shard->groups.emplace(request.group, ClassicGroup{request.group}).first;
@@ -219,7 +221,7 @@ void GroupCoordinator::on_offset_fetch(RequestToken from, const OffsetFetchReque
   // open transaction holds not before its end.
   DeferredReply reply{.to = from, .api = DeferredReply::Api::offset_fetch, .error = ErrorCode::NONE};
   for (const TopicPartition& tp : request.partitions)
-    if (to.shard->offsets.unstable(request.group, tp)) reply.error = ErrorCode::UNSTABLE_OFFSET_COMMIT;
+    if (config_.rules.transactional_offsets_are_fenced && to.shard->offsets.unstable(request.group, tp)) reply.error = ErrorCode::UNSTABLE_OFFSET_COMMIT;
   for (const TopicPartition& tp : request.partitions)
     reply.offsets.emplace_back(tp, to.shard->offsets.latest(request.group, tp));
   answer(*to.shard, std::move(reply), false, turn);

@@ -32,6 +32,13 @@ bool expire_offsets(const GroupOffsets& offsets, GroupId id, Duration retention,
   return all;
 }
 
+// When the retention time of a classic group's offset began. The result is empty while the offset cannot expire.
+std::optional<Instant> retention_start(const ClassicGroup& group, const Rules& rules, TopicId topic, Instant committed) {
+  if (!rules.active_groups_keep_offsets) return committed;
+  if (!rules.unsubscribed_offsets_expire && group.state() != GroupState::empty) return std::nullopt;
+  return group.unused_since(topic, committed);
+}
+
 }  // namespace
 
 std::vector<PendingWrite> GroupCoordinator::take_writes() { return std::exchange(writes_, {}); }
@@ -80,7 +87,7 @@ void GroupCoordinator::write_marker(std::uint64_t ticket, std::int32_t partition
                      .token = token,
                      .producer_id = marker.producer_id,
                      .producer_epoch = marker.producer_epoch,
-                     .terms = {0, false, marker.transaction_version}});
+                     .terms = {0, false, config_.rules.markers_need_newer_epoch ? marker.transaction_version : 0}});
   arm(turn);
 }
 
@@ -175,7 +182,7 @@ void GroupCoordinator::sweep(GroupShard& shard, std::int32_t partition, Turn& tu
   std::vector<GroupRecord> tombstones;
   std::vector<GroupId> forgotten;
   for (const auto& [id, group] : shard.groups) {
-    const auto unused_since = std::bind_front(&ClassicGroup::unused_since, &group);
+    const auto unused_since = std::bind_front(retention_start, std::cref(group), std::cref(config_.rules));
     const bool all = expire_offsets(shard.offsets, id, config_.offsets_retention, unused_since, tombstones, turn);
     if (!all || group.state() != GroupState::empty) continue;
     tombstones.push_back({GroupTombstone{id}});

@@ -1,4 +1,5 @@
-// The defaults and error names in which librdkafka differs from the Java client (L-1).
+// The defaults and error names in which librdkafka differs from the Java client (L-1), and the settings that
+// follow from the rules of an older client.
 #include "core/protocol/config.hpp"
 
 namespace kafkasim {
@@ -16,7 +17,23 @@ ClientConfig librdkafka_defaults() {
   return config;
 }
 
+void follow_client_rules(ClientConfig& config) {
+  if (!config.rules.exponential_retry_backoff) config.retry_backoff_max = config.retry_backoff;
+  if (!config.rules.exponential_reconnect_backoff) config.reconnect_backoff_max = config.reconnect_backoff;
+}
+
 }  // namespace
+
+void follow_rules(ProducerConfig& config) {
+  follow_client_rules(config.client);
+  if (!config.client.rules.delivery_timeout) config.delivery_timeout = kNever.time_since_epoch();
+}
+
+void follow_rules(ConsumerConfig& config) {
+  follow_client_rules(config.client);
+  if (!config.client.rules.heartbeat_thread && config.group_protocol == GroupProtocol::classic)
+    config.max_poll_interval = config.session_timeout;  // which is also the rebalance timeout
+}
 
 std::string_view reported_name(ClientKind kind, ErrorCode error) {
   return kind == ClientKind::java ? exception_name(error) : librdkafka_name(error);

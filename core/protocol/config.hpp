@@ -375,4 +375,9 @@ std::string_view reported_name(ClientKind kind, ErrorCode error);
 ProducerConfig default_producer_config(ClientKind kind);
 ConsumerConfig default_consumer_config(ClientKind kind);
 
+/// Sets the values that an older client has no setting for, and that follow from its other settings. For example, its
+/// retry backoff does not grow. Call these after the last change of a setting. They change nothing in the newest rules.
+void follow_rules(ProducerConfig& config);
+void follow_rules(ConsumerConfig& config);
+
 }  // namespace kafkasim

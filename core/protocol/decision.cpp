@@ -110,6 +110,7 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::deleted_topic_offsets_removed, "deleted_topic_offsets_removed"},
     {Decision::leader_throttled, "leader_throttled", "leader.replication.throttled.rate"},
     {Decision::follower_throttled, "follower_throttled", "follower.replication.throttled.rate"},
+    {Decision::batch_expired_in_queue, "batch_expired_in_queue", "request.timeout.ms", Frequency::frequent},
 };
 
 constexpr bool rows_follow_decisions() {

@@ -133,6 +133,9 @@ enum class Decision : std::uint8_t {
   leader_throttled,    // partition, broker: the follower, limit; observed: the rate of the in-sync followers alone
   follower_throttled,  // partition, broker: the follower, limit; observed: the rate of its in-sync replicas alone
 
+  // The producer before Kafka 2.1.
+  batch_expired_in_queue,  // partition, payload, limit
+
   count,  // not a decision: the number of enumerators above
 };
 

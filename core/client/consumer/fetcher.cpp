@@ -57,13 +57,16 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
     if (const PartitionState* partition = subscriptions.find(tp); partition != nullptr && partition->fetchable())
       busy.push_back(read_replica(tp, subscriptions, metadata, turn.now));
   };
-  if (in_line_) buffered(in_line_->partition);
-  for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
+  const bool by_broker = config.client.rules.fetch_waits_for_buffered_records;
+  if (by_broker) {
+    if (in_line_) buffered(in_line_->partition);
+    for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
+  }
 
   SmallVector<std::pair<NodeId, TopicPartition>, 8> wanted;  // by node, then in the order of fetching
   for (const TopicPartition tp : subscriptions.order()) {
     const PartitionState& partition = *subscriptions.find(tp);
-    if (!partition.fetchable()) continue;
+    if (!partition.fetchable() || (!by_broker && holds(tp))) continue;
     if (!partition.position.current_leader.id.known()) {
       if (!holds(tp)) metadata.request_update();
       continue;
@@ -98,6 +101,7 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
 
 std::int32_t Fetcher::close_sessions(const ConsumerConfig& config, const ClientMetadata& metadata, Transport& transport,
                                      Turn& turn) const {
+  if (!config.client.rules.close_ends_fetch_sessions) return 0;
   std::int32_t asked = 0;
   const std::vector<NodeId>& known = metadata.nodes();
   for (const auto& [node, pending] : sessions_) {

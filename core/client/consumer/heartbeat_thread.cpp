@@ -6,19 +6,27 @@
 #include "core/client/consumer/membership.hpp"
 
 namespace kafkasim::core::consumer {
+namespace {
+
+/// Before KIP-62, only the session limits the time between two calls of poll().
+Instant next_poll_deadline(Instant now, const ConsumerConfig& config) {
+  return config.client.rules.heartbeat_thread ? later(now, config.max_poll_interval) : kNever;
+}
+
+}  // namespace
 
 /// A JoinGroup reply was read: all timers start anew.
 void ClassicMembership::enable_heartbeats(Instant now, const ConsumerConfig& config) {
   heartbeat_.enabled = true;
   heartbeat_.heartbeat_due = later(now, config.heartbeat_interval);
   heartbeat_.session_deadline = later(now, config.session_timeout);
-  heartbeat_.poll_deadline = later(now, config.max_poll_interval);
+  heartbeat_.poll_deadline = next_poll_deadline(now, config);
   heartbeat_.tick_base = now;
 }
 
 /// AbstractCoordinator.pollHeartbeat: the application shows that it lives, and wakes the thread when a beat is due.
 bool ClassicMembership::on_poll(Instant now, const ConsumerConfig& config) {
-  heartbeat_.poll_deadline = later(now, config.max_poll_interval);
+  heartbeat_.poll_deadline = next_poll_deadline(now, config);
   return heartbeat_.enabled && now >= heartbeat_.heartbeat_due;
 }
 

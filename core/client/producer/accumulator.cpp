@@ -65,6 +65,8 @@ bool Accumulator::start_batch(Queue& queue, TopicPartition tp, const RecordRun& 
 Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice, RecordRun run, Instant earliest,
                                           const ClientMetadata& metadata, Turn& turn) {
   INVARIANT(run.record_bytes > 0, "records have a size");
+  if (choice.kind == PartitionChoice::Kind::keyless && !config_.client.rules.uniform_sticky_partitioner) [[unlikely]]
+    return append_keyless_older(topic, run, earliest, metadata, turn);
   Sticky* const sticky = choice.kind == PartitionChoice::Kind::keyless ? &this->sticky(topic, metadata) : nullptr;
   StickyPartitioner* const partitioner = sticky == nullptr ? nullptr : &sticky->partitioner;
   const auto draw = [&] { partitioner->choose(draw_partition(topic, sticky->partitions, metadata, turn)); };
@@ -125,7 +127,8 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
 }
 
 const ProducerBatch* Accumulator::open_batch(const StickyPartitioner& partitioner, TopicId topic) const {
-  if (!partitioner.chosen()) return nullptr;
+  const Rules& rules = config_.client.rules;
+  if (!partitioner.chosen() || !(rules.uniform_sticky_partitioner || rules.sticky_partitioner)) return nullptr;
   const Queue* queue = find(TopicPartition{topic, partitioner.current_partition()});
   const ProducerBatch* last = queue == nullptr ? nullptr : queue->last();
   return last == nullptr || last->full() ? nullptr : last;

@@ -80,6 +80,10 @@ class Accumulator {
   void requeue(ProducerBatch batch);
   /// Batches at the heads of queues that ran into delivery.timeout.ms (P-30).
   std::vector<ProducerBatch> take_expired(Instant now);
+  /// Before Kafka 2.1: batches at the heads of queues that have waited request.timeout.ms to be sent.
+  std::vector<ProducerBatch> take_overdue(Instant now);
+  /// When take_overdue() will find a batch.
+  Instant next_overdue() const;
   /// No head of a queue was created before.
   Instant oldest() const { return seen_.oldest; }
   /// Batches that were never sent, or all, with their transaction gone.
@@ -197,6 +201,11 @@ class Accumulator {
   std::int32_t draw_partition(TopicId topic, std::int32_t partitions, const ClientMetadata& metadata, Turn& turn) const;
   std::int64_t buffer_size(const RecordRun& run) const;
   bool start_batch(Queue& queue, TopicPartition tp, const RecordRun& run, Instant earliest);
+  Appended append_keyless_older(TopicId topic, RecordRun run, Instant earliest, const ClientMetadata& metadata,
+                                Turn& turn);
+  /// Whether the partition's last batch has room for the run's first record. A batch without room is closed.
+  bool takes_record(TopicPartition tp, const RecordRun& run);
+  Instant overdue_at(const Queue& queue) const;
   void renew_leaders(const ClientMetadata& metadata);
   void see_load();
   void see_whole_load();

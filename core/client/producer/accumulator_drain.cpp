@@ -22,7 +22,7 @@ const Accumulator::Ready& Accumulator::ready(const ClientMetadata& metadata, boo
     auto& [tp, queue] = *queues_.nth(place);
     ProducerBatch& head = queue.batches.front();
     const ClientMetadata::Leader leader = queue.leader;
-    head.see_leader_epoch(leader.epoch);
+    if (config_.client.rules.leader_hints) head.see_leader_epoch(leader.epoch);
     if (!leader.id.known()) {
       result.unknown_leaders = true;
       continue;
@@ -77,7 +77,7 @@ std::vector<ProducerBatch> Accumulator::drain(NodeId node, const ClientMetadata&
     Queue* const queue = waiting[next++];
     ProducerBatch& first = queue->batches.front();
     if (muted(first.partition)) continue;
-    first.see_leader_epoch(queue->leader.epoch);
+    if (config_.client.rules.leader_hints) first.see_leader_epoch(queue->leader.epoch);
     const Verdict verdict = examine(first, bytes, sequences, transactions, now);
     if (verdict == Verdict::stop) {
       index = queue->led_at;

@@ -62,7 +62,7 @@ bool Producer::send_produce_data(Turn& turn, const Accumulator::Ready*& seen) {
     send_request(node, std::move(batches), turn);
     sent = true;
   }
-  const bool expired = !all_young(turn.now) && expire_batches(turn);
+  const bool expired = (!config_.client.rules.delivery_timeout || !all_young(turn.now)) && expire_batches(turn);
   if (!sent && !expired) seen = &ready;
   return sent || (expired && !accumulator_.empty());
 }
@@ -122,17 +122,18 @@ void Producer::renumber() {
 }
 
 /// P-30: batches past delivery.timeout.ms fail, queued or in flight. The broker may still have the latter.
-/// True: some did.
+/// Before Kafka 2.1, only queued batches expire. True: some did.
 bool Producer::expire_batches(Turn& turn) {
   bool any = false;
+  const bool older = !config_.client.rules.delivery_timeout;
+  const LocalDecision ruling = older ? LocalDecision{Decision::batch_expired_in_queue, nanoseconds(config_.client.request_timeout)} : LocalDecision{Decision::batch_expired, nanoseconds(config_.delivery_timeout)};
   const auto expire = [&](ProducerBatch& batch) {
     any = true;
     const bool leaves_hole = config_.enable_idempotence && batch.attempts > 0 && batch.has_sequence();
     if (leaves_hole) sequences_.unresolved(batch);  // holds the partition back (P-41)
     if (!batch.done && !batch.refused) {
       close_batch(batch, turn);
-      turn.out.note(decided_on(batch.partition, {Decision::batch_expired, nanoseconds(config_.delivery_timeout)},
-                               payload(batch)));
+      turn.out.note(decided_on(batch.partition, ruling, payload(batch)));
     }
     fail(batch, ErrorCode::REQUEST_TIMED_OUT, false, turn);
     if (!transactions_.enabled()) return;
@@ -140,7 +141,7 @@ bool Producer::expire_batches(Turn& turn) {
     const bool between = transactions_.state() == TransactionManager::State::ready;
     transactions_.on_batch_failed(between ? ErrorCode::ILLEGAL_STATE : ErrorCode::REQUEST_TIMED_OUT);
   };
-  for (ProducerBatch& batch : accumulator_.take_expired(turn.now)) expire(batch);
+  for (ProducerBatch& batch : older ? accumulator_.take_overdue(turn.now) : accumulator_.take_expired(turn.now)) expire(batch);
   if (turn.now < later(oldest_in_flight_.created, config_.delivery_timeout)) return any;
   for (SentRequest& request : requests_)
     for (ProducerBatch& batch : request.batches) {

@@ -58,7 +58,7 @@ void ClassicGroup::join_new(RequestToken from, JoinGroupRequest&& request, Group
   const bool dynamic = request.group_instance_id.empty();
   MemberId id = (dynamic ? request.client_id : request.group_instance_id) + "-" + std::to_string(next_member_++);
   INVARIANT(!exists(id), "member ids of a group are handed out once");
-  if (dynamic && request.known_member_id_required) {
+  if (dynamic && request.known_member_id_required && step.config.rules.member_id_required) {
     pending_join_.insert(id);
     step.deadlines.set({id_, DeadlineKey::Kind::session, id}, later(step.turn.now, request.session_timeout));
     return refuse(from, ErrorCode::MEMBER_ID_REQUIRED, id, step);
@@ -73,7 +73,7 @@ void ClassicGroup::join_new(RequestToken from, JoinGroupRequest&& request, Group
 void ClassicGroup::join_static(RequestToken from, JoinGroupRequest&& request, GroupStep& step) {
   const MemberId old = static_members_.at(request.group_instance_id);
   const MemberId id = request.member_id;
-  StaticMemberRejoin static_rejoin{id, members_.at(old), leader_, request.may_skip_assignment};
+  StaticMemberRejoin static_rejoin{id, members_.at(old), leader_, request.may_skip_assignment && step.config.rules.static_leader_skips_assignment};
   step.turn.out.note(Decided{.decision = Decision::member_replaced,
                              .group = id_,
                              .member = static_rejoin.before.current_client(),

@@ -1,4 +1,4 @@
-// The rules of consumer groups that changed after 4.0. A run uses the defaults, which are those of 4.3. The recorded
+// The rules of consumer groups that changed after 4.0. A run takes them from the `Rules` of its release. The recorded
 // answers of Kafka's classes in tests/golden are older, so their tests switch these rules off.
 #pragma once
 

@@ -86,13 +86,14 @@ class FailureAnalysis {
                            cause == Cause::all_replicas_away || cause == Cause::only_one_copy ||
                            cause == Cause::leader_out_of_reach;
     if (!temporary || explanation_.impairments.empty()) return false;
-    const ClientKind kind = analyzer_.index.producer_spec(failure_.host).config.client.kind;
+    const ClientConfig& client = analyzer_.index.producer_spec(failure_.host).config.client;
+    if (!client.rules.delivery_timeout) return false;
     for (const Finding& outage : analyzer_.findings)
       if (outage.kind == SymptomKind::outage && outage.client == analyzer_.index.host_fact(failure_.host).name &&
           outage.from <= failure_.stamp.at && failure_.stamp.at <= outage.to &&
           outage.partitions.front() == explanation_.partition)
         return outage.to < analyzer_.facts.end.at &&
-               Duration{outage.amount} < default_producer_config(kind).delivery_timeout;
+               Duration{outage.amount} < default_producer_config(client.kind).delivery_timeout;
     return false;
   }
 

@@ -75,6 +75,7 @@ std::span<const Template> fact_templates() {
       {"decision.rejoin_after_removal", "{host} learned that it was no longer in the current generation"},
       {"decision.no_committed_offset", "the group had no committed offset for {partition}"},
       {"decision.offset_out_of_range", "offset {observed} of {partition} was out of range"},
+      {"decision.batch_expired_in_queue", "the batch could not be sent for {time} (request.timeout.ms)"},
       {"decision.batch_expired", "no acknowledgement came within {time} (delivery.timeout.ms)"},
       {"decision.retries_exhausted", "the producer had no retry left (retries = {limit})"},
       {"decision.message_timed_out", "no acknowledgement came within {time} (message.timeout.ms)"},
