@@ -1,0 +1,230 @@
+#include "sim/scenario/schema/releases.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "sim/scenario/literals/hints.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+/// The last release of each series.
+constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1}, {2, 2, 2},
+                               {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2}, {3, 0, 2},
+                               {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2}, {3, 7, 2},
+                               {3, 8, 1},  {3, 9, 1},  {4, 0, 1}, {4, 1, 1}, {4, 2, 0}, kNewestRelease};
+
+constexpr SettingLifetime kLifetimes[] = {
+#include "sim/scenario/schema/setting_lifetimes.inc"
+};
+
+constexpr std::string_view kMaxInt = "2147483647";
+constexpr std::string_view kMaxLong = "9223372036854775807";
+
+constexpr OlderDefault kOlderDefaults[] = {
+    {Section::broker, "delete.topic.enable", {1, 0}, "KIP-162", "false"},
+    {Section::broker, "fetch.max.bytes", {2, 5}, "KIP-541", kMaxInt},
+    {Section::broker, "group.consumer.assignment.interval.ms", {4, 3}, "KIP-1263", "0"},
+    {Section::broker, "group.consumer.migration.policy", {4, 0}, "KIP-848", "disabled"},
+    {Section::broker, "group.coordinator.append.linger.ms", {4, 2}, "KIP-1224", "5"},
+    {Section::broker, "group.coordinator.append.linger.ms", {4, 0}, "KIP-848", "10"},
+    {Section::broker, "group.coordinator.rebalance.protocols", {4, 1}, "KIP-1071", "classic,consumer"},
+    {Section::broker, "group.coordinator.rebalance.protocols", {4, 0}, "KIP-848", "classic"},
+    {Section::broker, "group.coordinator.threads", {4, 0}, "KIP-848", "1"},
+    {Section::broker, "group.initial.rebalance.delay.ms", {0, 11}, "KIP-134", "0"},
+    {Section::broker, "group.max.session.timeout.ms", {2, 3}, "KIP-345", "300000"},
+    {Section::broker, "group.share.assignment.interval.ms", {4, 3}, "KIP-1263", "0"},
+    {Section::broker, "group.share.partition.max.record.locks", {4, 1}, "KIP-932", "200"},
+    {Section::broker, "log.message.timestamp.after.max.ms", {4, 0}, "KIP-1030", kMaxLong},
+    {Section::broker, "message.max.bytes", {2, 5}, "KAFKA-4203", "1000012"},
+    {Section::broker, "num.recovery.threads.per.data.dir", {4, 0}, "KIP-1030", "1"},
+    {Section::broker, "offsets.retention.minutes", {2, 0}, "KIP-186", "1440"},
+    {Section::broker, "producer.id.expiration.ms", {3, 4}, "KIP-854", "604800000"},
+    {Section::broker, "replica.fetch.response.max.bytes", {0, 10, 1}, "KIP-74", kMaxInt},
+    {Section::broker, "replica.lag.time.max.ms", {2, 5}, "KIP-537", "10000"},
+    {Section::broker, "transaction.abort.timed.out.transaction.cleanup.interval.ms", {2, 5}, "KIP-447", "60000"},
+    {Section::broker, "transaction.partition.verification.enable", {3, 6}, "KIP-890", "false"},
+    {Section::broker, "unclean.leader.election.enable", {0, 11}, "KIP-106", "true"},
+    {Section::broker, "zookeeper.session.timeout.ms", {2, 5}, "KIP-537", "6000"},
+    {Section::topic, "max.message.bytes", {2, 5}, "KAFKA-4203", "1000012"},
+    {Section::topic, "message.timestamp.after.max.ms", {4, 0}, "KIP-1030", kMaxLong},
+    {Section::topic, "unclean.leader.election.enable", {0, 11}, "KIP-106", "true"},
+    {Section::producer, "acks", {3, 0}, "KIP-679", "1"},
+    {Section::producer, "enable.idempotence", {3, 0}, "KIP-679", "false"},
+    {Section::producer, "linger.ms", {4, 0}, "KIP-1030", "0"},
+    {Section::producer, "metadata.recovery.rebootstrap.trigger.ms", {4, 0}, "KIP-1102", kMaxLong},
+    {Section::producer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
+    {Section::producer, "retries", {2, 1}, "KIP-91", "0"},
+    // Without the setting, Linux gives up after 127 s.
+    {Section::producer, "socket.connection.setup.timeout.max.ms", {2, 8}, "KIP-601", "127000"},
+    {Section::producer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
+    {Section::consumer, "default.api.timeout.ms", {2, 0}, "KIP-266", kMaxInt},
+    {Section::consumer, "fetch.max.bytes", {0, 10, 1}, "KIP-74", kMaxInt},
+    {Section::consumer, "max.poll.records", {0, 10, 1}, "KIP-62", kMaxInt},
+    {Section::consumer, "metadata.recovery.rebootstrap.trigger.ms", {4, 0}, "KIP-1102", kMaxLong},
+    {Section::consumer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
+    {Section::consumer, "partition.assignment.strategy", {3, 0}, "KIP-726", "org.apache.kafka.clients.consumer.RangeAssignor"},
+    {Section::consumer, "request.timeout.ms", {2, 0}, "KIP-266", "305000"},
+    {Section::consumer, "request.timeout.ms", {0, 10, 1}, "KIP-62", "40000"},
+    {Section::consumer, "session.timeout.ms", {3, 0}, "KIP-735", "10000"},
+    {Section::consumer, "session.timeout.ms", {0, 10, 1}, "KIP-62", "30000"},
+    {Section::consumer, "socket.connection.setup.timeout.max.ms", {2, 8}, "KIP-601", "127000"},
+    {Section::consumer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
+};
+
+/// A value that is newer than its setting. For librdkafka, it is a value that needs newer brokers.
+struct NewerValue {
+  Section section;
+  std::string_view name;
+  std::string_view part;  // of the value, in lower case; empty: any value
+  std::string_view feature;
+  Release since;
+};
+
+constexpr NewerValue kNewerValues[] = {
+    {Section::producer, "partitioner.class", "roundrobin", "RoundRobinPartitioner", {2, 4}},
+    {Section::consumer, "auto.offset.reset", "by_duration", "'auto.offset.reset: by_duration'", {4, 0}},
+    {Section::consumer, "partition.assignment.strategy", "cooperative", "cooperative-sticky assignor", {2, 4}},
+    {Section::consumer, "partition.assignment.strategy", "sticky", "sticky assignor", {0, 11}},
+    {Section::consumer, "group.protocol", "consumer", "production-ready consumer protocol (KIP-848)", {4, 0}},
+    {Section::librdkafka_consumer, "group.protocol", "consumer", "production-ready consumer protocol (KIP-848)", {4, 0}},
+    {Section::librdkafka_consumer, "group.instance.id", "", "static members", {2, 3}},
+    {Section::librdkafka_producer, "enable.idempotence", "true", "idempotent producers", {0, 11}},
+    {Section::librdkafka_producer, "transactional.id", "", "transactions", {0, 11}},
+};
+
+/// The numbers between the dots. The result is empty if the text has another form.
+std::vector<std::int64_t> release_numbers(std::string_view text) {
+  std::vector<std::int64_t> numbers;
+  for (std::size_t start = 0; start <= text.size();) {
+    const std::size_t end = std::min(text.find('.', start), text.size());
+    const std::string_view digits = text.substr(start, end - start);
+    const Read<std::int64_t> number = read_integer(digits);
+    if (!number.ok() || digits.find_first_not_of("0123456789") != std::string_view::npos) return {};
+    numbers.push_back(number.value);
+    start = end + 1;
+  }
+  return numbers;
+}
+
+bool contains_ignoring_case(std::string_view text, std::string_view lower_part) {
+  const auto same = [](char letter, char lower) { return letter == lower || letter == lower - 'a' + 'A'; };
+  return lower_part.empty() ||
+         std::search(text.begin(), text.end(), lower_part.begin(), lower_part.end(), same) != text.end();
+}
+
+template <class Config>
+void apply_older_defaults(Config& config, Section section, Release release) {
+  for (const OlderDefault& row : kOlderDefaults)
+    if (row.section == section && release < row.changed) apply_setting(config, row.name, row.value);
+}
+
+/// librdkafka follows only the rules that involve the brokers.
+Rules client_rules(ClientKind kind, Rules rules) {
+  if (kind == ClientKind::java) return rules;
+  for (const NamedRule& rule : named_rules())
+    if (rule.area == RuleArea::producer || rule.area == RuleArea::consumer || rule.area == RuleArea::clients)
+      rules.*rule.member = true;
+  return rules;
+}
+
+/// These two releases ignore their default of enable.idempotence (KAFKA-13598).
+bool ignores_default_idempotence(Release release) { return release == Release{3, 0, 0} || release == Release{3, 1, 0}; }
+
+}  // namespace
+
+Read<Release> read_release(std::string_view text) {
+  const std::vector<std::int64_t> numbers = release_numbers(text);
+  const std::size_t most = !numbers.empty() && numbers.front() == 0 ? 4 : 3;
+  for (const Release last : kSeries) {
+    if (numbers.size() < 2 || numbers.size() > most) break;
+    if (numbers[0] != last.major_number || numbers[1] != last.minor_number) continue;
+    if (numbers.size() == 2) return {last, {}};
+    if (numbers[2] <= last.patch_number)
+      return {{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])}, {}};
+    return unreadable<Release>(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
+                               "." + std::to_string(numbers[1]) + " for the last known one of that series");
+  }
+  return unreadable<Release>(in_quotes(text) +
+                             " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
+                             "3.0 to 3.9, or 4.0 to 4.3");
+}
+
+std::span<const SettingLifetime> setting_lifetimes() { return kLifetimes; }
+
+const SettingLifetime* find_lifetime(Section section, std::string_view name) {
+  for (const SettingLifetime& row : kLifetimes)
+    if (row.section == section && row.name == name) return &row;
+  return nullptr;
+}
+
+bool is_newer_setting(Release release, Section section, std::string_view name) {
+  if (release == kNewestRelease) return false;
+  const SettingLifetime* lifetime = find_lifetime(section, name);
+  return lifetime != nullptr && release < lifetime->added;
+}
+
+std::span<const OlderDefault> older_defaults() { return kOlderDefaults; }
+
+KafkaSetting setting_in(Release release, const KafkaSetting& setting) {
+  KafkaSetting older = setting;
+  for (const OlderDefault& row : kOlderDefaults)
+    if (release < row.changed && row.section == setting.section && row.name == setting.name) older.fallback = row.value;
+  if (setting.section == Section::producer && setting.name == "enable.idempotence" &&
+      ignores_default_idempotence(release))
+    older.fallback = "false";
+  // KIP-1030 raised the smallest segment to 1 MiB.
+  if ((setting.name == "log.segment.bytes" && release < Release{4, 0}) ||
+      (setting.name == "segment.bytes" && release < Release{4, 1}))
+    older.valid = "[14,...]";
+  return older;
+}
+
+std::string missing_feature(Release release, std::string_view feature, Release since) {
+  return "Kafka " + release_name(release) + " has no " + std::string{feature} + "; that needs 'kafka: \"" +
+         release_name(since) + "\"' or newer";
+}
+
+std::string missing_setting(Release release, Section section, std::string_view name, std::string_view value) {
+  for (const NewerValue& row : kNewerValues)
+    if (release < row.since && row.section == section && row.name == name && contains_ignoring_case(value, row.part))
+      return missing_feature(release, row.feature, row.since);
+  if ((name == "cleanup.policy" || name == "log.cleanup.policy") && value.empty() && release < Release{4, 2})
+    return missing_feature(release, "empty " + in_quotes(name), {4, 2});
+  if (!is_newer_setting(release, section, name)) return {};
+  return missing_feature(release, std::string{section_name(section)} + " setting " + in_quotes(name),
+                         find_lifetime(section, name)->added);
+}
+
+BrokerConfig broker_defaults(const Rules& rules) {
+  BrokerConfig config;
+  config.rules = rules;
+  apply_older_defaults(config, Section::broker, rules.release);
+  if (rules.release < Release{4, 0}) config.transaction_version = 0;
+  return config;
+}
+
+ProducerConfig producer_defaults(ClientKind kind, const Rules& rules) {
+  ProducerConfig config = default_producer_config(kind);
+  config.client.rules = client_rules(kind, rules);
+  if (kind != ClientKind::java) return config;
+  apply_older_defaults(config, Section::producer, rules.release);
+  if (ignores_default_idempotence(rules.release)) config.enable_idempotence = false;
+  follow_rules(config);
+  return config;
+}
+
+ConsumerConfig consumer_defaults(ClientKind kind, const Rules& rules) {
+  ConsumerConfig config = default_consumer_config(kind);
+  config.client.rules = client_rules(kind, rules);
+  if (kind != ClientKind::java) return config;
+  apply_older_defaults(config, Section::consumer, rules.release);
+  return config;
+}
+
+SettingValues without_newer_settings(SettingValues values, Release release, Section section) {
+  std::erase_if(values, [&](const auto& value) { return is_newer_setting(release, section, value.first); });
+  return values;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,113 @@
+#include "sim/scenario/sections/read_release.hpp"
+
+#include <algorithm>
+
+#include "sim/scenario/literals/hints.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/schema/releases.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Release kFirstKraftRelease{2, 8};
+constexpr int kDefaultZooKeeperServers = 3;
+
+struct NewerVerb {
+  std::string_view verb;
+  std::string_view feature;
+  Release since;
+};
+
+constexpr NewerVerb kNewerVerbs[] = {
+    {"delete_records", "DeleteRecords request", {0, 11}},
+    {"reset_offsets", "tool that resets the offsets of a group", {0, 11}},
+    {"delete_group", "DeleteGroups request", {1, 1}},
+    {"abort_transaction", "request that aborts a hanging transaction", {3, 0}},
+    {"fence", "fenceProducers()", {3, 2}},
+};
+
+void read_rule_switches(Context& context, const Node& map, Rules& rules) {
+  std::vector<std::string> names;
+  for (const NamedRule& rule : named_rules()) names.emplace_back(rule.name);
+  for (const Field& field : map.fields) {
+    const auto found = std::find(names.begin(), names.end(), field.key);
+    const Read<bool> value = read_boolean(field.value.is_text() ? field.value.text : "");
+    if (found == names.end()) {
+      const auto similar = nearest(field.key, names);
+      context.error(field.place, "there is no rule " + in_quotes(field.key) +
+                                     (similar ? "; did you mean " + in_quotes(*similar) + "?"
+                                              : "; 'kafkasim rules 0.10.0 4.3' lists the rules"));
+    } else if (!value.ok()) {
+      context.error(field.place, "the rule " + in_quotes(field.key) + " must be true or false");
+    } else {
+      rules.*named_rules()[static_cast<std::size_t>(found - names.begin())].member = value.value;
+    }
+  }
+}
+
+void check_member(Context& context, const MemberSpec& member, const Place& place) {
+  if (member.share) require_release(context, place, "production-ready share groups (KIP-932)", {4, 2});
+  if (member.is_static) require_release(context, place, "static members (KIP-345)", {2, 3});
+  if (member.on_lost && !member.config.client.is_librdkafka())
+    require_release(context, place, "onPartitionsLost() for 'on.lost'", {2, 4});
+}
+
+void check_entry(Context& context, const Entry& entry) {
+  for (const NewerVerb& row : kNewerVerbs)
+    if (entry.verb().name == row.verb) require_release(context, entry.place, row.feature, row.since);
+  if (const auto* election = entry.get_if<verbs::Elect>(); election != nullptr && election->unclean)
+    require_release(context, entry.place, "request for an unclean election (KIP-460)", {2, 4});
+  if (const auto* seek = entry.get_if<verbs::Seek>(); seek != nullptr && seek->target.to == SeekTarget::To::time)
+    require_release(context, entry.place, "offsetsForTimes()", {0, 10, 1});
+  if (const auto* join = entry.get_if<verbs::Join>()) check_member(context, join->member, entry.place);
+}
+
+}  // namespace
+
+void read_release_and_rules(Context& context, const SectionReader& top, Scenario& scenario) {
+  if (const Node* node = top.text("kafka")) {
+    const Read<Release> release = read_release(node->text);
+    if (release.ok()) {
+      scenario.kafka = node->text;
+      scenario.release = release.value;
+    } else {
+      context.error(node->place, release.problem);
+    }
+  }
+  scenario.rules = rules_of(scenario.release);
+  if (const Node* switches = top.map("rules")) read_rule_switches(context, *switches, scenario.rules);
+  context.release = scenario.release;
+  context.rules = scenario.rules;
+  scenario.cluster.config = broker_defaults(scenario.rules);
+  scenario.cluster.elr = scenario.rules.elr;
+  if (scenario.release < kFirstKraftRelease) scenario.cluster.zookeeper = kDefaultZooKeeperServers;
+}
+
+void finish_cluster_rules(Context& context, Scenario& scenario) {
+  ClusterSpec& cluster = scenario.cluster;
+  scenario.rules.elr = cluster.elr;
+  context.rules = scenario.rules;
+  const auto finish = [&scenario](BrokerConfig& config) {
+    config.rules = scenario.rules;
+    // One setting served both purposes before KIP-854.
+    if (scenario.release < Release{3, 4}) config.producer_id_expiration = config.transactional_id_expiration;
+  };
+  finish(cluster.config);
+  for (auto& [broker, config] : cluster.broker_configs) finish(config);
+}
+
+void require_release(Context& context, const Place& place, std::string_view feature, Release since) {
+  if (context.release < since) context.error(place, missing_feature(context.release, feature, since));
+}
+
+void check_release_features(Context& context, const Scenario& scenario) {
+  if (context.release == kNewestRelease) return;
+  for (const GroupSpec& group : scenario.consumers) {
+    check_member(context, group.prototype, group.place);
+    for (const MemberSpec& member : group.members) check_member(context, member, group.place);
+  }
+  for (const Entry& entry : scenario.timeline) check_entry(context, entry);
+}
+
+}  // namespace kafkasim::sim
