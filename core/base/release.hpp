@@ -23,7 +23,7 @@ struct Release {
 /// The release that a scenario simulates if it names none.
 inline constexpr Release kNewestRelease{4, 3, 0};
 
-/// "2.1" for 2.1.0, and "2.0.1" for a bug-fix release.
+/// "2.1" for 2.1.0, and "2.0.1" for a bug-fix release. 0.10.0 keeps its three numbers, because "0.10" means 0.10.2.
 std::string release_name(Release release);
 
 }  // namespace kafkasim

@@ -18,7 +18,8 @@ constexpr NamedRule kNamedRules[] = {
 
 std::string release_name(Release release) {
   const std::string name = std::to_string(release.major_number) + "." + std::to_string(release.minor_number);
-  return release.patch_number == 0 ? name : name + "." + std::to_string(release.patch_number);
+  return release.patch_number == 0 && release != Release{0, 10, 0} ? name
+                                                                   : name + "." + std::to_string(release.patch_number);
 }
 
 std::span<const NamedRule> named_rules() { return kNamedRules; }

@@ -6,6 +6,7 @@ kafkasim_module(cli PCH world
     explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp lessons.cpp
     list_command.cpp page_output.cpp plot_command.cpp report_command.cpp run_command.cpp run_output.cpp saved_run.cpp
     shrink_command.cpp state_command.cpp why_command.cpp
+  SOURCES rules_command.cpp
   SOURCES sweep_command.cpp
   ALONE command_line.cpp)
 

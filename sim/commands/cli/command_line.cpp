@@ -95,6 +95,7 @@ std::string check_seeds(const std::string& text, std::uint64_t most) {
 struct Arguments {
   RunOptions run;
   AssignOptions assign;
+  RulesOptions rules;
   WhyOptions why;
   ExploreOptions explore;
   ShrinkOptions shrink;
@@ -299,6 +300,12 @@ void describe_assign(CLI::App& assign, AssignOptions& options) {
   add(assign, "--leave", "NAME", options.leaving, "A member that leaves after the first assignment.");
 }
 
+void describe_rules(CLI::App& rules, RulesOptions& options) {
+  rules.add_option("FROM", options.from, "A Kafka release, such as 2.8 or 2.0.1.")->required();
+  rules.add_option("TO", options.to, "Another release (default: 4.3).");
+  rules.add_flag("--json", options.json, "Print JSON.");
+}
+
 void describe(CLI::App& app, Arguments& arguments) {
   app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
   app.require_subcommand(1);
@@ -311,6 +318,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   describe_sweep(command("sweep"), command("merge"), arguments);
   describe_drill(command("drill"), arguments.drill);
   describe_assign(command("assign"), arguments.assign);
+  describe_rules(command("rules"), arguments.rules);
   command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
   add_sets(command("check"), arguments.check_sets);
   command("list").add_option("WORD", arguments.words, "Search words, or the name of a lesson or folder.");
@@ -377,6 +385,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("report")) return report_command(arguments.report, terminal);
   if (app.got_subcommand("compare")) return compare_command(arguments.left, arguments.right, terminal);
   if (app.got_subcommand("assign")) return assign_command(arguments.assign, terminal);
+  if (app.got_subcommand("rules")) return rules_command(arguments.rules, terminal);
   terminal.out << schema();
   return exit_code::holds;
 }

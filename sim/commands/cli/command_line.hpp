@@ -44,6 +44,12 @@ struct AssignOptions {
   std::vector<std::string> leaving;  // NAME
 };
 
+struct RulesOptions {
+  std::string from;
+  std::string to;  // empty: the newest release
+  bool json = false;
+};
+
 struct WhyOptions {
   std::string file;  // or a directory with a kept run
   std::string subject;
@@ -126,6 +132,8 @@ int report_command(const ReportOptions& options, const Terminal& terminal);
 /// Two result directories, run by run. Code 1 when a pair is not the same.
 int compare_command(const std::string& left, const std::string& right, const Terminal& terminal);
 int assign_command(const AssignOptions& options, const Terminal& terminal);
+/// The differences between two Kafka releases.
+int rules_command(const RulesOptions& options, const Terminal& terminal);
 
 /// Everything from the arguments to the exit code. Colours and progress only with real terminals behind the streams.
 /// `in`: none: standard input.

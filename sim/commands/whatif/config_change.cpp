@@ -15,6 +15,7 @@
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -269,6 +270,18 @@ std::string for_library(const std::string& set, const Scenario& scenario) {
   return set.substr(0, start) + std::string{librdkafka_equivalent(role, name)} + set.substr(sign);
 }
 
+// Whether the change sets a setting or a value that the scenario's release does not have.
+bool needs_newer_release(std::string_view set, const Scenario& scenario) {
+  constexpr std::string_view kConfig = ".config.";
+  const std::size_t config = set.find(kConfig), sign = set.find_first_of("=<>");
+  if (sign == std::string_view::npos || config >= sign) return false;
+  Section section = set.starts_with("topics.") ? Section::topic : Section::broker;
+  if (const ClientConfig* client = client_at(set.substr(0, config), scenario))
+    section = section_of(set.starts_with("producers.") ? Section::producer : Section::consumer, client->kind);
+  const std::size_t start = config + kConfig.size();
+  return !missing_setting(scenario.release, section, set.substr(start, sign - start), set.substr(sign + 1)).empty();
+}
+
 // Whether a row applies. A row with < or > does not apply if the setting is at or beyond the row's value already.
 enum class Applicability : std::uint8_t { none, already_set, change };
 
@@ -299,7 +312,7 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
     const Cause cause = finding.explanation.cause;
     if (cause == Cause::unknown || std::find(row.causes.begin(), row.causes.end(), cause) == row.causes.end()) continue;
     std::string set = for_library(expand(row.set, placeholders), scenario);
-    if (!follow_timeline(set, scenario)) continue;
+    if (needs_newer_release(set, scenario) || !follow_timeline(set, scenario)) continue;
     if (set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3) continue;
     const Applicability applicability = resolve_comparison(set, scenario);
     if (applicability == Applicability::none) continue;

@@ -6,11 +6,13 @@
 #include <set>
 #include <string_view>
 
+#include "core/protocol/topic_settings.hpp"
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -25,8 +27,16 @@ bool share_a_topic(const std::vector<std::string>& a, const std::vector<std::str
 
 // Some defaults of librdkafka follow from the other settings. These keep their values.
 ProducerConfig defaults_for(const ProducerConfig& config) {
-  ProducerConfig defaults = default_producer_config(config.client.kind);
-  if (!config.client.is_librdkafka()) return defaults;
+  ProducerConfig defaults = producer_defaults(config.client.kind, config.client.rules);
+  if (!config.client.is_librdkafka()) {
+    if (defaults.enable_idempotence) return defaults;
+    // The defaults of older releases give weaker guarantees.
+    defaults.enable_idempotence = config.enable_idempotence;
+    if (config.acks == Acks::all) defaults.acks = config.acks;
+    if (config.enable_idempotence) defaults.max_in_flight = config.max_in_flight;
+    defaults.retries = std::max(defaults.retries, config.retries);
+    return defaults;
+  }
   defaults.enable_idempotence = config.enable_idempotence;  // off by default, which is a weaker guarantee
   defaults.transactional_id = config.transactional_id;
   finalize_librdkafka(defaults);
@@ -55,11 +65,12 @@ class NonDefaultSettings {
     for (const GroupSpec& group : scenario_.consumers)
       if (group.name == symptom.client && group.prototype.pipeline.name.empty())
         add("consumers." + group.name, setting_values(group.prototype.config),
-            setting_values(default_consumer_config(group.prototype.config.client.kind)));
+            setting_values(consumer_defaults(group.prototype.config.client.kind, scenario_.rules)));
+    const BrokerConfig broker = broker_defaults(scenario_.rules);
     for (const TopicSpec& topic : scenario_.topics)
       if (topics_.contains(topic.name))
-        add("topics." + topic.name, setting_values(topic.config), setting_values(TopicConfig{}));
-    add("cluster", setting_values(scenario_.cluster.config), setting_values(BrokerConfig{}));
+        add("topics." + topic.name, setting_values(topic.config), setting_values(topic_defaults(broker)));
+    add("cluster", setting_values(scenario_.cluster.config), setting_values(broker));
     return std::move(changes_);
   }
 

@@ -5,9 +5,11 @@
 #include <type_traits>
 #include <utility>
 
+#include "core/protocol/topic_settings.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
@@ -27,18 +29,19 @@ Message setting_fact(const std::string& name, const std::string& value) {
 }
 
 template <class Config>
-SettingValues default_values(const Config& config) {
+SettingValues default_values(const Config& config, const Rules& rules) {
   if constexpr (std::is_same_v<Config, ProducerConfig>)
-    return setting_values(default_producer_config(config.client.kind));
+    return setting_values(producer_defaults(config.client.kind, rules));
   if constexpr (std::is_same_v<Config, ConsumerConfig>)
-    return setting_values(default_consumer_config(config.client.kind));
-  return setting_values(Config{});
+    return setting_values(consumer_defaults(config.client.kind, rules));
+  if constexpr (std::is_same_v<Config, TopicConfig>) return setting_values(topic_defaults(broker_defaults(rules)));
+  return setting_values(broker_defaults(rules));
 }
 
 // Settings that differ from their default, and defaults that matter: acks, and those that the file mentions anywhere.
 template <class Config>
-void add_settings(const Config& config, std::string_view source, std::vector<Message>& facts) {
-  const SettingValues defaults = default_values(config);
+void add_settings(const Config& config, const Rules& rules, std::string_view source, std::vector<Message>& facts) {
+  const SettingValues defaults = default_values(config, rules);
   if constexpr (requires { config.client; })
     if (config.client.is_librdkafka()) facts.push_back(setting_fact("client", "librdkafka"));
   const auto is_mentioned = [source](const std::string& name) {
@@ -61,18 +64,18 @@ SetupItem brokers_of(const Scenario& scenario, std::string_view source) {
   if (!racks.empty()) cluster.facts.front().set({"racks", racks.size()});
   if (scenario.release != kNewestRelease) cluster.facts.push_back({"name.release", {{"version", scenario.kafka}}});
   if (const Message mode = describe_control_plane(scenario.cluster)) cluster.facts.push_back(mode);
-  add_settings(scenario.cluster.config, source, cluster.facts);
+  add_settings(scenario.cluster.config, scenario.rules, source, cluster.facts);
   return cluster;
 }
 
-SetupItem topic_of(const TopicSpec& spec, std::string_view source) {
+SetupItem topic_of(const TopicSpec& spec, const Rules& rules, std::string_view source) {
   const auto replicas = spec.assignment.empty() ? spec.replication_factor : std::ssize(spec.assignment.front());
   const auto partitions = spec.assignment.empty() ? spec.partitions : std::ssize(spec.assignment);
   SetupItem topic{"drill.setup.topic", spec.name};
   topic.facts.push_back({"drill.setup.partitions", {{"partitions", partitions}, {"replicas", replicas}}});
   if (spec.preload)
     topic.facts.push_back({"drill.setup.preload", {{"records", spec.preload->records}, {"partitions", partitions}}});
-  add_settings(spec.config, source, topic.facts);
+  add_settings(spec.config, rules, source, topic.facts);
   return topic;
 }
 
@@ -84,7 +87,7 @@ SetupItem producer_of(const ProducerSpec& spec, std::string_view source) {
   SetupItem producer{"drill.setup.producer", spec.name, {writes_fact(spec.topics, spec.rate)}};
   if (spec.key.kind != KeySpec::Kind::none) producer.facts.emplace_back("drill.setup.keys");
   if (!spec.transactional_id.empty()) producer.facts.push_back(setting_fact("transactional.id", spec.transactional_id));
-  add_settings(spec.config, source, producer.facts);
+  add_settings(spec.config, spec.config.client.rules, source, producer.facts);
   return producer;
 }
 
@@ -103,7 +106,7 @@ SetupItem pipeline_of(const GroupSpec& group, const MemberSpec& member, std::str
   add_processing_time(member.process, "drill.setup.record-time", facts);
   add_processing_time(member.slow.process, "drill.setup.slow-record-time", facts);
   facts.emplace_back(kModes[static_cast<std::size_t>(member.pipeline.mode)]);
-  add_settings(member.config, source, facts);
+  add_settings(member.config, member.config.client.rules, source, facts);
   std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
   return pipeline;
 }
@@ -137,7 +140,7 @@ SetupItem group_of(const GroupSpec& spec, const ShareBrokerConfig& broker, std::
         facts.push_back(setting_fact(setting.first, setting.second));
     return group;
   }
-  add_settings(member.config, source, facts);
+  add_settings(member.config, member.config.client.rules, source, facts);
   if (commits != nullptr) std::erase(facts, setting_fact("enable.auto.commit", "false"));  // the mode implies it
   return group;
 }
@@ -174,7 +177,7 @@ std::vector<SetupItem> setup_items(const Scenario& scenario, std::string_view so
   for (const TopicSpec& topic : scenario.topics) topics.push_back(topic.name);
   if (!topics.empty()) add(brokers_of(scenario, source), topics);  // a scenario without topics has only queues
   for (const TopicSpec& topic : scenario.topics)
-    if (!topic.name.starts_with("__")) add(topic_of(topic, source), {topic.name});
+    if (!topic.name.starts_with("__")) add(topic_of(topic, scenario.rules, source), {topic.name});
   for (const ProducerSpec& producer : scenario.producers) {
     const std::string client = producer.name.substr(0, producer.name.find('/'));
     if (!producer.member.empty() || items.back().name == client) continue;  // one instance represents all

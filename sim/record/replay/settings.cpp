@@ -9,6 +9,7 @@
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim::page {
@@ -117,7 +118,7 @@ void write_settings(JsonWriter& json, const World& world) {
     json.key(topic.name).begin_object();
     write_count(json, "partitions", topic.partitions);
     write_count(json, "replication factor", topic.replication_factor);
-    write_values(json, setting_values(topic.config));
+    write_values(json, without_newer_settings(setting_values(topic.config), scenario.release, Section::topic));
     json.end_object();
   }
   json.end_object();

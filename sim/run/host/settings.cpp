@@ -52,6 +52,7 @@ ProducerConfig producer_settings(const Host& host, const ProducerSpec& spec) {
   const Duration longest = kNever.time_since_epoch() - config.client.request_timeout;
   if (config.linger < longest)
     config.delivery_timeout = std::max(config.delivery_timeout, config.linger + config.client.request_timeout);
+  follow_rules(config);
   return config;
 }
 
@@ -61,6 +62,7 @@ ConsumerConfig consumer_settings(const Host& host, const MemberSpec& member) {
   if (config.client.is_librdkafka()) finalize_librdkafka(config);
   if (member.commit != CommitMode::automatic && !changed(host, "enable.auto.commit")) config.enable_auto_commit = false;
   if (member.is_static && config.group_instance_id.empty()) config.group_instance_id = host.name;
+  follow_rules(config);
   return config;
 }
 

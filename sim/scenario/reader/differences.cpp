@@ -7,6 +7,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -69,7 +70,10 @@ const Node* owner_of(const Node& tree, std::string_view path) {
 }
 
 // Returns the value that applies if the file does not set `path`. The name of a client or topic in it may be `*`.
-std::optional<std::string> default_value(const std::string& path, ClientKind kind) {
+std::optional<std::string> default_value(const std::string& path, ClientKind kind, Release release) {
+  if (path == "kafka") return release_name(release);
+  for (const NamedRule& rule : named_rules())
+    if (path == "rules." + std::string{rule.name}) return release >= rule.since ? "true" : "false";
   const std::string_view section = std::string_view{path}.substr(0, path.find('.'));
   if (const std::size_t at = path.find("config."); at != std::string::npos) {
     const bool of_producer = section == "producers" || path.find(".producer.config.") != std::string::npos;
@@ -81,8 +85,12 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
         find_setting(kind == ClientKind::java ? owner : section_of(owner, kind), std::string_view{path}.substr(at + 7));
     if (setting == nullptr || setting->fallback.empty()) return std::nullopt;
     if (kind == ClientKind::librdkafka && has_derived_default(setting->name)) return std::nullopt;
-    return std::string{setting->fallback};
+    if (is_newer_setting(release, setting->section, setting->name)) return std::nullopt;
+    return std::string{setting_in(release, *setting).fallback};
   }
+  if (path == "cluster.features.eligible.leader.replicas.version" && !rules_of(release).elr) return "0";
+  if (path == "cluster.features.transaction.version")
+    return std::to_string(broker_defaults(rules_of(release)).transaction_version);
   if (section == "cluster")
     for (const Option& option : option_table()) {
       std::string dotted{option.path};
@@ -216,7 +224,8 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
   DifferenceTable table{scenarios.size(), true};
   for (const std::string& path : paths) {
     std::vector<std::optional<std::string>> values;
-    for (const Node& tree : trees) {
+    for (std::size_t i = 0; i < trees.size(); ++i) {
+      const Node& tree = trees[i];
       const Node* node = at_path(tree, path);
       if (node == nullptr) node = at_path(tree, group_level_path(path));
       if (node != nullptr)
@@ -224,7 +233,7 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path))
         values.emplace_back();
       else
-        values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path))));
+        values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path)), scenarios[i].release));
     }
     table.row(path, values);
   }
@@ -247,7 +256,7 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
         values.push_back(value_text(*node));
       else
         values.push_back(goes_with(client.value, path) && !is_foreign_setting(&client.value, path)
-                             ? default_value(section + ".*." + path, library_of(&client.value))
+                             ? default_value(section + ".*." + path, library_of(&client.value), scenario.release)
                              : std::nullopt);
     }
     table.row(path, values);

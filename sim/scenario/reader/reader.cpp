@@ -19,6 +19,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
+#include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
@@ -33,11 +34,7 @@ void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
   top.read("name", scenario.name);
   if (!top.wrote("name")) top.error("name", "a scenario needs a 'name'");
   top.read("about", scenario.about);
-  if (const Node* release = top.text("kafka"); release != nullptr && release->text != "4.3") {
-    const bool real = release->text.find_first_not_of("0123456789.") == std::string::npos;
-    context.error(release->place, real ? not_modelled("Kafka " + release->text) + "; only 4.3 is supported"
-                                       : "'" + release->text + "' is not a Kafka release; only 4.3 is supported");
-  }
+  read_release_and_rules(context, top, scenario);
   std::int64_t seed = 1;
   if (top.read("seed", seed)) scenario.seed = static_cast<std::uint64_t>(seed);
   top.read("duration", scenario.duration);
@@ -74,6 +71,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_sizing_settings(root);
   read_head(context, top, scenario);
   read_cluster(context, top.map("cluster"), scenario.cluster);
+  finish_cluster_rules(context, scenario);
   const Node* topics = top.map("topics");
   if (!top.wrote("queues") && !top.wrote("direct")) need_topics(context, top, topics);
   if (topics != nullptr) require_within(InputLimit::topics, std::ssize(topics->fields), topics->place);
@@ -105,6 +103,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_queue_entries(context, scenario.timeline);
   check_share_groups(context, scenario);
   complete_operations(context, scenario);
+  check_release_features(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)
       if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)

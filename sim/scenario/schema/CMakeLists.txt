@@ -4,5 +4,6 @@ kafkasim_module(schema PCH base
   SOURCES kafka_bindings.cpp kafka_settings.cpp option_rows_clients.cpp option_rows_cluster.cpp option_rows_queues.cpp
     option_rows_timeline.cpp option_rows_unmodelled.cpp option_table.cpp schema.cpp target_forms.cpp
     unmodelled_settings.cpp
+  SOURCES releases.cpp
   SOURCES share_settings.cpp
   SOURCES librdkafka_settings.cpp)

@@ -34,6 +34,7 @@ struct Special {
 };
 
 #include "sim/scenario/schema/kafka_bindings.inc"
+#include "sim/scenario/schema/releases.hpp"
 
 template <class Config, std::size_t N>
 const Binding<Config>* find_binding(const Binding<Config> (&table)[N], std::string_view name) {
@@ -379,7 +380,7 @@ SettingValues setting_values(const BrokerConfig& config) {
   if (config.group_consumer_migration_policy != MigrationPolicy::bidirectional)
     values.emplace_back("group.consumer.migration.policy",
                         kMigrationPolicies[static_cast<std::size_t>(config.group_consumer_migration_policy)]);
-  return values;
+  return without_newer_settings(std::move(values), config.rules.release, Section::broker);
 }
 
 SettingValues setting_values(const TopicConfig& config) {
@@ -421,7 +422,9 @@ std::string apply_setting(ProducerConfig& config, std::string_view name, std::st
 }
 
 SettingValues setting_values(const ProducerConfig& config) {
-  return config.client.is_librdkafka() ? librdkafka_setting_values(config) : java_setting_values(config);
+  return config.client.is_librdkafka()
+             ? librdkafka_setting_values(config)
+             : without_newer_settings(java_setting_values(config), config.client.rules.release, Section::producer);
 }
 
 std::string apply_setting(ConsumerConfig& config, std::string_view name, std::string_view text) {
@@ -430,7 +433,9 @@ std::string apply_setting(ConsumerConfig& config, std::string_view name, std::st
 }
 
 SettingValues setting_values(const ConsumerConfig& config) {
-  return config.client.is_librdkafka() ? librdkafka_setting_values(config) : java_setting_values(config);
+  return config.client.is_librdkafka()
+             ? librdkafka_setting_values(config)
+             : without_newer_settings(java_setting_values(config), config.client.rules.release, Section::consumer);
 }
 
 }  // namespace kafkasim::sim

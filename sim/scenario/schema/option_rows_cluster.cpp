@@ -12,7 +12,12 @@ constexpr Option kClusterRows[] = {
     {"about", K::text, "",
      "A longer description. The run summary and the HTML report show it with the title.",
      "Compares acks=1 with acks=all."},
-    {"kafka", K::words, "4.3", "The Kafka release to simulate. Only 4.3 is available.", "4.3", "4.3"},
+    {"kafka", K::text, "4.3",
+     "The Kafka release of the brokers and the Java clients, from 0.10 to 4.3. It selects the defaults and the rules. "
+     "`2.8` means the last release of that series, 2.8.2. A release before 2.8 runs in ZooKeeper mode.", "3.9"},
+    {"rules", K::named, "",
+     "Switches single rules on or off, whatever the release is. `kafkasim rules` prints their names."},
+    {"rules/*", K::boolean, "", "`true` selects the newer behaviour, and `false` the older one.", "false"},
     {"seed", K::count, "1", "The random seed. It determines every random value in the run.", "7"},
     {"duration", K::duration, "determined by the timeline",
      "How long the producers send and the timeline runs, in simulated time. The settle phase follows it.",
@@ -43,10 +48,10 @@ constexpr Option kClusterRows[] = {
     {"cluster/features", K::section, "",
      "The finalized feature levels of the cluster, as `kafka-features.sh` sets them."},
     {"cluster/features/eligible.leader.replicas.version", K::count, "1",
-     "Level 1 enables eligible leader replicas (ELR, KIP-966). Level 0 disables them.", "0", "", 0, 1},
+     "Level 1 enables eligible leader replicas (ELR, KIP-966). Level 0 disables them, and is the default before Kafka 4.1.", "0", "", 0, 1},
     {"cluster/features/transaction.version", K::count, "2",
      "The transaction protocol. At level 2 (KIP-890) every transaction has a new producer epoch, and the first batch "
-     "for a partition adds that partition to the transaction. Levels 0 and 1 use the older protocol.", "1", "", 0, 2},
+     "for a partition adds that partition to the transaction. Levels 0 and 1 use the older protocol. Before Kafka 4.0 the level is 0.", "1", "", 0, 2},
 
     {"cluster/network", K::section, "", "The network that connects brokers, the controller and clients."},
     {"cluster/network/latency", K::duration_distribution, "0.2ms",

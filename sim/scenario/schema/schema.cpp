@@ -4,6 +4,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
 
@@ -72,6 +73,17 @@ Json definitions() {
   return all;
 }
 
+/// The release that added the setting, and its older defaults.
+std::string history_of(const KafkaSetting& setting) {
+  const SettingLifetime* lifetime = find_lifetime(setting.section, setting.name);
+  const bool is_newer = lifetime != nullptr && lifetime->added > Release{0, 10};
+  std::string text = is_newer ? " Since Kafka " + release_name(lifetime->added) + "." : "";
+  for (const OlderDefault& row : older_defaults())
+    if (row.section == setting.section && row.name == setting.name && !(is_newer && row.changed <= lifetime->added))
+      text += " Before Kafka " + release_name(row.changed) + ": " + std::string{row.value} + ".";
+  return text;
+}
+
 Json setting_schema(const KafkaSetting& setting) {
   Json schema;
   switch (setting.type) {
@@ -95,7 +107,8 @@ Json setting_schema(const KafkaSetting& setting) {
   }
   const std::string_view doc = setting_doc(setting.section, setting.name);
   schema["description"] = (doc.empty() ? std::string("Not modelled.") : std::string(doc)) +
-                          (setting.fallback == "required" ? "" : " Default: " + std::string(setting.fallback) + ".");
+                          (setting.fallback == "required" ? "" : " Default: " + std::string(setting.fallback) + ".") +
+                          history_of(setting);
   return schema;
 }
 

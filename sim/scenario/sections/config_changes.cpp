@@ -88,9 +88,9 @@ class SettingChanges {
       reject(user, {"acks", "enable.idempotence"}, "enable.idempotence: true needs acks: all");
     if (config.enable_idempotence && producer.idempotence_written && config.retries == 0)
       reject(user, {"retries", "enable.idempotence"}, "enable.idempotence: true needs retries above 0");
-    if (config.enable_idempotence && config.max_in_flight > 5)
-      reject(user, {"max.in.flight.requests.per.connection", "enable.idempotence"},
-             "the idempotent producer allows at most 5 requests in flight");
+    if (config.enable_idempotence && config.max_in_flight > most_in_flight_with_idempotence(config) &&
+        (producer.idempotence_written || config.client.rules.in_flight_limit_is_an_error))
+      reject(user, {"max.in.flight.requests.per.connection", "enable.idempotence"}, in_flight_problem(config));
     if (producer.delivery_timeout_written && config.delivery_timeout < least_delivery_timeout(config))
       reject(user, {"delivery.timeout.ms", "linger.ms", "request.timeout.ms"},
              "delivery.timeout.ms must be at least linger.ms + request.timeout.ms");
@@ -117,6 +117,16 @@ class SettingChanges {
 Duration least_delivery_timeout(const ProducerConfig& config) {
   constexpr Duration kLargest = std::chrono::milliseconds{std::numeric_limits<std::int32_t>::max()};
   return std::min(std::min(config.linger, kLargest) + config.client.request_timeout, kLargest);
+}
+
+int most_in_flight_with_idempotence(const ProducerConfig& config) {
+  return config.client.rules.idempotence_allows_five_in_flight ? 5 : 1;
+}
+
+std::string in_flight_problem(const ProducerConfig& config) {
+  return config.client.rules.idempotence_allows_five_in_flight
+             ? "the idempotent producer allows at most 5 requests in flight"
+             : "before Kafka 1.0, the idempotent producer allows only 1 request in flight";
 }
 
 void check_changed_settings(Context& context, const Scenario& scenario) {

@@ -4,6 +4,7 @@
 
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/section.hpp"
@@ -50,12 +51,21 @@ void sum_up(Context& context, const std::vector<const Field*>& fields) {
 }
 
 void unknown_setting(Context& context, const Field& field, Section section) {
+  const SettingLifetime* lifetime = find_lifetime(section, field.key);
+  if (lifetime != nullptr ? lifetime->exists_in(context.release)
+                          : was_removed(field.key) && context.release < Release{4, 0})
+    return sum_up(context, {&field});
   if (was_removed(field.key)) {
-    context.warning(field.place, in_quotes(field.key) + " was removed in Kafka 4.0: it has no effect");
+    context.warning(field.place,
+                    in_quotes(field.key) +
+                        (context.release < Release{4, 0} ? " is not a setting of Kafka " + release_name(context.release)
+                                                         : " was removed in Kafka 4.0") +
+                        ": it has no effect");
     return;
   }
-  const std::string what = (is_librdkafka(section) ? "librdkafka 2.15 has no " : "Kafka 4.3 has no ") +
-                           std::string(section_name(role_of(section))) + " setting " + in_quotes(field.key);
+  const std::string what =
+      (is_librdkafka(section) ? "librdkafka 2.15 has no " : "Kafka " + release_name(context.release) + " has no ") +
+      std::string(section_name(role_of(section))) + " setting " + in_quotes(field.key);
   if (field.value.kind == Node::Kind::nothing) {
     context.error(
         field.place,
@@ -90,6 +100,18 @@ std::optional<std::string> setting_text(Context& context, const Field& field, co
   return std::nullopt;
 }
 
+/// Reports a setting or a value that only a newer release has. Kafka ignores an unknown name, so a setting that is not
+/// modelled is only a warning.
+bool is_missing_in_release(Context& context, const Field& field, const KafkaSetting& setting, std::string_view text) {
+  const std::string problem = missing_setting(context.release, setting.section, setting.name, text);
+  if (problem.empty()) return false;
+  if (is_modelled(setting.section, setting.name))
+    context.error(field.place, problem);
+  else
+    context.warning(field.place, problem);
+  return true;
+}
+
 template <class Config>
 void read_setting(Context& context, const Field& field, Section section, Config& config, bool may_be_refused,
                   UserSettings& settings, std::vector<const Field*>& surroundings) {
@@ -113,7 +135,8 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   const bool name_alone = !modelled && field.value.kind == Node::Kind::nothing;
   const auto text = name_alone ? std::optional<std::string>{""} : setting_text(context, field, *setting);
   if (!text) return;
-  const std::string problem = name_alone ? "" : check_setting(*setting, *text);
+  if (is_missing_in_release(context, field, *setting, *text)) return;
+  const std::string problem = name_alone ? "" : check_setting(setting_in(context.release, *setting), *text);
   if (!problem.empty() && may_be_refused) {
     settings.refused = true;
     return;

@@ -39,6 +39,10 @@ void warn_of_cluster_settings(Context& context, const UserSettings& user);
 /// P-31: linger.ms plus request.timeout.ms, limited to the largest delivery.timeout.ms.
 Duration least_delivery_timeout(const ProducerConfig& config);
 
+/// The largest max.in.flight.requests.per.connection of an idempotent Java producer, and the sentence that says so.
+int most_in_flight_with_idempotence(const ProducerConfig& config);
+std::string in_flight_problem(const ProducerConfig& config);
+
 /// Checks the settings of each `start` and `restart` together with those that the process already has.
 void check_changed_settings(Context& context, const Scenario& scenario);
 

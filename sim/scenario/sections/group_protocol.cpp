@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -46,7 +47,7 @@ void check_group_limits(Context& context, const UserSettings& user, const Consum
 
 // The settings of consumer groups in cluster.config.
 BrokerConfig coordinator_config(const Context& context) {
-  BrokerConfig broker;
+  BrokerConfig broker = broker_defaults(context.rules);
   for (const auto& [name, text] : context.cluster_settings.texts)
     if (name.starts_with("group.consumer.") || name == "group.coordinator.rebalance.protocols")
       apply_setting(broker, name, text);

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -163,8 +164,13 @@ void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
   if (node == nullptr) return;
   const SectionReader section(context, *node, "cluster/features", "cluster.features");
   int level = 1;
-  if (section.read("eligible.leader.replicas.version", level)) cluster.elr = level == 1;
-  if (!section.read("transaction.version", level)) return;
+  const auto read_level = [&](std::string_view key, std::string_view feature) {
+    if (!section.read(key, level)) return false;
+    if (level > 0) require_release(context, section.field(key)->place, feature, {4, 0});
+    return true;
+  };
+  if (read_level("eligible.leader.replicas.version", "eligible leader replicas (KIP-966)")) cluster.elr = level == 1;
+  if (!read_level("transaction.version", "transaction.version above 0 (KIP-890)")) return;
   cluster.config.transaction_version = level;
   for (auto& [broker, config] : cluster.broker_configs) config.transaction_version = level;
 }

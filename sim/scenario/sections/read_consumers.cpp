@@ -6,6 +6,7 @@
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
@@ -235,6 +236,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   if (java && user.has("reconnect.backoff.ms") &&
       !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     member.config.client.reconnect_backoff_max = member.config.client.reconnect_backoff;
+  follow_rules(member.config);
   if (java && member.config.group_protocol == GroupProtocol::classic &&
       member.config.heartbeat_interval >= member.config.session_timeout)
     context.error(
@@ -259,7 +261,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     GroupSpec group;
     group.name = field.key;
     group.place = field.place;
-    group.prototype.config = default_consumer_config(read_client(context, section, field.key));
+    group.prototype.config = consumer_defaults(read_client(context, section, field.key), context.rules);
     read_subscription(context, section, group);
     section.read("share", group.prototype.share);
     if (group.prototype.share) context.share_groups.insert(group.name);

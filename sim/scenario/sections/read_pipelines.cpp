@@ -11,6 +11,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
@@ -118,7 +119,7 @@ MemberSpec read_instance(Context& context, const SectionReader& section, const P
     add_field(settings, "isolation.level", text_at(section.place(), "read_committed"));
   add_field(node, "config", settings);
   MemberSpec member;
-  member.config = default_consumer_config(kind);
+  member.config = consumer_defaults(kind, context.rules);
   member.pipeline = pipeline;
   member.topics = from;
   member.commit = pipeline.transactional()                      ? CommitMode::none

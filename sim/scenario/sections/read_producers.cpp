@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
@@ -47,6 +48,20 @@ void check_rack(Context& context, const SectionReader& section, const std::strin
 
 namespace {
 
+/// P-43: a producer that asks for idempotence or transactions gets the values that they need as its defaults. This
+/// matters only in the releases whose defaults differ from those values.
+void raise_defaults_for_idempotence(ProducerSpec& producer, const UserSettings& user) {
+  ProducerConfig& config = producer.config;
+  const bool on_by_default = producer_defaults(ClientKind::java, config.client.rules).enable_idempotence;
+  if (!user.has("enable.idempotence") && config.transactional_id.known()) config.enable_idempotence = true;
+  if (user.has("enable.idempotence") || !on_by_default) producer.idempotence = config.enable_idempotence;
+  if (!config.enable_idempotence) return;
+  if (!user.has("acks")) config.acks = Acks::all;
+  if (!user.has("retries")) config.retries = ProducerConfig{}.retries;
+  if (!user.has("max.in.flight.requests.per.connection"))
+    config.max_in_flight = most_in_flight_with_idempotence(config);
+}
+
 /// P-43: which combinations switch idempotence off, and which are errors.
 void settle_idempotence(Context& context, ProducerConfig& config, const UserSettings& user, const Place& place) {
   if (!config.enable_idempotence) return;
@@ -60,10 +75,12 @@ void settle_idempotence(Context& context, ProducerConfig& config, const UserSett
     if (wanted) context.error(user.place("retries", place), "the idempotent producer needs retries above 0" + because);
     config.enable_idempotence = false;
   }
-  if (config.max_in_flight > 5)
-    context.error(
-        user.place("max.in.flight.requests.per.connection", place),
-        "the idempotent producer allows at most 5 requests in flight; set enable.idempotence: false for more");
+  if (config.max_in_flight <= most_in_flight_with_idempotence(config)) return;
+  if (wanted || config.client.rules.in_flight_limit_is_an_error)
+    context.error(user.place("max.in.flight.requests.per.connection", place),
+                  in_flight_problem(config) + "; set enable.idempotence: false for more");
+  else
+    config.enable_idempotence = false;
 }
 
 }  // namespace
@@ -94,15 +111,16 @@ namespace {
 
 /// P-60: a setting without which there is no idempotence, where the user wrote it.
 void refuse_transactions(Context& context, const ProducerConfig& config, const UserSettings& user, const Place& place) {
-  std::string_view key = "enable.idempotence", wanted = "enable.idempotence=true";
+  std::string_view key = "enable.idempotence";
+  std::string wanted = "enable.idempotence=true";
   if (user.has("acks") && config.acks != Acks::all)
     key = "acks", wanted = "acks=all";
   else if (user.has("retries") && config.retries == 0)
     key = "retries", wanted = "retries above 0";
-  else if (config.max_in_flight > 5)
-    key = "max.in.flight.requests.per.connection", wanted = "max.in.flight.requests.per.connection up to 5";
-  context.error(user.place(key, place),
-                "a transactional.id needs " + std::string{wanted} + ": the client refuses to start");
+  else if (config.max_in_flight > most_in_flight_with_idempotence(config))
+    key = "max.in.flight.requests.per.connection",
+    wanted = "max.in.flight.requests.per.connection up to " + std::to_string(most_in_flight_with_idempotence(config));
+  context.error(user.place(key, place), "a transactional.id needs " + wanted + ": the client refuses to start");
 }
 
 /// P-60: what a transactional producer needs, and what its application's loop does.
@@ -172,7 +190,7 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
 }
 
 void read_library(Context& context, const SectionReader& section, ProducerSpec& producer) {
-  producer.config = default_producer_config(read_client(context, section, producer.name));
+  producer.config = producer_defaults(read_client(context, section, producer.name), context.rules);
   std::string reaction;
   if (!section.read("on.queue.full", reaction)) return;
   producer.config.librdkafka.waits_for_space = reaction == "wait";
@@ -228,7 +246,8 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
     producer.partition.kind = PartitionChoice::Kind::round_robin;
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     producer.config.client.reconnect_backoff_max = producer.config.client.reconnect_backoff;
-  if (user.has("enable.idempotence")) producer.idempotence = producer.config.enable_idempotence;
+  follow_rules(producer.config);
+  raise_defaults_for_idempotence(producer, user);
   settle_idempotence(context, producer.config, user, section.place());
   read_transaction(context, section, user, producer);
   settle_delivery_timeout(context, producer.config, user, section.place());

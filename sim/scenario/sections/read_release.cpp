@@ -105,7 +105,10 @@ void check_release_features(Context& context, const Scenario& scenario) {
   if (context.release == kNewestRelease) return;
   for (const GroupSpec& group : scenario.consumers) {
     check_member(context, group.prototype, group.place);
-    for (const MemberSpec& member : group.members) check_member(context, member, group.place);
+    for (const MemberSpec& member : group.members)
+      if (member.is_static != group.prototype.is_static ||
+          member.on_lost.has_value() != group.prototype.on_lost.has_value())
+        check_member(context, member, group.place);
   }
   for (const Entry& entry : scenario.timeline) check_entry(context, entry);
 }

@@ -3,7 +3,7 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign rules --help --version" -- "$current"))
     return
   fi
   case $before in
@@ -65,6 +65,7 @@ _kafkasim() {
     import) COMPREPLY=($(compgen -f -- "$current")) ;;
     report) COMPREPLY=($(compgen -W "--live --what-if" -- "$current") $(compgen -d -- "$current")) ;;
     plot | compare) COMPREPLY=($(compgen -d -- "$current")) ;;
+    rules) COMPREPLY=($(compgen -W "0.10 0.11 1.0 1.1 2.0 2.1 2.2 2.3 2.4 2.5 2.6 2.7 2.8 3.0 3.1 3.2 3.3 3.4 3.5 3.6 3.7 3.8 3.9 4.0 4.1 4.2 4.3 --json --help" -- "$current")) ;;
     assign) COMPREPLY=($(compgen -W "range roundrobin sticky cooperative-sticky uniform server-range --topic --member --owned --join --leave --help" -- "$current")) ;;
   esac
 }

@@ -1,5 +1,5 @@
 # fish completion of kafkasim
-set -l commands run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign
+set -l commands run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign rules
 complete -c kafkasim -f
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a run -d 'Run scenarios and print a summary'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a why -d 'Explain a problem and try fixes'
@@ -18,6 +18,7 @@ complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a plot -d '
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a report -d 'Write the HTML report of a result directory'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a compare -d 'Show where two results diverge'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a assign -d 'Show the result of a partition assignor'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a rules -d 'Show the differences between two Kafka releases'
 complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore shrink check drill import" -F
 complete -c kafkasim -n "__fish_seen_subcommand_from plot report compare" -a '(__fish_complete_directories)'
 complete -c kafkasim -n "__fish_seen_subcommand_from report" -l live
@@ -53,4 +54,6 @@ complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l csv
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from state" -l group -x
+complete -c kafkasim -n "__fish_seen_subcommand_from rules" -a '0.10 0.11 1.0 1.1 2.0 2.1 2.2 2.3 2.4 2.5 2.6 2.7 2.8 3.0 3.1 3.2 3.3 3.4 3.5 3.6 3.7 3.8 3.9 4.0 4.1 4.2 4.3'
+complete -c kafkasim -n "__fish_seen_subcommand_from rules" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from assign" -a 'range roundrobin sticky cooperative-sticky uniform server-range'

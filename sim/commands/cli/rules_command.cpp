@@ -1,0 +1,172 @@
+// `kafkasim rules`: the differences between two Kafka releases.
+#include <algorithm>
+#include <ostream>
+#include <string>
+#include <vector>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/present/terminal/style.hpp"
+#include "sim/scenario/schema/releases.hpp"
+#include "sim/scenario/yaml/diagnostics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+enum class Kind : std::uint8_t { rule, setting_default, feature, new_setting, not_modelled };
+
+struct KindText {
+  std::string_view key;  // in JSON
+  std::string_view heading;
+};
+
+constexpr KindText kKindTexts[] = {
+    {"rule", "Rules"},
+    {"default", "Defaults"},
+    {"feature", "Features"},
+    {"setting", "New settings that are modelled"},
+    {"not_modelled", "Not modelled: every release has the newer behaviour in the simulator"},
+};
+
+struct Change {
+  Kind kind;
+  Release release;
+  std::string_view ticket;
+  std::string_view before;
+  std::string_view after;
+  std::string_view name{};     // of a rule or a setting
+  std::string_view section{};  // of a setting
+  bool modelled = true;
+};
+
+constexpr Change kOtherChanges[] = {
+#include "sim/commands/cli/release_changes.inc"
+};
+
+/// Adds the changes of defaults, and the new settings. A new setting has the value `before` if it changed the
+/// behaviour.
+void add_setting_changes(std::vector<Change>& changes) {
+  for (const SettingLifetime& row : setting_lifetimes())
+    if (const KafkaSetting* setting = find_setting(row.section, row.name);
+        setting != nullptr && is_modelled(row.section, row.name))
+      changes.push_back({Kind::new_setting, row.added, "", "", setting_in(row.added, *setting).fallback, row.name,
+                         section_name(row.section)});
+  for (const OlderDefault& row : older_defaults()) {
+    const KafkaSetting* setting = find_setting(row.section, row.name);
+    if (setting == nullptr) continue;
+    // Release 3.0.0 ignores one of its new defaults.
+    Release fixed = row.changed;
+    if (fixed == Release{3, 0}) fixed.patch_number = 1;
+    changes.push_back({Kind::setting_default, row.changed, row.ticket, row.value, setting_in(fixed, *setting).fallback,
+                       row.name, section_name(row.section), is_modelled(row.section, row.name)});
+  }
+}
+
+/// The changes that `newer` has and `older` does not, ordered by kind and release.
+std::vector<Change> changes_between(Release older, Release newer) {
+  std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
+  for (Change& change : changes) change.modelled = change.kind != Kind::not_modelled;
+  for (const NamedRule& rule : named_rules())
+    changes.push_back({Kind::rule, rule.since, rule.ticket, rule.before, rule.after, rule.name});
+  add_setting_changes(changes);
+  std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
+  std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) {
+    return a.kind != b.kind ? a.kind < b.kind : a.release < b.release;
+  });
+  return changes;
+}
+
+std::string changes_json(const std::vector<Change>& changes, Release older, Release newer) {
+  JsonWriter json;
+  const auto optional_text = [&json](std::string_view key, std::string_view text) {
+    text.empty() ? json.key(key).null() : json.key(key).string(text);
+  };
+  json.begin_object();
+  json.key("from").string(release_name(older));
+  json.key("to").string(release_name(newer));
+  json.key("changes").begin_array();
+  for (const Change& change : changes) {
+    json.begin_object();
+    json.key("kind").string(kKindTexts[static_cast<std::size_t>(change.kind)].key);
+    json.key("release").string(release_name(change.release));
+    optional_text("ticket", change.ticket);
+    optional_text("section", change.section);
+    optional_text("name", change.name);
+    optional_text("before", change.before);
+    optional_text("after", change.after);
+    json.key("modelled").boolean(change.modelled);
+    json.end_object();
+  }
+  json.end_array();
+  json.end_object();
+  return json.take();
+}
+
+/// Shortens Kafka's largest numbers and its class names.
+std::string short_value(std::string_view value) {
+  if (value == "2147483647" || value == "9223372036854775807") return "no limit";
+  constexpr std::string_view kPackage = "org.apache.kafka.clients.consumer.";
+  std::string text{value};
+  for (std::size_t at = text.find(kPackage); at != std::string::npos; at = text.find(kPackage))
+    text.erase(at, kPackage.size());
+  return text;
+}
+
+std::vector<std::string> paragraphs_of(const Change& change, Release older) {
+  const std::string setting = std::string{change.section} + " " + std::string{change.name};
+  if (change.kind == Kind::feature) return {std::string{change.after}};
+  if (change.kind == Kind::new_setting) return {setting};
+  if (change.kind == Kind::setting_default) {
+    const bool is_new =
+        std::any_of(setting_lifetimes().begin(), setting_lifetimes().end(), [&](const SettingLifetime& row) {
+          return row.name == change.name && section_name(row.section) == change.section && row.added > older;
+        });
+    return {setting + ": " + short_value(change.before) + (is_new ? " (no setting)" : "") + " -> " +
+            short_value(change.after) + (change.modelled ? "" : " (not modelled)")};
+  }
+  std::vector<std::string> paragraphs{"Before: " + std::string{change.before}, "After: " + std::string{change.after}};
+  if (!change.name.empty()) paragraphs.emplace(paragraphs.begin(), change.name);
+  return paragraphs;
+}
+
+void print_changes(const std::vector<Change>& changes, Release older, Release newer, const Terminal& terminal) {
+  constexpr std::size_t kTicketColumn = 10, kTextColumn = 23;
+  const Style style{terminal.out_colours};
+  terminal.out << style(Colour::bold, "From Kafka " + release_name(older) + " to " + release_name(newer)) << "\n";
+  if (changes.empty()) terminal.out << "\nThe simulator knows of no difference.\n";
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    const Change& change = changes[i];
+    if (i == 0 || changes[i - 1].kind != change.kind)
+      terminal.out << "\n" << style(Colour::bold, kKindTexts[static_cast<std::size_t>(change.kind)].heading) << "\n";
+    std::string margin = "  " + release_name(change.release);
+    margin.resize(kTicketColumn, ' ');
+    margin += change.ticket;
+    for (const std::string& paragraph : paragraphs_of(change, older))
+      for (const std::string& line : wrap(paragraph, static_cast<std::size_t>(terminal.columns) - kTextColumn)) {
+        margin.resize(kTextColumn, ' ');
+        terminal.out << margin << line << "\n";
+        margin.clear();
+      }
+  }
+}
+
+}  // namespace
+
+int rules_command(const RulesOptions& options, const Terminal& terminal) {
+  const Read<Release> first = read_release(options.from);
+  const Read<Release> second = options.to.empty() ? Read<Release>{kNewestRelease, {}} : read_release(options.to);
+  if (!first.ok() || !second.ok()) {
+    terminal.err << "kafkasim: error: " << printable_line(first.ok() ? second.problem : first.problem) << "\n";
+    return exit_code::usage;
+  }
+  const Release older = std::min(first.value, second.value), newer = std::max(first.value, second.value);
+  const std::vector<Change> changes = changes_between(older, newer);
+  if (options.json)
+    terminal.out << changes_json(changes, older, newer) << "\n";
+  else
+    print_changes(changes, older, newer, terminal);
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim
