@@ -130,7 +130,8 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
   const ConsumerGroup* consumer = consumer_group(request.group);
   if (found == to.shard->groups.end() && consumer == nullptr) {
     if (request.generation.known()) {
-      reply.error = config_.rules.commit_reports_missing_group ? ErrorCode::GROUP_ID_NOT_FOUND : ErrorCode::ILLEGAL_GENERATION;
+      reply.error =
+          config_.rules.commit_reports_missing_group ? ErrorCode::GROUP_ID_NOT_FOUND : ErrorCode::ILLEGAL_GENERATION;
       return answer(*to.shard, std::move(reply), false, turn), arm(turn);
     }
     // Somebody without membership: a simple group (R5.17).
@@ -221,7 +222,8 @@ void GroupCoordinator::on_offset_fetch(RequestToken from, const OffsetFetchReque
   // open transaction holds not before its end.
   DeferredReply reply{.to = from, .api = DeferredReply::Api::offset_fetch, .error = ErrorCode::NONE};
   for (const TopicPartition& tp : request.partitions)
-    if (config_.rules.transactional_offsets_are_fenced && to.shard->offsets.unstable(request.group, tp)) reply.error = ErrorCode::UNSTABLE_OFFSET_COMMIT;
+    if (config_.rules.transactional_offsets_are_fenced && to.shard->offsets.unstable(request.group, tp))
+      reply.error = ErrorCode::UNSTABLE_OFFSET_COMMIT;
   for (const TopicPartition& tp : request.partitions)
     reply.offsets.emplace_back(tp, to.shard->offsets.latest(request.group, tp));
   answer(*to.shard, std::move(reply), false, turn);

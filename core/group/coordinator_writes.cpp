@@ -33,7 +33,8 @@ bool expire_offsets(const GroupOffsets& offsets, GroupId id, Duration retention,
 }
 
 // When the retention time of a classic group's offset began. The result is empty while the offset cannot expire.
-std::optional<Instant> retention_start(const ClassicGroup& group, const Rules& rules, TopicId topic, Instant committed) {
+std::optional<Instant> retention_start(const ClassicGroup& group, const Rules& rules, TopicId topic,
+                                       Instant committed) {
   if (!rules.active_groups_keep_offsets) return committed;
   if (!rules.unsubscribed_offsets_expire && group.state() != GroupState::empty) return std::nullopt;
   return group.unused_since(topic, committed);

@@ -94,7 +94,9 @@ void Consumer::arm(Turn& turn) {
   // After a standstill in which max.poll.interval.ms may have run out the heartbeat thread, whose timer comes at this
   // instant, looks at the time before the application polls again.
   const bool overslept = armed_heartbeat_ < turn.now;
-  if (overslept && config_.client.rules.heartbeat_thread && turn.now - armed_heartbeat_ >= config_.max_poll_interval - config_.heartbeat_interval) return;
+  if (overslept && config_.client.rules.heartbeat_thread &&
+      turn.now - armed_heartbeat_ >= config_.max_poll_interval - config_.heartbeat_interval)
+    return;
   next = heartbeat_wake(turn.now);
   if (next != armed_heartbeat_) turn.out.timer({TimerKind::heartbeat_thread, 0}, next);
   armed_heartbeat_ = next;

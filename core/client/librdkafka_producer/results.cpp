@@ -95,7 +95,8 @@ void LibrdkafkaProducer::on_result(NodeId node, const ProduceResponse::Partition
   else
     on_error(std::move(batch), result, turn);
   // L-24: the producer uses the new leader at once, but the retry still waits for its backoff.
-  if (result.error == ErrorCode::NOT_LEADER_OR_FOLLOWER && config_.client.rules.leader_hints && metadata_.apply_hint(tp, result.current_leader, turn))
+  if (result.error == ErrorCode::NOT_LEADER_OR_FOLLOWER && config_.client.rules.leader_hints &&
+      metadata_.apply_hint(tp, result.current_leader, turn))
     schedule_all();
   else
     schedule(tp, partitions_.at(tp));

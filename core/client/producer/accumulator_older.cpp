@@ -49,7 +49,8 @@ Accumulator::Appended Accumulator::append_keyless_older(TopicId topic, RecordRun
       partition = another_partition(partitions, partition, turn);
       result.wake = true;
     }
-    const Appended outcome = append(topic, PartitionChoice::partition(partition), first_of(run, 1), earliest, metadata, turn);
+    const Appended outcome =
+        append(topic, PartitionChoice::partition(partition), first_of(run, 1), earliest, metadata, turn);
     result.wake = result.wake || outcome.wake;
     result.out_of_memory = outcome.out_of_memory;
     if (outcome.out_of_memory) break;

@@ -92,7 +92,8 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
     succeed(batch, error == ErrorCode::NONE ? reply.base_offset : Offset{}, turn);
     return;
   }
-  const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done && !batch.refused && config_.client.rules.producer_splits_batches;
+  const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done &&
+                      !batch.refused && config_.client.rules.producer_splits_batches;
   const bool retried = !splits && may_retry(batch, reply, turn.now);
   LocalDecision ruling;
   if (splits)

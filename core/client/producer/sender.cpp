@@ -126,7 +126,9 @@ void Producer::renumber() {
 bool Producer::expire_batches(Turn& turn) {
   bool any = false;
   const bool older = !config_.client.rules.delivery_timeout;
-  const LocalDecision ruling = older ? LocalDecision{Decision::batch_expired_in_queue, nanoseconds(config_.client.request_timeout)} : LocalDecision{Decision::batch_expired, nanoseconds(config_.delivery_timeout)};
+  const LocalDecision ruling =
+      older ? LocalDecision{Decision::batch_expired_in_queue, nanoseconds(config_.client.request_timeout)}
+            : LocalDecision{Decision::batch_expired, nanoseconds(config_.delivery_timeout)};
   const auto expire = [&](ProducerBatch& batch) {
     any = true;
     const bool leaves_hole = config_.enable_idempotence && batch.attempts > 0 && batch.has_sequence();
@@ -141,7 +143,8 @@ bool Producer::expire_batches(Turn& turn) {
     const bool between = transactions_.state() == TransactionManager::State::ready;
     transactions_.on_batch_failed(between ? ErrorCode::ILLEGAL_STATE : ErrorCode::REQUEST_TIMED_OUT);
   };
-  for (ProducerBatch& batch : older ? accumulator_.take_overdue(turn.now) : accumulator_.take_expired(turn.now)) expire(batch);
+  for (ProducerBatch& batch : older ? accumulator_.take_overdue(turn.now) : accumulator_.take_expired(turn.now))
+    expire(batch);
   if (turn.now < later(oldest_in_flight_.created, config_.delivery_timeout)) return any;
   for (SentRequest& request : requests_)
     for (ProducerBatch& batch : request.batches) {

@@ -73,7 +73,8 @@ void ClassicGroup::join_new(RequestToken from, JoinGroupRequest&& request, Group
 void ClassicGroup::join_static(RequestToken from, JoinGroupRequest&& request, GroupStep& step) {
   const MemberId old = static_members_.at(request.group_instance_id);
   const MemberId id = request.member_id;
-  StaticMemberRejoin static_rejoin{id, members_.at(old), leader_, request.may_skip_assignment && step.config.rules.static_leader_skips_assignment};
+  StaticMemberRejoin static_rejoin{id, members_.at(old), leader_,
+                                   request.may_skip_assignment && step.config.rules.static_leader_skips_assignment};
   step.turn.out.note(Decided{.decision = Decision::member_replaced,
                              .group = id_,
                              .member = static_rejoin.before.current_client(),

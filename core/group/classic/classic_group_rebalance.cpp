@@ -86,7 +86,8 @@ void ClassicGroup::complete_join(GroupStep& step) {
     member.is_new = false;
     pending_sync_.insert(id);
   }
-  if (step.config.rules.pending_sync_timeout) step.deadlines.set({id_, DeadlineKey::Kind::sync, {}}, later(step.turn.now, rebalance_timeout()));
+  if (step.config.rules.pending_sync_timeout)
+    step.deadlines.set({id_, DeadlineKey::Kind::sync, {}}, later(step.turn.now, rebalance_timeout()));
 }
 
 void ClassicGroup::expire_pending_sync(GroupStep& step) {

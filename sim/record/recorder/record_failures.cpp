@@ -125,7 +125,8 @@ void Recording::on(HostIndex origin, const BatchFailed& note) {
   // A batch that expires in the queue has waited for the batches before it, so their errors are its reason.
   SendError& send_error = hosts_[origin].process.send_errors[note.partition];
   const Decision decision = decision_of(failure.decision);
-  const bool expired = decision == Decision::batch_expired || decision == Decision::batch_expired_in_queue || decision == Decision::message_timed_out;
+  const bool expired = decision == Decision::batch_expired || decision == Decision::batch_expired_in_queue ||
+                       decision == Decision::message_timed_out;
   const bool held_up = expired && send_error.until >= failure.since;
   if (held_up) send_error.until = now_.at;
   if (held_up || send_error.payload == note.payload) {

@@ -9,9 +9,9 @@ namespace kafkasim::sim {
 namespace {
 
 /// The last release of each series.
-constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1}, {2, 2, 2},
-                               {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2}, {3, 0, 2},
-                               {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2}, {3, 7, 2},
+constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1},     {2, 2, 2},
+                               {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2},     {3, 0, 2},
+                               {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2},     {3, 7, 2},
                                {3, 8, 1},  {3, 9, 1},  {4, 0, 1}, {4, 1, 1}, {4, 2, 0}, kNewestRelease};
 
 constexpr SettingLifetime kLifetimes[] = {
@@ -63,7 +63,11 @@ constexpr OlderDefault kOlderDefaults[] = {
     {Section::consumer, "max.poll.records", {0, 10, 1}, "KIP-62", kMaxInt},
     {Section::consumer, "metadata.recovery.rebootstrap.trigger.ms", {4, 0}, "KIP-1102", kMaxLong},
     {Section::consumer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
-    {Section::consumer, "partition.assignment.strategy", {3, 0}, "KIP-726", "org.apache.kafka.clients.consumer.RangeAssignor"},
+    {Section::consumer,
+     "partition.assignment.strategy",
+     {3, 0},
+     "KIP-726",
+     "org.apache.kafka.clients.consumer.RangeAssignor"},
     {Section::consumer, "request.timeout.ms", {2, 0}, "KIP-266", "305000"},
     {Section::consumer, "request.timeout.ms", {0, 10, 1}, "KIP-62", "40000"},
     {Section::consumer, "session.timeout.ms", {3, 0}, "KIP-735", "10000"},
@@ -87,7 +91,11 @@ constexpr NewerValue kNewerValues[] = {
     {Section::consumer, "partition.assignment.strategy", "cooperative", "cooperative-sticky assignor", {2, 4}},
     {Section::consumer, "partition.assignment.strategy", "sticky", "sticky assignor", {0, 11}},
     {Section::consumer, "group.protocol", "consumer", "production-ready consumer protocol (KIP-848)", {4, 0}},
-    {Section::librdkafka_consumer, "group.protocol", "consumer", "production-ready consumer protocol (KIP-848)", {4, 0}},
+    {Section::librdkafka_consumer,
+     "group.protocol",
+     "consumer",
+     "production-ready consumer protocol (KIP-848)",
+     {4, 0}},
     {Section::librdkafka_consumer, "group.instance.id", "", "static members", {2, 3}},
     {Section::librdkafka_producer, "enable.idempotence", "true", "idempotent producers", {0, 11}},
     {Section::librdkafka_producer, "transactional.id", "", "transactions", {0, 11}},
