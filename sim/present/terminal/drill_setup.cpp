@@ -8,6 +8,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/recorder/labels.hpp"
+#include "sim/record/result/result.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
