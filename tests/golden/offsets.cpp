@@ -321,7 +321,7 @@ bool has_counterpart(const Json& golden_case, const Json& step, bool members) {
   if (!kKnown.contains(op) || step.contains("retention_ms") || has_oversized_metadata(golden_case, step)) return false;
   if (op == "fetch" && step.contains("as_of_log_offset")) return false;
   if (op == "log_record" && (step.contains("producer_id") || written_before(step))) return false;
-  if (op == "commit" && (step.value("version", 0) < 6 || has_expiry_time(step))) return false;
+  if (op == "commit" && (step.value("version", 0) < 2 || has_expiry_time(step))) return false;
   if (op == "txn_commit" && step.contains("instance")) return false;  // The recorded step omits the instance id.
   return op != "advance" || !members;  // In the recorded tests, sessions of injected members never expire.
 }

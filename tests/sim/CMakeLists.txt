@@ -30,6 +30,7 @@ kafkasim_unit_tests(sim
     scenario/reader/damaged_files_test.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
     scenario/reader/differences_test.cpp scenario/schema/schema_test.cpp scenario/schema/settings_test.cpp
     scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
+  SOURCES scenario/schema/releases_test.cpp
   SOURCES analysis/story/story_test.cpp record/recorder/fact_lines.cpp record/recorder/facts_test.cpp
     record/recorder/waits_test.cpp
   SOURCES analysis/causes/causes_test.cpp analysis/causes/json_patterns.cpp commands/why/answer_test.cpp

@@ -216,6 +216,11 @@ const std::vector<FactCase> kFactCases = {
       "failure source=batch host=p answer=NOT_ENOUGH_REPLICAS decision=batch_expired rejection=not_enough_replicas",
       "failure source=batch host=q decision=retries_exhausted", "min_isr_changed", "traffic_end repaired=broker2",
       "broker_registered subject=broker2", "broker_unfenced subject=broker2"}},
+    {"a batch expires in the queue before Kafka 2.1",
+     "duration: 25s\nrules: { delivery_timeout: false }\ntopics: { t: { assignment: [[1]] } }\n"
+     "producers:\n  p: { topic: t, rate: 1/s, config: { request.timeout.ms: 2000 } }\n" +
+         timeline("{ at: 2500ms, crash: broker 1, for: 10s }"),
+     {"batch_expired_in_queue by=p limit=2000ms"}},
     {"records are too large",
      "topics: { t: { config: { max.message.bytes: 1000 } }, u: { config: { internal.segment.bytes: 1000 } } }\n"
      "producers:\n"

@@ -1,0 +1,133 @@
+// The releases that a scenario can name, and their settings against the recorded defaults of real releases.
+#include "sim/scenario/schema/releases.hpp"
+
+#include <fstream>
+#include <iterator>
+#include <set>
+#include <sstream>
+
+#include "core/protocol/topic_settings.hpp"
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/common/util/json_value.hpp"
+#include "tests/support/catch.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct RecordedDefault {
+  Release release;
+  Section section;
+  std::string name;
+  std::string value;  // "-": the release lacks the setting
+};
+
+std::vector<RecordedDefault> recorded_defaults() {
+  std::ifstream file{KAFKASIM_SOURCE_DIR "/tests/sim/scenario/schema/recorded_defaults.txt"};
+  std::vector<Release> releases;
+  std::vector<RecordedDefault> defaults;
+  for (std::string line; std::getline(file, line);) {
+    if (line.starts_with('#')) continue;
+    std::istringstream stream{line};
+    const std::vector<std::string> words{std::istream_iterator<std::string>{stream}, {}};
+    if (releases.empty()) {
+      for (const std::string& word : words) releases.push_back(read_release(word).value);
+      continue;
+    }
+    Section section = Section::broker;
+    for (const Section other : {Section::topic, Section::producer, Section::consumer, Section::group})
+      if (section_name(other) == words[0]) section = other;
+    for (std::size_t i = 0; i < releases.size(); ++i) {
+      const std::string& value = words.at(i + 2);
+      defaults.push_back({releases[i], section, words[1], value == "=" ? defaults.back().value : value});
+    }
+  }
+  return defaults;
+}
+
+template <class Config>
+bool already_has(const Config& defaults, const RecordedDefault& recorded) {
+  Config changed = defaults;
+  apply_setting(changed, recorded.name, recorded.value == "\"\"" ? "" : recorded.value);
+  return changed == defaults;
+}
+
+bool is_in_effect(const RecordedDefault& recorded) {
+  const Rules rules = rules_of(recorded.release);
+  if (recorded.section == Section::producer) return already_has(producer_defaults(ClientKind::java, rules), recorded);
+  if (recorded.section == Section::consumer) return already_has(consumer_defaults(ClientKind::java, rules), recorded);
+  if (recorded.section == Section::topic) return already_has(topic_defaults(broker_defaults(rules)), recorded);
+  return already_has(broker_defaults(rules), recorded);
+}
+
+JsonValue changes_between(const char* from, const char* to) {
+  std::ostringstream out, err;
+  const char* const arguments[] = {"kafkasim", "rules", from, to, "--json"};
+  REQUIRE(run_command_line(5, arguments, out, err) == 0);
+  return JsonValue::parse(out.str())["changes"];
+}
+
+}  // namespace
+
+TEST_CASE("a series stands for its last release", "[releases]") {
+  CHECK(read_release("0.10").value == Release{0, 10, 2});
+  CHECK(read_release("0.10.0").value == Release{0, 10, 0});
+  CHECK(read_release("0.11.0.3").value == Release{0, 11, 0});
+  CHECK(read_release("2.8").value == Release{2, 8, 2});
+  CHECK(read_release("4.3").value == kNewestRelease);
+  for (const char* text : {"", "4", "0.1", "0.9", "2.9", "2.8.3", "2.8.2.1", "2.8.", "2.-8", "2.08", "4.4", "latest"})
+    CHECK_FALSE(read_release(text).ok());
+}
+
+TEST_CASE("a rule is on from its release on", "[releases]") {
+  CHECK(rules_of(kNewestRelease) == Rules{});
+  CHECK(broker_defaults({}) == BrokerConfig{});
+  CHECK(producer_defaults(ClientKind::java, {}) == ProducerConfig{});
+  CHECK(consumer_defaults(ClientKind::java, {}) == ConsumerConfig{});
+  CHECK_FALSE(rules_of({2, 0, 0}).isr_join_needs_epoch_start);
+  CHECK(rules_of({2, 0, 1}).isr_join_needs_epoch_start);
+  for (const NamedRule& rule : named_rules()) {
+    INFO(rule.name);
+    CHECK(read_release(release_name(rule.since)).ok());
+    CHECK_FALSE(rules_of({0, 10, 0}).*rule.member);
+  }
+}
+
+TEST_CASE("each release has the settings and defaults that were recorded from it", "[releases]") {
+  const std::vector<RecordedDefault> defaults = recorded_defaults();
+  REQUIRE(defaults.size() > 4000);
+  for (const RecordedDefault& recorded : defaults) {
+    INFO(release_name(recorded.release) << " " << recorded.name << " " << recorded.value);
+    const SettingLifetime* lifetime = find_lifetime(recorded.section, recorded.name);
+    CHECK((lifetime == nullptr || lifetime->exists_in(recorded.release)) == (recorded.value != "-"));
+    if (recorded.value == "-" || recorded.value == "null" || !is_modelled(recorded.section, recorded.name)) continue;
+    if (recorded.section == Section::group || recorded.name == "group.id") continue;
+    CHECK(is_in_effect(recorded));
+    // A rule stands for the old partitioner class, and the assignors have only other names.
+    if (recorded.name == "partitioner.class" || recorded.name == "group.consumer.assignors") continue;
+    const KafkaSetting setting = setting_in(recorded.release, *find_setting(recorded.section, recorded.name));
+    if (setting.type != SettingType::number)
+      CHECK((setting.fallback.empty() ? "\"\"" : setting.fallback) == recorded.value);
+  }
+}
+
+TEST_CASE("librdkafka keeps its defaults and follows only the rules of the brokers", "[releases]") {
+  ProducerConfig config = producer_defaults(ClientKind::librdkafka, rules_of({2, 0, 1}));
+  CHECK(config.client.rules.delivery_timeout);
+  CHECK_FALSE(config.client.rules.leader_hints);
+  config.client.rules = {};
+  CHECK(config == default_producer_config(ClientKind::librdkafka));
+}
+
+TEST_CASE("kafkasim rules lists the changes after the older release, up to the newer one", "[releases]") {
+  std::set<std::string> changes;
+  for (const JsonValue& change : changes_between("2.1", "2.0").elements())
+    changes.insert(change["kind"].string() + " " + change["name"].string() + " " + change["ticket"].string());
+  CHECK(changes.contains("rule delivery_timeout KIP-91"));
+  CHECK(changes.contains("default retries KIP-91"));
+  CHECK(changes.contains("setting delivery.timeout.ms "));
+  CHECK_FALSE(changes.contains("default offsets.retention.minutes KIP-186"));
+  CHECK_FALSE(changes.contains("rule member_id_required KIP-394"));
+  CHECK(changes_between("2.8", "2.8.2").elements().empty());
+}
+
+}  // namespace kafkasim::sim
