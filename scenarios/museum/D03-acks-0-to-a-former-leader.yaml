@@ -7,6 +7,7 @@ about: |
   request with acks=0, so it drops the records and closes the connection. The producer then refreshes its metadata, but
   it does not retry them. With acks=1 or acks=all it gets NOT_LEADER_OR_FOLLOWER, and retries at the new leader.
 duration: 8s
+cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:
   clicks: { assignment: [[1, 2, 3]] }
 producers:

@@ -8,6 +8,7 @@ about: |
   has read the new metadata. It appends and acknowledges the acks=1 requests that waited in its sockets, and later
   truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer retries them at the new leader.
 duration: 25s
+cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
