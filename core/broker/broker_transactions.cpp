@@ -1,4 +1,5 @@
 // The broker verifies a transactional write with the transaction coordinator before it appends it (KIP-890).
+#include <algorithm>
 #include <utility>
 
 #include "core/broker/broker.hpp"
@@ -26,6 +27,11 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
     for (const ProduceRequest::Partition& part : produce->partitions) begin_partition(part.partition, part.batch);
   } else {
     const auto& commit = std::get<TxnOffsetCommitRequest>(held.request);
+    const auto deleted = [this](const OffsetCommitRequest::Partition& one) {  // OP-4
+      return image().incarnations.of(one.partition.topic) > 0 && image().partition(one.partition) == nullptr;
+    };
+    if (std::any_of(commit.partitions.begin(), commit.partitions.end(), deleted))
+      return turn.out.reply(held.from, TxnOffsetCommitResponse{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION});
     transaction.transactional_id = commit.transactional_id;
     adds_partitions = commit.adds_partitions;
     Batch offsets;
