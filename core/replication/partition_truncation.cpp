@@ -24,6 +24,7 @@ FollowerStep Partition::truncate_initially(Offset to, InitialTruncation::State n
   step.to_high_watermark = next == InitialTruncation::State::to_high_watermark;
   truncate(to);
   truncation_.state = next;
+  truncation_.truncated_in = leader_epoch_;
   step.log_end = log_.log_end();
   if (step.log_end < step.log_end_before) step.outcome = FollowerStep::Outcome::truncated;
   return step;

@@ -100,10 +100,11 @@ struct InitialTruncation {
     to_high_watermark,
     to_epoch_end,
   } state = State::none;
-  BrokerId leader;           // the last leader that the replica followed, or itself
-  LeaderEpoch leader_epoch;  // the last epoch of that leader that the replica knows
+  BrokerId leader;             // the last leader that the replica followed, or itself
+  LeaderEpoch leader_epoch;    // the last epoch of that leader that the replica knows
+  LeaderEpoch truncated_in{};  // the leader epoch that it knew at the truncation
   friend bool operator==(const InitialTruncation&, const InitialTruncation&) = default;
-  FIELDS(state, leader, leader_epoch)
+  FIELDS(state, leader, leader_epoch, truncated_in)
 };
 
 /// Outcome of the controller's answer to an AlterPartition (R2.25).

@@ -30,8 +30,31 @@ MetadataImage image_of(const Json& c) {
   return image;
 }
 
+/// A replica is both added and removed. Kafka 4.3 never completes such a reassignment.
+bool comes_and_goes(const Json& c) {
+  const Json partition = c.value("partition", Json::object());
+  if (!partition.is_object()) return false;
+  const Json adding = partition.value("adding", Json::array()), removing = partition.value("removing", Json::array());
+  const auto has = [](const Json& list, const Json& replica) {
+    return std::find(list.begin(), list.end(), replica) != list.end();
+  };
+  if (std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return has(removing, replica); }))
+    return true;
+  // A new target without new replicas keeps the old `adding` list, even if it removes one of them. Before KAFKA-19975
+  // such a reassignment could complete at once.
+  const Json target = c.at("request").value("target", Json());
+  const Json after = c.at("expected").value("after", Json());
+  if (!target.is_array() || !after.is_object() || !after.at("adding").empty()) return false;
+  const auto present = [&](const Json& replica) { return has(partition.at("replicas"), replica); };
+  return std::all_of(target.begin(), target.end(), present) &&
+         std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return !has(target, replica); });
+}
+
+/// The cases were recorded before 4.0. Those whose outcome has changed since then run with the rules of that time.
 core::ElectionRules rules_of(const Json& c) {
-  return {c.value("elr_enabled", false), c.value("bump_leader_epoch_on_isr_shrink", false), true};
+  core::ElectionRules rules{c.value("elr_enabled", false), c.value("bump_leader_epoch_on_isr_shrink", false), true};
+  if (over_since_4(c) || comes_and_goes(c)) rules.reassignment_end = core::ReassignmentEnd::all;
+  return rules;
 }
 
 /// Up to 4.0 a decision that left the leader alone made the partition forget its last known one, and wrote that much
@@ -134,34 +157,12 @@ Verdict judge_controller(const Json& c) {
   return c.at("kind") == "elect_leaders" ? judge_elect_leaders(c) : judge_broker_event(c);
 }
 
-bool comes_and_goes(const Json& c) {
-  const Json partition = c.value("partition", Json::object());
-  if (!partition.is_object()) return false;
-  const Json adding = partition.value("adding", Json::array()), removing = partition.value("removing", Json::array());
-  const auto has = [](const Json& list, const Json& replica) {
-    return std::find(list.begin(), list.end(), replica) != list.end();
-  };
-  if (std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return has(removing, replica); }))
-    return true;
-  // A new target without new replicas keeps the old `adding` list, even if it removes one of them. Before KAFKA-19975
-  // such a reassignment could complete at once.
-  const Json target = c.at("request").value("target", Json());
-  const Json after = c.at("expected").value("after", Json());
-  if (!target.is_array() || !after.is_object() || !after.at("adding").empty()) return false;
-  const auto present = [&](const Json& replica) { return has(partition.at("replicas"), replica); };
-  return std::all_of(target.begin(), target.end(), present) &&
-         std::any_of(adding.begin(), adding.end(), [&](const Json& replica) { return !has(target, replica); });
-}
 bool unregisters(const Json& c) { return c.at("request").value("event", "") == "unregister"; }
 
 }  // namespace
 
 Adapter controller_adapter() {
-  return {"controller",
-          judge_controller,
-          {{unregisters, "brokers are not unregistered here"},
-           {comes_and_goes, "a replica that is both added and removed: 4.3 never ends such a reassignment"},
-           {over_since_4, "4.3 ends a reassignment when its new replicas are in sync, whatever the others are"}}};
+  return {"controller", judge_controller, {{unregisters, "brokers are not unregistered here"}}};
 }
 
 }  // namespace kafkasim::golden

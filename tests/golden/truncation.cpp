@@ -8,6 +8,16 @@ namespace {
 
 constexpr std::int64_t kLarge = 1 << 20;
 
+// The modes differ only in the truncation. All were recorded with the epoch cache of Kafka 4.0.
+core::ReplicaSettings settings_of(const Json& golden_case) {
+  const Json& mode = golden_case.at("mode");
+  core::ReplicaSettings settings;
+  settings.rules.truncation_on_fetch = mode == "on_fetch";
+  settings.rules.truncation_in_rounds = mode == "on_fetch" || mode == "offsets_for_leader_epoch";
+  settings.rules.truncation_by_epoch = mode != "high_watermark";
+  return settings;
+}
+
 class Reconciliation {
  public:
   explicit Reconciliation(const Json& golden_case)
@@ -25,11 +35,11 @@ class Reconciliation {
     int number = 0;
     for (const Json& round : expected.at("rounds")) {
       where_ = "round " + std::to_string(++number) + " ";
-      if (!compare_.same(where_ + "can fetch", true, follower_.can_fetch())) break;
+      if (!compare_.same(where_ + "can fetch", false, follower_.failed())) break;
       play(round);
       if (!compare_.passed()) break;
     }
-    compare_.same("failed", expected.value("failed", false), !follower_.can_fetch());
+    compare_.same("failed", expected.value("failed", false), follower_.failed());
     compare_.same("truncations", expected.at("truncations"), truncations_);
     compare_final(expected.at("final"));
     return compare_.verdict();
@@ -39,16 +49,38 @@ class Reconciliation {
   core::Partition make(const Json& from, BrokerId self, const Json& epoch) const {
     core::Log log = log_of_runs(from.at("log"), Offset{from.value("log_base", std::int64_t{0})});
     core::Partition made{kPartition, self, std::move(log), offset(from.at("hw"))};
-    made.apply(registration_of({BrokerId{1}, BrokerId{2}}, {BrokerId{1}}, BrokerId{1}, leader_epoch(epoch), 1), {},
-               view_);
+    made.apply(registration_of({BrokerId{1}, BrokerId{2}}, {BrokerId{1}}, BrokerId{1}, leader_epoch(epoch), 1),
+               settings_of(case_), view_);
     if (from.contains("log_start")) made.log().increment_log_start(offset(from.at("log_start")));
     return made;
   }
 
   void play(const Json& round) {
-    // A log without any epoch is cut to its high watermark before the first fetch: apply() did that (R2.4).
-    if (round.contains("truncate_to") && follower_.log().epochs().empty())
-      truncations_.push_back(round.at("truncate_to"));
+    if (follower_.must_truncate())
+      truncate(round);
+    else if (round.contains("truncate_to") && follower_.log().epochs().empty())
+      truncations_.push_back(round.at("truncate_to"));  // a log without epochs: apply() did that (R2.4)
+    compare_.same(where_ + "fetches", round.contains("fetch"), follower_.can_fetch());
+    if (follower_.can_fetch()) fetch(round);
+    compare_.same(where_ + "leo", round.at("leo"), follower_.log().log_end().value());
+    compare_.same(where_ + "hw", round.at("hw"), follower_.high_watermark().value());
+  }
+
+  void truncate(const Json& round) {
+    follower_.truncate_without_leader();
+    if (follower_.must_truncate()) {
+      const OffsetForLeaderEpochRequest::Partition request = follower_.next_epoch_request();
+      const OffsetForLeaderEpochResponse::Partition response = leader_.offset_for_leader_epoch(request);
+      compare_.same(where_ + "epoch_request", round.value("epoch_request", Json()),
+                    Json{{"epoch", request.leader_epoch.value()}});
+      compare_.same(where_ + "epoch_response", round.value("epoch_response", Json()), text(response));
+      follower_.on_epoch_response(response, request);
+      if (response.error != ErrorCode::NONE) return;
+    }
+    truncations_.push_back(follower_.log().log_end().value());
+  }
+
+  void fetch(const Json& round) {
     FetchRequest::Partition request = follower_.next_fetch(kLarge);
     if (case_.value("one_batch_per_fetch", false)) request.partition_max_bytes = 1;
     if (round.contains("fetch")) compare_.same(where_ + "fetch", round.at("fetch"), text(request));
@@ -56,8 +88,6 @@ class Reconciliation {
         leader_.fetch_by_follower(request, BrokerId{2}, BrokerEpoch{1002}, kLarge, true, view_);
     if (round.contains("response")) compare_.same(where_ + "response", round.at("response"), text(served.answer));
     take(served.answer, request);
-    compare_.same(where_ + "leo", round.at("leo"), follower_.log().log_end().value());
-    compare_.same(where_ + "hw", round.at("hw"), follower_.high_watermark().value());
   }
 
   void take(const FetchResponse::Partition& response, const FetchRequest::Partition& request) {
@@ -74,6 +104,11 @@ class Reconciliation {
     Json out{{"offset", request.fetch_offset.value()}, {"current_leader_epoch", request.current_leader_epoch.value()}};
     if (request.last_fetched_epoch.known()) out["last_epoch"] = request.last_fetched_epoch.value();
     return out;
+  }
+
+  static Json text(const OffsetForLeaderEpochResponse::Partition& response) {
+    if (response.error != ErrorCode::NONE) return {{"error", error_text(response.error)}};
+    return {{"epoch", response.end.epoch.value()}, {"end_offset", response.end.end_offset.value()}};
   }
 
   static Json text(const FetchResponse::Partition& response) {
@@ -108,17 +143,8 @@ class Reconciliation {
 
 Verdict judge_truncation(const Json& golden_case) { return Reconciliation{golden_case}.run(); }
 
-bool mode_is(const Json& golden_case, std::string_view mode) { return golden_case.at("mode") == mode; }
-
 }  // namespace
 
-Adapter truncation_adapter() {
-  constexpr std::string_view kOldRule = "how replicas were reconciled before Kafka 2.8 is not modelled";
-  return {"truncation",
-          judge_truncation,
-          {{[](const Json& one) { return mode_is(one, "offsets_for_leader_epoch"); }, kOldRule},
-           {[](const Json& one) { return mode_is(one, "kip101"); }, kOldRule},
-           {[](const Json& one) { return mode_is(one, "high_watermark"); }, kOldRule}}};
-}
+Adapter truncation_adapter() { return {"truncation", judge_truncation, {}}; }
 
 }  // namespace kafkasim::golden

@@ -6,4 +6,5 @@ kafkasim_module(causes PCH effects
     throughput.cpp wait_causes.cpp wait_graph.cpp wait_shares.cpp partitioners.cpp
   SOURCES control_plane.cpp prefetch_order.cpp slow_records.cpp
   SOURCES reassignments.cpp
+  SOURCES older_replication.cpp
   SOURCES share_groups.cpp)

@@ -5,6 +5,7 @@
 #include "core/base/stable_order.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/older_replication.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
@@ -76,9 +77,9 @@ bool is_same_wait(const Finding& shown, const Finding& other) {
 void analyze(const FactIndex& index, Result& result) {
   Analyzer analyzer{index, result};
   // A rule may use the findings of the rules before it.
-  for (const auto rule :
-       {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions, find_processing,
-        find_latency, find_lag, find_queue_problems, find_split_keys, find_share_problems, find_reassignments})
+  for (const auto rule : {find_stalls, find_losses, find_failures, find_duplicates, find_cleanup, find_positions,
+                          find_processing, find_latency, find_lag, find_queue_problems, find_split_keys,
+                          find_share_problems, find_reassignments, find_divergences})
     rule(analyzer);
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/older_replication.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 
@@ -16,10 +17,13 @@ struct LostBatch {
   const BatchTrail::Attempt* undelivered = nullptr;  // no broker appended it: acks=0, or L-20
   const LeaderTerm* successor = nullptr;             // the first leader without it
   std::vector<const LogLoss*> copies{};              // how each copy ended
+  Offset last{};                                     // its last offset
+  LeaderEpoch epoch{};                               // of its append
+  bool diverged = false;                             // a follower had another record at that offset
 
   auto key() const {
     const bool arrived = undelivered == nullptr;
-    return std::tuple{ack, arrived, arrived ? ImpairmentId{} : undelivered->impairment, successor, copies};
+    return std::tuple{ack, arrived, arrived ? ImpairmentId{} : undelivered->impairment, successor, copies, diverged};
   }
 };
 
@@ -47,6 +51,10 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
     return batch;
   }
   const Offset last = offset.known() ? offset + (payload.records - 1) : offset;
+  batch.last = last;
+  batch.epoch = epoch;
+  batch.diverged = std::any_of(partition.divergences.begin(), partition.divergences.end(),
+                               [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
   for (const LeaderTerm& term : partition.terms) {
     const bool later_term = term.stamp.at >= payload.done || (epoch.known() && term.epoch > epoch);
     const bool lacks = last.known() ? term.log_end <= last : term.broker != batch.ack->broker;
@@ -59,13 +67,15 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
     if (const LeaderTerm* next = std::next(term); next->broker == term->broker && next->log_end == term->log_end)
       batch.successor = next;
   for (const LogLoss& loss : partition.losses) {
-    const bool known = std::any_of(batch.copies.begin(), batch.copies.end(),
-                                   [&](const LogLoss* copy) { return copy->broker == loss.broker; });
     const bool in_time =
         batch.successor == nullptr || loss.stamp <= batch.successor->stamp || loss.last_epoch < batch.successor->epoch;
-    if (!known && in_time && loss.stamp.at >= payload.closed && loss.from <= last && last < loss.to &&
-        loss.last_epoch >= epoch)
-      batch.copies.push_back(&loss);
+    if (!in_time || loss.stamp.at < payload.closed || last < loss.from || last >= loss.to || loss.last_epoch < epoch)
+      continue;
+    // A replica that truncated to its high watermark has fetched the batch again, if it loses it a second time.
+    std::erase_if(batch.copies,
+                  [&](const LogLoss* copy) { return copy->broker == loss.broker && copy->to_high_watermark; });
+    const auto same_broker = [&](const LogLoss* copy) { return copy->broker == loss.broker; };
+    if (std::none_of(batch.copies.begin(), batch.copies.end(), same_broker)) batch.copies.push_back(&loss);
   }
   return batch;
 }
@@ -87,6 +97,8 @@ class LossAnalysis {
     });
     if (batch_.undelivered != nullptr)
       explain_never_appended();
+    else if (explain_by_older_rule())
+      return explanation_;
     else if (leader_loss != batch_.copies.end())
       explain_loss_by_next_leader(**leader_loss);
     else if (batch_.successor != nullptr)
@@ -118,6 +130,15 @@ class LossAnalysis {
     analyzer_.cite(explanation_, attempt.impairment);
     Analyzer::cite(explanation_, {"loss.implicit-acknowledgement", {{"broker", broker()}}}, ack_.first);
     return explanation_;
+  }
+
+  bool explain_by_older_rule() {
+    LostOffset lost{batch_.last, batch_.epoch, acked_, ack_.acks == -1, batch_.successor};
+    for (const LogLoss* copy : batch_.copies)
+      if (batch_.successor != nullptr && copy->broker == batch_.successor->broker) lost.successor_copy = copy;
+    if (!explain_loss_by_older_rule(analyzer_, lost, explanation_)) return false;
+    if (!batch_.diverged) cite_successor("loss.led-without");
+    return true;
   }
 
   void explain_never_appended() {

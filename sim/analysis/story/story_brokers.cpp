@@ -120,7 +120,10 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
                          {"partitions", index.names(partitions)},
                          present_if(truncated && losses.size() == 1, {"offset", first.from.value()})}};
   Message reason;
-  if (truncated && !leaders.empty())
+  const auto to_high_watermark = [](const LogLoss& loss) { return loss.to_high_watermark; };
+  if (std::all_of(losses.begin(), losses.end(), to_high_watermark))
+    reason = Message{"story.to-high-watermark"};
+  else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark))
     reason = {"story.leader-lacks",
               {{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})}, {"records", records}}};
   const int weight = story.is_internal(first.partition.topic) ? 10 : acknowledged || !truncated ? 56 : 20;

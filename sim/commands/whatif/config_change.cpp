@@ -65,6 +65,7 @@ class Placeholders {
         rolling_restart_ = entry.id;
     for (const Entry& entry : scenario.timeline)
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
+    if (scenario.cluster.zookeeper == 0) kraft_rules_ = scenario.rules;
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
@@ -80,6 +81,8 @@ class Placeholders {
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
     if (placeholder == "size limit") return consumer_protocol_ ? "group.consumer.max.size" : "group.max.size";
     if (placeholder == "successor") return successor();
+    if (placeholder == "kip903") return kraft_rules_.isr_checks_broker_epoch ? "" : "3.7";
+    if (placeholder == "elr") return kraft_rules_.elr ? "" : "4.1";
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
     if (placeholder == "unused") return unused_topic();
@@ -211,6 +214,7 @@ class Placeholders {
   const std::vector<TopicSpec>* topics_ = nullptr;
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
+  Rules kraft_rules_;  // of the release in KRaft mode, else those of the newest release
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
   std::string unclean_election_;    // the id of the entry that requests an unclean election

@@ -28,6 +28,7 @@ const std::vector<MetricSymptoms>& metric_symptoms() {
       {" failed_in_log ", {uncertain}},
       {" duplicated redelivered processed_again dead_lettered_again ", {duplicated}},
       {" reordered out_of_order processed_out_of_order ", {reordered, duplicated}},
+      {" diverged ", {diverged}},
       {" split_keys ", {split}},
       {" skipped never_processed given_up ", {skipped, passed}},
       {" aborted_reads ", {aborted}},

@@ -317,6 +317,7 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
 std::optional<Symptom> worst_symptom(const Result& result, const std::string& client) {
   constexpr int kFatal = 95, kLong = 86;
   std::optional<Symptom> found = failed_expectation(result, client, true);
+  if (!found) found = notable(result, client, {SymptomKind::diverged}, kFatal);
   if (!found)
     found = measured(result, client,
                      {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,

@@ -19,6 +19,7 @@ std::span<const Template> fact_templates() {
       {"name.topic", "topic {name}"},
       {"amount.time", "{time}"},
       {"amount.records", "{count:record}"},
+      {"amount.offsets", "{count} {count?offset|offsets}"},
       {"amount.keys", "{count} {count?key|keys}"},
       {"amount.errors", "{count:error}"},
       {"setting.min-isr", "min.insync.replicas = {value}"},

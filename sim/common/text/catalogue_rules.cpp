@@ -26,6 +26,25 @@ std::span<const Template> rule_templates() {
       {"rule.data-deleted",
        "if no in-sync or eligible replica is left, the controller elects the last leader, even with an empty log. The "
        "other replicas then truncate their logs to match it"},
+      {"rule.truncated-to-high-watermark",
+       "before Kafka 0.11 (KIP-101), a replica that starts to follow a leader truncates to its own high watermark and "
+       "does not compare its log with the leader's. It can drop committed records, or keep records that the leader "
+       "does not have"},
+      {"rule.leader-epoch-not-recorded",
+       "before Kafka 2.0.1 (KAFKA-7415), a leader records its epoch only at the first write. If it cannot tell where "
+       "the last epoch of a follower ends, the follower truncates to its own high watermark"},
+      {"rule.single-truncation-round",
+       "before Kafka 2.0 (KIP-279), a leader that never had the last epoch of a follower returns the start of the next "
+       "higher epoch. The follower keeps its own records below that offset"},
+      {"rule.follower-missed-leader-epoch",
+       "before Kafka 2.1 (KIP-320), a fetch has no leader epoch. A follower that sees the same leader as before can "
+       "continue to fetch without a truncation, even if the leader's log has changed"},
+      {"rule.joined-isr-below-epoch-start",
+       "before Kafka 2.0.1 (KAFKA-7128), a follower joins the ISR when it reaches the leader's high watermark. The "
+       "high watermark of a new leader can be below committed records"},
+      {"rule.outdated-isr-expansion",
+       "a delayed ISR change can add a broker that has restarted since its last fetch. Only a KRaft controller of "
+       "Kafka 3.5 or later rejects it (KIP-903)"},
       {"rule.zombie-leader",
        "a leader that has not heard of the failover keeps acknowledging acks=1 writes. It truncates them when it "
        "becomes a follower"},

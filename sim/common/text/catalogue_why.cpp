@@ -23,6 +23,7 @@ std::span<const Template> why_templates() {
       {"total.errors", "{of} gets a total of {amount}"},
       {"total.blocked", "the longest blocked call of {of} takes {amount}"},
       {"total.split", "{of} writes {amount} to other partitions than another producer"},
+      {"total.diverged", "the replicas differ at {amount} that {of} wrote to"},
       {"total.retained", "cleanup has not removed {amount} from {of}"},
       {"why.largest", "This is the largest of several incidents with this cause. Their sum is {share}."},
       {"why.check-failed", "the check '{check}' failed: the value is {value}"},

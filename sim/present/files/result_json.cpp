@@ -315,6 +315,7 @@ void partition(JsonWriter& json, const PartitionFigures& of) {
   json.end_object();
   count(json, "isr_shrinks", of.isr_shrinks);
   count(json, "isr_expands", of.isr_expands);
+  if (of.diverged > 0) count(json, "diverged", of.diverged);
   seconds(json, "unavailable_s", of.unavailable);
   list(json, "windows", of.windows, false, [&](const Span& window) {
     json.begin_object(true);

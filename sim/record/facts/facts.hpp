@@ -121,6 +121,8 @@ struct PartitionFact {
   PartitionChanged change{};  // `before` has no replicas if it creates the partition
   /// The controller's decision. For an ISR shrink that the leader asked for, the leader's follower_lagged decisions.
   std::vector<std::size_t> decisions{};
+  BrokerId joined{};        // a follower that the change adds to the ISR
+  Offset joined_log_end{};  // of that follower then
 };
 
 /// A broker began to act as leader. The leaders at time 0 have a term too.
@@ -137,9 +139,22 @@ struct LogLoss {
   Stamp stamp{};
   HostIndex broker = 0;
   Offset from{}, to{};
-  LeaderEpoch last_epoch{};   // of the last lost batch
-  BrokerId leader{};          // truncated: the leader that it follows
-  ImpairmentId impairment{};  // power_lost, data_lost, damaged
+  LeaderEpoch last_epoch{};        // of the last lost batch
+  BrokerId leader{};               // truncated: the leader that it follows
+  ImpairmentId impairment{};       // power_lost, data_lost, damaged
+  bool to_high_watermark = false;  // truncated: to its own, without a comparison with the leader's log
+};
+
+/// A follower completed its truncation, and still had other records than its leader at offsets in [first, end). It is
+/// recorded only in releases before 2.1.
+struct DivergenceFact {
+  /// The follower's last truncation.
+  enum class Truncation : std::uint8_t { to_high_watermark, to_epoch_end } truncation = Truncation::to_epoch_end;
+  Stamp stamp{};
+  HostIndex leader = 0, follower = 0;
+  Offset first{}, end{};
+  LeaderEpoch leader_epoch{}, follower_epoch{};  // of their records at `first`
+  LeaderEpoch truncated_in{};                    // the leader epoch that the follower knew at its last truncation
 };
 
 /// A leader moved its log start offset, a new leader had already deleted more than the last one, or the topic was
@@ -189,6 +204,7 @@ struct PartitionFacts {
   std::vector<PartitionFact> changes;
   std::vector<LeaderTerm> terms;
   std::vector<LogLoss> losses;
+  std::vector<DivergenceFact> divergences;
   std::vector<DeletionFact> deletions;
   std::optional<CompactionFact> compaction;
   std::optional<UncleanedFact> uncleaned;

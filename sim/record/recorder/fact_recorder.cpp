@@ -166,6 +166,7 @@ Facts Recording::finish() {
   for (auto& [tp, facts] : facts_.partitions) {
     record_uncleaned(tp, facts);
     record_missed_markers(tp);
+    record_final_divergences(tp);
   }
   for (std::size_t group = 0; group < groups_.size(); ++group) {
     facts_.groups[group].at_end = offsets_of(group);

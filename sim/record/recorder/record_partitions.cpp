@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/check/divergence.hpp"
 
 namespace kafkasim::sim {
 
@@ -51,6 +52,18 @@ void Recording::on(HostIndex /*origin*/, const PartitionChanged& note) {
   if (state == nullptr) return;
   PartitionFact& fact = state->facts->changes.emplace_back(PartitionFact{now_, note});
   if (note.before.replicas.empty()) return;
+  for (const BrokerId member : note.after.isr) {
+    const core::Log* log = view().log(note.partition, member);
+    if (log == nullptr || member == note.after.leader ||
+        std::count(note.before.isr.begin(), note.before.isr.end(), member) > 0)
+      continue;
+    fact.joined = member;
+    fact.joined_log_end = log->log_end();
+  }
+  if (!world().scenario().rules.fetch_checks_leader_epoch)
+    for (const BrokerId member : note.before.isr)
+      if (const core::Partition* replica = view().replica(note.partition, member))
+        record_divergence(note.partition, note.before.leader, member, replica->high_watermark());
   if (decision_of(controller_decision_) == Decision::isr_altered) {
     const std::vector<BrokerId>& isr = note.after.isr;
     for (const std::size_t id : std::exchange(state->lagged[host_of(note.before.leader)], {}))
@@ -76,8 +89,47 @@ void Recording::on(HostIndex origin, const BecameLeader& note) {
 
 void Recording::on(HostIndex origin, const LogTruncated& note) {
   const core::Partition* replica = view().replica(note.partition, host(origin).node);
-  add_loss(note.partition, {LogLoss::Kind::truncated, now_, origin, note.to, note.from, note.last_epoch,
-                            replica == nullptr ? BrokerId{} : replica->leader()});
+  add_loss(note.partition, {LogLoss::Kind::truncated,
+                            now_,
+                            origin,
+                            note.to,
+                            note.from,
+                            note.last_epoch,
+                            replica == nullptr ? BrokerId{} : replica->leader(),
+                            {},
+                            note.to_high_watermark});
+}
+
+// Compares the offsets below `to`, if the follower follows that leader and has completed its truncation.
+void Recording::record_divergence(TopicPartition tp, BrokerId leader, BrokerId follower, Offset to) {
+  using State = core::InitialTruncation::State;
+  PartitionState* state = partition(tp);
+  const core::Partition* replica = view().replica(tp, follower);
+  if (state == nullptr || replica == nullptr || !leader.known() || replica->leader() != leader) return;
+  const core::InitialTruncation& truncation = replica->initial_truncation();
+  if (truncation.state == State::none || truncation.state == State::pending) return;
+  std::vector<DivergenceFact>& facts = state->facts->divergences;
+  const auto found = compare_replicas(view(), tp, leader, follower, facts.empty() ? Offset{0} : facts.back().end, to);
+  if (!found) return;
+  using enum DivergenceFact::Truncation;
+  facts.push_back({truncation.state == State::to_high_watermark ? to_high_watermark : to_epoch_end, now_,
+                   host_of(leader), host_of(follower), found->first(), found->end(), found->leader_epoch,
+                   found->follower_epoch, truncation.truncated_in});
+}
+
+// A divergence shows when a follower appends after a record that its leader does not have.
+void Recording::check_fetched_records(HostIndex origin, const LogAppended& note) {
+  const BrokerId follower = host(origin).node;
+  const core::Partition* replica = view().replica(note.partition, follower);
+  if (replica == nullptr || !replica->can_fetch() || note.from == Offset{0}) return;
+  if (compare_replicas(view(), note.partition, replica->leader(), follower, note.from - 1, note.from))
+    record_divergence(note.partition, replica->leader(), follower, note.from);
+}
+
+void Recording::record_final_divergences(TopicPartition tp) {
+  if (world().scenario().rules.fetch_checks_leader_epoch) return;
+  for (const Divergence& divergence : divergences(view(), tp))
+    record_divergence(tp, divergence.leader, divergence.follower, divergence.end());
 }
 
 void Recording::on(HostIndex origin, const DamageFound& note) {

@@ -226,6 +226,9 @@ class Recording {
   void on(HostIndex origin, const LogTruncated& note);
   void on(HostIndex origin, const DamageFound& note);
   void on(HostIndex origin, const ReplicaDeleted& note);
+  void record_divergence(TopicPartition tp, BrokerId leader, BrokerId follower, Offset to);
+  void check_fetched_records(HostIndex origin, const LogAppended& note);
+  void record_final_divergences(TopicPartition tp);
   void snapshot_logs();
   void compare_logs();
   void add_loss(TopicPartition tp, const LogLoss& loss);

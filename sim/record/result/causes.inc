@@ -236,3 +236,11 @@ KAFKASIM_CAUSE(throttle_below_traffic, none)
 KAFKASIM_CAUSE(new_replica_unavailable, none)
 KAFKASIM_CAUSE(topic_deleted, none)
 KAFKASIM_CAUSE(topic_recreated, moves_position)
+
+// Replication in older releases.
+KAFKASIM_CAUSE(truncated_to_high_watermark, none)
+KAFKASIM_CAUSE(leader_epoch_not_recorded, none)
+KAFKASIM_CAUSE(single_truncation_round, none)
+KAFKASIM_CAUSE(follower_missed_leader_epoch, none)
+KAFKASIM_CAUSE(joined_isr_below_epoch_start, none)
+KAFKASIM_CAUSE(outdated_isr_expansion, none)

@@ -5,6 +5,7 @@
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/record/result/share_figures.hpp"
+#include "sim/run/check/divergence.hpp"
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
@@ -355,6 +356,7 @@ class Filler {
     result.elections_unclean = history.elections_unclean;
     result.isr_shrinks = history.isr_shrinks;
     result.isr_expands = history.isr_expands;
+    if (!view_.scenario().rules.fetch_checks_leader_epoch) result.diverged = diverged_offsets(divergences(view_, tp));
     const GapMeter outages = outages_of(view_, tp);
     result.unavailable = outages.longest(view_.now());
     for (const GapMeter::Window& window : outages.windows(view_.now()))

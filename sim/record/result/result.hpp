@@ -230,6 +230,7 @@ struct PartitionFigures {
   std::optional<std::int64_t> log_start, high_watermark, log_end;  // the leader's; none without one
   std::map<std::int64_t, ReplicaFigures> replicas;
   std::int64_t elections_clean = 0, elections_unclean = 0, isr_shrinks = 0, isr_expands = 0;
+  std::int64_t diverged = 0;  // as the metric counts it; measured only in releases before 2.1
   Duration unavailable{}, under_replicated{}, under_min_isr{}, offline{}, dead{}, unnoticed{};
   std::vector<Span> windows;  // of unavailability, those of a second and more
 };

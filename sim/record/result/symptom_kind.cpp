@@ -34,6 +34,7 @@ constexpr std::array<SymptomKindRow, kSymptomKinds> kSymptomKindRows = {{
     {"split", SymptomSeverity::reordering, false},
     {"controller", SymptomSeverity::delay, true},
     {"reassignment", SymptomSeverity::delay, true},
+    {"diverged", SymptomSeverity::loss, false},
 }};
 const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cast<std::size_t>(kind)]; }
 
@@ -139,6 +140,15 @@ std::int64_t amount(const Result& result, SymptomKind kind, std::string_view fil
   if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
   std::int64_t total = 0;
   const auto add = [&](std::int64_t value) { total = is_time(kind) ? std::max(total, value) : total + value; };
+  // A divergence belongs to a partition. Its finding names the producer of the first affected record.
+  if (kind == SymptomKind::diverged) {
+    for (const auto& [name, figures] : result.partitions) add(figures.diverged);
+    const auto of_other_client = [&](const Finding& finding) {
+      return finding.kind == kind && !matches_client(finding.client, filter);
+    };
+    for (const Finding& finding : result.findings) add(of_other_client(finding) ? -finding.amount : 0);
+    return std::max<std::int64_t>(0, total);
+  }
   for (const auto& [name, figures] : result.records)
     if (matches_client(name, filter) && !is_measured_by_output(result, name, kind)) add(producer_amount(figures, kind));
   for (const auto& [name, figures] : result.delivery)
@@ -167,10 +177,11 @@ std::int64_t amount(const Result& result, SymptomKind kind, std::string_view fil
 }
 
 Message amount_message(SymptomKind kind, std::int64_t amount) {
-  const std::string_view id = is_time(kind)                 ? "amount.time"
-                              : kind == SymptomKind::errors ? "amount.errors"
-                              : kind == SymptomKind::split  ? "amount.keys"
-                                                            : "amount.records";
+  const std::string_view id = is_time(kind)                   ? "amount.time"
+                              : kind == SymptomKind::errors   ? "amount.errors"
+                              : kind == SymptomKind::split    ? "amount.keys"
+                              : kind == SymptomKind::diverged ? "amount.offsets"
+                                                              : "amount.records";
   return {id, {{"time", Duration{amount}}, {"count", amount}}};
 }
 

@@ -35,8 +35,9 @@ enum class SymptomKind : std::uint8_t {
   split,         // keys of a producer that another producer's partitioner puts into another partition
   controller,    // the longest time without a working controller. Its findings are Result::controller_outages.
   reassignment,  // the time that a reassignment was in progress
+  diverged,      // offsets at which the replicas of a producer's partition have different records
 };
-inline constexpr std::size_t kSymptomKinds = 19;
+inline constexpr std::size_t kSymptomKinds = 20;
 
 /// Classes of symptoms, the most serious first. A fix must not cause a problem that is as serious as the one that it
 /// prevents.

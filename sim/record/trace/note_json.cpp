@@ -148,6 +148,7 @@ struct NoteWriter {
   }
   void operator()(const LogTruncated& n) {
     kind("LogTruncated"), at(n.partition), number("from", n.from.value()), number("to", n.to.value());
+    if (n.to_high_watermark) json.key("to_high_watermark").boolean(true);
   }
   void operator()(const HighWatermarkMoved& n) {
     kind("HighWatermarkMoved"), at(n.partition), number("to", n.to.value());

@@ -3,4 +3,4 @@ kafkasim_module(check WARM PCH world
   DEPENDS workload
   SOURCES burrow.cpp open_transactions.cpp outages.cpp pauses.cpp positions.cpp rule_delivery.cpp rule_pipelines.cpp
     rule_keys.cpp rule_lost.cpp rule_stored.cpp stored_records.cpp verdict.cpp
-  SOURCES share_groups.cpp)
+  SOURCES divergence.cpp share_groups.cpp)

@@ -3,6 +3,7 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/divergence.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/compacted_logs.hpp"
@@ -220,6 +221,11 @@ Value differing(const Asked& asked) {
   }
   return Value::list(std::move(list));
 }
+Value diverged(const Asked& asked) {
+  std::int64_t total = 0;
+  for (const TopicPartition tp : partitions_of(asked)) total += diverged_offsets(divergences(asked.view, tp));
+  return Value::integer(total);
+}
 Value truncations_in(const Asked& asked, TopicPartition tp) {
   std::vector<Value> list;
   const Host* host = asked.view.broker_host(BrokerId{asked.subject.broker});
@@ -402,6 +408,11 @@ constexpr Name kClusterNames[] = {
      "The list of offsets at which the logs of the replicas differ, including offsets that only some replicas have. "
      "In a compacted topic, only conflicting batches count.",
      differing, nullptr, Past::records},
+    {"diverged", "tp?", Measure::state, Dimension::count, kLogs,
+     "The number of offsets below the high watermark at which an in-sync replica has another record than the leader. "
+     "A follower that has stopped fetching because of such a record also counts. A partition without a running "
+     "leader counts as 0.",
+     diverged},
     {"truncations", "replica", Measure::state, Dimension::list, domain::logs,
      "The list of offsets to which the replica has truncated its log, oldest truncation first.", truncations},
     {"under_replicated", "tp?", Measure::state, each_partition(Dimension::flag), kTruth,

@@ -80,7 +80,7 @@ Invariants::Match Invariants::match(const core::Log& a, const core::Log& b, Topi
 }
 
 void Invariants::committed_on(const World& world, TopicPartition tp, const PartitionRegistration* truly,
-                              const std::vector<BrokerId>& isr, Committed last, const char* rule) const {
+                              const std::vector<BrokerId>& isr, Committed last, const char* rule) {
   if (!last.offset.known() || is_excused(tp)) return;
   const View view{world};
   const bool knows = truly == nullptr || &isr == &truly->isr;  // the controller's own members are replicas: LeaderInIsr
@@ -89,7 +89,7 @@ void Invariants::committed_on(const World& world, TopicPartition tp, const Parti
     if (!knows && !among(truly->replicas, member)) continue;
     const core::Log* log = view.log(tp, member);
     if (log == nullptr || !holds_record(*log, last.offset, last.epoch))
-      breach(world, tp,
+      unsafe(world, tp,
              std::string{rule} + ": broker " + std::to_string(member.value()) + " is in sync and lacks offset " +
                  std::to_string(last.offset.value()) + " of epoch " + std::to_string(last.epoch.value()) +
                  ", which is below a high watermark");
@@ -128,7 +128,7 @@ void Invariants::on(const World& world, HostIndex who, const HighWatermarkMoved&
   Committed& furthest = committed_[tp];
   if (furthest.offset.known() && furthest.offset >= last.offset) return;
   if (furthest.offset.known() && !holds_record(log, furthest.offset, furthest.epoch))
-    breach(world, tp, "CommittedStays: " + world.hosts[who].name + " commits a log without what was committed before");
+    unsafe(world, tp, "CommittedStays: " + world.hosts[who].name + " commits a log without what was committed before");
   furthest = last;
 }
 
@@ -167,7 +167,7 @@ void Invariants::on(const World& world, HostIndex who, const LogAppended& note) 
     // Whatever that one holds was compared with the others when it was appended there.
     if (found == Match::whole) return;
     if (found == Match::none)
-      breach(world, tp,
+      unsafe(world, tp,
              "LogMatching: brokers " + std::to_string(replica->self().value()) + " and " +
                  std::to_string(other.value()) + " hold different batches at one offset of one epoch");
   }
@@ -200,6 +200,11 @@ void Invariants::on(const World& /*world*/, HostIndex /*who*/, const TopicDelete
     for (auto& [broker, marks] : marks_) marks[tp] = {};
     committed_[tp] = {};
   }
+}
+
+void Invariants::unsafe(const World& world, TopicPartition tp, const std::string& what) {
+  if (world.scenario().rules.fetch_checks_leader_epoch) breach(world, tp, what);
+  excuse(tp, Excuse::older_release);
 }
 
 void Invariants::excuse(TopicPartition tp, Excuse why) { excused_.try_emplace(tp, why); }

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <set>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -25,9 +26,10 @@ struct World;
 
 /// Why a partition may have lost committed records: then StrongIsr, WeakIsr and CommittedStays are no longer asked of
 /// it.
-enum class Excuse : std::uint8_t { unclean_election, data_loss };
+enum class Excuse : std::uint8_t { unclean_election, data_loss, older_release };
 
-/// A value. A breach is a broken INVARIANT: ours, never Kafka's.
+/// A value. A breach is a broken INVARIANT: ours, never Kafka's. Before Kafka 2.1, replication itself could lose
+/// committed records and let replicas diverge. There, a breach of the last three rules or of LogMatching is an outcome.
 ///
 /// LeaderInIsr     a leader is in sync; ISR and ELR are disjoint sets of replicas
 /// OneLeader       an epoch of a partition has one leader; epochs only grow, and do so with every new leader
@@ -85,7 +87,9 @@ class Invariants {
   void excuse(TopicPartition tp, Excuse why);
   /// `truly`: the partition as the controller knows it; null: it does not.
   void committed_on(const World& world, TopicPartition tp, const PartitionRegistration* truly,
-                    const std::vector<BrokerId>& isr, Committed last, const char* rule) const;
+                    const std::vector<BrokerId>& isr, Committed last, const char* rule);
+  /// A breach that Kafka itself has before release 2.1.
+  void unsafe(const World& world, TopicPartition tp, const std::string& what);
 
   /// How what two logs hold compares: all that the first one holds is in the second one; it matches as far as that can
   /// be asked; it does not.

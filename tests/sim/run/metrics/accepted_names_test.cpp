@@ -85,8 +85,8 @@ const std::vector<std::string> kLines = {
     "offsets(orders-0) == []", "batches(orders-0) == [[0, 1, 2]]", "segments(orders-0 on broker 2) == [[0, 0]]",
     "size(orders-0) == 0", "dir(orders-0 on broker 1) == 1", "first_dirty(orders-0) == 0",
     "first_dirty(orders-0 on broker 1) == 0", "identical(orders-0)", "differing(orders-0) == []",
-    "truncations(orders-0 on broker 1) == []", "recovering(orders-0)", "believes(broker 1, leader(orders-0)) == 1",
-    "believes(checkout, leader(orders-0)) == 1",
+    "diverged(orders-0) == 0", "truncations(orders-0 on broker 1) == []", "recovering(orders-0)",
+    "believes(broker 1, leader(orders-0)) == 1", "believes(checkout, leader(orders-0)) == 1",
     // brokers and controller
     "elections(orders-0) == 0", "unclean_elections(orders-0) == 0", "isr_shrinks(orders-0) == 0",
     "isr_expands(orders-0) == 0", "controller() == 101", "controller_changes() == 0", "fenced(broker 1)",
