@@ -1,6 +1,6 @@
 # The broker process: it dispatches requests, hosts replicas and coordinators, and talks to the controller.
 kafkasim_module(broker HOT PCH effects
-  DEPENDS network controller replication group transaction share
+  DEPENDS network controller zookeeper replication group transaction share
   SOURCES alter_partition_manager.cpp broker.cpp broker_metadata.cpp broker_transactions.cpp controller_channel.cpp
     coordinator_host.cpp fetcher/fetcher_manager.cpp fetcher/fetcher_responses.cpp fetcher/fetcher_thread.cpp
     forwarder.cpp life_cycle.cpp metadata_observer.cpp replica/partition_table.cpp replica/replica_cleaning.cpp
@@ -11,5 +11,6 @@ kafkasim_module(broker HOT PCH effects
   SOURCES quorum/broker_quorum.cpp quorum/quorum_observer.cpp
   SOURCES broker_costs.cpp
   SOURCES broker_topics.cpp replica/replica_throttling.cpp replica/replication_quota.cpp
+  SOURCES zookeeper/controlled_shutdown.cpp zookeeper/zookeeper_metadata.cpp zookeeper/zookeeper_mode.cpp
   SOURCES share/share_coordinator.cpp share/share_group_coordinator.cpp share/share_host.cpp
     share/share_partition_manager.cpp share/share_requests.cpp share/share_views.cpp share/state_persister.cpp)

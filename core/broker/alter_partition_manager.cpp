@@ -53,7 +53,7 @@ std::vector<AlterPartitionResponse::Partition> AlterPartitionManager::on_respons
 }
 
 void AlterPartitionManager::send_pending(Turn& turn) {
-  if (pending_.empty() || channel_.busy()) return;
+  if (!sends_requests_ || pending_.empty() || channel_.busy()) return;
   for (const auto& [tp, change] : pending_) asked_.push_back(tp);
   act(channel_.begin(turn), turn);
 }

@@ -24,6 +24,11 @@ class AlterPartitionManager {
   /// False: an earlier change of this partition is still queued or in flight (OPERATION_NOT_ATTEMPTED).
   bool submit(const AlterPartitionRequest::Partition& change, Turn& turn);
 
+  /// Before KIP-497, ZooKeeperMode writes the pending changes to ZooKeeper, and calls forget() for each result.
+  void disable_requests() { sends_requests_ = false; }
+  const std::map<TopicPartition, AlterPartitionRequest::Partition>& pending() const { return pending_; }
+  void forget(TopicPartition tp) { pending_.erase(tp); }
+
   ControllerChannel& controller_channel() { return channel_; }
   const ControllerChannel& controller_channel() const { return channel_; }
   bool owns(ChannelId channel) const { return channel_.owns(channel); }
@@ -39,7 +44,7 @@ class AlterPartitionManager {
   void on_retry_timer(Turn& turn);
 
   friend bool operator==(const AlterPartitionManager&, const AlterPartitionManager&) = default;
-  FIELDS(id_, epoch_, channel_, pending_, asked_)
+  FIELDS(id_, epoch_, channel_, pending_, asked_, sends_requests_)
 
  private:
   void act(ControllerChannel::Signal signal, Turn& turn);
@@ -49,6 +54,7 @@ class AlterPartitionManager {
   ControllerChannel channel_;
   std::map<TopicPartition, AlterPartitionRequest::Partition> pending_;
   std::vector<TopicPartition> asked_;  // in the request in flight
+  bool sends_requests_ = true;
 };
 
 }  // namespace kafkasim::core

@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/broker/share/share_host.hpp"
+#include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/controller/controller.hpp"
 
 namespace kafkasim::core {
@@ -62,6 +63,10 @@ void Broker::on_start(Turn& turn) {
   life_cycle_.set_offline_replicas(replicas_.offline_replicas(), turn);
   const BrokerEpoch previous = replicas_.take_clean_shutdown();
   life_cycle_.metadata_replayed(image().end - 1);
+  if (!formed_ && zookeeper_) {
+    zookeeper_->start(*this, kLoadTime + recovery_time_, turn);
+    return settle_dirs(turn);
+  }
   if (!formed_) {
     life_cycle_.start(previous, Duration::zero(), turn);
     observer_.start(image().end, kMetadataFetchWait, turn);
@@ -69,9 +74,13 @@ void Broker::on_start(Turn& turn) {
     settle_dirs(turn);
     return;
   }
-  const Duration interval = life_cycle_.heartbeat_interval();
-  life_cycle_.start(previous, heartbeat_phase_ ? *heartbeat_phase_ : phase(interval, turn), turn);
-  observer_.start(image().end, phase(kMetadataFetchWait, turn), turn);
+  if (zookeeper_) {
+    zookeeper_->start_formed(*this, turn);
+  } else {
+    const Duration interval = life_cycle_.heartbeat_interval();
+    life_cycle_.start(previous, heartbeat_phase_ ? *heartbeat_phase_ : phase(interval, turn), turn);
+    observer_.start(image().end, phase(kMetadataFetchWait, turn), turn);
+  }
   replicas_.start(true, turn);
   published_ = true;
   fetchers_.draw_phases(true);
@@ -82,6 +91,7 @@ void Broker::on_start(Turn& turn) {
 }
 
 void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
+  if (zookeeper_ && !terminated_ && zookeeper_->on_request(*this, from, request, turn)) return settle(turn);
   if (!accepts_clients()) {
     turn.out.drop(from);
     return;
@@ -132,6 +142,7 @@ void Broker::on_connection_closed(std::uint32_t connection, Turn& turn) {
   if (terminated_) return;
   replicas_.on_connection_closed(connection, turn);
   forwarder_.on_connection_closed(connection);
+  if (zookeeper_) zookeeper_->on_connection_closed(connection);
   if (!shares_) return;
   shares_->on_connection_closed(connection, replicas_, turn);
   settle(turn);
@@ -144,6 +155,7 @@ void Broker::on_connected(ChannelId channel, Turn& turn) {
   }
   if (terminated_) return;
   FetcherTurn in = with_fetchers(turn);
+  if (ZooKeeperMode::owns(channel)) zookeeper_->on_connected(channel, turn);
   if (is_fetcher_channel(channel)) fetchers_.on_connected(channel, in);
   if (life_cycle_.owns(channel)) life_cycle_.on_connected(channel, turn);
   if (observer_.owns(channel)) observer_.on_connected(channel, turn);
@@ -163,6 +175,7 @@ void Broker::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
   }
   if (terminated_) return;
   FetcherTurn in = with_fetchers(turn);
+  if (ZooKeeperMode::owns(channel)) zookeeper_->on_disconnected(*this, channel, refused, turn);
   if (is_fetcher_channel(channel)) fetchers_.on_disconnected(channel, refused, in);
   if (life_cycle_.owns(channel)) life_cycle_.on_disconnected(channel, refused, turn);
   if (observer_.owns(channel)) observer_.on_disconnected(channel, refused, turn);
@@ -184,6 +197,8 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
   if (is_fetcher_channel(channel)) {
     FetcherTurn in = with_fetchers(turn);
     fetchers_.on_response(channel, correlation, std::move(response), in);
+  } else if (ZooKeeperMode::owns(channel)) {
+    zookeeper_->on_response(*this, channel, correlation, std::move(response), turn);
   } else if (redirect(channel, correlation, response, turn)) {
     return;
   } else if (life_cycle_.owns(channel)) {
@@ -229,6 +244,8 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
   } else if (key.kind == TimerKind::group || key.kind == TimerKind::transaction) {
     ProducerIds ids{*this};
     coordinators_.on_timer(key, replicas_, ids, turn);
+  } else if (key.kind == TimerKind::zookeeper) {
+    zookeeper_->on_timer(*this, key, turn);
   } else if (key.kind == TimerKind::share) {
     shares_->on_timer(key, replicas_, turn);
   } else if (key == kApplyTimer) {
@@ -260,7 +277,10 @@ void Broker::on_controller_channel_timer(ControllerLink link, Turn& turn) {
 
 void Broker::on_shutdown(Turn& turn) {
   if (terminated_) return;
-  life_cycle_.begin_shutdown(turn);
+  if (zookeeper_)
+    zookeeper_->on_shutdown(*this, turn);
+  else
+    life_cycle_.begin_shutdown(turn);
   settle(turn);
 }
 
@@ -307,6 +327,7 @@ void Broker::settle(Turn& turn) {
     if (terminated_) return;
   }
   replicas_.alter_partition().set_epoch(life_cycle_.epoch());
+  if (zookeeper_) zookeeper_->settle(*this, turn);
   if (published_ && life_cycle_.state() == BrokerLifecycle::State::recovery) life_cycle_.ready_to_unfence(turn);
   if (life_cycle_.state() != BrokerLifecycle::State::stopped) return;
   terminated_ = true;

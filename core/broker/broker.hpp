@@ -28,8 +28,9 @@
 
 namespace kafkasim::core {
 
-class Controller;  // core/controller/controller.hpp
-class ShareHost;   // share/share_host.hpp
+class Controller;     // core/controller/controller.hpp
+class ShareHost;      // share/share_host.hpp
+class ZooKeeperMode;  // zookeeper/zookeeper_mode.hpp
 
 /// A copyable value, driven by its host. It begins to serve when the controller has unfenced it, and ends with
 /// Terminate; after that it ignores everything and only take_disk() is of use.
@@ -66,6 +67,9 @@ class Broker {
   /// Makes this process a combined node, which also runs this KRaft controller. Call it before on_start().
   void host_controller(Controller&& controller);
 
+  /// Runs this process in ZooKeeper mode, with these servers. Call it before on_start().
+  void use_zookeeper(std::vector<NodeId> servers);
+
   void on_start(Turn& turn);
   void on_request(RequestToken from, Request&& request, Turn& turn);
   /// A request on the controller's listener of a combined node.
@@ -82,8 +86,8 @@ class Broker {
 
   /// Its one listener is open: from unfencing to the end of a controlled shutdown. Connections are refused otherwise.
   bool accepts_clients() const { return !terminated_ && life_cycle_.serving(); }
-  /// Fetches of other brokers come to the same listener.
-  bool accepts_brokers() const { return accepts_clients(); }
+  /// Fetches of other brokers come to the same listener. In ZooKeeper mode, it opens for them at the registration.
+  bool accepts_brokers() const;
 
   /// The controller of a combined node, or null. It has its own listener, which is open from the start of the process.
   const Controller* controller() const { return controller_.get(); }
@@ -123,12 +127,15 @@ class Broker {
   LogDir take_disk() && { return std::move(replicas_).take_disk(); }
 
   friend bool operator==(const Broker&, const Broker&) = default;
-  FIELDS(id_, file_, known_incarnations_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_, forwarder_,
-         coordinators_, verifier_, transaction_version_, verifies_, heartbeat_phase_, recovery_time_, costs_, work_,
-         held_metadata_, formed_, caught_up_, load_time_over_, published_, terminated_, shares_, controller_)
+  FIELDS(id_, file_, zookeeper_, known_incarnations_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_,
+         forwarder_, coordinators_, verifier_, transaction_version_, verifies_, heartbeat_phase_, recovery_time_,
+         costs_, work_, held_metadata_, formed_, caught_up_, load_time_over_, published_, terminated_, shares_,
+         controller_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
+  friend class ZooKeeperMode;
+
   /// Producer ids for the transaction coordinator, from the block that the whole broker shares.
   struct ProducerIds final : ProducerIdSource {
     explicit ProducerIds(Broker& of) : broker{of} {}
@@ -137,7 +144,7 @@ class Broker {
     }
     Broker& broker;
   };
-  FetcherTurn with_fetchers(Turn& turn) { return {turn, replicas_, life_cycle_.epoch()}; }
+  FetcherTurn with_fetchers(Turn& turn) { return {turn, replicas_, zookeeper_ ? BrokerEpoch{} : life_cycle_.epoch()}; }
   void on_metadata(MetadataFetchResponse&& response, Turn& turn);
   void publish_first(Turn& turn);
   void publish(const std::vector<TopicPartition>& changed, bool long_ago, Turn& turn);
@@ -177,7 +184,8 @@ class Broker {
 
   BrokerId id_;
   CataloguePtr catalogue_;
-  BrokerConfig file_;  // what it was started with, whatever has been set since
+  BrokerConfig file_;               // what it was started with, whatever has been set since
+  Boxed<ZooKeeperMode> zookeeper_;  // empty in KRaft mode
   BrokerLifecycle life_cycle_;
   MetadataObserver observer_;
   ReplicaManager replicas_;

@@ -98,6 +98,7 @@ bool is_shareable(const MetadataResponse& response) {
 MetadataResponse Broker::metadata(const MetadataRequest& request) const {
   MetadataResponse response;
   response.incarnations = image().incarnations;
+  if (const auto status = zookeeper_status()) response.controller = status->controller;
   for (const auto& [broker, registration] : image().brokers) {
     if (!registration.fenced) response.brokers.push_back(broker);
   }

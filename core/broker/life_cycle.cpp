@@ -57,7 +57,7 @@ void BrokerLifecycle::ready_to_unfence(Turn& turn) {
 void BrokerLifecycle::set_offline_replicas(std::vector<TopicPartition> replicas, Turn& turn) {
   const bool news = replicas != offline_replicas_;
   offline_replicas_ = std::move(replicas);
-  if (news && epoch_.known() && state_ != State::stopped) schedule(Duration::zero(), turn);
+  if (news && sends_heartbeats_ && epoch_.known() && state_ != State::stopped) schedule(Duration::zero(), turn);
 }
 
 void BrokerLifecycle::begin_shutdown(Turn& turn) {

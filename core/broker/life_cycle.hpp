@@ -52,6 +52,13 @@ class BrokerLifecycle {
   /// TimerKind::shutdown: the controller never let us go (R3.18).
   void on_shutdown_timer(Turn& turn);
 
+  /// In ZooKeeper mode, this object sends nothing. It only holds the state and the epoch that ZooKeeperMode sets.
+  void disable_heartbeats() { sends_heartbeats_ = false; }
+  void set_state(State state, Turn& turn) { enter(state, turn); }
+  void set_epoch(BrokerEpoch epoch) { epoch_ = epoch; }
+  BrokerRegistration registration() const { return {epoch_, incarnation_, rack_, false, false, offline_replicas_}; }
+  const std::vector<TopicPartition>& offline_replicas() const { return offline_replicas_; }
+
   State state() const { return state_; }
   /// Unknown until the controller registered this process.
   BrokerEpoch epoch() const { return epoch_; }
@@ -63,8 +70,9 @@ class BrokerLifecycle {
   std::int32_t refusals() const { return refusals_; }
 
   friend bool operator==(const BrokerLifecycle&, const BrokerLifecycle&) = default;
-  FIELDS(id_, config_, controller_, incarnation_, rack_, previous_epoch_, channel_, state_, epoch_, metadata_offset_,
-         ready_to_unfence_, send_at_once_, got_shutdown_response_, refusals_, failures_, offline_replicas_)
+  FIELDS(id_, sends_heartbeats_, config_, controller_, incarnation_, rack_, previous_epoch_, channel_, state_, epoch_,
+         metadata_offset_, ready_to_unfence_, send_at_once_, got_shutdown_response_, refusals_, failures_,
+         offline_replicas_)
 
  private:
   void act(ControllerChannel::Signal signal, Turn& turn);
@@ -86,6 +94,7 @@ class BrokerLifecycle {
   State state_ = State::starting;
   BrokerEpoch epoch_;
   std::int64_t metadata_offset_ = -1;
+  bool sends_heartbeats_ = true;
   bool ready_to_unfence_ = false;
   bool send_at_once_ = false;           // something to say came up while a request was in flight
   bool got_shutdown_response_ = false;  // the first answer to wantShutDown is here

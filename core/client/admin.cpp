@@ -59,7 +59,10 @@ std::optional<TopicPartition> partition_of(const Request& request) {
 }
 
 /// Who does it has to be found out: the question that tells (PartitionLeaderStrategy, CoordinatorStrategy).
-std::optional<Request> lookup_for(const Request& request) {
+std::optional<Request> lookup_for(const Request& request, bool finds_controller) {
+  if (finds_controller && api_handler(request) == ApiHandler::forwarded &&
+      !std::holds_alternative<IncrementalAlterConfigsRequest>(request))
+    return MetadataRequest{};
   if (const auto led = partition_of(request)) return MetadataRequest{{led->topic}};
   if (const auto* fence = std::get_if<InitProducerIdRequest>(&request))
     return FindCoordinatorRequest{GroupId{}, fence->transactional_id};
@@ -69,14 +72,18 @@ std::optional<Request> lookup_for(const Request& request) {
 }
 
 bool somebody_else(ErrorCode error) {
-  return error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION ||
-         error == ErrorCode::NOT_COORDINATOR || error == ErrorCode::COORDINATOR_NOT_AVAILABLE;
+  return error == ErrorCode::NOT_CONTROLLER || error == ErrorCode::NOT_LEADER_OR_FOLLOWER ||
+         error == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION || error == ErrorCode::NOT_COORDINATOR ||
+         error == ErrorCode::COORDINATOR_NOT_AVAILABLE;
 }
 
 }  // namespace
 
-Admin::Admin(NodeId self, std::vector<NodeId> bootstrap)
-    : self_{self}, bootstrap_{std::move(bootstrap)}, network_{0, ClientConfig{}, 1} {}
+Admin::Admin(NodeId self, std::vector<NodeId> bootstrap, bool finds_controller)
+    : self_{self},
+      finds_controller_{finds_controller},
+      bootstrap_{std::move(bootstrap)},
+      network_{0, ClientConfig{}, 1} {}
 
 void Admin::call(std::int32_t number, Request request, Turn& turn) {
   calls_.push_back({number, std::move(request), later(turn.now, kApiTimeout), {}, 0});
@@ -96,7 +103,8 @@ void Admin::pursue(Turn& turn) {
   if (!calls_.empty() && network_.in_flight() == 0 && turn.now >= not_before_)
     if (const auto node = network_.least_loaded(askable(calls_.front()), turn); node && network_.ready(*node, turn)) {
       const Call& call = calls_.front();
-      const std::optional<Request> lookup = call.to.known() ? std::nullopt : lookup_for(call.request);
+      const std::optional<Request> lookup =
+          call.to.known() ? std::nullopt : lookup_for(call.request, finds_controller_);
       network_.send(*node, lookup ? *lookup : call.request, ClientConfig{}.request_timeout, call.number, turn);
     }
   Instant at = network_.next_deadline();
@@ -127,6 +135,7 @@ void Admin::lose(const Disconnection& lost, Turn& turn) {
 bool Admin::found(const Response& response) {
   Call& call = calls_.front();
   if (const auto* topics = std::get_if<MetadataResponse>(&response)) {
+    if (!partition_of(call.request)) call.to = topics->controller;
     for (const MetadataResponse::Partition& one : topics->partitions)
       if (one.partition == partition_of(call.request)) call.to = one.leader;
     return true;
@@ -155,7 +164,9 @@ void Admin::on_response(ChannelId channel, Correlation correlation, Response&& r
     return pursue(turn);
   }
   const ErrorCode error = outcome_of(response);
-  const bool elsewhere = calls_.front().to.known() && somebody_else(error);
+  const bool elsewhere =
+      calls_.front().to.known() && somebody_else(error) &&
+      (error == ErrorCode::NOT_CONTROLLER || api_handler(calls_.front().request) != ApiHandler::forwarded);
   if (elsewhere) calls_.front().to = {};
   // What else a leader says to a marker is the answer (AbortTransactionHandler).
   const bool told = std::holds_alternative<WriteTxnMarkersRequest>(calls_.front().request);

@@ -19,7 +19,8 @@ class Admin {
  public:
   SPECIAL_MEMBERS(Admin);
 
-  Admin(NodeId self, std::vector<NodeId> bootstrap);
+  /// `finds_controller`: in ZooKeeper mode, it looks up the controller and sends it these requests directly.
+  Admin(NodeId self, std::vector<NodeId> bootstrap, bool finds_controller = false);
 
   /// Ends with CallReturned{call, error}: the first error of the answer; ELECTION_NOT_NEEDED only when nothing else.
   void call(std::int32_t call, Request request, Turn& turn);
@@ -33,7 +34,7 @@ class Admin {
 
   NodeId id() const { return self_; }
   friend bool operator==(const Admin&, const Admin&) = default;
-  FIELDS(self_, bootstrap_, network_, calls_, not_before_)
+  FIELDS(self_, finds_controller_, bootstrap_, network_, calls_, not_before_)
 
  private:
   struct Call {
@@ -53,6 +54,7 @@ class Admin {
   void finish(ErrorCode error, Turn& turn);
 
   NodeId self_;
+  bool finds_controller_ = false;
   std::vector<NodeId> bootstrap_;
   NetworkClient network_;
   boost::container::deque<Call> calls_;  // the first is being made

@@ -42,8 +42,9 @@ struct LeaderAndIsrResponse {
 /// Updates the metadata cache, from which a broker answers clients.
 struct UpdateMetadataRequest {
   ControllerCommand command;
+  bool complete = false;  // it has all partitions
   friend bool operator==(const UpdateMetadataRequest&, const UpdateMetadataRequest&) = default;
-  FIELDS(command)
+  FIELDS(command, complete)
 };
 
 struct UpdateMetadataResponse {

@@ -22,6 +22,7 @@ inline constexpr TimerKey kCommandTimer{TimerKind::zookeeper, 4};
 inline constexpr TimerKey kControlledShutdownTimer{TimerKind::zookeeper, 5};
 inline constexpr TimerKey kZooKeeperStageTimer{TimerKind::zookeeper, 6};  // ends a stage of a broker's start or stop
 inline constexpr TimerKey kIsrNotificationTimer{TimerKind::zookeeper, 7};
+inline constexpr TimerKey kApplyCommandTimer{TimerKind::zookeeper, 8};
 
 /// ZooKeeper's default tickTime, which the zookeeper.properties of Kafka's distribution does not change.
 inline constexpr Duration kZooKeeperTick = 3s;

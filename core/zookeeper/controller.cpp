@@ -6,6 +6,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/zookeeper/channels.hpp"
+#include "core/zookeeper/elections.hpp"
 
 namespace kafkasim::core {
 
@@ -39,7 +40,7 @@ Response error_response(const Request& request, ErrorCode error) {
 }
 
 ZooKeeperController::ZooKeeperController(BrokerId id, std::int32_t epoch, const BrokerConfig& config)
-    : id_{id}, epoch_{epoch}, config_{config} {}
+    : id_{id}, epoch_{epoch}, config_{config}, rules_{zookeeper_election_rules(config.rules)} {}
 
 void ZooKeeperController::form(MetadataImage image, ControllerTurn& in) {
   context_ = std::move(image);
@@ -130,9 +131,11 @@ void ZooKeeperController::run(ControllerTurn& in) {
       compare_settings(nodes.metadata);
       if (std::exchange(seen_notifications_, nodes.isr_notifications) != nodes.isr_notifications)
         add_once(Event::Kind::isr_changed);
-    } else if (event.kind == Event::Kind::request && std::holds_alternative<AllocateProducerIdsRequest>(event.request)) {
+    } else if (event.kind == Event::Kind::request &&
+               std::holds_alternative<AllocateProducerIdsRequest>(event.request)) {
       step_ = Step::writing;
-      in.session.submit(ZooKeeperSession::Owner::controller, {ZooKeeperOperationRequest::Kind::allocate_producer_ids}, in.turn);
+      in.session.submit(ZooKeeperSession::Owner::controller, {ZooKeeperOperationRequest::Kind::allocate_producer_ids},
+                        in.turn);
     } else if (event.kind == Event::Kind::request && std::holds_alternative<AlterPartitionRequest>(event.request)) {
       work(in);
     } else {
@@ -250,7 +253,8 @@ void ZooKeeperController::send_changes(Turn& turn) {
     if (changes.has_new_partitions) queues_.send(broker, UpdateMetadataRequest{command(broker, changes.all)}, turn);
     if (replicas.contains(broker)) queues_.send(broker, LeaderAndIsrRequest{command(broker, replicas[broker])}, turn);
     if (!changes.has_new_partitions) queues_.send(broker, UpdateMetadataRequest{command(broker, changes.all)}, turn);
-    if (stopped.contains(broker)) queues_.send(broker, StopReplicaRequest{command(broker, stopped[broker]), true}, turn);
+    if (stopped.contains(broker))
+      queues_.send(broker, StopReplicaRequest{command(broker, stopped[broker]), true}, turn);
   }
 }
 

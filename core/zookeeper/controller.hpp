@@ -26,7 +26,8 @@ Response error_response(const Request& request, ErrorCode error);
 
 /// One object lasts for one controller epoch. It handles one event at a time: it reads from ZooKeeper if necessary,
 /// decides, waits for a time that depends on the number of partitions, writes, and then tells the brokers. While
-/// ZooKeeper does not respond, all events wait. controller.cpp has these steps, and controller_events.cpp the decisions.
+/// ZooKeeper does not respond, all events wait. controller.cpp has these steps, and controller_events.cpp the
+/// decisions.
 class ZooKeeperController {
  public:
   ZooKeeperController(BrokerId id, std::int32_t epoch, const BrokerConfig& config);
@@ -54,8 +55,8 @@ class ZooKeeperController {
   bool loaded() const { return loaded_; }
 
   friend bool operator==(const ZooKeeperController&, const ZooKeeperController&) = default;
-  FIELDS(id_, epoch_, config_, context_, queues_, events_, step_, write_, response_, changed_, stopped_, seen_version_,
-         seen_notifications_, elected_at_, loaded_, expired_)
+  FIELDS(id_, epoch_, config_, rules_, context_, queues_, events_, step_, write_, response_, changed_, stopped_,
+         seen_version_, seen_notifications_, elected_at_, loaded_, expired_)
 
  private:
   struct Event {
@@ -118,6 +119,7 @@ class ZooKeeperController {
   BrokerId id_;
   std::int32_t epoch_ = 0;
   BrokerConfig config_;
+  ElectionRules rules_;
   MetadataImage context_;  // what the controller knows. A broker that it considers dead is fenced.
   CommandQueues queues_;
   boost::container::deque<Event> events_;  // unless the step is `idle`, the first one is in progress

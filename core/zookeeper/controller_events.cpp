@@ -26,8 +26,9 @@ Placer live_placer(const MetadataImage& image, TopicId topic, ControllerTurn& in
 
 /// Whether an earlier copy of the proposal was written, and only its response was lost.
 bool is_repeated(const AlterPartitionRequest::Partition& proposal, const PartitionRegistration& current) {
-  return std::equal(proposal.new_isr.begin(), proposal.new_isr.end(), current.isr.begin(), current.isr.end(),
-                    [](const AlterPartitionRequest::Member& member, BrokerId broker) { return member.broker == broker; });
+  return std::equal(
+      proposal.new_isr.begin(), proposal.new_isr.end(), current.isr.begin(), current.isr.end(),
+      [](const AlterPartitionRequest::Member& member, BrokerId broker) { return member.broker == broker; });
 }
 
 }  // namespace
@@ -44,7 +45,8 @@ void ZooKeeperController::take_over(ControllerTurn& in) {
   for (const auto& [broker, registration] : context_.brokers)
     if (registration.fenced || !registration.offline_replicas.empty())
       events_.push_front({Event::Kind::replicas_failed, broker});
-  if (config_.auto_leader_rebalance_enable) in.turn.out.timer(kControllerBalanceTimer, in.turn.now + kFirstBalanceDelay);
+  if (config_.auto_leader_rebalance_enable)
+    in.turn.out.timer(kControllerBalanceTimer, in.turn.now + kFirstBalanceDelay);
 }
 
 /// ZK-6. All dead brokers count as dead at once, so no election chooses one of them.
@@ -62,7 +64,8 @@ void ZooKeeperController::compare_brokers(const MetadataImage& watched, Turn& tu
       context_.brokers[broker].offline_replicas = registration.offline_replicas;
       failures.push_back({Event::Kind::replicas_failed, broker});
     }
-    if (!registration.fenced && !is_alive(broker)) starts.push_back({Event::Kind::broker_started, broker, registration});
+    if (!registration.fenced && !is_alive(broker))
+      starts.push_back({Event::Kind::broker_started, broker, registration});
   }
   if (!failures.empty())
     for (const BrokerId broker : live_brokers()) queues_.send(broker, UpdateMetadataRequest{command(broker, {})}, turn);
@@ -107,7 +110,7 @@ Decided ZooKeeperController::decide(const Event& event, Write& write, Controller
       return {.decision = Decision::broker_unfenced, .broker = leader};
     }
     case Event::Kind::isr_changed:
-      add_reassignment_completions(context_, write);
+      add_reassignment_completions(context_, rules_, write);
       raise_leader_epochs(context_, write);
       return {};
     case Event::Kind::balance:
@@ -149,7 +152,7 @@ Decided ZooKeeperController::decide_shutdown(const ControlledShutdownRequest& re
 // R3.40
 Decided ZooKeeperController::decide_isr(const AlterPartitionRequest& request, Write& write) {
   AlterPartitionResponse response{ErrorCode::STALE_BROKER_EPOCH, {}};
-  if (is_alive(request.broker_id)) response = alter_partition(context_, request, kZooKeeperElectionRules, write);
+  if (is_alive(request.broker_id)) response = alter_partition(context_, request, rules_, write);
   for (std::size_t i = 0; i < response.partitions.size(); ++i) {
     AlterPartitionResponse::Partition& answer = response.partitions[i];
     if (answer.error != ErrorCode::INVALID_UPDATE_VERSION) continue;
@@ -167,11 +170,13 @@ Decided ZooKeeperController::decide_reassignment(const AlterPartitionReassignmen
   const std::vector<BrokerId>* replicas = request.replicas.empty() ? nullptr : &request.replicas;
   for (const TopicPartition tp : request.partitions) {
     const PartitionRegistration* current = context_.partition(tp);
-    const auto is_new_and_dead = [&](BrokerId broker) { return !contains(current->replicas, broker) && !context_.active(broker); };
+    const auto is_new_and_dead = [&](BrokerId broker) {
+      return !contains(current->replicas, broker) && !context_.active(broker);
+    };
     if (current != nullptr && std::any_of(request.replicas.begin(), request.replicas.end(), is_new_and_dead))
       response.partitions.push_back(ErrorCode::INVALID_REPLICA_ASSIGNMENT);
     else
-      response.partitions.push_back(reassign_partition(context_, tp, replicas, kZooKeeperElectionRules, write));
+      response.partitions.push_back(reassign_partition(context_, tp, replicas, rules_, write));
   }
   raise_leader_epochs(context_, write);
   response_ = std::move(response);
@@ -184,16 +189,18 @@ Decided ZooKeeperController::decide_admin(const Request& request, Write& write, 
   if (const auto* election = std::get_if<ElectLeadersRequest>(&request)) {
     ElectLeadersResponse response;
     for (const TopicPartition tp : election->partitions)
-      response.partitions.push_back({tp, elect_leader(context_, tp, election->unclean, kZooKeeperElectionRules, write)});
+      response.partitions.push_back({tp, elect_leader(context_, tp, election->unclean, rules_, write)});
     response_ = std::move(response);
     return {Decision::requested_election};
   }
   if (const auto* creation = std::get_if<CreateTopicsRequest>(&request)) {
-    response_ = CreateTopicsResponse{create_topic(context_, *creation, live_placer(context_, creation->topic, in), write)};
+    response_ =
+        CreateTopicsResponse{create_topic(context_, *creation, live_placer(context_, creation->topic, in), write)};
     return {creation->automatic ? Decision::topic_created_automatically : Decision::none};
   }
   if (const auto* growth = std::get_if<CreatePartitionsRequest>(&request))
-    response_ = CreatePartitionsResponse{create_partitions(context_, *growth, live_placer(context_, growth->topic, in), write)};
+    response_ =
+        CreatePartitionsResponse{create_partitions(context_, *growth, live_placer(context_, growth->topic, in), write)};
   else if (const auto* deletion = std::get_if<DeleteTopicsRequest>(&request))
     response_ = DeleteTopicsResponse{delete_topic(context_, deletion->topic, config_.delete_topic_enable, write)};
   else

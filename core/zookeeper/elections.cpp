@@ -54,6 +54,13 @@ void add_isr_removal(TopicPartition tp, const PartitionRegistration& current, Br
 
 }  // namespace
 
+ElectionRules zookeeper_election_rules(const Rules& rules) {
+  return {.elr_enabled = false,
+          .leader_recovery_supported = false,
+          .reassignment_end = ReassignmentEnd::all,
+          .isr_needs_active_broker = rules.isr_needs_active_broker};
+}
+
 void add_replica_failures(const MetadataImage& image, BrokerId broker, Write& write) {
   const BrokerRegistration& registration = image.brokers.at(broker);
   for (const auto& [tp, partition] : image.partitions) {
@@ -99,11 +106,11 @@ void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage
   }
 }
 
-void add_reassignment_completions(const MetadataImage& image, Write& write) {
+void add_reassignment_completions(const MetadataImage& image, const ElectionRules& rules, Write& write) {
   for (const auto& [tp, partition] : image.partitions) {
     if (!is_being_reassigned(partition)) continue;
     const std::vector<BrokerId> acceptable = acceptable_leaders(image, tp);
-    const ElectionQuestion question{acceptable, 1, ElectionType::any, {}, kZooKeeperElectionRules};
+    const ElectionQuestion question{acceptable, 1, ElectionType::any, {}, rules};
     auto decision = decide_partition(partition, PartitionTargets::unchanged(partition), question);
     if (decision && !is_being_reassigned(decision->after))
       write.push_back({PartitionRecord{tp, std::move(decision->after)}});

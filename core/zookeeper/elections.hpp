@@ -8,7 +8,7 @@
 namespace kafkasim::core {
 
 /// For the decisions that this mode shares with KRaft.
-inline constexpr ElectionRules kZooKeeperElectionRules{.elr_enabled = false, .leader_recovery_supported = false};
+ElectionRules zookeeper_election_rules(const Rules& rules);
 
 inline bool is_being_reassigned(const PartitionRegistration& partition) {
   return !partition.adding.empty() || !partition.removing.empty();
@@ -31,7 +31,7 @@ std::int32_t add_shutdown_moves(const MetadataImage& image, BrokerId broker, Wri
 void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage, Write& write);
 
 /// Completes the reassignments whose new replicas have joined the ISR.
-void add_reassignment_completions(const MetadataImage& image, Write& write);
+void add_reassignment_completions(const MetadataImage& image, const ElectionRules& rules, Write& write);
 
 /// Raises the leader epoch in each record that keeps it. A broker ignores a LeaderAndIsr request without a new epoch.
 void raise_leader_epochs(const MetadataImage& image, Write& write);

@@ -69,7 +69,8 @@ void ZooKeeper::on_operation(NodeId server, RequestToken from, const ZooKeeperOp
   if (request.kind != ZooKeeperOperationRequest::Kind::close_session)
     return turn.out.reply(from, znodes_.perform(request, broker, turn));
   sessions_.erase(session);
-  znodes_.end_session(request.session, {.decision = Decision::broker_shutting_down, .broker = broker, .zookeeper = true}, turn);
+  znodes_.end_session(request.session,
+                      {.decision = Decision::broker_shutting_down, .broker = broker, .zookeeper = true}, turn);
   turn.out.reply(from, ZooKeeperOperationResponse{});
 }
 

@@ -94,9 +94,10 @@ void Znodes::end_session(SessionId session, const Decided& reason, Turn& turn) {
     controller_session_ = {};
   }
   const bool expired = reason.decision == Decision::broker_session_expired;
-  turn.out.note(ZooKeeperEvent{.kind = expired ? ZooKeeperEvent::Kind::session_expired : ZooKeeperEvent::Kind::session_closed,
-                               .broker = reason.broker,
-                               .duration = Duration{reason.limit}});
+  turn.out.note(
+      ZooKeeperEvent{.kind = expired ? ZooKeeperEvent::Kind::session_expired : ZooKeeperEvent::Kind::session_closed,
+                     .broker = reason.broker,
+                     .duration = Duration{reason.limit}});
   turn.out.note(reason);
   turn.out.note(BrokerFencing{reason.broker, true});
   session_ends_[reason.broker] = reason;

@@ -35,7 +35,8 @@ class Znodes {
   Outcome register_broker(const Operation& request, Turn& turn);
   Outcome create_controller(SessionId session, BrokerId client);
   Outcome write(const Operation& request, BrokerId client, Turn& turn);
-  std::optional<PartitionRecord> check(const PartitionRecord& record, std::int32_t controller_epoch, Outcome& outcome) const;
+  std::optional<PartitionRecord> check(const PartitionRecord& record, std::int32_t controller_epoch,
+                                       Outcome& outcome) const;
   Decided reason_for(const Operation& request, TopicPartition tp) const;
   void write_partition(const PartitionRecord& record, const Operation& request, Turn& turn);
   void write_other(const MetadataRecord& record, const Operation& request, Turn& turn);

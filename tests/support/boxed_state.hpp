@@ -4,6 +4,7 @@
 #include "core/base/boxed.hpp"
 #include "core/broker/quorum/quorum_observer.hpp"
 #include "core/broker/share/share_host.hpp"
+#include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/client/consumer/network_thread.hpp"
 #include "core/client/librdkafka_producer/librdkafka_producer.hpp"
@@ -11,4 +12,5 @@
 #include "core/controller/controller.hpp"
 #include "core/group/consumer_groups.hpp"
 #include "core/raft/voter.hpp"
+#include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"

@@ -184,7 +184,12 @@ void ReplicaManager::on_timer(TimerKey key, Turn& turn) {
 void ReplicaManager::on_alter_response(ChannelId channel, Correlation correlation, AlterPartitionResponse&& response,
                                        Turn& turn) {
   const bool refused = response.error != ErrorCode::NONE;  // then again in 50 ms (R2.22)
-  for (const auto& verdict : alter_.on_response(channel, correlation, std::move(response), turn)) {
+  on_isr_results(alter_.on_response(channel, correlation, std::move(response), turn), turn);
+  if (!refused) alter_.send_pending(turn);
+}
+
+void ReplicaManager::on_isr_results(const std::vector<AlterPartitionResponse::Partition>& results, Turn& turn) {
+  for (const auto& verdict : results) {
     Partition* partition = find(verdict.partition);
     if (partition == nullptr) continue;  // its directory has failed, or it has other replicas now
     if (verdict.incarnation != image().incarnations.of(verdict.partition.topic)) continue;
@@ -193,7 +198,6 @@ void ReplicaManager::on_alter_response(ChannelId channel, Correlation correlatio
     if (outcome.hw_moved) on_high_watermark(*partition, turn);
     if (outcome.resend) propose_isr(*partition, turn);
   }
-  if (!refused) alter_.send_pending(turn);
 }
 
 void ReplicaManager::check_isr(Turn& turn) {

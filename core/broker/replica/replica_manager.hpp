@@ -35,6 +35,8 @@ class ReplicaManager {
   // --- metadata --------------------------------------------------------------------------------------------------
 
   const MetadataImage& image() const { return disk_.metadata; }
+  /// In ZooKeeper mode, the requests of the controller change the image directly.
+  MetadataImage& metadata_cache() { return disk_.metadata; }
   /// The observer fetched committed records; nothing is done about them until apply().
   void replay(const std::vector<MetadataRecord>& records);
   /// The disk had lost the metadata log: the controller sent a snapshot (KIP-630).
@@ -64,6 +66,7 @@ class ReplicaManager {
   void on_timer(TimerKey key, Turn& turn);
   AlterPartitionManager& alter_partition() { return alter_; }
   void on_alter_response(ChannelId channel, Correlation correlation, AlterPartitionResponse&& response, Turn& turn);
+  void on_isr_results(const std::vector<AlterPartitionResponse::Partition>& results, Turn& turn);
 
   // --- requests: answered through turn.out, now or later ------------------------------------------------------------
 

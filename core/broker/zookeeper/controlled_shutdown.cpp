@@ -51,7 +51,8 @@ void ControlledShutdown::end_attempt(bool succeeded, Turn& turn) {
   finished_ = succeeded || attempts_ >= max_attempts_;
   turn.out.timer(kControlledShutdownTimer, finished_ ? kNever : later(turn.now, backoff_));
   if (finished_ && !succeeded)
-    turn.out.note(ZooKeeperEvent{.kind = ZooKeeperEvent::Kind::controlled_shutdown_failed, .broker = request_.broker_id, .count = attempts_});
+    turn.out.note(ZooKeeperEvent{
+        .kind = ZooKeeperEvent::Kind::controlled_shutdown_failed, .broker = request_.broker_id, .count = attempts_});
 }
 
 }  // namespace kafkasim::core

@@ -10,14 +10,61 @@ namespace kafkasim::core {
 
 namespace {
 
-// ZK-8. A leader notifies the controller when its ISRs have not changed for a while, or when the last notification is old.
+// ZK-8. A leader notifies the controller when its ISRs have not changed for a while, or when the last notification is
+// old.
 constexpr Duration kIsrQuietTime = 5s;
 constexpr Duration kIsrNotificationAge = 60s;
 constexpr Duration kIsrNotificationCheck = 2500ms;
 
+/// The changes of a LeaderAndIsr request that take time. The time of a start includes those of the stored logs.
+std::vector<MetadataRecord> costly_changes(const Broker& broker, const Request& request) {
+  std::vector<MetadataRecord> records;
+  if (const auto* roles = std::get_if<LeaderAndIsrRequest>(&request))
+    for (const auto& [tp, partition] : roles->command.metadata.partitions) {
+      const Partition* replica = broker.partition(tp);
+      if (replica != nullptr ? partition.leader_epoch > replica->leader_epoch() : !broker.disk().replicas.contains(tp))
+        records.emplace_back(PartitionRecord{tp, partition});
+    }
+  return records;
+}
+
 }  // namespace
 
 // --- the controller's requests ---------------------------------------------------------------------------------------
+
+/// The broker applies one request at a time. One with many partitions takes as long as in KRaft mode (R3.60).
+void ZooKeeperMode::apply_commands(Broker& broker, bool first_has_waited, Turn& turn) {
+  if (first_has_waited) broker.work_.reset();
+  for (bool waited = first_has_waited; !commands_.empty(); waited = false) {
+    const HeldRequest& command = commands_.front();
+    const PartitionWork work = waited ? PartitionWork{} : broker.work_for(costly_changes(broker, command.request));
+    if (work.time > Duration::zero()) {
+      broker.work_ = work;
+      turn.out.note(work);
+      return turn.out.timer(kApplyCommandTimer, later(turn.now, work.time));
+    }
+    Response response = apply_command(broker, command.request, turn);
+    if (command.from) turn.out.reply(*command.from, std::move(response));
+    commands_.pop_front();
+  }
+}
+
+Response ZooKeeperMode::apply_command(Broker& broker, const Request& request, Turn& turn) {
+  if (const auto* update = std::get_if<UpdateMetadataRequest>(&request)) {
+    const ErrorCode error = check(broker, update->command, turn);
+    if (error == ErrorCode::NONE) update_metadata(broker, *update, turn);
+    return UpdateMetadataResponse{error};
+  }
+  if (const auto* roles = std::get_if<LeaderAndIsrRequest>(&request)) {
+    const ErrorCode error = check(broker, roles->command, turn);
+    if (error == ErrorCode::NONE && broker.published_) update_replicas(broker, roles->command.metadata, turn);
+    return LeaderAndIsrResponse{error};
+  }
+  const auto& removal = std::get<StopReplicaRequest>(request);
+  const ErrorCode error = check(broker, removal.command, turn);
+  if (error == ErrorCode::NONE && broker.published_) stop_replicas(broker, removal, turn);
+  return StopReplicaResponse{error};
+}
 
 // ZK-7
 ErrorCode ZooKeeperMode::check(const Broker& broker, const ControllerCommand& command, Turn& turn) {
@@ -54,7 +101,8 @@ void ZooKeeperMode::update_metadata(Broker& broker, const UpdateMetadataRequest&
       cache.topics[tp.topic] = update.topics.at(tp.topic);
       has_new_topic = true;
     }
-    if (request.complete && broker.disk().replicas.contains(tp) && !contains(partition.replicas, id_)) strays.push_back(tp);
+    if (request.complete && broker.disk().replicas.contains(tp) && !contains(partition.replicas, id_))
+      strays.push_back(tp);
   }
   ++cache.end;
   const bool is_first = !std::exchange(broker.published_, true);
@@ -117,11 +165,14 @@ void ZooKeeperMode::change_config(RequestToken from, const IncrementalAlterConfi
 }
 
 void ZooKeeperMode::continue_config_change(OperationKind completed, const MetadataImage& stored, Turn& turn) {
-  const ConfigChange& change = config_changes_.front();
+  const HeldRequest& change = config_changes_.front();
+  const auto& request = std::get<IncrementalAlterConfigsRequest>(change.request);
   Write write;
-  const ErrorCode error = completed == OperationKind::read ? alter_config(stored, change.request, false, write) : ErrorCode::NONE;
+  const ErrorCode error =
+      completed == OperationKind::read ? alter_config(stored, request, false, write) : ErrorCode::NONE;
   if (!write.empty())
-    return session_.submit(Owner::settings, {.kind = OperationKind::write, .records = {std::move(write.front().record)}}, turn);
+    return session_.submit(Owner::settings,
+                           {.kind = OperationKind::write, .records = {std::move(write.front().record)}}, turn);
   if (change.from) turn.out.reply(*change.from, IncrementalAlterConfigsResponse{error});
   config_changes_.pop_front();
   if (!config_changes_.empty()) session_.submit(Owner::settings, {OperationKind::read}, turn);
@@ -140,7 +191,8 @@ void ZooKeeperMode::write_isr_changes(Broker& broker, Turn& turn) {
     next.leader_epoch = change.leader_epoch;
     next.partition_epoch = PartitionEpoch{change.partition_epoch.value() + 1};
     for (const AlterPartitionRequest::Member& member : change.new_isr) next.isr.push_back(member.broker);
-    isr_changes_.push_back({tp, ErrorCode::NONE, id_, next.leader_epoch, next.isr, next.partition_epoch, change.incarnation});
+    isr_changes_.push_back(
+        {tp, ErrorCode::NONE, id_, next.leader_epoch, next.isr, next.partition_epoch, change.incarnation});
     write.records.emplace_back(PartitionRecord{tp, std::move(next)});
   }
   session_.submit(Owner::isr, std::move(write), turn);
@@ -153,7 +205,8 @@ void ZooKeeperMode::on_isr_written(Broker& broker, const ZooKeeperOperationRespo
     if (!std::binary_search(response.conflicts.begin(), response.conflicts.end(), result.partition)) continue;
     result.error = ErrorCode::INVALID_UPDATE_VERSION;
     if (refused_isr_changes_.insert(result.partition).second)
-      turn.out.note(ZooKeeperEvent{.kind = ZooKeeperEvent::Kind::isr_write_refused, .broker = id_, .partition = result.partition});
+      turn.out.note(ZooKeeperEvent{
+          .kind = ZooKeeperEvent::Kind::isr_write_refused, .broker = id_, .partition = result.partition});
   }
   broker.replicas_.on_isr_results(results, turn);
   if (response.conflicts.size() == results.size()) return;

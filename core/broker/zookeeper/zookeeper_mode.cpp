@@ -35,9 +35,11 @@ ControllerTurn ZooKeeperMode::controller_turn(const Broker& broker, Turn& turn) 
 }
 
 ZooKeeperStatus ZooKeeperMode::status() const {
-  ZooKeeperStatus result{.server = session_.server(), .controller = known_controller_, .controller_epoch = known_epoch_};
+  ZooKeeperStatus result{
+      .server = session_.server(), .controller = known_controller_, .controller_epoch = known_epoch_};
   if (session_.has_session())
-    result.session = session_.disconnected() ? ZooKeeperStatus::Session::disconnected : ZooKeeperStatus::Session::connected;
+    result.session =
+        session_.disconnected() ? ZooKeeperStatus::Session::disconnected : ZooKeeperStatus::Session::connected;
   if (controller_) {
     result.role = controller_->loaded() ? ZooKeeperStatus::Role::controller : ZooKeeperStatus::Role::loading;
     result.own_epoch = controller_->epoch();
@@ -49,18 +51,9 @@ ZooKeeperStatus ZooKeeperMode::status() const {
 
 bool ZooKeeperMode::on_request(Broker& broker, RequestToken from, Request& request, Turn& turn) {
   if (!listens()) return false;
-  if (const auto* update = std::get_if<UpdateMetadataRequest>(&request)) {
-    const ErrorCode error = check(broker, update->command, turn);
-    if (error == ErrorCode::NONE) update_metadata(broker, *update, turn);
-    turn.out.reply(from, UpdateMetadataResponse{error});
-  } else if (const auto* roles = std::get_if<LeaderAndIsrRequest>(&request)) {
-    const ErrorCode error = check(broker, roles->command, turn);
-    if (error == ErrorCode::NONE && broker.published_) update_replicas(broker, roles->command.metadata, turn);
-    turn.out.reply(from, LeaderAndIsrResponse{error});
-  } else if (const auto* removal = std::get_if<StopReplicaRequest>(&request)) {
-    const ErrorCode error = check(broker, removal->command, turn);
-    if (error == ErrorCode::NONE && broker.published_) stop_replicas(broker, *removal, turn);
-    turn.out.reply(from, StopReplicaResponse{error});
+  if (api_handler(request) == ApiHandler::zookeeper_mode && !is_for_controller(request)) {
+    commands_.push_back({from, std::move(request)});
+    if (commands_.size() == 1) apply_commands(broker, false, turn);
   } else if (const auto* change = std::get_if<IncrementalAlterConfigsRequest>(&request)) {
     if (!broker.takes(*change)) return false;
     change_config(from, *change, turn);
@@ -77,8 +70,9 @@ bool ZooKeeperMode::on_request(Broker& broker, RequestToken from, Request& reque
 
 void ZooKeeperMode::on_connection_closed(std::uint32_t connection) {
   if (controller_) controller_->on_connection_closed(connection);
-  for (ConfigChange& change : config_changes_)
-    if (change.from && change.from->connection == connection) change.from.reset();
+  for (auto* queue : {&commands_, &config_changes_})
+    for (HeldRequest& held : *queue)
+      if (held.from && held.from->connection == connection) held.from.reset();
 }
 
 void ZooKeeperMode::on_connected(ChannelId channel, Turn& turn) {
@@ -120,6 +114,8 @@ void ZooKeeperMode::on_timer(Broker& broker, TimerKey key, Turn& turn) {
     on_stage_timer(broker, turn);
   } else if (key == kControlledShutdownTimer) {
     shutdown_->on_timer(known_controller_, turn);
+  } else if (key == kApplyCommandTimer) {
+    apply_commands(broker, true, turn);
   } else if (key == kIsrNotificationTimer) {
     isr_notified_at_ = turn.now;
     session_.submit(Owner::isr, {OperationKind::notify_isr_change}, turn);
@@ -180,7 +176,8 @@ void ZooKeeperMode::settle(Broker& broker, Turn& turn) {
   if (!broker.file_.rules.isr_changes_through_controller) write_isr_changes(broker, turn);
   // ZK-5. If /controller names this broker, the response to an earlier attempt was lost.
   const BrokerId elected = session_.nodes().controller;
-  if (controller_ || electing_ || tried_version_ == session_.nodes().version || (elected.known() && elected != id_)) return;
+  if (controller_ || electing_ || tried_version_ == session_.nodes().version || (elected.known() && elected != id_))
+    return;
   electing_ = true;
   tried_version_ = session_.nodes().version;
   session_.submit(Owner::election, {OperationKind::create_controller}, turn);
@@ -211,6 +208,7 @@ void ZooKeeperMode::start(Broker& broker, Duration load_time, Turn& turn) {
 
 void ZooKeeperMode::on_stage_timer(Broker& broker, Turn& turn) {
   if (stage_ == Stage::loading) {
+    if (!broker.finish_loading(turn)) return;
     stage_ = Stage::registering;
     return session_.submit(Owner::registration, registration(broker), turn);
   }
@@ -222,13 +220,16 @@ void ZooKeeperMode::on_stage_timer(Broker& broker, Turn& turn) {
     return turn.out.timer(kZooKeeperStageTimer, turn.now + kCloseTimeout);
   }
   if (stage_ == Stage::connecting)
-    turn.out.note(ZooKeeperEvent{.kind = ZooKeeperEvent::Kind::connection_timed_out, .broker = id_, .duration = connection_timeout(broker.file_)});
+    turn.out.note(ZooKeeperEvent{.kind = ZooKeeperEvent::Kind::connection_timed_out,
+                                 .broker = id_,
+                                 .duration = connection_timeout(broker.file_)});
   stop(broker, turn);
 }
 
 ZooKeeperOperationRequest ZooKeeperMode::registration(const Broker& broker) {
   offline_replicas_ = broker.life_cycle_.offline_replicas();
-  return {.kind = OperationKind::register_broker, .records = {RegisterBrokerRecord{id_, broker.life_cycle_.registration()}}};
+  return {.kind = OperationKind::register_broker,
+          .records = {RegisterBrokerRecord{id_, broker.life_cycle_.registration()}}};
 }
 
 // ZK-3

@@ -23,7 +23,9 @@ class ZooKeeperMode {
  public:
   ZooKeeperMode(BrokerId id, const BrokerConfig& config, std::vector<NodeId> servers);
 
-  static bool owns(ChannelId channel) { return channel >= kZooKeeperPingChannel && channel < kZooKeeperModeChannelsEnd; }
+  static bool owns(ChannelId channel) {
+    return channel >= kZooKeeperPingChannel && channel < kZooKeeperModeChannelsEnd;
+  }
 
   /// The broker of time 0 is registered, and knows the controller.
   void start_formed(Broker& broker, Turn& turn);
@@ -47,8 +49,8 @@ class ZooKeeperMode {
   ZooKeeperStatus status() const;
 
   friend bool operator==(const ZooKeeperMode&, const ZooKeeperMode&) = default;
-  FIELDS(id_, stage_, load_time_, session_, controller_, electing_, tried_version_, known_controller_, known_epoch_, offline_replicas_,
-         shutdown_, config_changes_, isr_changes_, refused_isr_changes_, isr_notified_at_)
+  FIELDS(id_, stage_, load_time_, session_, controller_, electing_, tried_version_, known_controller_, known_epoch_,
+         offline_replicas_, shutdown_, commands_, config_changes_, isr_changes_, refused_isr_changes_, isr_notified_at_)
 
  private:
   enum class Stage : std::uint8_t {
@@ -60,10 +62,10 @@ class ZooKeeperMode {
     closing,   // it closes its session
     stopped,
   };
-  struct ConfigChange {
+  struct HeldRequest {
     std::optional<RequestToken> from;  // empty: the connection is closed
-    IncrementalAlterConfigsRequest request;
-    friend bool operator==(const ConfigChange&, const ConfigChange&) = default;
+    Request request;
+    friend bool operator==(const HeldRequest&, const HeldRequest&) = default;
     FIELDS(from, request)
   };
   using Owner = ZooKeeperSession::Owner;
@@ -82,6 +84,8 @@ class ZooKeeperMode {
   void stop(Broker& broker, Turn& turn);
 
   // zookeeper_metadata.cpp
+  void apply_commands(Broker& broker, bool first_has_waited, Turn& turn);
+  Response apply_command(Broker& broker, const Request& request, Turn& turn);
   ErrorCode check(const Broker& broker, const ControllerCommand& command, Turn& turn);
   void update_metadata(Broker& broker, const UpdateMetadataRequest& request, Turn& turn);
   void update_replicas(Broker& broker, const MetadataImage& update, Turn& turn);
@@ -97,13 +101,14 @@ class ZooKeeperMode {
   Duration load_time_{};
   ZooKeeperSession session_;
   std::optional<ZooKeeperController> controller_;
-  bool electing_ = false;      // it tries to create /controller
+  bool electing_ = false;            // it tries to create /controller
   std::int64_t tried_version_ = -1;  // of the watched znodes at its last attempt
-  BrokerId known_controller_;  // the sender of the last accepted request of a controller
+  BrokerId known_controller_;        // the sender of the last accepted request of a controller
   std::int32_t known_epoch_ = 0;
   std::vector<TopicPartition> offline_replicas_;  // as in the last registration
   std::optional<ControlledShutdown> shutdown_;
-  boost::container::deque<ConfigChange> config_changes_;        // the first one is in progress
+  boost::container::deque<HeldRequest> commands_;               // of controllers; the first one is in progress
+  boost::container::deque<HeldRequest> config_changes_;         // the first one is in progress
   std::vector<AlterPartitionResponse::Partition> isr_changes_;  // being written, with the results of a success
   std::set<TopicPartition> refused_isr_changes_;                // in their current leader epoch
   Instant isr_notified_at_{};

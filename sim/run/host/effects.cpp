@@ -176,6 +176,9 @@ struct Performer {
       world.shares->on({host.index, world.now(), world.scheduler.executing()}, what, world.history);
       world.touched |= domain::groups;
     }
+    if constexpr (std::is_same_v<What, ZooKeeperEvent>)
+      if (what.kind == ZooKeeperEvent::Kind::controller_resigned)
+        world.history.controller_deactivated(host.index, world.now());
     world.invariants.note(world, host.index, what);
     world.splits.note(host.index, what, world.now(), world.history);
     if (world.observer != nullptr) world.observer->noted(world, host.index, note);

@@ -101,7 +101,7 @@ void start_process(World& world, Host& host) {
   host.state = ProcessState::starting;
   world.touched |= domain::hosts;
   const HostSpec& spec = world.scenario().cluster.host;
-  const bool server = host.role == Role::broker || host.role == Role::controller;
+  const bool server = is_server_role(host.role);
   const Duration start = server ? draw(world, host, spec.start, Choice::start_time) : Duration{};
   world.scheduler.schedule(world.now() + start, host.index, event_kind::started, host.generation);
 }

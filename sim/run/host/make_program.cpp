@@ -5,6 +5,7 @@
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
+#include "sim/run/host/zookeeper_server.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 
@@ -84,6 +85,7 @@ Program make_program(World& world, Host& host, bool formed) {
                           host.rack, formed, config.rules};
       if (voters.size() > 1) broker.join_quorum(std::move(voters));
       if (host.voter) broker.host_controller(make_controller(world, host, config));
+      if (cluster.zookeeper > 0) broker.use_zookeeper(zookeeper_ids(cluster));
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));
       broker.set_partition_costs(cluster.host.partition);
       for (const GroupSpec& group : world.scenario().consumers)
@@ -104,7 +106,7 @@ Program make_program(World& world, Host& host, bool formed) {
       return make_consumer(world, host);
     case Role::admin:
       host.node = NodeId{world.next_client_node++};
-      return core::Admin{host.node, admin_bootstrap(world)};
+      return core::Admin{host.node, admin_bootstrap(world), cluster.zookeeper > 0};
     case Role::queue:
     case Role::sender:
     case Role::worker:

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "sim/run/host/zookeeper_server.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
@@ -62,6 +63,9 @@ void call_process(World& world, Host& host, Step&& step) {
           if (program.join_step() != before) world.history.joins(host.index, program.join_step(), world.now());
         } else if constexpr (!std::is_same_v<Process, std::monostate>) {
           step(program, turn);
+        } else if (host.role == Role::zookeeper) {
+          ZooKeeperServer server{world, host};
+          step(server, turn);
         }
       },
       host.program);

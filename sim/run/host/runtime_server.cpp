@@ -14,7 +14,7 @@ bool listens(const World& world, const Host& server, HostIndex from) {
   if (!server.up()) return false;
   if (const core::Broker* broker = server.broker())
     return world.hosts[from].role == Role::broker ? broker->accepts_brokers() : broker->accepts_clients();
-  return server.role == Role::controller && server.state == ProcessState::running;
+  return is_server_role(server.role) && server.state == ProcessState::running;
 }
 
 bool server_end_alive(const World& world, const Connection& on) {

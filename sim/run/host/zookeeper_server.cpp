@@ -62,7 +62,8 @@ void form_zookeeper(World& world, const MetadataImage& image) {
     if (!cluster.config.rules.producer_ids_from_controller)
       host.broker()->set_producer_ids(std::int64_t{host.index} * kProducerIdBlock);
   }
-  world.zookeeper.emplace(image, std::int64_t{cluster.brokers} * kProducerIdBlock, timeouts, zookeeper_ids(cluster), world.now());
+  world.zookeeper.emplace(image, std::int64_t{cluster.brokers} * kProducerIdBlock, timeouts, zookeeper_ids(cluster),
+                          world.now());
   const Host& controller = *view.broker_host(core::kFirstZooKeeperController);
   world.history.controller_activated({controller.node, controller.index, core::kFirstControllerEpoch, world.now()});
   for (const Host* server : view.zookeeper_servers()) world.hosts[server->index].state = ProcessState::running;

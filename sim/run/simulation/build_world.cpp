@@ -164,6 +164,8 @@ struct Builder {
       add_host(Role::broker, NodeId{id}, "broker " + std::to_string(id), rack_of(scenario, id)).in_cluster = false;
     for (int id = kFirstControllerId; id < kFirstControllerId + cluster.dedicated_controllers(); ++id)
       add_host(Role::controller, NodeId{id}, "controller " + std::to_string(id), "");  // it is in no rack
+    for (int i = 1; i <= cluster.zookeeper; ++i)
+      add_host(Role::zookeeper, NodeId{kFirstZooKeeperId + i - 1}, "zookeeper " + std::to_string(i), "");
     for (const ProducerSpec& producer : scenario.producers)
       add_host(Role::producer, NodeId{}, producer.name, producer.rack);
     for (std::size_t g = 0; g < scenario.consumers.size(); ++g) group_hosts(g);
@@ -227,7 +229,7 @@ struct Builder {
     topology.between_racks = scenario.cluster.racks.empty() ? Duration{} : spec.between_racks;
     topology.clients = spec.clients;
     for (const Host& host : world.hosts) {
-      const bool client = host.role != Role::broker && host.role != Role::controller;
+      const bool client = !is_server_role(host.role);
       // A client without a rack sits beside the first one.
       topology.hosts.push_back({host.rack.empty() ? rack_of(scenario, 1) : host.rack, client, host.name});
     }
@@ -305,6 +307,7 @@ struct Builder {
     }
     for (Host& host : world.hosts)
       if (host.voter) form_controller(host, image, first_heartbeat);
+    form_zookeeper(world, image);
     for (Host& host : world.hosts)
       if (host.up() && (host.role == Role::broker || host.voter))
         call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });

@@ -35,7 +35,8 @@ struct Pending {
 
   // Without an active controller, the committed metadata may list dead brokers as leaders.
   void controllers() {
-    if (world.scenario().cluster.controllers > 1 && !view.active_controller().known())
+    const ClusterSpec& cluster = world.scenario().cluster;
+    if ((cluster.controllers > 1 || cluster.zookeeper > 0) && !view.active_controller().known())
       found.push_back({"summary.pending.no-controller", {}});
   }
 

@@ -40,7 +40,7 @@ std::string pending_work(const World& world) {
 }
 
 const char* advice_for(Role role) {
-  if (role == Role::broker || role == Role::controller)
+  if (is_server_role(role))
     return "; give the intervals and backoffs under cluster.config, and the network latency, at least 1 ms";
   return "; lower its rate, or give its processing time, intervals and backoffs at least 1 ms";
 }

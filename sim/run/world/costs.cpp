@@ -19,6 +19,8 @@ std::int64_t batches_in(const Response& response) {
 
 Duration HostCosts::serve(const Request& message, std::int64_t bytes, Choices& choices) const {
   Duration cost = draw(request, choices);
+  if (std::holds_alternative<LeaderAndIsrRequest>(message))
+    cost += (draw(publish, choices) + draw(publish, choices)) / 2;
   if (const auto* produce = std::get_if<ProduceRequest>(&message))
     for (std::size_t i = 0; i < produce->partitions.size(); ++i) cost += draw(append, choices);
   return cost + Duration{bytes * 1'000'000'000 / copy_bytes_per_second};

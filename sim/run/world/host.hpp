@@ -29,6 +29,9 @@ namespace kafkasim::sim {
 /// admin: the operator's tool. Beside Kafka, without one of its programs: a queue, its senders and its workers.
 enum class Role : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker, zookeeper };
 constexpr bool is_beside_kafka(Role role) { return role >= Role::queue && role <= Role::worker; }
+constexpr bool is_server_role(Role role) {
+  return role == Role::broker || role == Role::controller || role == Role::zookeeper;
+}
 
 /// down: no process. starting: the start command was given. running: it has the processor (unless frozen).
 /// stopping: a clean stop was granted; the process is about to end.

@@ -4,6 +4,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "core/transaction/coordinator.hpp"
+#include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -24,6 +25,7 @@ const std::vector<Host>& View::hosts() const { return world_->hosts; }
 const Host& View::host(HostIndex index) const { return world_->hosts.at(index); }
 
 const MetadataImage& View::metadata() const {
+  if (world_->zookeeper) return world_->zookeeper->image();
   if (world_->metadata_holder) return world_->hosts[*world_->metadata_holder].controller()->image();
   return world_->last_metadata;
 }
@@ -46,6 +48,35 @@ const PartitionCounts& View::partition_counts() const {
 }
 
 BrokerId View::active_controller() const { return history().controllers().active(); }
+
+std::vector<const Host*> View::zookeeper_servers() const {
+  std::vector<const Host*> servers;
+  for (const Host& host : world_->hosts) {
+    if (std::ssize(servers) == scenario().cluster.zookeeper) break;
+    if (host.role == Role::zookeeper) servers.push_back(&host);
+  }
+  return servers;
+}
+
+// ZK-2. A majority consists of a server that could lead and the servers that it reaches in both directions.
+std::vector<BrokerId> View::zookeeper_majority() const {
+  std::vector<const Host*> servers = zookeeper_servers();
+  const std::size_t all = servers.size();
+  std::erase_if(servers, [](const Host* host) { return host->state != ProcessState::running || host->frozen; });
+  std::vector<BrokerId> largest;
+  for (const Host* leader : servers) {
+    std::vector<BrokerId> group;
+    for (const Host* other : servers)
+      if (other == leader ||
+          (topology().reachable(leader->index, other->index) && topology().reachable(other->index, leader->index)))
+        group.push_back(other->node);
+    if (2 * group.size() > all && group.size() > largest.size()) largest = std::move(group);
+    if (largest.size() == servers.size()) break;
+  }
+  return largest;
+}
+
+bool View::zookeeper_available() const { return !zookeeper_majority().empty(); }
 
 std::vector<const Host*> View::voters() const {
   std::vector<const Host*> voters;

@@ -102,6 +102,8 @@ class View {
   const core::Controller* controller(BrokerId node) const;
   /// Whether a majority of the ZooKeeper servers runs and is connected. False in KRaft mode.
   bool zookeeper_available() const;
+  /// The node ids of the servers in that majority, in ascending order. It is empty if there is none.
+  std::vector<BrokerId> zookeeper_majority() const;
   /// The hosts of the ZooKeeper servers, running or not. It is empty in KRaft mode.
   std::vector<const Host*> zookeeper_servers() const;
   /// The coordinator in charge of that group now; null when there is none.

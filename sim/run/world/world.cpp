@@ -1,5 +1,6 @@
 #include "sim/run/world/world.hpp"
 
+#include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
 
 namespace kafkasim::sim {

@@ -33,6 +33,10 @@
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
+namespace kafkasim::core {
+class ZooKeeper;
+}
+
 namespace kafkasim::sim {
 
 /// Phases of a run: traffic until the duration is over, then settling, then over.
@@ -75,6 +79,7 @@ struct World {
   SeededStreams rng;
   Network network;
   std::vector<Host> hosts;
+  Boxed<core::ZooKeeper> zookeeper;  // the state that all ZooKeeper servers share; empty in KRaft mode
   std::vector<ProducerDriver> producers;
   std::vector<ConsumerDriver> consumers;
   QueueSystems queues;
@@ -102,8 +107,8 @@ struct World {
   const Hooks& hooks() const { return plan->hooks; }
   Instant now() const { return scheduler.now(); }
 
-  FIELDS(scheduler, rng, network, hosts, producers, consumers, queues, timeline, history, shares, invariants, splits,
-         metric_history, metadata_holder, last_metadata, contents, processed, slow_records, phase, touched,
+  FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
+         splits, metric_history, metadata_holder, last_metadata, contents, processed, slow_records, phase, touched,
          next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
