@@ -158,7 +158,7 @@ void ZooKeeperController::on_operation(ZooKeeperOperationRequest&& request, ZooK
     finish(in);
   } else {
     on_written(request, response);
-    if (response.conflicts.empty())
+    if (response.conflicts.empty() || expired_)
       finish(in);
     else
       read(in);  // a leader has changed an ISR, so the controller decides again
@@ -175,14 +175,13 @@ void ZooKeeperController::on_read(ZooKeeperOperationResponse&& response, Control
     const Duration time = kBaseLoadTime + std::ssize(context_.partitions) * partition_times(config_.rules).load;
     return in.turn.out.timer(kControllerWorkTimer, in.turn.now + time);
   }
-  // Others write partitions only before 2.7. Brokers are told of the ISR changes that leaders have written.
-  if (!config_.rules.isr_changes_through_controller)
-    for (const auto& [tp, partition] : stored.partitions) {
-      const PartitionRegistration* known = context_.partition(tp);
-      if (known == nullptr || known->partition_epoch >= partition.partition_epoch) continue;
-      if (known->leader_epoch == partition.leader_epoch) changed_.all[tp] = partition;
-      context_.partitions[tp] = partition;
-    }
+  // Brokers are told of the ISR changes that leaders have written, but not of the elections of another controller.
+  for (const auto& [tp, partition] : stored.partitions) {
+    const PartitionRegistration* known = context_.partition(tp);
+    if (known == nullptr || known->partition_epoch >= partition.partition_epoch) continue;
+    if (known->leader_epoch == partition.leader_epoch) changed_.all[tp] = partition;
+    context_.partitions[tp] = partition;
+  }
   compare_settings(stored);
   if (events_.front().kind == Event::Kind::broker_started) announce_broker(events_.front(), in.turn);
   work(in);

@@ -69,6 +69,7 @@ Duration longest_stored(std::string_view name) {
 constexpr std::pair<std::string_view, std::int64_t> kLeastUsable[] = {
     {"broker.heartbeat.interval.ms", 0},
     {"broker.session.timeout.ms", 1},
+    {"controlled.shutdown.retry.backoff.ms", 0},
     {"heartbeat.interval.ms", 0},
     {"initial.broker.registration.timeout.ms", 0},
     {"log.flush.interval.ms", 0},
@@ -78,6 +79,7 @@ constexpr std::pair<std::string_view, std::int64_t> kLeastUsable[] = {
     {"session.timeout.ms", 1},
     {"socket.connection.setup.timeout.max.ms", 1},
     {"socket.connection.setup.timeout.ms", 1},
+    {"zookeeper.connection.timeout.ms", 0},
 };
 
 /// Why the simulator cannot run with this number; empty if it can.

@@ -53,6 +53,19 @@ constexpr Binding<BrokerConfig> kBroker[] = {
     {"controlled.shutdown.enable", &BrokerConfig::controlled_shutdown_enable,
      "Whether a broker that shuts down first asks the controller to move its partition leaderships to other "
      "brokers."},
+    {"controlled.shutdown.max.retries", &BrokerConfig::controlled_shutdown_max_retries,
+     "The number of attempts at a controlled shutdown in ZooKeeper mode. After the last one, the broker stops anyway."},
+    {"controlled.shutdown.retry.backoff.ms", &BrokerConfig::controlled_shutdown_retry_backoff,
+     "The time between two attempts at a controlled shutdown in ZooKeeper mode."},
+    {"zookeeper.session.timeout.ms", &BrokerConfig::zookeeper_session_timeout,
+     "The time without contact after which ZooKeeper ends a broker's session, so that the controller considers the "
+     "broker dead. ZooKeeper limits it to between 6 s and 60 s."},
+    {"zookeeper.connection.timeout.ms", &BrokerConfig::zookeeper_connection_timeout,
+     "The time for which a starting broker tries to reach ZooKeeper before it exits. The default is the session "
+     "timeout."},
+    {"leader.imbalance.per.broker.percentage", &BrokerConfig::leader_imbalance_per_broker_percentage,
+     "The percentage of its preferred partitions that a broker may not lead before the controller moves them back, in "
+     "ZooKeeper mode."},
     {"unclean.leader.election.enable", &BrokerConfig::unclean_leader_election_enable,
      "Whether a replica outside the ISR and the ELR may become leader as a last resort, which can lose acknowledged "
      "records. A topic can override it."},

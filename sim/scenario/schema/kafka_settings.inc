@@ -364,6 +364,12 @@
 {Section::broker, "unclean.leader.election.interval.ms", SettingType::integer64, "300000", "[1,...]"},
 {Section::broker, "unstable.api.versions.enable", SettingType::boolean, "false", ""},
 {Section::broker, "unstable.feature.versions.enable", SettingType::boolean, "false", ""},
+// The modelled settings of ZooKeeper mode, with the defaults of Kafka 3.9.
+{Section::broker, "controlled.shutdown.max.retries", SettingType::integer32, "3", ""},
+{Section::broker, "controlled.shutdown.retry.backoff.ms", SettingType::integer64, "5000", ""},
+{Section::broker, "leader.imbalance.per.broker.percentage", SettingType::integer32, "10", ""},
+{Section::broker, "zookeeper.connection.timeout.ms", SettingType::integer32, "null", ""},
+{Section::broker, "zookeeper.session.timeout.ms", SettingType::integer32, "18000", ""},
 {Section::topic, "cleanup.policy", SettingType::list, "delete", "[compact, delete]"},
 {Section::topic, "compression.gzip.level", SettingType::integer32, "-1", "[1,...,9] or -1"},
 {Section::topic, "compression.lz4.level", SettingType::integer32, "9", "[1,...,17]"},

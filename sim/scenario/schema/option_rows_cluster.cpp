@@ -34,6 +34,9 @@ constexpr Option kClusterRows[] = {
     {"cluster/combined", K::boolean, "false",
      "Runs the controllers in the processes of the first brokers (`process.roles=broker,controller`). The controllers "
      "then have the ids 1, 2 and so on, and each fault of such a node affects both roles.", "true"},
+    {"cluster/zookeeper", K::count, "3 before Kafka 2.8, otherwise none",
+     "The number of ZooKeeper servers. It selects ZooKeeper mode, which needs Kafka 3.9 or older. Broker 1 is the "
+     "controller at the start.", "3", "", 1, 9},
     {"cluster/racks", K::free_form, "",
      "The rack of each broker (`broker.rack`). A list assigns its racks to brokers 1, 2, 3 and so on, and repeats if "
      "it is too short. A map lists the brokers of each rack and must include every broker.",

@@ -13,7 +13,6 @@ constexpr Option unmodelled(std::string_view path, std::string_view doc = "") {
 }
 
 constexpr Option kUnmodelledRows[] = {
-    unmodelled("cluster/zookeeper", "ZooKeeper mode."),
     unmodelled("cluster/features/group.version", "The feature level of the consumer group protocol (KIP-848)."),
     unmodelled("cluster/features/share.version", "The feature level of share groups (KIP-932)."),
     unmodelled("cluster/features/metadata.version", "The metadata version."),

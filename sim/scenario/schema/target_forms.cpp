@@ -18,6 +18,8 @@ constexpr TargetForm kTargetForms[] = {
      "The KRaft controller with this id, active or not. Dedicated controllers have the ids 101, 102 and so on. A "
      "combined node has the id of its broker.", "controller 101"},
     {"all controllers", TargetKind::all_controllers, "Every KRaft controller, running or not.", "all controllers"},
+    {"zookeeper", TargetKind::zookeeper, "Every ZooKeeper server, running or not.", "zookeeper"},
+    {"zookeeper N", TargetKind::zookeeper, "One ZooKeeper server. Numbers start at 1.", "zookeeper 2"},
     {"rack NAME", TargetKind::rack,
      "Every broker in this rack, and every client with this `rack`. A dedicated controller is in no rack.", "rack a"},
     {"leader of PARTITION", TargetKind::leader_of,
@@ -43,7 +45,7 @@ constexpr TargetForm kTargetForms[] = {
      "One member of a group, or one instance of a producer or pipeline. Numbers start at 1.", "billing/2"},
     {"clients", TargetKind::clients, "Every producer, consumer and pipeline.", "clients"},
     {"others", TargetKind::others,
-     "Every broker, controller and Kafka client that the entry does not name elsewhere.", "others"},
+     "Every broker, controller, ZooKeeper server and Kafka client that the entry does not name elsewhere.", "others"},
     {"ID", TargetKind::entry,
      "The machines that the entry with this id acted on. Use it to refer to the old leader after a failover.", "kill"},
 };

@@ -42,6 +42,9 @@ class SettingChanges {
       } else if (target.kind == TargetKind::client) {
         change_clients(producers_, target.name, user);
         change_clients(members_, target.name, user);
+      } else if (target.kind == TargetKind::zookeeper) {
+        if (!user.places.empty())
+          context_.error(user.places.begin()->second, "a ZooKeeper server has no Kafka settings");
       } else if (!context_.dedicated_controllers || !target.names_controllers()) {
         change_brokers(target, user);
       }

@@ -116,6 +116,7 @@ template <class Config>
 void read_setting(Context& context, const Field& field, Section section, Config& config, bool may_be_refused,
                   UserSettings& settings, std::vector<const Field*>& surroundings) {
   const KafkaSetting* setting = find_setting(section, field.key);
+  if (context.release >= Release{4, 0} && was_removed(field.key)) setting = nullptr;
   if (setting == nullptr && role_of(section) == Section::consumer) setting = find_setting(Section::group, field.key);
   if (setting == nullptr && is_listener_setting(field.key)) {
     surroundings.push_back(&field);

@@ -66,6 +66,7 @@ struct Context {
   int first_controller = kFirstControllerId;  // see ClusterSpec
   int controllers = 1;                        // 0 in ZooKeeper mode
   bool dedicated_controllers = true;          // false: the active controller is a broker
+  int zookeeper_servers = 0;                  // 0 in KRaft mode
   int dirs = 1;                               // log directories of a broker
   bool in_pipeline = false;                   // a pipeline is being read: its clients' settings stand side by side
   InputUsage usage{};                         // what counts against the limits so far

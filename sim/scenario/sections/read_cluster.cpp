@@ -3,6 +3,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/read_release.hpp"
+#include "sim/scenario/sections/read_zookeeper.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -125,6 +126,7 @@ void read_broker_configs(Context& context, const Node* node, ClusterSpec& cluste
     start_broker(context, context.broker_settings[id], user);
     warn_of_session_bounds(context, config, user);
     warn_of_cluster_settings(context, user);
+    warn_of_mode_settings(context, user);
     context.own_broker_settings.push_back(user);
     cluster.broker_configs[id] = config;
   }
@@ -145,6 +147,13 @@ void read_topic_numbers(Context& context, const UserSettings& user) {
   read("default.replication.factor", "topics/*/replication.factor", context.replicas);
 }
 
+void set_mode(Context& context, const ClusterSpec& cluster) {
+  context.first_controller = cluster.first_controller();
+  context.controllers = cluster.zookeeper > 0 ? 0 : cluster.controllers;
+  context.dedicated_controllers = cluster.dedicated_controllers() > 0;
+  context.zookeeper_servers = cluster.zookeeper;
+}
+
 /// Call it after the keys `brokers` and `zookeeper` are read.
 void read_controllers(Context& context, const SectionReader& section, ClusterSpec& cluster) {
   section.read("controllers", cluster.controllers);
@@ -155,9 +164,7 @@ void read_controllers(Context& context, const SectionReader& section, ClusterSpe
                       std::to_string(cluster.brokers) + "; add brokers or remove 'combined'");
     cluster.controllers = cluster.brokers;
   }
-  context.first_controller = cluster.first_controller();
-  context.controllers = cluster.zookeeper > 0 ? 0 : cluster.controllers;
-  context.dedicated_controllers = cluster.dedicated_controllers() > 0;
+  set_mode(context, cluster);
 }
 
 void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
@@ -180,12 +187,14 @@ void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
 void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   context.brokers = cluster.brokers;
   if (node == nullptr) {
+    set_mode(context, cluster);
     for (int id = 1; id <= cluster.brokers; ++id) context.broker_settings[id] = {};
     return;
   }
   const SectionReader section(context, *node, "cluster", "cluster");
   section.read("brokers", cluster.brokers);
   context.brokers = cluster.brokers;
+  read_zookeeper(context, section, cluster);
   read_controllers(context, section, cluster);
   read_racks(context, section, cluster.racks);
   const UserSettings user = read_config(context, section.map("config"), Section::broker, cluster.config);
@@ -194,6 +203,7 @@ void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   start_broker(context, common, user);
   warn_of_session_bounds(context, cluster.config, user);
   context.cluster_settings = user;
+  warn_of_mode_settings(context, user);
   for (int id = 1; id <= cluster.brokers; ++id) context.broker_settings[id] = common;
   read_broker_configs(context, section.map("brokers.config"), cluster);
   read_features(context, section.map("features"), cluster);

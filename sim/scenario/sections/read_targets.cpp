@@ -4,6 +4,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/sections/read_zookeeper.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -207,6 +208,8 @@ bool read_target(Context& context, const Node& node, Target& target) {
   std::string joined;
   for (const std::string& word : words) joined += (joined.empty() ? "" : " ") + word;
   target.text = joined;
+  if (!words.empty() && words.size() <= 2 && words[0] == "zookeeper")
+    return read_zookeeper_target(context, words.size() == 2 ? words[1] : "", node.place, target);
   for (const TargetForm& row : target_forms()) {
     if (is_fixed(row) && joined == row.form) {
       target.kind = row.kind;
@@ -239,10 +242,6 @@ bool read_target(Context& context, const Node& node, Target& target) {
     context.error(node.place,
                   "unknown rack " + in_quotes(words[1]) +
                       (known.empty() ? "; the cluster has no racks (cluster.racks)" : hint(words[1], known)));
-    return false;
-  }
-  if (joined == "zookeeper") {
-    context.error(node.place, not_modelled("ZooKeeper"));
     return false;
   }
   if (words.size() == 1) return read_word(context, words[0], node.place, target);

@@ -13,7 +13,7 @@ namespace {
 /// Disks and logs are modelled for brokers and controllers.
 void check_brokers(const ActionReader& in) {
   for (const Target& target : in.entry.targets)
-    if (target.kind == TargetKind::client || target.kind == TargetKind::clients)
+    if (target.kind == TargetKind::client || target.kind == TargetKind::clients || target.kind == TargetKind::zookeeper)
       in.context.error(
           in.head.value.place,
           in_quotes(in.head.key) + " applies only to brokers and controllers, not to " + in_quotes(target.text));

@@ -1,0 +1,73 @@
+#include "sim/scenario/sections/read_zookeeper.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "sim/scenario/literals/hints.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Release kFirstReleaseWithoutZooKeeper{4, 0};
+
+bool only_kraft_uses(std::string_view name) {
+  return name.starts_with("controller.quorum.") || name == "broker.session.timeout.ms" ||
+         name == "broker.heartbeat.interval.ms" || name == "initial.broker.registration.timeout.ms" ||
+         name == "unclean.leader.election.interval.ms";
+}
+
+bool only_zookeeper_mode_uses(std::string_view name) {
+  return name.starts_with("zookeeper.") || name == "controlled.shutdown.max.retries" ||
+         name == "controlled.shutdown.retry.backoff.ms" || name == "leader.imbalance.per.broker.percentage";
+}
+
+}  // namespace
+
+void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec& cluster) {
+  const std::string release = "Kafka " + release_name(context.release);
+  const bool has_kraft = cluster.zookeeper == 0;
+  if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
+    return section.error("zookeeper",
+                         release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
+  section.read("zookeeper", cluster.zookeeper);
+  for (const std::string_view key : {"controllers", "combined"}) {
+    if (cluster.zookeeper == 0 || !section.wrote(key)) continue;
+    section.error(
+        key, has_kraft ? "in ZooKeeper mode one of the brokers is the controller; remove " + in_quotes(key) +
+                             " or 'zookeeper'"
+                       : release + " has no KRaft mode; write 'kafka: \"2.8\"' or newer, or remove " + in_quotes(key));
+  }
+}
+
+void warn_of_mode_settings(Context& context, const UserSettings& user) {
+  for (const auto& [name, place] : user.places) {
+    if (!is_modelled(Section::broker, name)) continue;
+    if (context.zookeeper_servers > 0 && only_kraft_uses(name))
+      context.warning(place, in_quotes(name) + " has no effect in ZooKeeper mode");
+    if (context.zookeeper_servers == 0 && only_zookeeper_mode_uses(name))
+      context.warning(place,
+                      in_quotes(name) + " has no effect in KRaft mode; 'cluster.zookeeper' selects ZooKeeper mode");
+  }
+}
+
+bool read_zookeeper_target(Context& context, const std::string& number, const Place& place, Target& target) {
+  target.kind = TargetKind::zookeeper;
+  if (context.zookeeper_servers == 0) {
+    context.error(place,
+                  "the cluster runs in KRaft mode; ZooKeeper needs 'cluster.zookeeper' and 'kafka: \"3.9\"' or older");
+    return false;
+  }
+  if (number.empty()) return true;
+  const auto id = read_integer(number);
+  if (id.ok() && id.value >= 1 && id.value <= context.zookeeper_servers) {
+    target.number = static_cast<int>(id.value);
+    return true;
+  }
+  context.error(place, "there is no ZooKeeper server " + in_quotes(number) + "; the servers are 1 to " +
+                           std::to_string(context.zookeeper_servers));
+  return false;
+}
+
+}  // namespace kafkasim::sim
