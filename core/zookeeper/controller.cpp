@@ -179,7 +179,7 @@ void ZooKeeperController::on_read(ZooKeeperOperationResponse&& response, Control
   for (const auto& [tp, partition] : stored.partitions) {
     const PartitionRegistration* known = context_.partition(tp);
     if (known == nullptr || known->partition_epoch >= partition.partition_epoch) continue;
-    if (known->leader_epoch == partition.leader_epoch) changed_.all[tp] = partition;
+    if (known->leader_epoch == partition.leader_epoch) changed_.partitions[tp] = partition;
     context_.partitions[tp] = partition;
   }
   compare_settings(stored);
@@ -202,8 +202,8 @@ void ZooKeeperController::work(ControllerTurn& in) {
   }
   std::sort(write_.unclean.begin(), write_.unclean.end());
   const PartitionTimes& times = partition_times(config_.rules);
-  const Duration each = reason.decision == Decision::broker_shutting_down ? times.shutdown : times.election;
-  in.turn.out.timer(kControllerWorkTimer, in.turn.now + std::ssize(write) * each);
+  const Duration time = reason.decision == Decision::broker_shutting_down ? times.shutdown : times.election;
+  in.turn.out.timer(kControllerWorkTimer, in.turn.now + std::ssize(write) * time);
 }
 
 void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
@@ -222,7 +222,7 @@ void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
         continue;
       const PartitionRegistration* before = context_.partition(tp);
       const PartitionRegistration& after = written->registration;
-      changed_.all[tp] = after;
+      changed_.partitions[tp] = after;
       changed_.has_new_partitions |= before == nullptr;
       if (before == nullptr || before->leader_epoch != after.leader_epoch) changed_.new_leader_epoch.push_back(tp);
       for (const BrokerId replica : before == nullptr ? after.replicas : before->replicas)
@@ -243,15 +243,17 @@ void ZooKeeperController::finish(ControllerTurn& in) {
 void ZooKeeperController::send_changes(Turn& turn) {
   const Changes changes = std::exchange(changed_, {});
   std::map<BrokerId, Partitions> stopped = std::exchange(stopped_, {});
-  if (changes.all.empty() && !changes.has_deleted_topic) return;
+  if (changes.partitions.empty() && !changes.has_deleted_topic) return;
   std::map<BrokerId, Partitions> replicas;
   for (const TopicPartition tp : changes.new_leader_epoch)
-    for (const BrokerId replica : changes.all.at(tp).replicas) replicas[replica][tp] = changes.all.at(tp);
+    for (const BrokerId replica : changes.partitions.at(tp).replicas) replicas[replica][tp] = changes.partitions.at(tp);
   for (const BrokerId broker : live_brokers()) {
     // A broker keeps one copy of the metadata here, so it must learn of all new partitions of a topic together.
-    if (changes.has_new_partitions) queues_.send(broker, UpdateMetadataRequest{command(broker, changes.all)}, turn);
+    if (changes.has_new_partitions)
+      queues_.send(broker, UpdateMetadataRequest{command(broker, changes.partitions)}, turn);
     if (replicas.contains(broker)) queues_.send(broker, LeaderAndIsrRequest{command(broker, replicas[broker])}, turn);
-    if (!changes.has_new_partitions) queues_.send(broker, UpdateMetadataRequest{command(broker, changes.all)}, turn);
+    if (!changes.has_new_partitions)
+      queues_.send(broker, UpdateMetadataRequest{command(broker, changes.partitions)}, turn);
     if (stopped.contains(broker))
       queues_.send(broker, StopReplicaRequest{command(broker, stopped[broker]), true}, turn);
   }

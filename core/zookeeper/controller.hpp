@@ -82,12 +82,12 @@ class ZooKeeperController {
   using Partitions = decltype(MetadataImage::partitions);
   /// The partitions of the current event that brokers have not been told of.
   struct Changes {
-    Partitions all;
+    Partitions partitions;
     std::vector<TopicPartition> new_leader_epoch;
     bool has_new_partitions = false;
     bool has_deleted_topic = false;
     friend bool operator==(const Changes&, const Changes&) = default;
-    FIELDS(all, new_leader_epoch, has_new_partitions, has_deleted_topic)
+    FIELDS(partitions, new_leader_epoch, has_new_partitions, has_deleted_topic)
   };
 
   // controller.cpp
