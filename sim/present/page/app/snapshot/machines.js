@@ -35,7 +35,7 @@ export class MachinesView {
       const { cards: rack } = this.addRack(root, servers.length, run.control?.zookeeper ? "ZooKeeper" : servers.length > 1 ? "controllers" : "controller");
       for (const name of servers) this.addCard(rack, name, 0);
     }
-    this.controller = run.control ? make(root, "p", "rest") : null;
+    this.controller = run.control ? make(root, "p", "rest active") : null;
     this.groups = Object.keys(run.groups).map(name => {
       const members = Object.keys(run.machines).filter(n => n.startsWith(name + "/"));
       const { box, title, cards } = this.addRack(root, members.length, ""), eventful = members.some(m => run.machines[m].length > 2) || run.groups[name].states.length > 8;
