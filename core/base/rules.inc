@@ -140,19 +140,19 @@ RULE(quorum_pre_vote, controller, (4, 0, 0), "KIP-996",
 
 // --- ZooKeeper mode --------------------------------------------------------------------------------------------------
 
-// R3.41
+// ZK-12
 RULE(controller_batches_writes, zookeeper, (1, 1, 0), "KAFKA-5642",
      "The controller reads and writes the znodes of partitions one after another.",
      "The controller sends its requests to ZooKeeper in batches, so that failovers and shutdowns are faster.")
-// R3.42
+// ZK-9
 RULE(controller_resigns_at_expiry, zookeeper, (1, 1, 0), "",
      "A controller whose session has expired completes its current work in a new session, and then resigns.",
      "The controller resigns before the broker opens a new session, so its pending writes fail.")
-// R3.37
+// ZK-7
 RULE(zookeeper_broker_epochs, zookeeper, (2, 2, 0), "KIP-380",
      "A busy controller can miss the quick restart of a broker, and a broker accepts requests from before its restart.",
      "Broker epochs reveal every restart. A broker rejects older requests with STALE_BROKER_EPOCH.")
-// R3.40
+// ZK-8
 RULE(isr_changes_through_controller, zookeeper, (2, 7, 0), "KIP-497",
      "A leader writes ISR changes to ZooKeeper itself, and notifies the controller some seconds later.",
      "A leader sends ISR changes to the controller, which writes them to ZooKeeper.")

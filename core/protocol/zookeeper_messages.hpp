@@ -15,7 +15,7 @@ namespace kafkasim {
 
 // --- between the controller and the brokers --------------------------------------------------------------------------
 
-/// The content of each request that the controller sends to a broker (R3.39).
+/// The content of each request that the controller sends to a broker (ZK-7).
 struct ControllerCommand {
   BrokerId controller_id;
   std::int32_t controller_epoch = 0;
@@ -67,7 +67,7 @@ struct StopReplicaResponse {
   FIELDS(error)
 };
 
-/// A broker asks the controller to move its leaderships to other brokers (R3.38).
+/// A broker asks the controller to move its leaderships to other brokers (ZK-10).
 struct ControlledShutdownRequest {
   BrokerId broker_id;
   BrokerEpoch broker_epoch;

@@ -179,7 +179,10 @@ void ZooKeeperController::on_read(ZooKeeperOperationResponse&& response, Control
   for (const auto& [tp, partition] : stored.partitions) {
     const PartitionRegistration* known = context_.partition(tp);
     if (known == nullptr || known->partition_epoch >= partition.partition_epoch) continue;
-    if (known->leader_epoch == partition.leader_epoch) changed_.partitions[tp] = partition;
+    if (known->leader_epoch == partition.leader_epoch)
+      changed_.partitions[tp] = partition;
+    else
+      unannounced_.insert(tp);
     context_.partitions[tp] = partition;
   }
   compare_settings(stored);
@@ -233,13 +236,29 @@ void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
 }
 
 void ZooKeeperController::finish(ControllerTurn& in) {
+  announce_zombie_writes(events_.front());
   send_changes(in.turn);
   for (const RequestToken sender : events_.front().senders) in.turn.out.reply(sender, response_);
   events_.pop_front();
   step_ = Step::idle;
 }
 
-// R3.39
+/// ZK-9. Kafka's controller selects the partitions of an event by its own, outdated state, and then sends what it
+/// reads.
+void ZooKeeperController::announce_zombie_writes(const Event& event) {
+  std::erase_if(unannounced_, [&](TopicPartition tp) {
+    const PartitionRegistration* partition = context_.partition(tp);
+    if (partition == nullptr) return true;
+    const bool selected = event.kind == Event::Kind::balance ? partition->leader == partition->replicas.front()
+                                                             : contains(partition->replicas, event.broker);
+    if (!selected) return false;
+    changed_.partitions[tp] = *partition;
+    changed_.new_leader_epoch.push_back(tp);
+    return true;
+  });
+}
+
+// ZK-7
 void ZooKeeperController::send_changes(Turn& turn) {
   const Changes changes = std::exchange(changed_, {});
   std::map<BrokerId, Partitions> stopped = std::exchange(stopped_, {});

@@ -3,7 +3,8 @@
 
 #include <boost/container/deque.hpp>
 #include <cstdint>
-#include <optional>
+#include <map>
+#include <set>
 #include <vector>
 
 #include "core/controller/partition_changes.hpp"
@@ -56,7 +57,7 @@ class ZooKeeperController {
 
   friend bool operator==(const ZooKeeperController&, const ZooKeeperController&) = default;
   FIELDS(id_, epoch_, config_, rules_, context_, queues_, events_, step_, write_, response_, changed_, stopped_,
-         seen_version_, seen_notifications_, elected_at_, loaded_, expired_)
+         unannounced_, seen_version_, seen_notifications_, elected_at_, loaded_, expired_)
 
  private:
   struct Event {
@@ -99,6 +100,7 @@ class ZooKeeperController {
   void on_written(const ZooKeeperOperationRequest& request, const ZooKeeperOperationResponse& response);
   void finish(ControllerTurn& in);
   void reject(const Event& event, Turn& turn) const;
+  void announce_zombie_writes(const Event& event);
   void send_changes(Turn& turn);
   void send_all_metadata(const std::vector<BrokerId>& brokers, Turn& turn);
   ControllerCommand command(BrokerId receiver, Partitions partitions) const;
@@ -128,6 +130,7 @@ class ZooKeeperController {
   Response response_;                // to the request of the current event
   Changes changed_;
   std::map<BrokerId, Partitions> stopped_;  // the replicas that the current event deletes
+  std::set<TopicPartition> unannounced_;    // a zombie has written a leader epoch that the brokers have rejected
   std::int64_t seen_version_ = 0;           // of the watched znodes
   std::int64_t seen_notifications_ = 0;
   Instant elected_at_{};

@@ -33,7 +33,7 @@ bool is_repeated(const AlterPartitionRequest::Partition& proposal, const Partiti
 
 }  // namespace
 
-// R3.41
+// ZK-5
 void ZooKeeperController::take_over(ControllerTurn& in) {
   loaded_ = true;
   in.turn.out.note(ZooKeeperEvent{ZooKeeperEvent::Kind::controller_loaded, id_, epoch_, std::ssize(context_.partitions),
@@ -149,7 +149,7 @@ Decided ZooKeeperController::decide_shutdown(const ControlledShutdownRequest& re
   return {.decision = Decision::broker_shutting_down, .broker = broker};
 }
 
-// R3.40
+// ZK-8
 Decided ZooKeeperController::decide_isr(const AlterPartitionRequest& request, Write& write) {
   AlterPartitionResponse response{ErrorCode::STALE_BROKER_EPOCH, {}};
   if (is_alive(request.broker_id)) response = alter_partition(context_, request, rules_, write);

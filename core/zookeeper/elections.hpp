@@ -1,4 +1,4 @@
-// The leader elections and ISR changes of the controller in ZooKeeper mode (R3.38). Each raises the leader epoch.
+// The leader elections and ISR changes of the controller in ZooKeeper mode. Each raises the leader epoch.
 #pragma once
 
 #include <cstdint>

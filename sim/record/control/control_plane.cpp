@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/zookeeper/channels.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -39,7 +40,7 @@ const Host& ControlPlane::controller() const {
 
 Duration ControlPlane::session_timeout() const {
   const BrokerConfig& config = view_.scenario().cluster.config;
-  return zookeeper_ ? config.zookeeper_session_timeout : config.broker_session_timeout;
+  return zookeeper_ ? core::negotiated_timeout(config.zookeeper_session_timeout) : config.broker_session_timeout;
 }
 
 bool ControlPlane::linked(const Host& first, const Host& second) const {
