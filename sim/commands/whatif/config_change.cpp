@@ -81,7 +81,7 @@ class Placeholders {
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
     if (placeholder == "size limit") return consumer_protocol_ ? "group.consumer.max.size" : "group.max.size";
     if (placeholder == "successor") return successor();
-    if (placeholder == "kip903") return kraft_rules_.isr_checks_broker_epoch ? "" : "3.7";
+    if (placeholder == "kip903") return kraft_rules_.isr_checks_broker_epoch ? "" : "3.5";
     if (placeholder == "elr") return kraft_rules_.elr ? "" : "4.1";
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;

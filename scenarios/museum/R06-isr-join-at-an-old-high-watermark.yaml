@@ -1,0 +1,45 @@
+# Can a follower join the ISR without all committed records?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: KAFKA-7128, ISR expansion, stale high watermark, leader epoch start offset, committed record lost, Kafka
+# keywords: 2.0.0
+name: Before Kafka 2.0.1, a follower could join the ISR of a new leader too early
+about: |
+  Yes, up to Kafka 2.0.0. The leader commits m1 and crashes. Its successor has m1, but its high watermark is still below
+  m1 until all in-sync replicas have fetched. Broker 4 lacks m1. It has reached that old high watermark, so it joins the
+  ISR, and it wins the next election. From Kafka 2.0.1 on (KAFKA-7128), a follower must also reach the offset at which
+  the leader's epoch began. Broker 5 is then elected instead.
+kafka: "2.0.0"
+cluster: { brokers: 5 }                                 # broker 1 is the controller
+topics:
+  orders: { assignment: [[2, 3, 4, 5]], config: { min.insync.replicas: 2 } }
+producers:
+  checkout: { topic: orders, config: { acks: all } }
+timeline:
+  - { at: 1s, send: checkout, values: [m0], gets: ok }
+  - { at: 2s, hold: Fetch response, to: broker 4 }
+  - wait: isr(orders-0) == [2, 3, 5]
+  - { send: checkout, values: [m1], gets: ok }
+  - { id: first, crash: broker 2 }
+  - { hold: Fetch request, from: broker 5 }             # the high watermark of broker 3 stays at 1
+  - wait: leader(orders-0) == 3
+  - { wait: 2s }
+  - { crash: broker 3 }
+  - wait: elections(orders-0) == 2
+variants:
+  kafka-2-0-0: {}
+  kafka-2-0-1: { kafka: "2.0.1" }
+expect:
+  - unclean_elections(orders-0) == 0
+  - kafka-2-0-0: [leader(orders-0) == 4, lost(checkout) == 1]
+  - kafka-2-0-1: [leader(orders-0) == 5, lost(checkout) == 0]
+ask:
+  - question: >-
+      Kafka 2.0.0 has acknowledged m1 with acks=all on three replicas. A fourth replica lacks it. Two leaders crash
+      within seconds, and unclean election is off. Can m1 be lost?
+    until: first
+    variant: kafka-2-0-0
+    answers:
+      - yes, the fourth replica can join the ISR and be elected: lost(checkout) == 1
+      - no, only a replica with m1 can be elected: lost(checkout) == 0
+    overlooked: A new leader's high watermark can be below records that its predecessor committed.
+    next: Which second condition did Kafka 2.0.1 add?
