@@ -19,6 +19,16 @@ struct Rules {
 #include "core/base/rules.inc"
 #undef RULE
 
+  /// Truncation on fetch builds on the earlier rules of truncation, so a scenario that turns one off loses it too.
+  bool truncates_on_fetch() const {
+    return truncation_on_fetch && truncation_by_epoch && truncation_in_rounds && epoch_start_on_election;
+  }
+  /// Replication itself can lose committed records or let replicas diverge, as in the releases before 2.1.
+  bool has_unsafe_replication() const {
+    return !truncation_by_epoch || !truncation_in_rounds || !epoch_start_on_election || !fetch_checks_leader_epoch ||
+           !isr_join_needs_epoch_start;
+  }
+
   friend bool operator==(const Rules&, const Rules&) = default;
   template <class Visitor>
   void each_field(Visitor&& visit) const {

@@ -57,7 +57,7 @@ void Partition::lead(const PartitionRegistration& registration, MetadataChange& 
   if (change.leader_epoch_grew) {
     epoch_start_ = log_.log_end();
     if (settings_.rules.epoch_start_on_election) log_.assign_epoch_start(leader_epoch_);
-    if (!settings_.rules.truncation_on_fetch) truncation_ = {InitialTruncation::State::none, self_, leader_epoch_};
+    if (!settings_.rules.truncates_on_fetch()) truncation_ = {InitialTruncation::State::none, self_, leader_epoch_};
     reset_followers(change.became_leader, view.now);
   }
   change.hw_moved = maybe_advance_hw(view);
@@ -71,7 +71,7 @@ void Partition::follow(MetadataChange& change) {
   followers_.clear();
   if (!change.leader_epoch_grew) return;
   failed_ = false;
-  if (!settings_.rules.truncation_on_fetch) return plan_truncation();
+  if (!settings_.rules.truncates_on_fetch()) return plan_truncation();
   // Kafka cuts a log without epochs to the high watermark (R2.4).
   INVARIANT(!log_.epochs().empty() || hw_ >= log_.log_end(), "every record has an epoch");
 }

@@ -28,7 +28,7 @@ AppendResult append_older_epoch(Log& log, std::span<const SharedBatch> batches) 
 
 FetchRequest::Partition Partition::next_fetch(std::int32_t max_bytes) const {
   INVARIANT(can_fetch(), "only a follower with a leader fetches");
-  const LeaderEpoch last_epoch = settings_.rules.truncation_on_fetch ? log_.latest_epoch() : LeaderEpoch{};
+  const LeaderEpoch last_epoch = settings_.rules.truncates_on_fetch() ? log_.latest_epoch() : LeaderEpoch{};
   return {tp_, log_.log_end(), request_epoch(), last_epoch, log_.log_start(), max_bytes, hw_};
 }
 
@@ -81,10 +81,9 @@ FollowerStep Partition::on_fetch_response(const FetchResponse::Partition& respon
 void Partition::append_fetched(const FetchResponse::Partition& response, LeaderEpoch requested_epoch,
                                FollowerStep& step) {
   std::span<const SharedBatch> taken = response.records.shared();
+  const bool drops_newer = settings_.rules.follower_drops_newer_epochs && requested_epoch.known();
   std::size_t old = 0;
-  while (old < taken.size() &&
-         (taken[old]->leader_epoch <= requested_epoch || !settings_.rules.follower_drops_newer_epochs))
-    ++old;
+  while (old < taken.size() && (taken[old]->leader_epoch <= requested_epoch || !drops_newer)) ++old;
   if (taken = taken.first(old); !taken.empty()) {
     const AppendResult appended = keeps_newer_epochs(settings_.rules, log_, *taken.front())
                                       ? append_older_epoch(log_, taken)

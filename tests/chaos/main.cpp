@@ -21,6 +21,7 @@
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/run/check/divergence.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/simulation/settled.hpp"
@@ -55,6 +56,10 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
   // A replica that holds other batches of an epoch is not copied any further in this leadership.
   const auto given_up = [&](const sim::Message& pending) {
     if (!pending.id().starts_with("summary.pending.partition.")) return false;
+    for (const auto& [tp, partition] : view.metadata().partitions)
+      if (view.scenario().rules.has_unsafe_replication() && !sim::divergences(view, tp).empty() &&
+          pending.find("partition")->names.front() == view.names().name(tp))
+        return true;
     const auto& excused = simulation.world().invariants.excused();
     return std::any_of(excused.begin(), excused.end(), [&](const auto& one) {
       const std::string name = simulation.world().plan->names->name(one.first);

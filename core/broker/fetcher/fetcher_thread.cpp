@@ -31,7 +31,7 @@ NetworkClient FetcherThread::fresh_client() const {
 void FetcherThread::add(TopicPartition tp) {
   if (has(tp)) return;
   partitions_.push_back(tp);
-  may_truncate_ = !config_.rules.truncation_on_fetch;
+  may_truncate_ = !config_.rules.truncates_on_fetch();
   if (named_) ++*named_;
 }
 

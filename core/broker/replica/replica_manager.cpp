@@ -71,7 +71,7 @@ std::vector<ReplicaManager::Transition> ReplicaManager::apply(const std::vector<
           turn.out.note(BecameFollower{tp, partition.leader_epoch(), partition.leader()});
         }
       }
-      if (!rules_.truncation_on_fetch) settle_step(partition, partition.truncate_without_leader(), turn);
+      if (!rules_.truncates_on_fetch()) settle_step(partition, partition.truncate_without_leader(), turn);
       if (change.hw_moved) on_high_watermark(partition, turn);
       if (change.leader_epoch_grew || !leading) recheck_all(tp, turn);
       transitions.push_back({tp, partition.role(), partition.leader(), change.leader_epoch_grew});

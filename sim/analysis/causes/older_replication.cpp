@@ -131,7 +131,7 @@ bool explain_loss_by_older_rule(const Analyzer& analyzer, const LostOffset& lost
 }
 
 void find_divergences(Analyzer& analyzer) {
-  if (release_rules(analyzer).fetch_checks_leader_epoch) return;
+  if (!release_rules(analyzer).has_unsafe_replication()) return;
   for (const auto& [tp, partition] : analyzer.facts.partitions) {
     const std::vector<Divergence> followers = divergences(analyzer.index.view, tp);
     if (followers.empty()) continue;

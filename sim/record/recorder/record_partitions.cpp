@@ -60,7 +60,7 @@ void Recording::on(HostIndex /*origin*/, const PartitionChanged& note) {
     fact.joined = member;
     fact.joined_log_end = log->log_end();
   }
-  if (!world().scenario().rules.fetch_checks_leader_epoch)
+  if (world().scenario().rules.has_unsafe_replication())
     for (const BrokerId member : note.before.isr)
       if (const core::Partition* replica = view().replica(note.partition, member))
         record_divergence(note.partition, note.before.leader, member, replica->high_watermark());
@@ -127,7 +127,7 @@ void Recording::check_fetched_records(HostIndex origin, const LogAppended& note)
 }
 
 void Recording::record_final_divergences(TopicPartition tp) {
-  if (world().scenario().rules.fetch_checks_leader_epoch) return;
+  if (!world().scenario().rules.has_unsafe_replication()) return;
   for (const Divergence& divergence : divergences(view(), tp))
     record_divergence(tp, divergence.leader, divergence.follower, divergence.end());
 }

@@ -31,7 +31,7 @@ Recording::LeaderView Recording::view_of(HostIndex broker, TopicPartition tp, co
 void Recording::on(HostIndex origin, const LogAppended& note) {
   if (note.payload.client < 0) {
     if (admin_request_ && requester() == admin_) record_admin_marker(origin, note);
-    if (!world().scenario().rules.fetch_checks_leader_epoch) check_fetched_records(origin, note);
+    if (world().scenario().rules.has_unsafe_replication()) check_fetched_records(origin, note);
     return;
   }
   PartitionState& state = *partition(note.partition);

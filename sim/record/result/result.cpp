@@ -356,7 +356,7 @@ class Filler {
     result.elections_unclean = history.elections_unclean;
     result.isr_shrinks = history.isr_shrinks;
     result.isr_expands = history.isr_expands;
-    if (!view_.scenario().rules.fetch_checks_leader_epoch) result.diverged = diverged_offsets(divergences(view_, tp));
+    if (view_.scenario().rules.has_unsafe_replication()) result.diverged = diverged_offsets(divergences(view_, tp));
     const GapMeter outages = outages_of(view_, tp);
     result.unavailable = outages.longest(view_.now());
     for (const GapMeter::Window& window : outages.windows(view_.now()))

@@ -203,7 +203,11 @@ void Invariants::on(const World& /*world*/, HostIndex /*who*/, const TopicDelete
 }
 
 void Invariants::unsafe(const World& world, TopicPartition tp, const std::string& what) {
-  if (world.scenario().rules.fetch_checks_leader_epoch) breach(world, tp, what);
+  const Rules& rules = world.scenario().rules;
+  // Only the key `rules` gives these two combinations.
+  const bool unsafe_switches = (rules.elr && !rules.hw_needs_min_isr) ||
+                               (!rules.hw_counts_maximal_isr && world.scenario().cluster.zookeeper == 0);
+  if (!rules.has_unsafe_replication() && !unsafe_switches) breach(world, tp, what);
   excuse(tp, Excuse::older_release);
 }
 
