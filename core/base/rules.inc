@@ -152,6 +152,10 @@ RULE(controller_resigns_at_expiry, zookeeper, (1, 1, 0), "",
 RULE(zookeeper_broker_epochs, zookeeper, (2, 2, 0), "KIP-380",
      "A busy controller can miss the quick restart of a broker, and a broker accepts requests from before its restart.",
      "Broker epochs reveal every restart. A broker rejects older requests with STALE_BROKER_EPOCH.")
+// R3.21
+RULE(unclean_setting_starts_election, zookeeper, (2, 1, 0), "",
+     "Enabling unclean.leader.election.enable takes effect at the next broker start or controller failover.",
+     "The controller elects leaders for the offline partitions of the topic at once.")
 // ZK-8
 RULE(isr_changes_through_controller, zookeeper, (2, 7, 0), "KIP-497",
      "A leader writes ISR changes to ZooKeeper itself, and notifies the controller some seconds later.",

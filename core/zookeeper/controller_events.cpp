@@ -79,8 +79,8 @@ void ZooKeeperController::compare_settings(const MetadataImage& watched) {
     const auto known = context_.topics.find(topic);
     if (known == context_.topics.end() || known->second == config) continue;
     if (watched.incarnations.of(topic) != context_.incarnations.of(topic)) continue;
-    if (config.unclean_leader_election_enable && !known->second.unclean_leader_election_enable)
-      add_once(Event::Kind::elect_leaderless);
+    const bool enabled = config.unclean_leader_election_enable && !known->second.unclean_leader_election_enable;
+    if (enabled && config_.rules.unclean_setting_starts_election) add_once(Event::Kind::elect_leaderless);
     context_.topics[topic] = config;
   }
 }
