@@ -61,9 +61,9 @@ class Broker {
   /// The settings of a share group. Call it before on_start(), and only if the catalogue has `__share_group_state`.
   void set_share_group_config(GroupId group, const ShareGroupConfig& config);
 
-  /// The cluster has these controllers, and the broker has to find the active one. The constructor gets the first
-  /// voter for a formed broker, and an unknown controller otherwise. Call it before on_start().
-  void join_quorum(std::vector<NodeId> voters);
+  /// The cluster has these controllers, and the broker has to find the active one. `known` is the quorum_state() of
+  /// the previous process, and its leader is the constructor's controller. Call it before on_start().
+  void join_quorum(std::vector<NodeId> voters, LeaderAndEpoch known);
   /// Makes this process a combined node, which also runs this KRaft controller. Call it before on_start().
   void host_controller(Controller&& controller);
 
@@ -93,6 +93,9 @@ class Broker {
   const Controller* controller() const { return controller_.get(); }
   /// In KRaft mode: the leader of the quorum as far as this broker knows. It can be out of date.
   LeaderAndEpoch known_controller() const;
+  /// The content of Kafka's file quorum-state. It keeps the next process from following the leader of an older epoch,
+  /// whose log may be shorter than this broker's.
+  LeaderAndEpoch quorum_state() const { return observer_.leader(); }
 
   // --- for the judge ---------------------------------------------------------------------------------------------
 

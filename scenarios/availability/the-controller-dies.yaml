@@ -28,7 +28,7 @@ expect:
   - gap(shop) < 1s
   - lost(shop) == 0
 show:
-  - time without an active controller: elapsed(kill, controller_changes() == 1)
+  - time until a new controller is active: elapsed(kill, controller_changes() == 1)
   - time until the new topic exists: elapsed(kill, leader(payments-0) == 2)
   - longest write outage: gap(shop)
 ask:

@@ -5,9 +5,9 @@
 name: Three combined nodes tolerate one failure, because the controllers need a majority
 about: |
   No. Each node is both a broker and a controller, so the loss of two nodes also ends the majority of the controller
-  quorum. The remaining node has all records, but no controller can elect it as the partition leader. The partition is
-  unavailable until a second node is back, even with min.insync.replicas=1. With three dedicated controllers, the same
-  two brokers are fenced, and broker 3 takes over.
+  quorum. The remaining node has an in-sync replica, but no controller can elect it as the partition leader. The
+  partition is unavailable until a second node is back, even with min.insync.replicas=1. With three dedicated
+  controllers, the same two brokers are fenced, and broker 3 takes over.
 duration: 70s
 cluster: { brokers: 3, controllers: 3 }
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } } }
@@ -24,7 +24,7 @@ expect:
 show:
   - longest write outage: gap(shop)
 ask:
-  - question: Two of three combined nodes crash. The third has an in-sync replica, and min.insync.replicas is 1. When do writes resume?
+  - question: Two of three combined nodes crash, and min.insync.replicas is 1. When do writes resume?
     until: kill
     variant: combined
     answers:

@@ -34,7 +34,7 @@ show:
   - longest write outage with acks=all: gap(shop)
   - longest write outage with acks=1: gap(tracker)
 ask:
-  - question: The controller quorum has no majority, and one of two followers crashes. How long do writes with acks=all stall?
+  - question: The controllers have no majority, and a follower crashes. How long do writes with acks=all stall?
     until: kill
     variant: two-down
     answers:

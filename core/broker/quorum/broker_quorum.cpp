@@ -6,8 +6,7 @@
 
 namespace kafkasim::core {
 
-void Broker::join_quorum(std::vector<NodeId> voters) {
-  const LeaderAndEpoch known = formed_ ? LeaderAndEpoch{voters.front(), kFirstQuorumEpoch} : LeaderAndEpoch{};
+void Broker::join_quorum(std::vector<NodeId> voters, LeaderAndEpoch known) {
   observer_.join_quorum(std::move(voters), known, file_);
 }
 

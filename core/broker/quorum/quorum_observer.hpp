@@ -16,7 +16,7 @@ namespace kafkasim::core {
 /// The observer forgets a leader only when it learns of a higher epoch, even if that leader is dead.
 class QuorumObserver {
  public:
-  /// `known` has no leader for a broker that has just started.
+  /// `known` has no leader for a broker with an empty disk.
   QuorumObserver(BrokerId id, std::vector<NodeId> voters, LeaderAndEpoch known, const BrokerConfig& config);
 
   /// Fetches the records from `end` on, until a leader responds. No fetch may be in progress.

@@ -32,7 +32,10 @@ std::map<TopicPartition, Offset> log_ends(const Host& host) {
 // The process object is gone; what was on its disk stays there.
 void keep_disk(World& world, Host& host) {
   keep_metadata_disk(world, host);
-  if (core::Broker* broker = host.broker()) host.log_dir = std::move(*broker).take_disk();
+  if (core::Broker* broker = host.broker()) {
+    host.quorum_state = broker->quorum_state();
+    host.log_dir = std::move(*broker).take_disk();
+  }
   host.program = std::monostate{};
 }
 

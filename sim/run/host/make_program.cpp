@@ -80,10 +80,11 @@ Program make_program(World& world, Host& host, bool formed) {
       const std::int64_t scanned = formed ? 0 : disk.bytes_to_recover(config.num_recovery_threads_per_data_dir);
       std::vector<NodeId> voters = voter_ids(cluster);
       const bool knows_controller = voters.size() == 1 || (formed && !voters.empty());
-      const NodeId controller = knows_controller ? voters.front() : NodeId{};
+      if (knows_controller) host.quorum_state = {voters.front(), kFirstQuorumEpoch};
+      const NodeId controller = voters.empty() ? NodeId{} : host.quorum_state.leader;
       core::Broker broker{host.node, config, world.plan->names, controller, std::move(disk), incarnation,
                           host.rack, formed, config.rules};
-      if (voters.size() > 1) broker.join_quorum(std::move(voters));
+      if (voters.size() > 1) broker.join_quorum(std::move(voters), host.quorum_state);
       if (host.voter) broker.host_controller(make_controller(world, host, config));
       if (cluster.zookeeper > 0) broker.use_zookeeper(zookeeper_ids(cluster));
       broker.set_recovery_time(time_of(scanned, cluster.host.recovery_bytes));

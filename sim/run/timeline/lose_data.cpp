@@ -35,6 +35,7 @@ void wipe(World& world, Host& host) {
     host.disk.truncated(tp, {});
   }
   host.log_dir = std::move(fresh);
+  host.quorum_state = {};
 }
 
 bool wipes_voter(const Host& host, const verbs::LoseData& fault) {
@@ -47,7 +48,8 @@ bool wipe_metadata_log(const World& world, Host& host) {
   if (!world.invariants.quorum().may_lose_log(world, host.node)) return false;
   const SharedValue<MetadataImage> snapshot = host.metadata->voter.snapshot;
   const std::int64_t next_producer_id = std::int64_t{world.scenario().cluster.brokers} * kProducerIdBlock;
-  host.metadata = core::DurableMetadata{*snapshot, next_producer_id, snapshot->end, {}, {.snapshot = snapshot}};
+  const core::VoterDisk disk{{kFirstQuorumEpoch}, snapshot};  // a voter's epoch is at least that of its log
+  host.metadata = core::DurableMetadata{*snapshot, next_producer_id, snapshot->end, {}, disk};
   return true;
 }
 

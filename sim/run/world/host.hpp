@@ -106,6 +106,7 @@ struct Host {
   std::vector<std::pair<std::string, std::string>> differing;  // settings that a `start` or `restart` has changed
   std::optional<core::LogDir> log_dir;                         // of a broker that is down
   std::optional<core::DurableMetadata> metadata;               // of a controller that is down
+  LeaderAndEpoch quorum_state;                                 // of a broker that is down
   bool metadata_disk_failed = false;                           // of a voter
   Disk disk;
   std::vector<DiskQueue> disks{DiskQueue{}};  // of each log directory
@@ -131,7 +132,8 @@ struct Host {
 
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
-         network_threads, io_threads, queued, waiting, differing, log_dir, metadata, disk, disks, page_cache, clock)
+         network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
+         page_cache, clock)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

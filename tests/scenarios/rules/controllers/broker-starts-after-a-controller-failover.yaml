@@ -1,4 +1,4 @@
-# KafkaRaftClient: an observer without a leader asks random voters until one names the leader.
+# KafkaRaftClient: if the stored leader does not respond, an observer asks other voters for the leader.
 name: a broker that starts finds the active controller among the voters
 duration: 40s
 cluster: { controllers: 5 }
