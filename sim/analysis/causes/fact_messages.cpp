@@ -76,15 +76,22 @@ std::string FactIndex::mode_id(std::string id) const {
 }
 
 std::string_view FactIndex::cluster_variant(Cause cause) const {
-  // The first release for which the usual wording of the rule is true.
-  static constexpr std::pair<Cause, Release> kFirstReleases[] = {
-      {Cause::data_deleted, {4, 1}},        {Cause::last_in_sync_replica_away, {4, 1}},
-      {Cause::min_isr_not_met, {3, 7}},     {Cause::hanging_transaction, {3, 6}},
-      {Cause::offset_out_of_range, {2, 3}}, {Cause::poll_interval_exceeded, {2, 3}},
-      {Cause::commits_expired, {2, 1}},     {Cause::delivery_timeout_too_short, {2, 1}},
-      {Cause::batch_too_large, {0, 11}},    {Cause::share_delivery_limit, {4, 3}}};
-  for (const auto& [changed, first] : kFirstReleases)
-    if (changed == cause && view.scenario().release < first) return kOlderReleaseVariant;
+  const Rules& rules = view.scenario().rules;
+  const bool before_elr = !rules.elr && rules.release < Release{4, 1};
+  // Whether the usual wording of the cause's rule is false for this cluster.
+  const std::pair<Cause, bool> older_rules[] = {{Cause::data_deleted, before_elr},
+                                                {Cause::last_in_sync_replica_away, before_elr},
+                                                {Cause::min_isr_not_met, !rules.hw_needs_min_isr},
+                                                {Cause::hanging_transaction, rules.release < Release{3, 6}},
+                                                {Cause::offset_out_of_range, !rules.clients_use_leader_epochs},
+                                                {Cause::poll_interval_exceeded, rules.release < Release{2, 3}},
+                                                {Cause::session_expired_while_alive, !rules.heartbeat_thread},
+                                                {Cause::commits_expired, !rules.active_groups_keep_offsets},
+                                                {Cause::delivery_timeout_too_short, !rules.delivery_timeout},
+                                                {Cause::batch_too_large, !rules.producer_splits_batches},
+                                                {Cause::share_delivery_limit, rules.release < Release{4, 3}}};
+  for (const auto& [changed, is_older] : older_rules)
+    if (changed == cause && is_older) return kOlderReleaseVariant;
   const std::string id = "rule." + id_of(cause);
   return mode_id(id) == id ? "" : kZooKeeperVariant;
 }

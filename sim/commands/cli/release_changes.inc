@@ -43,6 +43,8 @@
  "The broker responds at once and mutes the connection. Client quotas are not modelled in any release."},
 {Kind::not_modelled, {2, 0}, "KIP-266", "poll() ignores its timeout during a rebalance. Transactional calls have no timeout.",
  "poll(Duration) returns at its timeout. Transactional calls wait at most max.block.ms."},
+{Kind::not_modelled, {2, 1}, "KAFKA-6082", "A replaced controller can still write to ZooKeeper while its session lasts.",
+ "Each write of the controller checks the controller epoch."},
 {Kind::not_modelled, {2, 4}, "KIP-429", "A member that lost its partitions calls onPartitionsRevoked().",
  "It calls onPartitionsLost(). From 2.5 on, a commit during a rebalance throws RebalanceInProgressException."},
 {Kind::not_modelled, {2, 5}, "KIP-360", "A broker forgets a producer when its records are deleted, and answers UNKNOWN_PRODUCER_ID. Sequence errors fail batches.",

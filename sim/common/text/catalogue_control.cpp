@@ -163,8 +163,10 @@ std::span<const Template> control_templates() {
        "request.timeout.ms"},
       {"rule.offset-out-of-range.older",
        "if a position is outside the log, auto.offset.reset decides: earliest reads the log again, latest skips it, "
-       "and "
-       "none throws"},
+       "and none throws"},
+      {"rule.session-expired-while-alive.older",
+       "before Kafka 0.10.1, the Java consumer has no heartbeat thread. A member that does not call poll() for "
+       "session.timeout.ms loses its partitions, and the next owner starts at the last commit"},
       {"rule.commits-expired.older",
        "before Kafka 2.1, a committed offset expires offsets.retention.minutes after its commit, even if the group is "
        "active"},
