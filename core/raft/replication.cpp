@@ -47,7 +47,7 @@ void Voter::on_fetch(RequestToken from, const MetadataFetchRequest& request, Tur
     // In Kafka, a no-op record ends the fetches of all idle followers together, so their fetch timeouts coincide.
     wait = kVoterFetchMaxWait - (turn.now - idle_phase_) % kVoterFetchMaxWait;
   }
-  INVARIANT(request.fetch_offset <= log_.end(), "the leader of the quorum has all committed records");
+  // A restarted broker can be ahead of a leader that has been replaced. Its fetch then waits and returns nothing.
   fetches_.push_back({from, request, later(turn.now, wait)});
 }
 
