@@ -19,6 +19,8 @@ struct PartitionTimes {
 constexpr PartitionTimes kSequentialTimes{280us, 5ms, 3ms};
 constexpr PartitionTimes kBatchedTimes{140us, 300us, 300us};
 constexpr Duration kBaseLoadTime = 300ms;  // the shortest that a real cluster with few partitions needed
+// A replaced controller that has completed its event sends its requests for this time, and then resigns.
+constexpr Duration kResignationTime = 100ms;
 
 const PartitionTimes& partition_times(const Rules& rules) {
   return rules.controller_batches_writes ? kBatchedTimes : kSequentialTimes;
@@ -103,6 +105,8 @@ void ZooKeeperController::on_timer(TimerKey key, ControllerTurn& in) {
   if (key == kControllerBalanceTimer) {
     add_once(Event::Kind::balance);
     in.turn.out.timer(kControllerBalanceTimer, later(in.turn.now, config_.leader_imbalance_check_interval));
+  } else if (sends_last_requests_) {
+    sends_last_requests_ = false;
   } else if (!loaded_) {
     take_over(in);
   } else {
@@ -241,6 +245,9 @@ void ZooKeeperController::finish(ControllerTurn& in) {
   for (const RequestToken sender : events_.front().senders) in.turn.out.reply(sender, response_);
   events_.pop_front();
   step_ = Step::idle;
+  if (!expired_) return;
+  sends_last_requests_ = true;
+  in.turn.out.timer(kControllerWorkTimer, in.turn.now + kResignationTime);
 }
 
 /// ZK-9. Kafka's controller selects the partitions of an event by its own, outdated state, and then sends what it

@@ -41,7 +41,7 @@ class ZooKeeperController {
   void resign(ControllerTurn& in);
   /// ZK-9. Before 1.1, the current event goes on in the new session. The owner calls resign() once must_resign() holds.
   void on_session_expired();
-  bool must_resign() const { return expired_ && step_ == Step::idle; }
+  bool must_resign() const { return expired_ && step_ == Step::idle && !sends_last_requests_; }
 
   /// The watched znodes in `in.session` have changed.
   void on_nodes_changed(ControllerTurn& in);
@@ -57,7 +57,7 @@ class ZooKeeperController {
 
   friend bool operator==(const ZooKeeperController&, const ZooKeeperController&) = default;
   FIELDS(id_, epoch_, config_, rules_, context_, queues_, events_, step_, write_, response_, changed_, stopped_,
-         unannounced_, seen_version_, seen_notifications_, elected_at_, loaded_, expired_)
+         unannounced_, seen_version_, seen_notifications_, elected_at_, loaded_, expired_, sends_last_requests_)
 
  private:
   struct Event {
@@ -136,6 +136,7 @@ class ZooKeeperController {
   Instant elected_at_{};
   bool loaded_ = false;
   bool expired_ = false;
+  bool sends_last_requests_ = false;  // it has completed an event after the expiry
 };
 
 }  // namespace kafkasim::core

@@ -26,7 +26,7 @@ expect:
   - kafka-1.1:
       - elapsed(split.end, leader(orders-0) == 3) > 5s
       - elapsed(halt, believes(broker 3, leader(orders-0)) == 3) - elapsed(halt, leader(orders-0) == 3) < 50ms
-  - controller_changes() == 1
+  - controller() in [2, 3, 4] at 16s
   - lost(shop) == 0
 show:
   - time from the end of the partition to the new leader in ZooKeeper: elapsed(split.end, leader(orders-0) == 3)
@@ -37,7 +37,7 @@ ask:
     variant: kafka-1.0
     answers:
       - it writes a new leader to ZooKeeper: elapsed(split.end, leader(orders-0) == 3) < 4.5s
-      - it resigns, and the new controller moves the leadership later: elapsed(split.end, leader(orders-0) == 3) > 5s
-      - it becomes the active controller again: controller_changes() == 2
+      - it resigns, and its successor moves the leader: elapsed(split.end, leader(orders-0) == 3) between 5s and 20s
+      - it keeps the request until broker 4 gives up: elapsed(split.end, leader(orders-0) == 3) > 20s
     overlooked: The controller epoch protects the brokers. In Kafka 1.0, ZooKeeper does not check it.
     next: Why can a replaced KRaft controller not commit a change?
