@@ -19,11 +19,11 @@ producers:
 timeline:
   - { id: skewed, at: 20s, send: device, records: 1 }
 variants:
-  kafka-3.9: { kafka: "3.9" }
-  kafka-4.0: { kafka: "4.0" }
+  kafka-3-9: { kafka: "3.9" }
+  kafka-4-0: { kafka: "4.0" }
 expect:
-  - kafka-3.9: [failed(device) == 0, log_start(events-0) between 90 and 102]
-  - kafka-4.0: [failed(device) == 1, log_start(events-0) > 600]
+  - kafka-3-9: [failed(device) == 0, log_start(events-0) between 90 and 102]
+  - kafka-4-0: [failed(device) == 1, log_start(events-0) > 600]
 show:
   - log start offset: log_start(events-0)
   - log end offset: log_end(events-0)
@@ -32,7 +32,7 @@ ask:
       A topic has retention.ms=30000. After 100 records it gets one record whose timestamp is 30 days ahead, and then
       800 normal records. Which records does Kafka 3.9 delete?
     until: skewed
-    variant: kafka-3.9
+    variant: kafka-3-9
     answers:
       - all segments that are older than 30 s: log_start(events-0) > 600
       - only the segments before that record: log_start(events-0) < 150

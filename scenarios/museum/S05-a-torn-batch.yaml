@@ -27,7 +27,16 @@ timeline:
   - wait: 5s
 variants:
   clean-shutdown: {}
-  crash: { timeline.stop: { id: stop, crash: broker 1 } }
+  crash:
+    timeline:
+      - { send: shop, records: 20 }
+      - { id: stop, crash: broker 1 }
+      - { id: torn, damage: broker 1, partition: orders-0, cut: 30B }
+      - { start: broker 1 }
+      - wait: 15s
+      - { send: shop, records: 5, gets: ok }
+      - { start: billing }
+      - wait: 5s
 expect:
   - clean-shutdown: delivered(billing) == 19
   - crash: delivered(billing) == 24

@@ -33,11 +33,11 @@ timeline:
   - { start: cache }
   - wait: 5s
 variants:
-  kafka-3.0: { kafka: "3.0" }
-  kafka-3.1: { kafka: "3.1" }
+  kafka-3-0: { kafka: "3.0" }
+  kafka-3-1: { kafka: "3.1" }
 expect:
-  - kafka-3.0: table(cache, anna) == none
-  - kafka-3.1: table(cache, anna) == old
+  - kafka-3-0: table(cache, anna) == none
+  - kafka-3-1: table(cache, anna) == old
   - table(cache, bert) == old
   - leader(users-0) == 1
 show:
@@ -47,7 +47,7 @@ ask:
       In Kafka 3.0, a leader compacts a key whose newest value is not replicated yet. It later truncates that value.
       Which value does its replica have?
     until: stall
-    variant: kafka-3.0
+    variant: kafka-3-0
     answers:
       - the old value, which was committed: table(cache, anna) == old
       - no value: table(cache, anna) == none

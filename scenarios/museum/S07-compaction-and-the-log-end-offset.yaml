@@ -24,11 +24,11 @@ timeline:
   - { id: move, reassign: events-0, to: [1, 2] }
   - wait: 10s
 variants:
-  kafka-3.9: { kafka: "3.9" }
-  kafka-4.0: { kafka: "4.0" }
+  kafka-3-9: { kafka: "3.9" }
+  kafka-4-0: { kafka: "4.0" }
 expect:
-  - kafka-3.9: [log_end(events-0 on broker 2) == 0, under_replicated(events-0)]
-  - kafka-4.0: [log_end(events-0 on broker 2) == 10, not under_replicated(events-0)]
+  - kafka-3-9: [log_end(events-0 on broker 2) == 0, under_replicated(events-0)]
+  - kafka-4-0: [log_end(events-0 on broker 2) == 10, not under_replicated(events-0)]
   - log_end(events-0) == 10
 show:
   - log end offset of the leader: log_end(events-0)
@@ -36,7 +36,7 @@ show:
 ask:
   - question: In Kafka 3.9, a leader's log ends at offset 10 and has no batch left. Where does the log of a new replica end?
     until: move
-    variant: kafka-3.9
+    variant: kafka-3-9
     answers:
       - at offset 10, like the leader's: log_end(events-0 on broker 2) == 10
       - at offset 0: log_end(events-0 on broker 2) == 0

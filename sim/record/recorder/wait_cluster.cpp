@@ -231,6 +231,7 @@ void WaitReader::expand_control_state(const Wait& wait) {
 }
 
 void WaitReader::expand_controller(const Wait& wait) {
+  if (add(partition_work_of(host_at(wait.host)))) return;
   if (!control_->single && add_control_state(host_at(wait.host))) return;
   if (control_->single && !runs(host_at(controller_))) return static_cast<void>(blame_process(host_at(controller_)));
   if (blame(network_partition_between(wait.host, controller_))) return;
