@@ -230,7 +230,7 @@ RULE(close_ends_fetch_sessions, consumer, (3, 5, 0), "KAFKA-7109", "close() does
 RULE(member_id_required, groups, (2, 2, 0), "KIP-394", "The first JoinGroup request adds a new member to the group.",
      "The coordinator answers MEMBER_ID_REQUIRED, and adds the member when it joins again with that id.")
 // R5.10
-RULE(pending_sync_timeout, groups, (2, 8, 0), "KAFKA-9751",
+RULE(pending_sync_timeout, groups, (2, 8, 1), "KAFKA-12890",
      "A member that sends heartbeats but no SyncGroup request stays in the group.",
      "The coordinator removes a member that sends no SyncGroup request within the rebalance timeout.")
 // R5.16

@@ -155,6 +155,8 @@ bool ClientMetadata::learn(TopicPartition tp, Leader seen, Turn& turn) {
 
 /// Returns false if the client must look at each partition of the response.
 bool ClientMetadata::keep_shared(const MetadataResponse& response) {
+  // The shared list has leader epochs, against which metadata without epochs would always count as older.
+  if (!config_.rules.clients_use_leader_epochs) return false;
   if (!response.shared_partitions || !leaders_.empty() || (shared_ && shared_ != response.shared_partitions))
     return false;
   if (!shared_) no_progress_ = 0;

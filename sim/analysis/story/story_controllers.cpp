@@ -156,8 +156,9 @@ Message control_remark(const FactIndex& index, std::size_t entry) {
   }
   const ControlOutage* outage = outage_before(control, state.applied_at + 1ns);
   // In ZooKeeper mode, any broker writes a configuration to ZooKeeper.
-  const bool needs_controller = spec.is<verbs::CreateTopic, verbs::AddPartitions, verbs::Reassign, verbs::Elect>() ||
-                                (spec.is<verbs::AlterConfig>() && !control.zookeeper);
+  const bool needs_controller =
+      spec.is<verbs::CreateTopic, verbs::DeleteTopic, verbs::AddPartitions, verbs::Reassign, verbs::Elect>() ||
+      (spec.is<verbs::AlterConfig>() && !control.zookeeper);
   if (outage == nullptr || !needs_controller) return {};
   return {"story.controller.request-waits", {{"until", outage->end.at}}};
 }

@@ -128,6 +128,7 @@ class ControllerBatch {
     if (kind == Decision::broker_unfenced || kind == Decision::isr_altered ||
         kind == Decision::reassignment_completed || has_element(fencing_decisions_, decision))
       return;
+    if (kind == Decision::broker_registered && index_.control().zookeeper) return;
     const Message reason = index_.describe_decision(decision);
     draft.reasons.push_back(kind == Decision::broker_shutting_down ? first_clause(reason) : reason);
     if (kind == Decision::follower_lagged)

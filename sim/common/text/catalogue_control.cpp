@@ -34,7 +34,6 @@ std::span<const Template> control_templates() {
       {"decision.broker_session_expired.zookeeper",
        "the ZooKeeper session of {subject} expired[ (zookeeper.session.timeout.ms = {nonzero_time})]"},
       {"decision.broker_restarted.zookeeper", "{subject} registered in ZooKeeper with a new session"},
-      {"decision.broker_unfenced.zookeeper", "{subject} registered in ZooKeeper"},
       {"reason.split-votes", "{count:election} ended in a split vote"},
       {"finding.no-controller", "the cluster has no working controller for {time}"},
       {"finding.no-controller-to-end", "the cluster has no working controller for the last {time} of the run"},
