@@ -18,20 +18,20 @@ producers:
 timeline:
   - { id: move, at: 5s, reassign: orders-0, to: [1, 2, 4], throttle: 300KB/s }
 variants:
-  300kB: {}
-  500kB: { timeline.move: { throttle: 500KB/s } }
-  1500kB: { timeline.move: { throttle: 1500KB/s } }
+  low: {}
+  medium: { timeline.move: { throttle: 500KB/s } }
+  high: { timeline.move: { throttle: 1500KB/s } }
 expect:
   - gap(checkout) < 1s
-  - 300kB: ["adding(orders-0) == [4]", size(orders-0 on broker 4) < 5MB]
-  - 500kB: ["adding(orders-0) == [4]"]
-  - 1500kB: ["replicas(orders-0) == [1, 2, 4]"]
+  - low: ["adding(orders-0) == [4]", size(orders-0 on broker 4) < 5MB]
+  - medium: ["adding(orders-0) == [4]"]
+  - high: ["replicas(orders-0) == [1, 2, 4]"]
 ask:
   - question: >-
       A partition with three replicas holds 10 MB and gets 200 kB/s. You move one replica with a throttle of 300 kB/s.
       What do you see after a minute?
     until: move
-    variant: 300kB
+    variant: low
     answers:
       - the new replica has stopped copying: size(orders-0 on broker 4) < 5MB
       - the new replica copies at 300 kB/s: size(orders-0 on broker 4) > 12MB

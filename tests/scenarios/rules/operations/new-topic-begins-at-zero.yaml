@@ -18,7 +18,7 @@ variants:
   librdkafka: { consumers.g.client: librdkafka, producers.p.client: librdkafka }
   quorum: { cluster.controllers: 3 }
   combined: { cluster.controllers: 3, cluster.combined: true }
-  zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
+  zk: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
   - leader(t-0) == none at creation
   - log_end(t-0 on broker 2) == none at creation

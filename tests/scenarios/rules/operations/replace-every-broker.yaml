@@ -17,7 +17,7 @@ timeline:
 variants:
   kraft: {}
   quorum: { cluster.controllers: 3 }
-  zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
+  zk: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
   - isr(t-0) == [7, 150]
   - isr(u-0) == [7, 150]

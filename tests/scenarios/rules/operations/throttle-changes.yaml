@@ -11,7 +11,7 @@ timeline:
   - { id: again, at: 30s, reassign: t, to: [1, 4] }
 variants:
   kraft: {}
-  zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
+  zk: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
   - size(t-0 on broker 3) < 2MB at raise
   - elapsed(raise, replicas(t-0) == [1, 3]) < 3s
