@@ -107,7 +107,7 @@ ErrorCode Producer::begin_transaction() {
   return librdkafka_ ? librdkafka_->begin_transaction() : transactions_.begin();
 }
 
-bool Producer::waits_for_room() const { return librdkafka_->blocked(); }
+bool Producer::waits_for_space() const { return librdkafka_->blocked(); }
 
 std::vector<std::pair<TopicPartition, RecordRun>> Producer::librdkafka_unsent() const {
   if (!librdkafka_) return {};

@@ -72,7 +72,7 @@ class Producer {
   bool only_lingers(TopicId topic, Instant now) const {
     return !librdkafka_ && !blocked_ && !hurried() && !transactions_.enabled() && accumulator_.only_lingers(topic, now);
   }
-  bool blocked() const { return blocked_ || (librdkafka_ && waits_for_room()); }
+  bool blocked() const { return blocked_ || (librdkafka_ && waits_for_space()); }
   /// ... because it does not know the topic's partitions (P-2), not for want of memory.
   bool waits_for_metadata() const { return blocked_ && !blocked_->for_memory; }
 
@@ -163,7 +163,7 @@ class Producer {
 
  private:
   // producer.cpp: the host, life cycle
-  bool waits_for_room() const;
+  bool waits_for_space() const;
   std::vector<std::pair<TopicPartition, RecordRun>> librdkafka_unsent() const;
   /// True: it brought nothing but successes of produce requests.
   bool handle(const InFlight& answered, Response& response, Turn& turn);

@@ -235,11 +235,11 @@ struct LibrdkafkaProducerConfig {
   Duration sticky_linger = 10ms;                             // sticky.partitioning.linger.ms
   Duration metadata_propagation_max = 30s;                   // topic.metadata.propagation.max.ms
   bool gapless_guarantee = false;                            // enable.gapless.guarantee
-  bool waits_for_room = true;  // after _QUEUE_FULL, the application repeats produce() as soon as there is room
+  bool waits_for_space = true;  // after _QUEUE_FULL, the application repeats produce() when the queue has space
 
   friend bool operator==(const LibrdkafkaProducerConfig&, const LibrdkafkaProducerConfig&) = default;
   FIELDS(ack_timeout, queue_max_messages, queue_max_kbytes, backpressure_threshold, batch_num_messages, partitioner,
-         sticky_linger, metadata_propagation_max, gapless_guarantee, waits_for_room)
+         sticky_linger, metadata_propagation_max, gapless_guarantee, waits_for_space)
 };
 
 /// In librdkafka, `delivery_timeout` is message.timeout.ms and `max_request_size` is message.max.bytes. It has no

@@ -38,7 +38,7 @@ std::int32_t LibrdkafkaProducer::produce(RecordRun run, TopicId topic, Partition
     const auto accepted = static_cast<std::int32_t>(std::min<std::int64_t>(run.count, free_space_for(run)));
     if (accepted > 0) accept({first_of(run, accepted), topic, choice}, turn);
     // An application would wait forever with a record that is larger than the queue.
-    const bool waits = config_.librdkafka.waits_for_room && records_ > 0;
+    const bool waits = config_.librdkafka.waits_for_space && records_ > 0;
     if (accepted < run.count && waits) {
       blocked_ = {first_of(after(run, accepted), 1), topic, choice};
       taken = accepted + 1;

@@ -98,7 +98,7 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
     if (!entry.id.empty() && path.starts_with("timeline." + entry.id + ".")) return value_in(entry, path);
   for (const ProducerSpec& producer : scenario.producers)
     if (path == "producers." + producer.name.substr(0, producer.name.find('/')) + ".on.queue.full")
-      return producer.config.librdkafka.waits_for_room ? "wait" : "fail";
+      return producer.config.librdkafka.waits_for_space ? "wait" : "fail";
   for (const GroupSpec& group : scenario.consumers)
     if (path == "consumers." + group.name + ".consume") return std::to_string(group.prototype.config.max_poll_records);
   const std::size_t config = path.find(".config.");

@@ -74,6 +74,7 @@ enum class WaitKind : std::uint8_t {
   pending_offsets,    // group: UNSTABLE_OFFSET_COMMIT -> transaction, replication
   fetch_min_bytes,    // host, peer, limit: fetch.min.bytes. Records are readable and the broker holds the fetch.
   fetch_wait,         // host, peer, limit: fetch.max.wait.ms. The broker holds an earlier fetch for other records.
+                      // With `observed`: librdkafka's consume() waits for that number of records or for its timeout.
   fetch_size,         // host, peer, limit: the smaller of max.partition.fetch.bytes and fetch.max.bytes. More is
                       // readable than one fetch may return -> request
   queue_backoff,      // host, partition, limit: fetch.queue.backoff.ms. librdkafka found its queue full.

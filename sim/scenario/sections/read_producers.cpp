@@ -175,7 +175,7 @@ void read_library(Context& context, const SectionReader& section, ProducerSpec& 
   producer.config = default_producer_config(read_client(context, section, producer.name));
   std::string reaction;
   if (!section.read("on.queue.full", reaction)) return;
-  producer.config.librdkafka.waits_for_room = reaction == "wait";
+  producer.config.librdkafka.waits_for_space = reaction == "wait";
   if (!producer.config.client.is_librdkafka())  // only a warning, so that variants can change the client
     context.warning(section.field("on.queue.full")->place,
                     "'on.queue.full' has no effect on the Java client, whose send() blocks for up to max.block.ms");
