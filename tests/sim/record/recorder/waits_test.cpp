@@ -369,7 +369,7 @@ TEST_CASE("backlogs, progress and activities have the numbers of the run", "[wai
   CHECK(root->backlog.back().age == 10s);
   const ProgressPoint& point = run.facts.progress.at(0).points.back();
   CHECK(point.log_end == 1000);
-  CHECK(point.position == 100);
+  CHECK(point.position == 5);  // the group forms after 4 s; poll() returned 100 records, and each takes 1 s
   CHECK(point.owner == run.host("g/1"));
   const auto activity = activity_of(run.world(), run.host("g/1"));
   REQUIRE(activity);
