@@ -14,6 +14,7 @@
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
@@ -34,7 +35,6 @@ struct Special {
 };
 
 #include "sim/scenario/schema/kafka_bindings.inc"
-#include "sim/scenario/schema/releases.hpp"
 
 template <class Config, std::size_t N>
 const Binding<Config>* find_binding(const Binding<Config> (&table)[N], std::string_view name) {
