@@ -1,7 +1,7 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_executable(kafkasim_chaos)
 kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
-  SOURCES clients.cpp control_plane.cpp scenario.cpp)
+  SOURCES clients.cpp control_plane.cpp failovers.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)
 add_test(NAME chaos_long COMMAND kafkasim_chaos --seeds 101..1000)
@@ -16,6 +16,7 @@ foreach(control quorum zookeeper)
   add_test(NAME chaos_${control}_releases_long COMMAND ${command} --old-releases --operations --seeds 21..500)
   set_tests_properties(chaos_${control}_long chaos_${control}_releases_long PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()
+add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..40)
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 add_test(NAME chaos_explanations COMMAND kafkasim_chaos --explanations --seeds 1..20)
 add_test(NAME chaos_explanations_clients COMMAND kafkasim_chaos --explanations --clients all --seeds 1..20)

@@ -8,7 +8,7 @@ namespace {
 int draw_release(const Options& options, Draws& draws) {
   const bool zookeeper = options.control == Control::zookeeper;
   if (!options.old_releases) return zookeeper ? 309 : 403;
-  return draws.of(zookeeper ? std::vector<int>{10, 11, 200, 204, 208, 300, 303, 307, 309}
+  return draws.of(zookeeper ? std::vector<int>{10, 11, 101, 200, 201, 204, 207, 208, 300, 303, 307, 309}
                             : std::vector<int>{303, 307, 309, 400, 401, 402});
 }
 

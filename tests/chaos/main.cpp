@@ -5,6 +5,7 @@
 //   kafkasim_chaos --reduce N                the same without every line that its failure does not need
 //   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
 //   kafkasim_chaos --control quorum ...      the same for the control plane; also --old-releases, --operations
+//   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
 #include <CLI/CLI.hpp>
@@ -28,6 +29,7 @@
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/explanations.hpp"
+#include "tests/chaos/failovers.hpp"
 #include "tests/chaos/scenario.hpp"
 
 namespace kafkasim::chaos {
@@ -171,6 +173,43 @@ int run_all(const Options& options, std::uint64_t first, std::uint64_t last, std
   return failed == 0 ? sim::exit_code::holds : sim::exit_code::fails;
 }
 
+// The number of seeds that lose acks=all records, that leave diverged replicas, and that have any other problem.
+struct TruncationCounts {
+  int lost = 0, diverged = 0, failed = 0;
+};
+
+TruncationCounts count_failovers(const std::string& release, std::uint64_t first, std::uint64_t last) {
+  TruncationCounts counts;
+  for (std::uint64_t seed = first; seed <= last && !sim::interrupted(); ++seed)
+    for (const std::string& problem : run(failover_scenario(seed, release)).problems) {
+      if (problem.starts_with("promise broken: lost")) {
+        ++counts.lost;
+      } else if (problem.starts_with("promise broken: diverged")) {
+        ++counts.diverged;
+      } else {
+        ++counts.failed;
+        std::cout << "seed " << seed << ", Kafka " << release << ": " << problem << "\n";
+      }
+    }
+  return counts;
+}
+
+// Releases before 2.1 must lose records or diverge for some seed. Later releases must do neither.
+int compare_truncation(std::uint64_t first, std::uint64_t last) {
+  const std::vector<std::pair<std::string, bool>> releases{
+      {"0.10", false}, {"0.11", false}, {"2.0", false}, {"2.1", true}, {"3.9", true}};
+  bool passed = true;
+  for (const auto& [release, is_safe] : releases) {
+    const TruncationCounts counts = count_failovers(release, first, last);
+    const bool as_expected = counts.failed == 0 && is_safe == (counts.lost + counts.diverged == 0);
+    std::cout << "Kafka " << release << ": " << last - first + 1 << " seeds, " << counts.lost << " lose records, "
+              << counts.diverged << " diverge" << (as_expected ? "" : " (unexpected)") << std::endl;
+    passed = passed && as_expected;
+  }
+  if (sim::interrupted()) return sim::exit_code::interrupted;
+  return passed ? sim::exit_code::holds : sim::exit_code::fails;
+}
+
 // Checks the files, or the seeds if there are none.
 int run_explanations(const std::vector<std::string>& files, const Options& options, std::uint64_t first,
                      std::uint64_t last, std::size_t jobs) {
@@ -224,6 +263,8 @@ int main(int argc, char** argv) {
   app.add_flag("--operations", options.operations, "Also add brokers, reassign, delete topics and damage logs");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
+  bool truncation = false;
+  app.add_flag("--truncation", truncation, "Compare the truncation rules of the releases under fast leader changes");
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);
@@ -234,7 +275,7 @@ int main(int argc, char** argv) {
     return sim::exit_code::usage;
   }
   if (*shown) {
-    std::cout << chaos::scenario_text(print, options);
+    std::cout << (truncation ? chaos::failover_scenario(print, "0.10") : chaos::scenario_text(print, options));
     return 0;
   }
   if (*shorter) {
@@ -249,6 +290,7 @@ int main(int argc, char** argv) {
     return sim::exit_code::usage;
   }
   sim::watch_interrupts();
+  if (truncation) return chaos::compare_truncation(first, last);
   return explanations ? chaos::run_explanations(files, options, first, last, jobs)
                       : chaos::run_all(options, first, last, jobs);
 }

@@ -194,11 +194,11 @@ class Writer {
   //   themselves: batches in flight then carry new sequences, and what the broker had stored of them is stored again
   //   (P-40, P-42; KAFKA-14034, KAFKA-14397, open);
   // - an idempotent librdkafka producer can report a record as delivered that no broker has written (L-20);
-  // - releases before 2.8 can lose records when they truncate or change an ISR, so they guarantee nothing here;
+  // - releases before 2.7 can lose records when they truncate or write an ISR, so they guarantee nothing here;
   // - a group that commits what it has worked through skips nothing that stays.
   std::string promises() const {
     const bool elr_protects = plane_.release >= 401 && !operations_ && min_isr_ >= 2 && brokers_ended_ == 0;
-    const bool durable = !unclean_ && !topic_deleted_ && plane_.release >= 208 &&
+    const bool durable = !unclean_ && !topic_deleted_ && plane_.release >= 207 &&
                          (power_losses_ == 0 || (power_losses_ == 1 && elr_protects));
     std::string lines;
     bool all_durable = durable;

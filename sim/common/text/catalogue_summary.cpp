@@ -102,6 +102,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.messages", "messages at the end"},
     {"summary.note.no-consumers", "the queue has no consumers"},
     {"summary.row.dead", "time without a running leader (dead)"},
+    {"summary.row.diverged", "offsets at which replicas differ (diverged)"},
     {"summary.row.under-min-isr", "time under min.insync.replicas"},
 
     {"summary.assignment.heading", "final partition assignment"},

@@ -167,6 +167,17 @@ class RowBuilder {
     worst("summary.row.under-min-isr", &PartitionFigures::under_min_isr);
   }
 
+  void divergence() {
+    MetricRow row{{"summary.subject.partitions"}, {"summary.row.diverged"}, {}, 98};
+    for (const Result& result : variants_) {
+      std::int64_t offsets = 0;
+      for (const auto& [name, figures] : result.partitions) offsets = std::max(offsets, figures.diverged);
+      row.problem = row.problem || offsets > 0;
+      row.cells.push_back(grouped(offsets));
+    }
+    if (row.problem) rows_.push_back(std::move(row));
+  }
+
   std::vector<MetricRow> take() { return std::move(rows_); }
 
  private:
@@ -494,6 +505,7 @@ std::vector<MetricRow> metric_rows(const std::vector<Result>& variants) {
   rows.groups();
   rows.queues();
   rows.partitions();
+  rows.divergence();
   return rows.take();
 }
 
