@@ -255,7 +255,12 @@ void WaitReader::expand_replication(const Wait& wait) {
                     .limit = replica->effective_min_isr(),
                     .observed = std::ssize(replica->isr())});
   const MetadataImage& known = host_at(wait.host).broker()->image();
+  const bool writes_isr = replica->pending() && !replica->settings().rules.hw_counts_maximal_isr;
   for (const auto& [id, follower] : replica->followers()) {
+    // Before KIP-497 the high watermark stops during the write of an ISR change, wherever the follower is.
+    if (writes_isr && has_broker(replica->pending()->isr, id) && !has_broker(replica->isr(), id))
+      return add(Wait{
+          .kind = WaitKind::isr_change, .host = wait.host, .peer = broker_of(id).index, .partition = wait.partition});
     if (follower.log_end > replica->high_watermark()) continue;
     // A follower that is about to join the ISR holds the high watermark too.
     const bool counts = has_broker(replica->maximal_isr(), id) ||
