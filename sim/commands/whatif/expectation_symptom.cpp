@@ -41,6 +41,8 @@ const std::vector<MetricSymptoms>& metric_symptoms() {
       {" latency end_to_end commit_wait ", {latency}},
       {" rebalance_pause rebalances paused_partition_seconds generation ", {pause}},
       {" members ", {}, {errors, pause}},
+      {" controller_changes controller_epoch ", {controller}},
+      {" controller ", {controller}, {controller}},
   };
   return kRows;
 }
@@ -127,7 +129,8 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   Symptom symptom{.expectation = expectation, .expected = expected.text, .unrelated = true};
   const std::optional<Line> line = parse_expectation(expected.text);
   const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};
-  if (measured.metric == nullptr) return symptom;
+  // A time without a controller does not explain which voter won an election.
+  if (measured.metric == nullptr || (measured.metric->text == "controller" && expected.value != "none")) return symptom;
   symptom.unrelated = false;
 
   std::string client;

@@ -145,6 +145,9 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
     if (const std::int64_t total = amount(result, other); total > (is_time(kind) ? kLong.count() : 0))
       others.emplace_back(kind, headline_of(result, other, finding, total));
   }
+  if (symptom.kind != SymptomKind::controller && !result.controllers.empty() &&
+      result.longest_controller_outage > kLong)
+    others.emplace_back(SymptomKind::controller, select(result, {SymptomKind::controller}).finding->symptom);
   return others;
 }
 

@@ -103,7 +103,7 @@ std::span<const Template> control_templates() {
        "keep serving with the metadata that they have, and partitions that need a change stall"},
       {"rule.controller-election",
        "the other voters start an election when the active controller resigns, or when it has not responded for "
-       "controller.quorum.fetch.timeout.ms. No leader or ISR changes until one of them has won"},
+       "controller.quorum.fetch.timeout.ms. No leader or ISR can change until a controller works again"},
       {"rule.former-controller",
        "a broker looks for the new active controller only after a request to the former one has failed or timed out"},
       {"rule.broker-session-restarted",

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/group/consumer/consumer_group.hpp"
+#include "sim/record/control/control_plane.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/world/world.hpp"
@@ -53,11 +54,13 @@ bool is_isolated(const World& world, const Host& host) {
 HostTracker::HostTracker(const World& world)
     : hosts_(world.hosts.size()), activations_(world.scenario().timeline.size()) {
   const BrokerConfig& broker = world.scenario().cluster.config;
+  const ControlPlane plane{View{world}};
+  const Duration interval = plane.zookeeper() ? plane.session_timeout() / 3 : broker.broker_heartbeat_interval;
   for (const Host& host : world.hosts)
-    if (host.role == Role::broker && world.scenario().cluster.zookeeper == 0) {
+    if (host.role == Role::broker) {
       HostRecord& record = hosts_[host.index];
-      record.session_timeout = broker.broker_session_timeout;
-      record.max_interval = broker.broker_heartbeat_interval * 5 / 4;
+      record.session_timeout = plane.session_timeout();
+      record.max_interval = interval * 5 / 4;
       record.last_heartbeat = kStart;
     }
   for (const ConsumerDriver& driver : world.consumers) {

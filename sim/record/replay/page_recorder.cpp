@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/record/control/control_plane.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/ack_tracker.hpp"
 #include "sim/record/replay/control_tracker.hpp"
@@ -27,6 +28,16 @@ constexpr std::size_t kMaxBytes = 400'000;  // for one run, so that a report wit
 Duration min_plateau_of(const World& world) {
   return std::min<Duration>(world.scenario().duration.value_or(40s) / 400, 2s);
 }
+// A standby controller keeps no sessions. The pings of a starting broker do not renew the session of its registration.
+bool renews_broker_session(const World& world, const Connection& connection, const Request& request) {
+  if (std::holds_alternative<BrokerHeartbeatRequest>(request))
+    return has_single_controller(world.scenario().cluster) ||
+           world.hosts[connection.server].node == View{world}.active_controller();
+  if (!std::holds_alternative<ZooKeeperPingRequest>(request)) return false;
+  const core::Broker* broker = world.hosts[connection.client].broker();
+  return broker != nullptr && broker->accepts_clients();
+}
+
 Duration step_of(const World& world) { return sampling_interval(world.scenario().duration.value_or(40s)) / 10; }
 
 }  // namespace
@@ -104,7 +115,7 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   const HostIndex sender = world.network.connection(envelope.connection).client;
   const bool joins = std::holds_alternative<JoinGroupRequest>(*request);
   if (joins) trackers.groups.joined(sender, event.at);
-  if (joins || std::holds_alternative<BrokerHeartbeatRequest>(*request) ||
+  if (joins || renews_broker_session(world, world.network.connection(envelope.connection), *request) ||
       std::holds_alternative<HeartbeatRequest>(*request) || std::holds_alternative<SyncGroupRequest>(*request) ||
       std::holds_alternative<ShareGroupHeartbeatRequest>(*request) ||
       std::holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||

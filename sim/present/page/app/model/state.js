@@ -74,8 +74,25 @@ export function isBlocked(run, from, to, t) {
 }
 
 /**
- * A machine as the controller or the group coordinator sees it. `silence` is the time since its last heartbeat, or 0 if
- * no heartbeat is overdue.
+ * The time at which the timeouts of all broker sessions last began: a new KRaft controller took over, or ZooKeeper
+ * regained its majority. It is t while no session can expire.
+ * @param {Run} run @param {number} t
+ */
+function brokerSessionsStart(run, t) {
+  if (!run.control) return 0;
+  let start = 0, stopped = false, term = run.control.states[0][2];
+  for (const [time, active, epoch, block] of run.control.states) {
+    if (time > t) break;
+    if (run.control.zookeeper ? stopped : active && epoch !== term) start = time;
+    if (active) term = epoch;
+    stopped = run.control.zookeeper ? block === "zookeeper_down" : !!block;
+  }
+  return stopped ? t : start;
+}
+
+/**
+ * A machine as the controller, ZooKeeper or the group coordinator sees it. `silence` is the part of its session timeout
+ * that has passed, or 0 if no heartbeat is overdue. `restarted` is true if that time began after the last heartbeat.
  * @param {Run} run @param {string} name @param {number} t
  */
 export function heartbeatStatus(run, name, t) {
@@ -83,7 +100,8 @@ export function heartbeatStatus(run, name, t) {
   const brokerId = name.startsWith("broker ") ? Number(name.slice(7)) : 0;
   let fenced = false;
   for (const [time, broker, isFenced] of run.fenced) if (time <= t && broker === brokerId) fenced = isFenced;
-  return { silence: silence ? t - silence[0] : 0, fenced };
+  const start = silence ? Math.max(silence[0], brokerId ? brokerSessionsStart(run, t) : 0) : t;
+  return { silence: t - start, fenced, restarted: !!silence && start > silence[0] };
 }
 
 /**

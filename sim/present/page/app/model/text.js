@@ -95,9 +95,13 @@ const brokersAre = ids => ids.length > 1 ? `brokers ${joinWithAnd(ids)} are` : `
  * @param {Run} run @param {string} host @param {number} t
  */
 function describeHeartbeat(run, host, t) {
-  const { silence } = heartbeatStatus(run, host, t), timeout = run.patience[host], setting = host.startsWith("broker ") ? "broker.session.timeout.ms"
+  const { silence, restarted } = heartbeatStatus(run, host, t), timeout = run.patience[host];
+  const broker = host.startsWith("broker "), pings = broker && run.control?.zookeeper;
+  const setting = pings ? "zookeeper.session.timeout.ms" : broker ? "broker.session.timeout.ms"
     : (run.consumer_protocol || []).includes(host) ? "consumer.session.timeout.ms" : "session.timeout.ms";
-  return silence && timeout ? ` Its last heartbeat arrived ${formatDuration(silence)} ago (${setting} = ${timeout} s).` : "";
+  const event = restarted ? `${pings ? "ZooKeeper" : "The new controller"} restarted its session timeout`
+    : pings ? "Its last ping reached ZooKeeper" : "Its last heartbeat arrived";
+  return silence && timeout ? ` ${event} ${formatDuration(silence)} ago (${setting} = ${timeout} s).` : "";
 }
 
 /**

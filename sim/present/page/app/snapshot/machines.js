@@ -81,11 +81,12 @@ export class MachinesView {
     setText(state, brokerId ? `${symbol === undefined ? "!" : symbol} ${label}`.trim() : label);
     const group = run.groups[name.split("/")[0]];
     const owned = group ? Object.keys(run.partitions).filter(p => group.share ? shareMembers(group, p, t).includes(name) : ownerOf(group, p, t) === name) : [], consuming = owned.some(p => !ownerState(run, group, p, t));
-    const overdue = silence > Math.min(timeout / 3, brokerId ? 2.5 : 4) && !fenced && timeout > 0 && status.state !== "not started" && (brokerId > 0 || status.state !== "stopped");
+    const pings = brokerId > 0 && run.control?.zookeeper;
+    const overdue = silence > (pings ? timeout / 3 : Math.min(timeout / 3, brokerId ? 2.5 : 4)) && !fenced && timeout > 0 && status.state !== "not started" && (brokerId > 0 || status.state !== "stopped");
     const expired = brokerId ? fenced : overdue && silence > timeout;
     const unreachable = Object.keys(run.machines).filter(other => !other.includes("/") && isBlocked(run, name, other, t) && status.state === "partly cut off");
     const [removed, registered] = run.control?.zookeeper ? ["not registered", "registered"] : ["fenced", "not fenced"];
-    setText(text, expired ? (brokerId ? removed : "session timed out") : overdue ? `no heartbeat ${Math.floor(silence)}/${Math.round(timeout)} s`
+    setText(text, expired ? (brokerId ? removed : "session timed out") : overdue ? `no ${pings ? "ping" : "heartbeat"} ${Math.floor(silence)}/${Math.round(timeout)} s`
       : unreachable.length ? `cannot reach ${joinWithAnd(unreachable.slice(0, 2))}` : brokerId ? registered
         : !group ? "" : status.dead ? "not consuming" : consuming ? "has partitions" : owned.length ? "must rejoin" : timeout ? "no partitions" : "manual assignment");
     timeoutBar.style.width = overdue && !expired ? Math.min(100, 100 * silence / timeout) + "%" : "0";
