@@ -337,7 +337,8 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
     found =
         measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
   if (!found) found = lagging_group(result, client);
-  if (!found && !result.controllers.empty()) found = named_symptom(result, SymptomKind::controller, 0, client);
+  if (!found && !result.controllers.empty() && result.longest_controller_outage > 1s)
+    found = named_symptom(result, SymptomKind::controller, 0, client);
   if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
   return found;
 }

@@ -38,9 +38,11 @@ const Host& ControlPlane::controller() const {
   return servers_.empty() ? view_.host(0) : *servers_.front();
 }
 
-Duration ControlPlane::session_timeout() const {
-  const BrokerConfig& config = view_.scenario().cluster.config;
-  return zookeeper_ ? core::negotiated_timeout(config.zookeeper_session_timeout) : config.broker_session_timeout;
+Duration ControlPlane::session_timeout(const Host& broker) const {
+  const ClusterSpec& cluster = view_.scenario().cluster;
+  const auto own = cluster.broker_configs.find(broker.node.value());
+  const BrokerConfig& config = own == cluster.broker_configs.end() ? cluster.config : own->second;
+  return core::negotiated_timeout(config.zookeeper_session_timeout);
 }
 
 bool ControlPlane::linked(const Host& first, const Host& second) const {
@@ -101,8 +103,8 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
   if (registration == nullptr || registration->fenced)
     return ControlBlock{{.kind = WaitKind::controller_loading, .host = host.index}, {host.index}};
   if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}};
-  return ControlBlock{{.kind = WaitKind::controller_session, .host = host.index, .limit = session_timeout().count()},
-                      {host.index}};
+  return ControlBlock{
+      {.kind = WaitKind::controller_session, .host = host.index, .limit = session_timeout(host).count()}, {host.index}};
 }
 
 bool ControlPlane::reaches_zookeeper(const Host& host) const { return missing_for(host).size() < servers_.size(); }

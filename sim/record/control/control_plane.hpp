@@ -28,8 +28,8 @@ class ControlPlane {
   const ControllerTerm* last_term() const;
   /// The host of last_term(). It is the first server if there has been no term.
   const Host& controller() const;
-  /// The timeout of a broker's session with the controller, or with ZooKeeper.
-  Duration session_timeout() const;
+  /// In ZooKeeper mode: the timeout of the broker's session, by the settings that it had at time 0.
+  Duration session_timeout(const Host& broker) const;
 
   /// Empty if the active controller can commit changes.
   std::optional<ControlBlock> block() const;

@@ -61,8 +61,8 @@ ImpairmentId WaitReader::session_cut(const Host& broker) const {
   return network_partition_between(broker.index, controller_);
 }
 
-Duration WaitReader::session_timeout() const {
-  return control_->zookeeper ? plane_->session_timeout()
+Duration WaitReader::session_timeout(const Host& broker) const {
+  return control_->zookeeper ? plane_->session_timeout(broker)
                              : broker_settings(*world_, host_at(controller_)).broker_session_timeout;
 }
 
@@ -83,7 +83,8 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
   } else if (runs(*leader) && leader->broker()->accepts_clients() && !leader->broker()->disk().offline(tp)) {
     return Wait{.kind = WaitKind::controller, .host = leader->index};  // it has not heard of its election yet
   }
-  return Wait{.kind = WaitKind::failover, .host = leader->index, .partition = tp, .limit = session_timeout().count()};
+  return Wait{
+      .kind = WaitKind::failover, .host = leader->index, .partition = tp, .limit = session_timeout(*leader).count()};
 }
 
 std::optional<Wait> WaitReader::stale_leader(HostIndex client, TopicPartition tp, NodeId used,
@@ -195,7 +196,7 @@ void WaitReader::expand_starting(const Wait& wait) {
     const Host& broker = host_at(wait.host);
     const bool unregistered = broker.broker() != nullptr && !broker.broker()->epoch().known();
     if (!control_->single && !control_->zookeeper && unregistered && metadata_->active(broker.node))
-      return add(Wait{.kind = WaitKind::previous_session, .host = wait.host, .limit = session_timeout().count()});
+      return add(Wait{.kind = WaitKind::previous_session, .host = wait.host, .limit = session_timeout(broker).count()});
   }
   blame(last_stop(wait.host, kStart));
 }
@@ -318,7 +319,7 @@ bool WaitReader::awaits_isr_change(const core::Partition& replica, const Host& f
   // A working controller would have fenced the follower by now, which removes it from the ISR.
   if (!in_sync || runs(follower) || !lacks_controller(broker_of(replica.self()).index)) return false;
   const ImpairmentId stop = impairments_->process_outage(follower.index, ImpairmentTracker::kInForce);
-  return stop && now_ - impairments_->at(*stop).begin.at > session_timeout();
+  return stop && now_ - impairments_->at(*stop).begin.at > session_timeout(follower);
 }
 
 void WaitReader::expand_isr_change(const Wait& wait) {

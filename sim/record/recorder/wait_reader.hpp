@@ -190,7 +190,7 @@ class WaitReader {
   ImpairmentId cut_from_servers(HostIndex host) const;
   /// The network partition that keeps a running broker from renewing its session.
   ImpairmentId session_cut(const Host& broker) const;
-  Duration session_timeout() const;
+  Duration session_timeout(const Host& broker) const;
   /// Empty unless the session of a failed leader has lasted longer because the control plane failed over.
   std::optional<Wait> fresh_session(const Wait& failover) const;
   /// Adds the state of the control plane that the broker waits for. Returns false if there is none.

@@ -55,11 +55,11 @@ HostTracker::HostTracker(const World& world)
     : hosts_(world.hosts.size()), activations_(world.scenario().timeline.size()) {
   const BrokerConfig& broker = world.scenario().cluster.config;
   const ControlPlane plane{View{world}};
-  const Duration interval = plane.zookeeper() ? plane.session_timeout() / 3 : broker.broker_heartbeat_interval;
   for (const Host& host : world.hosts)
     if (host.role == Role::broker) {
       HostRecord& record = hosts_[host.index];
-      record.session_timeout = plane.session_timeout();
+      record.session_timeout = plane.zookeeper() ? plane.session_timeout(host) : broker.broker_session_timeout;
+      const Duration interval = plane.zookeeper() ? record.session_timeout / 3 : broker.broker_heartbeat_interval;
       record.max_interval = interval * 5 / 4;
       record.last_heartbeat = kStart;
     }
