@@ -82,7 +82,10 @@ void ZooKeeperController::on_session_expired() {
 }
 
 void ZooKeeperController::on_nodes_changed(ControllerTurn& in) {
+  const WatchedNodes& nodes = in.session.nodes();
   add_once(Event::Kind::nodes_changed);
+  if (std::exchange(seen_notifications_, nodes.isr_notifications) != nodes.isr_notifications)
+    add_once(Event::Kind::isr_changed);
   run(in);
 }
 
@@ -126,15 +129,8 @@ void ZooKeeperController::add_once(Event::Kind kind) {
 void ZooKeeperController::run(ControllerTurn& in) {
   while (step_ == Step::idle && !expired_ && !events_.empty()) {
     const Event& event = events_.front();
-    if (event.kind == Event::Kind::nodes_changed) {
+    if (event.kind == Event::Kind::nodes_changed && in.session.nodes().version <= seen_version_) {
       events_.pop_front();
-      const WatchedNodes& nodes = in.session.nodes();
-      if (nodes.version <= seen_version_) continue;
-      seen_version_ = nodes.version;
-      compare_brokers(nodes.metadata, in.turn);
-      compare_settings(nodes.metadata);
-      if (std::exchange(seen_notifications_, nodes.isr_notifications) != nodes.isr_notifications)
-        add_once(Event::Kind::isr_changed);
     } else if (event.kind == Event::Kind::request &&
                std::holds_alternative<AllocateProducerIdsRequest>(event.request)) {
       step_ = Step::writing;
@@ -178,6 +174,14 @@ void ZooKeeperController::on_read(ZooKeeperOperationResponse&& response, Control
     step_ = Step::working;
     const Duration time = kBaseLoadTime + std::ssize(context_.partitions) * partition_times(config_.rules).load;
     return in.turn.out.timer(kControllerWorkTimer, in.turn.now + time);
+  }
+  // A watch says only that something has changed. The controller sees the state at the time of its read.
+  if (events_.front().kind == Event::Kind::nodes_changed) {
+    events_.pop_front();
+    step_ = Step::idle;
+    seen_version_ = response.number;
+    compare_brokers(stored, in.turn);
+    return compare_settings(stored);
   }
   // Brokers are told of the ISR changes that leaders have written, but not of the elections of another controller.
   for (const auto& [tp, partition] : stored.partitions) {

@@ -63,7 +63,7 @@ class ZooKeeperController {
   struct Event {
     enum class Kind : std::uint8_t {
       load,
-      nodes_changed,     // compares the watched znodes with the context, and adds the events that follow
+      nodes_changed,     // reads the watched znodes, compares them with the context, and adds the events that follow
       broker_started,    // broker, registration
       replicas_failed,   // broker: it is dead, or has replicas in an offline log directory
       elect_leaderless,  // after the load, or after unclean elections were enabled

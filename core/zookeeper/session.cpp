@@ -138,6 +138,7 @@ void ZooKeeperSession::send_operation(Turn& turn) {
   while (!operations_.empty() && operations_.front().owner == Owner::nobody) operations_.pop_front();
   if (operations_.empty()) return;
   operations_.front().request.session = id_;
+  ++operations_.front().attempts;
   operation_deadline_ = turn.now + read_timeout();
   send(kZooKeeperOperationChannel, operations_.front().request, turn);
   arm(turn);

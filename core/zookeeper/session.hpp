@@ -19,8 +19,9 @@ class ZooKeeperSession {
   struct Operation {
     Owner owner = Owner::nobody;
     ZooKeeperOperationRequest request;
+    std::int32_t attempts = 0;
     friend bool operator==(const Operation&, const Operation&) = default;
-    FIELDS(owner, request)
+    FIELDS(owner, request, attempts)
   };
   /// What a response to a ping has shown.
   enum class News : std::uint8_t { nothing, nodes_changed, expired };

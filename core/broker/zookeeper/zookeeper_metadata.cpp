@@ -115,7 +115,8 @@ void ZooKeeperMode::update_metadata(Broker& broker, const UpdateMetadataRequest&
   broker.set_active_controller(known_controller_, turn);
 }
 
-/// A replica ignores a request without a new leader epoch.
+/// ZK-13. A replica keeps its role unless the request has a new leader epoch and a live leader. A broker that has just
+/// started also opens the logs of offline partitions.
 void ZooKeeperMode::update_replicas(Broker& broker, const MetadataImage& update, Turn& turn) {
   MetadataImage& cache = broker.replicas_.metadata_cache();
   std::vector<TopicPartition> changed;
@@ -123,6 +124,9 @@ void ZooKeeperMode::update_replicas(Broker& broker, const MetadataImage& update,
     const Partition* replica = broker.partition(tp);
     const PartitionRegistration* cached = cache.partition(tp);
     if (cached == nullptr || (replica != nullptr && partition.leader_epoch <= replica->leader_epoch())) continue;
+    const BrokerRegistration* leader = cache.broker(partition.leader);
+    const bool has_live_leader = leader != nullptr && !leader->fenced;
+    if (!has_live_leader && (replica != nullptr || partition.leader.known())) continue;
     if (*cached != partition) cache.partitions[tp] = partition;
     refused_isr_changes_.erase(tp);
     changed.push_back(tp);
@@ -198,12 +202,17 @@ void ZooKeeperMode::write_isr_changes(Broker& broker, Turn& turn) {
   session_.submit(Owner::isr, std::move(write), turn);
 }
 
-void ZooKeeperMode::on_isr_written(Broker& broker, const ZooKeeperOperationResponse& response, Turn& turn) {
+/// After a repeated write, a conflict does not show that the first attempt has failed. The leader then keeps an
+/// expansion pending until its next LeaderAndIsr request, so that it commits nothing without the new member.
+void ZooKeeperMode::on_isr_written(Broker& broker, const ZooKeeperOperationResponse& response, bool repeated,
+                                   Turn& turn) {
   std::vector<AlterPartitionResponse::Partition> results = std::exchange(isr_changes_, {});
   for (AlterPartitionResponse::Partition& result : results) {
     broker.replicas_.alter_partition().forget(result.partition);
     if (!std::binary_search(response.conflicts.begin(), response.conflicts.end(), result.partition)) continue;
-    result.error = ErrorCode::INVALID_UPDATE_VERSION;
+    const Partition* replica = broker.partition(result.partition);
+    const bool is_unknown = repeated && replica != nullptr && result.isr.size() > replica->isr().size();
+    result.error = is_unknown ? ErrorCode::FENCED_LEADER_EPOCH : ErrorCode::INVALID_UPDATE_VERSION;
     if (refused_isr_changes_.insert(result.partition).second)
       turn.out.note(ZooKeeperEvent{
           .kind = ZooKeeperEvent::Kind::isr_write_refused, .broker = id_, .partition = result.partition});

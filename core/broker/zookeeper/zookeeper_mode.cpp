@@ -154,7 +154,8 @@ void ZooKeeperMode::on_operation_response(Broker& broker, ZooKeeperOperationResp
     case Owner::controller:
       return controller_->on_operation(std::move(operation.request), std::move(response), in);
     case Owner::isr:
-      if (operation.request.kind == OperationKind::write) on_isr_written(broker, response, turn);
+      if (operation.request.kind == OperationKind::write)
+        on_isr_written(broker, response, operation.attempts > 1, turn);
       return;
     case Owner::settings:
       return continue_config_change(operation.request.kind, response.metadata, turn);

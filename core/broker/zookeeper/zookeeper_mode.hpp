@@ -94,7 +94,7 @@ class ZooKeeperMode {
   void change_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn);
   void continue_config_change(OperationKind completed, const MetadataImage& stored, Turn& turn);
   void write_isr_changes(Broker& broker, Turn& turn);
-  void on_isr_written(Broker& broker, const ZooKeeperOperationResponse& response, Turn& turn);
+  void on_isr_written(Broker& broker, const ZooKeeperOperationResponse& response, bool repeated, Turn& turn);
 
   BrokerId id_;
   Stage stage_ = Stage::connecting;
