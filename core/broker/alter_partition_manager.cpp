@@ -45,8 +45,7 @@ std::vector<AlterPartitionResponse::Partition> AlterPartitionManager::on_respons
     return {};
   }
   for (const auto& verdict : response.partitions) {
-    INVARIANT(std::find(asked.begin(), asked.end(), verdict.partition) != asked.end(),
-              "the controller answers questions");
+    INVARIANT(std::binary_search(asked.begin(), asked.end(), verdict.partition), "the controller answers questions");
     pending_.erase(verdict.partition);
   }
   return std::move(response.partitions);

@@ -7,6 +7,7 @@ about: |
   active segment empty. The topic is then switched to compaction, which removes all its records because they have no
   key. A new replica has nothing to fetch, stays at offset 0 and does not join the ISR. From Kafka 4.0 on, the cleaner
   keeps the last batch of a pass without its records, and that batch brings the new replica to the log end offset.
+  The fix was also added to the 3.9 branch after 3.9.1, which is the release that runs here.
 settle: 0s
 cluster: { brokers: 2, config: { log.cleaner.backoff.ms: 500 } }
 topics:

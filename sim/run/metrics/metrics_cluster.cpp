@@ -306,6 +306,13 @@ Value controller(const Asked& asked) {
   const BrokerId active = asked.view.active_controller();
   return active.known() ? Value::integer(active.value()) : Value::none();
 }
+Value controller_ready(const Asked& asked) {
+  const BrokerId active = asked.view.active_controller();
+  if (!active.known()) return Value::boolean(false);
+  const core::Broker* broker = asked.view.broker(active);
+  const auto status = broker == nullptr ? std::nullopt : broker->zookeeper_status();
+  return Value::boolean(!status || status->role == core::ZooKeeperStatus::Role::controller);
+}
 Value controller_epoch(const Asked& asked) {
   const std::vector<ControllerTerm>& terms = asked.view.history().controllers().terms();
   return terms.empty() ? Value::none() : Value::integer(terms.back().epoch);
@@ -468,6 +475,10 @@ constexpr Name kClusterNames[] = {
      "The node id of the active controller. It is `none` while no controller is active. A frozen or isolated "
      "controller counts until it resigns or another one is active.",
      controller},
+    {"controller_ready", "", Measure::state, Dimension::flag, kTruth | domain::hosts | domain::brokers,
+     "True if a controller is active and has loaded the metadata. In ZooKeeper mode, a new controller first reads all "
+     "partitions. A KRaft standby has them in memory.",
+     controller_ready},
     {"controller_epoch", "", Measure::state, Dimension::count, kTruth | domain::hosts,
      "The epoch of the controller that is active or was active last. It is 1 at the start, and always with a single "
      "KRaft controller.",

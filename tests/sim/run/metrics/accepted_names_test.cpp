@@ -90,6 +90,7 @@ const std::vector<std::string> kLines = {
     // brokers and controller
     "elections(orders-0) == 0", "unclean_elections(orders-0) == 0", "isr_shrinks(orders-0) == 0",
     "isr_expands(orders-0) == 0", "controller() == 101", "controller_changes() == 0", "fenced(broker 1)",
+    "controller_ready()",
     "controller_epoch() == 1", "registered(broker 1)", "alive(broker 1)", "alive(billing/1)", "alive(controller 101)",
     "leads(broker 1) == 1", "anomalies(lost-write) == 0", "held(kept) == 1",
     // transactions
