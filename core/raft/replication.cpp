@@ -47,7 +47,6 @@ void Voter::on_fetch(RequestToken from, const MetadataFetchRequest& request, Tur
     // In Kafka, a no-op record ends the fetches of all idle followers together, so their fetch timeouts coincide.
     wait = kVoterFetchMaxWait - (turn.now - idle_phase_) % kVoterFetchMaxWait;
   }
-  // A restarted broker can be ahead of a leader that has been replaced. Its fetch then waits and returns nothing.
   fetches_.push_back({from, request, later(turn.now, wait)});
 }
 
@@ -55,13 +54,9 @@ void Voter::on_fetch(RequestToken from, const MetadataFetchRequest& request, Tur
 /// with one of its own, because another leader could still replace them until then.
 void Voter::record_fetch(Peer& peer, std::int64_t offset, Turn& turn) {
   peer.log_end = offset;
-  peer.fetched = true;
   peer.answer = Answer::accepted;
   back_off(peer, turn);
-  if (1 + std::count_if(peers_.begin(), peers_.end(), [](const Peer& other) { return other.fetched; }) >= majority()) {
-    for (Peer& other : peers_) other.fetched = false;
-    deadline_ = check_quorum_deadline(turn.now);
-  }
+  count_for_check_quorum(peer, turn.now);
   if (offset <= high_watermark_) return;
   std::vector<std::int64_t> ends{log_.end()};
   for (const Peer& other : peers_) ends.push_back(other.log_end);
@@ -70,6 +65,15 @@ void Voter::record_fetch(Peer& peer, std::int64_t offset, Turn& turn) {
   if (replicated <= std::max(high_watermark_, epoch_start_)) return;
   high_watermark_ = replicated;
   turn.out.note(MetadataCommitted{id_, election_.epoch, replicated});
+}
+
+/// R3.6: the leader's deadline starts again when a majority has fetched.
+void Voter::count_for_check_quorum(Peer& peer, Instant now) {
+  peer.fetched = true;
+  if (1 + std::count_if(peers_.begin(), peers_.end(), [](const Peer& other) { return other.fetched; }) < majority())
+    return;
+  for (Peer& other : peers_) other.fetched = false;
+  deadline_ = check_quorum_deadline(now);
 }
 
 bool Voter::has_news(const MetadataFetchRequest& request) const {
@@ -104,11 +108,14 @@ MetadataFetchResponse Voter::fetch_error(ErrorCode error) const {
   return response;
 }
 
-/// Returns the earliest deadline of the fetches that still wait.
+/// Returns the earliest deadline of the fetches that still wait. Kafka handles a waiting fetch again when a write
+/// completes it. That fetch then counts for check-quorum, even if its sender has become unreachable.
 Instant Voter::answer_fetches(Turn& turn) {
   Instant next = kNever;
   std::erase_if(fetches_, [&](const WaitingFetch& fetch) {
-    const bool due = turn.now >= fetch.deadline || has_news(fetch.request);
+    const bool completed = has_news(fetch.request);
+    if (completed && fetch.request.voter) count_for_check_quorum(peer_with(fetch.request.broker_id), turn.now);
+    const bool due = completed || turn.now >= fetch.deadline;
     if (due)
       turn.out.reply(fetch.from, fetch_response(fetch.request));
     else

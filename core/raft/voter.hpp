@@ -132,6 +132,7 @@ class Voter {
   // replication.cpp: the log
   void on_fetch(RequestToken from, const MetadataFetchRequest& request, Turn& turn);
   void record_fetch(Peer& peer, std::int64_t offset, Turn& turn);
+  void count_for_check_quorum(Peer& peer, Instant now);
   bool has_news(const MetadataFetchRequest& request) const;
   MetadataFetchResponse fetch_response(const MetadataFetchRequest& request) const;
   MetadataFetchResponse fetch_error(ErrorCode error) const;

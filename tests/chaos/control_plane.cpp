@@ -26,6 +26,8 @@ void add_quorum(ControlPlane& plane, Cast& cast, Draws& draws) {
 void add_zookeeper(ControlPlane& plane, Cast& cast, Draws& draws) {
   const int count = draws.of(std::vector<int>{1, 3, 3, 5});
   cast.servers = {"zookeeper"};
+  for (int server = 1; count > 1 && server <= count; ++server)
+    cast.single_servers.push_back("zookeeper " + std::to_string(server));
   cast.controller_is_broker = true;
   cast.zookeeper = true;
   plane.keys = ", zookeeper: " + std::to_string(count);
@@ -33,6 +35,7 @@ void add_zookeeper(ControlPlane& plane, Cast& cast, Draws& draws) {
 }
 
 std::string server_or_active(const Cast& cast, Draws& draws) {
+  if (!cast.single_servers.empty() && draws.one_in(3)) return draws.of(cast.single_servers);
   return draws.one_in(2) ? "controller" : draws.of(cast.servers);
 }
 
@@ -79,6 +82,12 @@ const std::vector<FaultKind>& control_fault_kinds() {
        [](const Cast& c, Draws& d) {
          const std::string who = d.one_in(2) ? server_or_active(c, d) : c.broker(d);
          return lasting(text({"cut: ", who, ", from: ", d.of(c.servers), direction(d)}), d);
+       }},
+      {"disk of a controller", Takes::controller,
+       [](const Cast& c, Draws& d) {
+         if (c.zookeeper) return std::string{};
+         if (d.one_in(2)) return lasting(text({"slow_disk: ", server_or_active(c, d), ", fsync: +400ms"}), d);
+         return lasting(text({c.controller_is_broker ? "fail_disk: " : "power_loss: ", server_or_active(c, d)}), d);
        }},
       {"control messages", Takes::nothing,
        [](const Cast& c, Draws& d) {

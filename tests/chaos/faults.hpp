@@ -17,6 +17,7 @@ struct Cast {
   std::vector<std::string> members;           // "g/1"
   std::vector<std::string> migrating_groups;  // members of both group protocols may join these groups
   std::vector<std::string> servers;           // the controllers of a quorum, or "zookeeper"
+  std::vector<std::string> single_servers;    // "zookeeper 2", if the ensemble has several
   bool controller_is_broker = false;
   bool zookeeper = false;
   int added_brokers = 0;  // their ids follow those of `brokers`

@@ -155,6 +155,14 @@ class Writer {
     return entries;
   }
 
+  // The run refuses this if the quorum still depends on the disk, which main.cpp accepts.
+  void erase_voter(std::vector<std::pair<int, std::string>>& entries) {
+    if (cast_.controller_is_broker || cast_.servers.size() < 3 || !draws_.one_in(3)) return;
+    const int at = draws_.between(500, duration_ * 1000 - 2500);
+    entries.emplace_back(at, "id: erased, crash: " + draws_.of(cast_.servers) + ", for: 2s");
+    entries.emplace_back(at + draws_.between(1, 1900), "lose_data: erased, all: true");
+  }
+
   // Half of the kinds are switched off; the others share up to eight entries.
   std::string timeline() {
     std::vector<const FaultKind*> on;
@@ -179,6 +187,7 @@ class Writer {
       if (kind.takes == Takes::producer) producer_crashed_ = true;
       entries.emplace_back(at, what);
     }
+    erase_voter(entries);
     if (entries.empty()) return "";
     std::sort(entries.begin(), entries.end());
     std::string lines = "timeline:\n";

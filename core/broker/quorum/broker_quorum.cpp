@@ -1,13 +1,29 @@
 // How a broker follows the active controller, and how a combined node runs its own controller.
+#include <algorithm>
 #include <utility>
 
 #include "core/broker/broker.hpp"
 #include "core/controller/controller.hpp"
 
 namespace kafkasim::core {
+namespace {
+
+// A replaced controller reports NOT_CONTROLLER for a partition whose epochs are newer than its own.
+bool has_partition_of_newer_controller(const Response& response) {
+  const auto* altered = std::get_if<AlterPartitionResponse>(&response);
+  return altered != nullptr &&
+         std::any_of(altered->partitions.begin(), altered->partitions.end(),
+                     [](const auto& partition) { return partition.error == ErrorCode::NOT_CONTROLLER; });
+}
+
+}  // namespace
 
 void Broker::join_quorum(std::vector<NodeId> voters, LeaderAndEpoch known) {
   observer_.join_quorum(std::move(voters), known, file_);
+  if (!file_.rules.fixed_heartbeat_retry) return;
+  // R3.13: since KAFKA-19294, a heartbeat or a registration times out after one heartbeat interval.
+  const Duration timeout = life_cycle_.heartbeat_interval();
+  life_cycle_.controller_channel() = {ControllerLink::life_cycle, known.leader, {50ms, 50ms, timeout, timeout}};
 }
 
 void Broker::host_controller(Controller&& controller) { controller_.emplace(std::move(controller)); }
@@ -48,8 +64,11 @@ void Broker::set_active_controller(NodeId active, Turn& turn) {
 
 // True: the node is not the active controller, and the channel sends the request again.
 bool Broker::redirect(ChannelId channel, Correlation correlation, const Response& response, Turn& turn) {
+  if (error_of(response) != ErrorCode::NOT_CONTROLLER &&
+      !(observer_.in_quorum() && has_partition_of_newer_controller(response)))
+    return false;
   for (ControllerChannel* owner : request_channels()) {
-    if (!owner->owns(channel) || error_of(response) != ErrorCode::NOT_CONTROLLER) continue;
+    if (!owner->owns(channel)) continue;
     owner->on_not_controller(channel, correlation, turn);
     return true;
   }

@@ -43,7 +43,7 @@ bool wipes_voter(const Host& host, const verbs::LoseData& fault) {
 }
 
 // The voter forgets its epoch, its vote and its log. Only the metadata of time 0 remains, which every voter has.
-// False: that could lose committed metadata, and the disk is unchanged.
+// False: that could lose committed metadata or give an epoch two leaders, and the disk is unchanged.
 bool wipe_metadata_log(const World& world, Host& host) {
   if (!world.invariants.quorum().may_lose_log(world, host.node)) return false;
   const SharedValue<MetadataImage> snapshot = host.metadata->voter.snapshot;
@@ -86,9 +86,9 @@ bool verbs::LoseData::apply(World& world, std::size_t index) const {
     Host& host = world.hosts[index_of_host];
     if (wipes_voter(host, *this) && !wipe_metadata_log(world, host)) {
       fail_entry(world, index,
-                 "without the disk of " + host.name +
-                     ", no majority of the controllers has the committed metadata; the loss of committed metadata is "
-                     "not modelled");
+                 "the quorum still depends on the metadata log or the vote of " + host.name +
+                     ", and their loss is not modelled; a majority of the controllers must have its records, and "
+                     "no election may be in progress");
       return false;
     }
     if (host.role == Role::broker) lose(world, host, *this);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "core/base/invariant.hpp"
 #include "sim/run/world/view.hpp"
@@ -39,6 +40,16 @@ bool is_on_majority(const World& world, LogPosition position, BrokerId absent) {
   return 2 * holders > std::ssize(voters);
 }
 
+// The election state and the end of the log of a voter, running or on its disk.
+std::pair<core::ElectionState, LogPosition> voter_state(const Host& host) {
+  if (const core::Controller* controller = host.controller())
+    return {controller->election(), controller->status().epochs.back()};
+  if (!host.metadata || !host.metadata->voter.snapshot) return {};
+  const core::VoterDisk& disk = host.metadata->voter;
+  if (disk.entries.empty()) return {disk.election, {}};
+  return {disk.election, {disk.entries.back().epoch, disk.snapshot->end + std::ssize(disk.entries)}};
+}
+
 }  // namespace
 
 void QuorumInvariants::on(const World& world, const QuorumRoleChanged& note) {
@@ -66,7 +77,20 @@ void QuorumInvariants::on(const World& world, const MetadataTruncated& note) con
 }
 
 bool QuorumInvariants::may_lose_log(const World& world, BrokerId voter) const {
-  return is_on_majority(world, committed_, voter);
+  if (!is_on_majority(world, committed_, voter)) return false;
+  const View view{world};
+  const auto [election, log_end] = voter_state(*view.node_host(voter));
+  // The voter could vote again in an epoch that has no committed record yet, or follow a leader of an older one.
+  if (election.epoch > std::max(committed_.epoch, kFirstQuorumEpoch)) return false;
+  // The leader may still count the records that the voter has acknowledged.
+  if (log_end > committed_ && election.leader != voter && !is_on_majority(world, log_end, voter)) return false;
+  // A candidate that has lost its election without knowing it could get the voter's second vote.
+  for (const Host* other : view.voters()) {
+    const core::ElectionState state = voter_state(*other).first;
+    const bool is_candidate = state.voted_for == other->node && !state.leader.known();
+    if (other->node != voter && is_candidate && state.epoch <= election.epoch) return false;
+  }
+  return true;
 }
 
 }  // namespace kafkasim::sim
