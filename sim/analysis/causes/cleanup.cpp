@@ -83,6 +83,15 @@ void find_uncleaned(Analyzer& analyzer, TopicPartition tp, const UncleanedFact& 
 
 }  // namespace
 
+void cite_topic_deletion(const Analyzer& analyzer, Explanation& explanation, TopicPartition tp, Instant at) {
+  const DecisionId deletion = analyzer.index.topic_deletion(tp, at);
+  if (!deletion) return;
+  explanation.cause = Cause::topic_deleted;
+  analyzer.cite_decision(explanation, deletion);
+  if (const TopicPartition first{tp.topic, 0}; !analyzer.index.topic_deletion(first, at))
+    Analyzer::cite(explanation, {"reason.fewer-partitions"});
+}
+
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion) {
   Explanation explanation;
   if (!deletion.decision) return explanation;

@@ -42,7 +42,22 @@ const ProducerFacts& FactIndex::producer_facts(HostIndex producer) const {
   return found == facts.producers.end() ? kNone : found->second;
 }
 
+DecisionId FactIndex::topic_deletion(TopicPartition tp, Instant at) const {
+  if (view.metadata().incarnations.of(tp.topic) == 0) return std::nullopt;
+  const PartitionFacts& partition = partition_facts({tp.topic, std::max(tp.partition, 0)});
+  const auto latest = std::find_if(partition.deletions.rbegin(), partition.deletions.rend(), [&](const auto& fact) {
+    return fact.stamp.at <= at && fact.decision &&
+           facts.decisions[*fact.decision].decided.decision == Decision::topic_deleted;
+  });
+  if (latest == partition.deletions.rend()) return std::nullopt;
+  const bool created_again = std::any_of(partition.changes.begin(), partition.changes.end(), [&](const auto& fact) {
+    return fact.change.before.replicas.empty() && latest->stamp <= fact.stamp && fact.stamp.at <= at;
+  });
+  return created_again ? std::nullopt : latest->decision;
+}
+
 const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant at) const {
+  if (topic_deletion(tp, at)) return nullptr;
   const std::vector<PartitionFact>& changes = partition_facts(tp).changes;
   if (changes.empty()) return view.metadata().partition(tp);
   const auto next = std::partition_point(changes.begin(), changes.end(),

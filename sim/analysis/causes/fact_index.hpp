@@ -39,6 +39,9 @@ class FactIndex {
   const ProducerFacts& producer_facts(HostIndex producer) const;
   /// The partition as the controller knew it at that time. Null if the partition did not exist.
   const PartitionRegistration* registration(TopicPartition tp, Instant at) const;
+  /// The deletion of its topic that is the reason why a partition did not exist at that time, or empty. The partition
+  /// -1 stands for the topic.
+  DecisionId topic_deletion(TopicPartition tp, Instant at) const;
   /// The latest outage of the host's process that was in force between two times, or empty. An outage is a crash, power
   /// loss, shutdown, halt, exit, freeze or network partition.
   ImpairmentId outage_of(HostIndex host, Instant from, Instant to) const;

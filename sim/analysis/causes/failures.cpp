@@ -36,6 +36,7 @@ class FailureAnalysis {
     } else {
       explain_error();
     }
+    if (explanation_.cause == Cause::unknown || explanation_.cause == Cause::topic_missing) explain_deleted_topic();
     return explanation_;
   }
 
@@ -46,6 +47,13 @@ class FailureAnalysis {
            failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT || failure_.error == ErrorCode::LOCAL_QUEUE_FULL ||
            (failure_.source == FailureSource::commit &&
             (has_error(ErrorCode::REQUEST_TIMED_OUT) || has_error(ErrorCode::COORDINATOR_NOT_AVAILABLE)));
+  }
+
+  void explain_deleted_topic() {
+    const bool unknown_topic = has_error(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION) ||
+                               has_error(ErrorCode::LOCAL_UNKNOWN_TOPIC) || explanation_.cause == Cause::topic_missing;
+    if (unknown_topic && !failure_.partitions.empty())
+      cite_topic_deletion(analyzer_, explanation_, failure_.partitions.front(), failure_.stamp.at);
   }
 
   void cite_broker_error() {

@@ -243,7 +243,7 @@ class ChainAnalysis {
           explanation_.cause = Cause::no_offsets_topic;
         if (wait.partition.topic == analyzer_.index.view.names().transactions_topic)
           explanation_.cause = Cause::no_transactions_topic;
-        return;
+        return cite_topic_deletion(analyzer_, explanation_, wait.partition, at_);
       case WaitKind::failover:
       case WaitKind::no_leader:
         return refine_leadership(wait);

@@ -262,13 +262,15 @@ class EntryMessages {
   // The value from the topic's creation or from the last successful change.
   std::string previous_value(const std::string& topic_name, const std::string& setting) const {
     std::string value;
+    for (const TopicSpec& topic : scenario_.automatic_topics)
+      if (topic.name == topic_name) value = topic_setting(topic.config, setting);
     for (const TopicSpec& topic : scenario_.topics)
       if (topic.name == topic_name) value = topic_setting(topic.config, setting);
     for (const ActionFact& action : index_.facts.actions) {
       if (action.entry == number_) break;
       const Entry& earlier = scenario_.timeline[action.entry];
       const bool sets =
-          earlier.is<verbs::CreateTopic>() ||
+          earlier.is<verbs::CreateTopic, verbs::DeleteTopic>() ||
           (earlier.is<verbs::AlterConfig>() && has_element(earlier.get<verbs::AlterConfig>().settings, setting));
       if (!sets) continue;
       const TopicSpec& topic = earlier.get<verbs::TopicRequest>().topic;

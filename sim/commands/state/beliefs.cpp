@@ -44,6 +44,10 @@ Message process_label(const Host& host) {
 // Empty for a healthy process.
 Message process_condition(const View& view, const Host& host) {
   std::vector<Message> conditions;
+  if (!host.up() && !host.in_cluster) {
+    conditions.emplace_back(host.generation == 0 ? "state.condition.not-added" : "state.condition.removed");
+    return {"state.impaired", {{"process", process_label(host)}, {"conditions", conditions}}};
+  }
   if (!host.up())
     conditions.emplace_back(host.generation == 0 ? "state.condition.not-started" : "state.condition.down");
   if (host.up() && host.frozen) conditions.emplace_back("state.condition.frozen");
@@ -80,6 +84,25 @@ Message leader_condition(const View& view, TopicPartition tp, BrokerId leader) {
   if (host->frozen) return {"state.leader.frozen"};
   if (host->broker() != nullptr && !host->broker()->accepts_clients()) return {"state.leader.starting"};
   return view.leader_replica(tp) == nullptr ? Message{"state.leader.unaware"} : Message{};
+}
+
+Belief obsolete_replica(BrokerId broker) {
+  const Message label{"state.broker", {{"id", broker.value()}}};
+  Belief belief{label.text(), label, {"state.replica.obsolete"}};
+  belief.stale_reason = {"state.wrong.metadata"};
+  return belief;
+}
+
+PartitionBeliefs deleted_topic(const View& view, TopicId topic) {
+  PartitionBeliefs state{view.names().topic(topic), {"state.topic.deleted"}, {}};
+  for (const Host& host : view.hosts()) {
+    if (host.role != Role::broker || (host.broker() == nullptr && !host.log_dir)) continue;
+    const core::LogDir& disk = host.broker() != nullptr ? host.broker()->disk() : *host.log_dir;
+    const auto first = disk.replicas.lower_bound({topic, 0});
+    if (first != disk.replicas.end() && first->first.topic == topic)
+      state.beliefs.push_back(obsolete_replica(host.node));
+  }
+  return state;
 }
 
 // Whether the application has paused the partition with pause().
@@ -121,8 +144,11 @@ class BeliefObserver : public EventObserver {
     for (const Host& host : view.hosts())
       if (Message condition = process_condition(view, host); condition && host.role != Role::admin)
         state.impaired.push_back(std::move(condition));
-    for (const TopicId topic : view.topics_of_interest())
+    for (const TopicId topic : view.topics_of_interest()) {
       for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));
+      if (view.history().incarnations().of(topic) > 0 && view.metadata().partition_count(topic) == 0)
+        state.partitions.push_back(deleted_topic(view, topic));
+    }
     for (std::size_t i = 0; i < view.queues().servers.size(); ++i) state.partitions.push_back(queue(view, i));
     for (const GroupSpec& group : view.scenario().consumers)
       if (group.share())
@@ -172,6 +198,7 @@ class BeliefObserver : public EventObserver {
 
   static void broker(const View& view, TopicPartition tp, BrokerId id, const PartitionRegistration& registration,
                      PartitionBeliefs& out) {
+    if (view.is_obsolete(tp, *view.broker_host(id))) return out.beliefs.push_back(obsolete_replica(id));
     const core::Partition* replica = view.replica(tp, id);
     const core::Log* log = view.log(tp, id);
     const Message label{"state.broker", {{"id", id.value()}}};

@@ -28,6 +28,14 @@ bool names_slow_record(const Message& clause) {
   });
 }
 
+const Entry* last_throttled_move(const Scenario& scenario) {
+  const auto found = std::find_if(scenario.timeline.rbegin(), scenario.timeline.rend(), [](const Entry& entry) {
+    const auto* move = entry.get_if<verbs::Reassign>();
+    return move != nullptr && move->throttle.value_or(kUnlimited) != kUnlimited;
+  });
+  return found == scenario.timeline.rend() ? nullptr : &*found;
+}
+
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
 class Placeholders {
  public:
@@ -65,6 +73,7 @@ class Placeholders {
         rolling_restart_ = entry.id;
     for (const Entry& entry : scenario.timeline)
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
+    throttled_move_ = last_throttled_move(scenario);
     if (scenario.cluster.zookeeper == 0) kraft_rules_ = scenario.rules;
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
@@ -93,10 +102,18 @@ class Placeholders {
     if (placeholder == "more") return assignment(false);
     // At most one of these has the placeholder.
     return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) +
-           control_value(placeholder);
+           control_value(placeholder) + throttle_value(placeholder);
   }
 
  private:
+  std::string throttle_value(std::string_view placeholder) const {
+    if (throttled_move_ == nullptr) return "";
+    if (placeholder == "throttled move") return throttled_move_->id;
+    const std::int64_t rate = throttled_move_->get<verbs::Reassign>().throttle.value_or(0);
+    if (placeholder != "10t" || rate == 0 || rate > kUnlimited / 10) return "";
+    if (rate % 100'000 == 0) return std::to_string(rate / 100'000) + "MB/s";
+    return rate % 100 == 0 ? std::to_string(rate / 100) + "KB/s" : std::to_string(rate * 10) + "B/s";
+  }
   std::string control_value(std::string_view placeholder) const {
     const auto next_odd = [](int count) { return std::to_string(count + 1 + count % 2); };
     if (cluster_->zookeeper > 0) {
@@ -214,6 +231,7 @@ class Placeholders {
   const std::vector<TopicSpec>* topics_ = nullptr;
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
+  const Entry* throttled_move_ = nullptr;
   Rules kraft_rules_;  // of the release in KRaft mode, else those of the newest release
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one

@@ -10,6 +10,7 @@ std::span<const FixRow> fix_rows() {
   static constexpr std::string_view kOneWillDo = "cost.one-in-sync";
   static constexpr std::string_view kMayLose = "cost.may-lose";
   static constexpr std::string_view kAborted = "cost.aborted-records";
+  static constexpr std::string_view kFasterCopy = "cost.faster-copy";
 
   static constexpr FixRow kRows[] = {
       {{all_replicas_away, min_isr_not_met}, "topics.{t}.replication.factor=3"},
@@ -73,6 +74,15 @@ std::span<const FixRow> fix_rows() {
       {{disk_full}, "topics.{t}.config.retention.bytes={c/4}"},
       {{retention_faster_than_reader, retention_before_the_reader}, "topics.{t}.config.retention.ms={10r}"},
       {{retention_by_size_or_age, retention_faster_than_reader}, "topics.{t}.config.retention.bytes=-1"},
+
+      {{reassignment_throttled, throttle_below_traffic}, "timeline.{throttled move}.throttle={10t}", kFasterCopy},
+      {{reassignment_throttled, throttle_below_traffic}, "timeline.{throttled move}.throttle=none", kFasterCopy},
+      {{reassignment_throttled, throttle_below_traffic, reassignment_copies_the_log},
+       "cluster.config.num.replica.fetchers>4"},
+      {{reassignment_copies_the_log}, "cluster.config.replica.fetch.max.bytes>10485760"},
+      {{reassignment_copies_the_log}, "cluster.network.bandwidth=10Gbit/s"},
+      {{topic_recreated}, "consumers.{g}.config.auto.offset.reset=earliest"},
+      {{topic_deleted, topic_recreated}, "cluster.config.delete.topic.enable=false", "cost.no-deletion"},
 
       {{delivery_timeout_too_short, given_up_and_sent_again, reported_failed_yet_stored},
        "producers.{p}.config.delivery.timeout.ms>120000"},

@@ -25,6 +25,7 @@ namespace kafkasim::sim {
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
+///   {throttled move} {10t}      the last `reassign` entry with a throttle, and ten times that throttle
 ///   {kip903} {elr}              the first release with that fix, if the cluster is older and uses KRaft
 ///   {max batch}                 the topic's max.message.bytes
 ///   {KRaft session}             broker.session.timeout.ms, and {ZooKeeper session} its counterpart, each in its mode

@@ -1,5 +1,6 @@
 #include "sim/commands/whatif/what_if_run.hpp"
 
+#include <map>
 #include <utility>
 
 #include "core/protocol/catalogue.hpp"
@@ -43,6 +44,49 @@ std::int64_t amount_in(const View& view, const Result& result, const Symptom& sy
   return longest.count();
 }
 
+// Measures the longest reassignment of a topic, because a what-if run has no findings.
+class ReassignmentMeter : public EventObserver {
+ public:
+  explicit ReassignmentMeter(const View& view, std::string_view topic) : topic_{view.topic(topic)} {
+    for (const auto& [tp, partition] : view.metadata().partitions)  // the run may continue a snapshot
+      if (tp.topic == topic_ && is_moving(partition)) since_[tp.partition] = view.now();
+  }
+
+  bool watches_events() const override { return false; }
+  bool watches(std::size_t kind) const override {
+    return kind == kNoteKind<PartitionChanged> || kind == kNoteKind<TopicDeleted>;
+  }
+  void executing(const World& /*world*/, std::uint64_t /*number*/, const Event& /*event*/) override {}
+  void noted(const World& world, HostIndex /*who*/, const Note& note) override {
+    const Instant now = View{world}.now();
+    if (const auto* deletion = std::get_if<TopicDeleted>(&note); deletion != nullptr && deletion->topic == topic_) {
+      longest_ = longest(now);
+      since_.clear();
+    }
+    const auto* change = std::get_if<PartitionChanged>(&note);
+    if (change == nullptr || change->partition.topic != topic_) return;
+    const auto move = since_.try_emplace(change->partition.partition, now).first;
+    if (is_moving(change->after)) return;
+    longest_ = std::max(longest_, now - move->second);
+    since_.erase(move);
+  }
+  /// Includes the reassignments that are in progress.
+  Duration longest(Instant now) const {
+    Duration time = longest_;
+    for (const auto& [partition, since] : since_) time = std::max(time, now - since);
+    return time;
+  }
+
+ private:
+  static bool is_moving(const PartitionRegistration& partition) {
+    return !partition.adding.empty() || !partition.removing.empty();
+  }
+
+  TopicId topic_;
+  std::map<std::int32_t, Instant> since_;  // by partition
+  Duration longest_{};
+};
+
 }  // namespace
 
 WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget) {
@@ -57,6 +101,8 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   observers.add(lag);
   std::optional<ControlRecorder> control;
   if (symptom.kind == SymptomKind::controller) observers.add(control.emplace(simulation.world()));
+  std::optional<ReassignmentMeter> moves;
+  if (symptom.kind == SymptomKind::reassignment) observers.add(moves.emplace(simulation.view(), symptom.client));
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
   try {
@@ -75,7 +121,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
     for (const ControlOutage& outage : facts.outages)
       run.result.longest_controller_outage = std::max(run.result.longest_controller_outage, outage.length(view.now()));
   }
-  run.remaining = amount_in(view, run.result, symptom);
+  run.remaining = moves ? moves->longest(view.now()).count() : amount_in(view, run.result, symptom);
   return run;
 }
 

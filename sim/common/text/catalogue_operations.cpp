@@ -22,6 +22,13 @@ std::span<const Template> operation_templates() {
       {"reason.new-replica-behind", "a new replica could not catch up"},
       {"reason.in-sync-traffic", "in-sync replicas used up to {rate}/s, which counts against the throttle"},
       {"reason.copies-the-log", "the new replicas had to copy the whole log"},
+      {"reason.fewer-partitions", "the new topic with that name has fewer partitions"},
+      {"cost.faster-copy", "the copying takes more of the network and the disks from the clients"},
+      {"cost.no-deletion", "no topic can be deleted"},
+      {"state.condition.not-added", "not added yet"},
+      {"state.condition.removed", "removed from the cluster"},
+      {"state.topic.deleted", "deleted"},
+      {"state.replica.obsolete", "still has a log of the deleted topic"},
       {"position.new-topic", "a new topic with the same name began at offset 0"},
       {"position.of-deleted-topic", "the consumer continued at its position in the deleted topic"},
       {"rule.reassignment-copies-the-log",
@@ -35,7 +42,8 @@ std::span<const Template> operation_templates() {
       {"rule.new-replica-unavailable",
        "a reassignment has no timeout: it waits until every new replica is in the ISR, or until it is cancelled"},
       {"rule.topic-deleted",
-       "deleting a topic removes its records from all replicas, whether or not consumers have read them"},
+       "deleting a topic removes its partitions with all their records, whether or not consumers have read them, and "
+       "requests for these partitions then fail"},
       {"rule.topic-recreated",
        "a topic that is created again begins at offset 0 without committed offsets, but a running consumer can keep "
        "its old position"},

@@ -40,6 +40,7 @@ Recording::Recording(const World& world)
   }
   for (const auto& [tp, registration] : view().metadata().partitions) {
     PartitionState* state = add_partition(tp, registration.leader);
+    if (state != nullptr && !view().names().automatic_topics.empty()) state->initial = registration;
     const core::Log* log = view().log(tp, registration.leader);
     if (state == nullptr || log == nullptr) continue;
     state->log_start = log->log_start();

@@ -137,6 +137,11 @@ void Recording::on(HostIndex origin, const TopicDeleted& note) {
       }
     }
     state->facts->deletions.push_back(std::move(fact));
+    if (state->facts->changes.empty()) {  // the final metadata no longer shows where the partition was
+      PartitionChanged& unchanged = state->facts->changes.emplace_back(PartitionFact{now_, {}}).change;
+      unchanged.partition = tp;
+      unchanged.before = unchanged.after = state->initial;
+    }
     *state = {.facts = state->facts, .removed = std::move(state->removed)};
   }
 }

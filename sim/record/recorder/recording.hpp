@@ -141,6 +141,7 @@ class Recording {
     std::map<HostIndex, std::vector<std::size_t>> lagged{};       // each leader's last proposal
     std::map<HostIndex, std::int64_t> removed{};  // by producer: removed records that are in a fact already
     std::map<std::int32_t, Offset> unread_end{};  // by group: deleted offsets below it are in a fact already
+    PartitionRegistration initial{};              // at time 0; only if the scenario may delete a topic
   };
   /// A replica's log before an event that can destroy data.
   struct LogSnapshot {

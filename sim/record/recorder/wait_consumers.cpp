@@ -74,6 +74,10 @@ void WaitReader::read_group(std::int32_t number) {
   read_owners(group);
   for (auto& [tp, consumption] : group.partitions) {
     ++work_;
+    if (metadata_->partition(tp) == nullptr) {  // a deleted partition has no records to wait for
+      consumption = {.progress = consumption.progress};
+      continue;
+    }
     read_position(group, history, tp, consumption);
     Instant since = read_backlog(group, tp, consumption);
     if (consumption.working) {

@@ -104,6 +104,7 @@ void AckTracker::on(const World& world, HostIndex host, const BatchAcked& note, 
   const Placement* placement = producer.placements.find(note.payload);
   LogTracker::Partition* log = logs.find(note.partition);
   if (placement == nullptr || !placement->leader || log == nullptr) return;
+  if (world.history.partition(note.partition).deleted_batches.contains(note.payload)) return;
   if (LogTracker::Replica* replica = log->replica(*placement->leader))
     replica->acknowledged.add(world.now(),
                               std::max(replica->acknowledged.last(), placement->offset + payload->records));
@@ -117,7 +118,8 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
     const Payload* payload = world.history.payload(note.payload);
     Placement* placement = producer == nullptr ? nullptr : producer->placements.find(note.payload);
     if (placement == nullptr || payload == nullptr) return;
-    *placement = {host, note.from.value(), world.now(), log->replicas.size() > 1 ? kNever : world.now()};
+    const bool has_followers = log->registrations.back().replicas.size() > 1;
+    *placement = {host, note.from.value(), world.now(), has_followers ? kNever : world.now()};
     std::int64_t offset = note.from.value();
     for (const RecordRun& run : payload->runs) {
       add_range(*producer, note.partition, run, offset);
@@ -125,7 +127,7 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
     }
     if (payload->state == Payload::State::acked)  // with acks=0 the acknowledgement precedes the append
       if (LogTracker::Replica* replica = log->replica(host)) replica->acknowledged.add(world.now(), offset);
-    if (log->replicas.size() > 1) unreplicated_[{host, note.partition}].emplace_back(note.to.value(), note.payload);
+    if (has_followers) unreplicated_[{host, note.partition}].emplace_back(note.to.value(), note.payload);
     return;
   }
   const LogTracker::Replica* follower = log->replica(host);
@@ -133,19 +135,27 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
                            ? unreplicated_.end()
                            : unreplicated_.find({follower->source, note.partition});
   if (waiting == unreplicated_.end()) return;
-  for (; !waiting->second.empty() && waiting->second.front().first <= note.to.value(); waiting->second.pop_front()) {
-    const PayloadId id = waiting->second.front().second;
-    Producer* producer = find(id);
-    Placement* placement = producer == nullptr ? nullptr : producer->placements.find(id);
-    if (placement == nullptr || placement->replicated != kNever) continue;
-    placement->replicated = world.now();
-    const Payload* payload = world.history.payload(id);
-    if (payload == nullptr || payload->state != Payload::State::acked ||
-        placement->replicated - payload->done < kReplicationGrace)
-      continue;
-    add_change(producer->unreplicated_changes, payload->done, payload->records);
-    add_change(producer->unreplicated_changes, placement->replicated, -payload->records);
-  }
+  for (; !waiting->second.empty() && waiting->second.front().first <= note.to.value(); waiting->second.pop_front())
+    end_unreplicated(world, waiting->second.front().second);
+}
+
+void AckTracker::end_unreplicated(const World& world, PayloadId id) {
+  Producer* producer = find(id);
+  Placement* placement = producer == nullptr ? nullptr : producer->placements.find(id);
+  if (placement == nullptr || placement->replicated != kNever) return;
+  placement->replicated = world.now();
+  const Payload* payload = world.history.payload(id);
+  if (payload == nullptr || payload->state != Payload::State::acked ||
+      placement->replicated - payload->done < kReplicationGrace)
+    return;
+  add_change(producer->unreplicated_changes, payload->done, payload->records);
+  add_change(producer->unreplicated_changes, placement->replicated, -payload->records);
+}
+
+void AckTracker::on(const World& world, const TopicDeleted& note) {
+  for (auto& [replica, batches] : unreplicated_)
+    for (; replica.second.topic == note.topic && !batches.empty(); batches.pop_front())
+      end_unreplicated(world, batches.front().second);
 }
 
 void AckTracker::on(HostIndex host, const LogTruncated& note) {

@@ -40,6 +40,7 @@ class AckTracker {
   void on(const World& world, HostIndex host, const BatchAcked& note, LogTracker& logs);
   void on(const World& world, HostIndex host, const LogAppended& note, LogTracker& logs);
   void on(HostIndex host, const LogTruncated& note);
+  void on(const World& world, const TopicDeleted& note);
 
   /// Finds the lost, duplicated and reordered records after the run. The checker's verdict decides which are lost.
   void finish(const View& view, const Verdict& verdict, const LogTracker& logs, const std::vector<Finding>& findings);
@@ -94,6 +95,8 @@ class AckTracker {
   };
 
   Producer* find(PayloadId batch);
+  /// The batch has reached a follower, or its topic was deleted.
+  void end_unreplicated(const World& world, PayloadId id);
   void prune(const World& world, Producer& producer) const;
   void count_sent(Producer& producer, const RecordRun& run) const;
   void add_range(Producer& producer, TopicPartition tp, const RecordRun& run, std::int64_t offset) const;

@@ -105,6 +105,13 @@ void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssi
   group->owners.push_back({world.now(), member, std::move(owned)});
 }
 
+void GroupTracker::on(const World& world, const TopicDeleted& note) {
+  for (Group& group : groups_)
+    for (auto* curves : {&group.positions, &group.commits})
+      for (auto& [tp, curve] : *curves)
+        if (tp.topic == note.topic) curve.add(world.now(), 0);
+}
+
 // A share group has epochs, like a group of the consumer protocol, and it is stable whenever it has members.
 void GroupTracker::on(const World& world, const ShareGroupChanged& note) {
   Group& group = groups_.at(static_cast<std::size_t>(note.group.value()));

@@ -39,6 +39,7 @@ class GroupTracker {
   void on(const World& world, HostIndex member, const PositionSet& note);
   void on(const World& world, HostIndex member, const OffsetsCommitted& note);
   void on(const World& world, const ShareGroupChanged& note);
+  void on(const World& world, const TopicDeleted& note);
   void on(const World& world, HostIndex member, const ShareAssignmentChanged& note);
 
   /// Writes the key `groups`.

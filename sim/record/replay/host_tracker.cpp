@@ -61,7 +61,7 @@ HostTracker::HostTracker(const World& world)
       record.session_timeout = plane.zookeeper() ? plane.session_timeout(host) : broker.broker_session_timeout;
       const Duration interval = plane.zookeeper() ? record.session_timeout / 3 : broker.broker_heartbeat_interval;
       record.max_interval = interval * 5 / 4;
-      record.last_heartbeat = kStart;
+      if (host.in_cluster) record.last_heartbeat = kStart;
     }
   for (const ConsumerDriver& driver : world.consumers) {
     if (!world.scenario().consumers[driver.group].assign.empty()) continue;  // a manual assignment has no session

@@ -11,6 +11,7 @@ namespace kafkasim::sim::page {
 namespace {
 
 constexpr std::size_t kMaxPartitions = 100;
+constexpr LeaderEpoch kDeletedEpoch{-2};  // the registration of a partition whose topic is deleted
 
 std::int64_t log_end(const View& view, TopicPartition tp, HostIndex host, std::int64_t fallback) {
   const core::Log* log = view.log(tp, view.host(host).node);
@@ -164,10 +165,31 @@ void LogTracker::on(const World& world, HostIndex /*host*/, const PartitionChang
     partition = &add(world, note.partition, note.after, kStart);
     partition->registrations.front() = {};  // the partition did not exist before
   }
+  const TopicId topic = note.partition.topic;
+  if (const MetadataImage& image = View{world}.metadata();
+      note.before.replicas.empty() && image.incarnations.of(topic) > 0 && image.topics.contains(topic))
+    partition->recreations.emplace_back(world.now(), image.effective_min_isr(topic));
   const std::vector<BrokerId> brokers = sorted_by_id(note.after.replicas);
   partition->set_replicas(world, brokers, min_plateau_);
   partition->registrations.push_back(
       {world.now(), note.after.leader, note.after.leader_epoch, note.after.isr, brokers});
+}
+
+// The logs are empty from here on, because a broker's copy of a deleted topic is of no use.
+void LogTracker::on(const World& world, const TopicDeleted& note) {
+  for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
+    Partition* partition = find(tp);
+    if (partition == nullptr) continue;
+    partition->set_replicas(world, {}, min_plateau_);
+    for (Replica& replica : partition->replicas) {
+      replica.acknowledged.add(world.now(), 0);
+      if (!replica.compacted.empty()) replica.compacted.push_back({world.now(), 0, 0});
+      partition->beliefs[replica.host].emplace_back(world.now(), BrokerId{});
+    }
+    partition->high_watermark.add(world.now(), 0);
+    if (!partition->log_starts.empty()) partition->log_starts.emplace_back(world.now(), 0);
+    partition->registrations.push_back({world.now(), {}, kDeletedEpoch, {}, {}});
+  }
 }
 
 void LogTracker::on(const World& world, HostIndex host, const BecameLeader& note) {
@@ -285,6 +307,11 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
     }
     json.end_object();
   }
+  if (!partition.recreations.empty())
+    write_steps(json.key("recreated"), partition.recreations, [&](const auto& creation) {
+      write_time(json, creation.first);
+      json.integer(creation.second);
+    });
   json.key("offline").begin_object();
   for (const Replica& replica : partition.replicas) {
     if (replica.offline_changes.empty()) continue;

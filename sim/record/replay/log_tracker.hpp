@@ -63,6 +63,7 @@ class LogTracker {
     std::map<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
     std::vector<Truncation> truncations{};
     std::vector<std::pair<Instant, std::int64_t>> log_starts{};  // the log start offset after each deletion of segments
+    std::vector<std::pair<Instant, std::int32_t>> recreations{};  // with the new topic's min.insync.replicas
 
     Replica* replica(HostIndex host);
     const Replica* replica(HostIndex host) const;
@@ -84,6 +85,7 @@ class LogTracker {
   void on(const World& world, HostIndex host, const SegmentsDeleted& note);
   void on(const World& world, HostIndex host, const LogCompacted& note);
   void on(const World& world, HostIndex host, const PartitionChanged& note);
+  void on(const World& world, const TopicDeleted& note);
   void on(const World& world, HostIndex host, const BecameLeader& note);
   void on(const World& world, HostIndex host, const BecameFollower& note);
   void on(const World& world, HostIndex host, const LeaderLearned& note);

@@ -93,7 +93,7 @@ bool PageRecorder::watches(std::size_t kind) const {
       kNoteKind<SegmentsDeleted>,   kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
       kNoteKind<BrokerFencing>,     kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
       kNoteKind<LogCompacted>,      kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>,
-      kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>};
+      kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>,  kNoteKind<TopicDeleted>};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
@@ -145,6 +145,10 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
     return trackers.logs.on(world, host, *compacted);
   } else if (const auto* change = std::get_if<PartitionChanged>(&note)) {
     trackers.logs.on(world, host, *change);
+  } else if (const auto* deletion = std::get_if<TopicDeleted>(&note)) {
+    trackers.logs.on(world, *deletion);
+    trackers.acks.on(world, *deletion);
+    trackers.groups.on(world, *deletion);
   } else if (const auto* leads = std::get_if<BecameLeader>(&note)) {
     trackers.logs.on(world, host, *leads);
   } else if (const auto* follows = std::get_if<BecameFollower>(&note)) {

@@ -140,6 +140,9 @@ std::int64_t amount(const Result& result, SymptomKind kind, std::string_view fil
   if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
   std::int64_t total = 0;
   const auto add = [&](std::int64_t value) { total = is_time(kind) ? std::max(total, value) : total + value; };
+  for (const Finding& finding : result.findings)  // its client is a topic
+    if (kind == SymptomKind::reassignment && finding.kind == kind && matches_client(finding.client, filter))
+      add(finding.amount);
   // A divergence belongs to a partition. Its finding names the producer of the first affected record.
   if (kind == SymptomKind::diverged) {
     for (const auto& [name, figures] : result.partitions) add(figures.diverged);

@@ -87,6 +87,7 @@ class ScenarioCounter {
              root_.place);
     for (const QueueSpec& queue : scenario_.queues) machines(1, queue.place);
     for (const TopicSpec& spec : scenario_.topics) topic(spec);
+    for (const TopicSpec& spec : scenario_.automatic_topics) topic(spec);
     internal_topics();
     for (const Entry& entry : scenario_.timeline) topic_change(entry);
     for (const ProducerSpec& spec : scenario_.producers) producer(spec);

@@ -197,6 +197,7 @@ void verbs::DeleteTopic::read(ActionReader& in) {
   if (name->text == "__consumer_offsets" || name->text == "__transaction_state" || name->text == "__share_group_state")
     return in.context.error(name->place, not_modelled("deleting an internal topic"));
   known_topic(in.context, *name, topic.name);
+  topic.config = in.context.topic_defaults;  // the settings with which a broker would create it again
 }
 
 }  // namespace kafkasim::sim

@@ -33,7 +33,7 @@ export function drawLeaderLanes(frame, name) {
     const periodTexts = [];
     const y = i * (laneHeight + 3) + 1 + (i ? firstHeight - laneHeight : 0), height = i ? laneHeight : firstHeight;
     svg(chart, "text", { x: LEFT - 6, y: y + height / 2 + 4, class: "lane" + (i ? "" : " strong") }, lane);
-    /** @type {{t: number, leaders: number[], stale: boolean, key: string, notCreated: boolean} | null} */
+    /** @type {{t: number, leaders: number[], stale: boolean, key: string, absence: string} | null} */
     let period = null;
     const drawPeriod = (/** @type {number} */ t) => {
       if (!period || t <= period.t) return;
@@ -45,7 +45,7 @@ export function drawLeaderLanes(frame, name) {
       });
       if (period.leaders.length) return;
       svg(chart, "rect", { x: a, y, width: Math.max(1, b - a), height: height, class: "nobody" });
-      const text = period.notCreated ? (b - a > 120 ? "not created yet" : "none") : b - a > 120 ? "no active leader" : "none";
+      const text = b - a > 120 ? period.absence : "none";
       if (b - a > 60 && !i) svg(chart, "text", { x: (a + b) / 2, y: y + height / 2 + 4, class: "strong middle" }, text);
     };
     for (const t of times) {
@@ -53,10 +53,10 @@ export function drawLeaderLanes(frame, name) {
       const leaders = i ? (belief && belief > 0 ? [belief] : []) : status.leaders;
       const isNewLeader = status.kind === "taking over" && leaders[0] === status.elected;
       const stale = i > 0 && leaders.length > 0 && !isNewLeader && (!status.leaders.includes(leaders[0]) || leaders[0] !== status.elected && status.kind === "stale leader");
-      const key = leaders.join() + stale;
+      const key = leaders.join() + stale + (!i && status.kind === "deleted");
       if (period && period.key === key) continue;
       drawPeriod(t);
-      period = { t, leaders, stale, key, notCreated: status.kind === "not created" };
+      period = { t, leaders, stale, key, absence: status.kind === "not created" ? "not created yet" : status.kind === "deleted" ? "deleted" : "no active leader" };
     }
     drawPeriod(range[1]);
     descriptions.push(`${lane}: ${periodTexts.join(", ")}`);

@@ -28,6 +28,8 @@ interface Partition {
   starts: [number, number][];
   /** By broker, steps of log compaction: [t, end offset of the compacted part, records removed]. */
   compacted?: Record<string, [number, number, number][]>;
+  /** Each time that a deleted topic was created again, with the new min.insync.replicas. */
+  recreated?: [number, number][];
   offline: Record<string, [number, boolean][]>;
 }
 /** A problem of one client, and its main cause. `lines` report it and `way` led to it; both are indices into `story`. */

@@ -49,6 +49,8 @@ export const maxOf = values => values.reduce((a, b) => Math.max(a, b), 0);
 /** @param {number[]} values */
 export const sum = values => values.reduce((a, b) => a + b, 0);
 
+/** The leader epoch in the registration of a partition whose topic is deleted. */
+export const DELETED_EPOCH = -2;
 const DOWN = new Set(["crashed", "without power", "stopped", "starting", "not started"]);
 const WORKING = new Set(["running", "stopping", "slow", "slow disk", "bad link", "wrong clock", "full disk", "failed disk",
   "partly cut off"]);
@@ -142,6 +144,7 @@ export const topicOf = partition => partition.replace(/-\d+$/, "");
  * - "taking over": the elected leader has not learned of its election yet.
  * - "none": the partition has no leader.
  * - "not created": the partition does not exist yet.
+ * - "deleted": its topic was deleted.
  * @param {Run} run @param {string} name @param {number} t
  */
 export function leadership(run, name, t) {
@@ -153,9 +156,9 @@ export function leadership(run, name, t) {
     && !machineState(run, brokerName(broker), t).dead && !isOffline(partition, broker, t));
   const isIsolated = (/** @type {number} */ broker) => isBlocked(run, brokerName(broker), brokerName(elected), t) || isBlocked(run, brokerName(elected), brokerName(broker), t);
   const notReplicating = isr.filter(broker => !machineState(run, brokerName(broker), t).working || isOffline(partition, broker, t) || broker !== elected && isIsolated(broker));
-  const minIsr = run.settings.min_isr[topicOf(name)] || 1;
+  const recreation = stepAt(partition.recreated || [], t), minIsr = recreation ? recreation[1] : run.settings.min_isr[topicOf(name)] || 1;
   const base = { elected, epoch, isr, replicas, notReplicating, staleLeaders, minIsr, underMinIsr: elected > 0 && isr.length < minIsr, state: machineState(run, brokerName(elected), t) };
-  if (elected <= 0) return { ...base, kind: epoch < 0 ? "not created" : "none", leaders: staleLeaders };
+  if (elected <= 0) return { ...base, kind: epoch === DELETED_EPOCH ? "deleted" : epoch < 0 ? "not created" : "none", leaders: staleLeaders };
   if (base.state.dead || isOffline(partition, elected, t)) return { ...base, kind: "leader down", leaders: staleLeaders };
   if (staleLeaders.length) return { ...base, kind: "stale leader", leaders: [elected, ...staleLeaders] };
   const followers = replicas.filter(broker => broker !== elected);

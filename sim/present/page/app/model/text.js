@@ -76,6 +76,7 @@ export function describeLeader(run, name, t) {
   switch (status.kind) {
     case "none": return "offline: no leader";
     case "not created": return "not created yet";
+    case "deleted": return "deleted";
     case "leader down": return `leader ${leader} is unavailable${status.leaders.length ? `; broker ${status.leaders[0]} still acts as leader` : ""}`;
     case "stale leader": return `${leader} is the leader; broker ${status.staleLeaders[0]} is a stale leader`;
     case "leader isolated": return `leader ${leader} is isolated from its followers`;
@@ -115,6 +116,7 @@ function describePartitionState(run, status, names, t) {
     case "stale leader": return `${leader} is the elected leader of ${names}, but broker ${status.staleLeaders[0]} still acts as leader.`;
     case "leader isolated": return `${leader} is the leader of ${names} and is isolated from its followers.${overdue}`;
     case "taking over": return `${leader} is the elected leader of ${names} but has not taken over yet.`;
+    case "deleted": return `The topic of ${names} was deleted.`;
     case "none": return `There is no leader for ${names}.`;
     default: return status.underMinIsr ? `The ISR of ${names} has ${pluralize(status.isr.length, "replica")}, fewer than min.insync.replicas=${status.minIsr}.`
       : status.notReplicating.length ? sentence(`${brokersAre(status.notReplicating)} in the ISR of ${names} but not replicating`)
@@ -135,7 +137,7 @@ function describePartitions(run, t) {
     const key = [status.kind, status.kind === "normal" ? [status.notReplicating, status.isr.length, status.replicas.length, status.minIsr] : [status.elected, status.staleLeaders]].join();
     (byState[key] = byState[key] || { status, names: [] }).names.push(name);
   }
-  const order = ["stale leader", "leader down", "none", "leader isolated", "taking over", "normal"], states = Object.values(byState).sort((a, b) => order.indexOf(a.status.kind) - order.indexOf(b.status.kind));
+  const order = ["stale leader", "leader down", "none", "deleted", "leader isolated", "taking over", "normal"], states = Object.values(byState).sort((a, b) => order.indexOf(a.status.kind) - order.indexOf(b.status.kind));
   const down = states.filter(({ status }) => status.kind === "leader down"), merged = down.length > 1 ? down : [];
   const major = merged.length ? [`Brokers ${joinWithAnd(down.map(({ status }) => status.elected).sort((a, b) => a - b))} are unavailable but are still the leaders of ${partitionList(down.flatMap(({ names }) => names))}.`] : [];
   /** @type {string[]} */

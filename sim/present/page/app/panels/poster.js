@@ -2,7 +2,7 @@
 import { make, svg } from "../common/dom.js";
 import { unreadRecords } from "./headline.js";
 import { rebalances } from "../charts/lanes.js";
-import { valueAt, totalCount, longestLsoStall, longestPause, maxLatency, maxOf, consumes, sum, mostEventfulPartitions, leadership, unprocessed, highWatermark } from "../model/state.js";
+import { DELETED_EPOCH, valueAt, totalCount, longestLsoStall, longestPause, maxLatency, maxOf, consumes, sum, mostEventfulPartitions, leadership, unprocessed, highWatermark } from "../model/state.js";
 import { formatCount, joinWithAnd, formatDuration } from "../model/text.js";
 
 const BROKER_COLOURS = ["#1d4e9e", "#2a9d8f", "#a583c9", "#583357", "#8cb063", "#1a3218"], TEXT_COLOUR = "#1c2126", MUTED_COLOUR = "#5b6570", LOST_COLOUR = "#c8321f", GOOD_COLOUR = "#20745f";
@@ -17,7 +17,8 @@ const colourOf = b => BROKER_COLOURS[(b - 1) % BROKER_COLOURS.length];
 function keyEvents(run, name) {
   const partition = run.partitions[name], found = [];
   for (const f of run.faults) found.push({ t: f.start, text: f.label, priority: 2 });
-  partition.registration.forEach(([t, leader, , isr, replicas = partition.replicas], i) => {
+  partition.registration.forEach(([t, leader, epoch, isr, replicas = partition.replicas], i) => {
+    if (epoch === DELETED_EPOCH) return void found.push({ t, text: "topic deleted", priority: 3 });
     const before = i ? partition.registration[i - 1][1] : leader, fullIsr = isr.length === replicas.length;  // an election with a full ISR only restores the preferred leader
     if (leader !== before && t > 0 && !fullIsr) found.push({ t, text: leader > 0 ? `broker ${leader} elected` : "partition offline", priority: 3 });
   });
