@@ -14,6 +14,16 @@ constexpr NamedRule kNamedRules[] = {
 };
 #undef KAFKASIM_RELEASE
 
+/// A rule that a bug-fix release of an older series also has.
+struct Backport {
+  bool Rules::*member;
+  Release since;
+};
+
+constexpr Backport kBackports[] = {{&Rules::follower_drops_newer_epochs, {3, 9, 1}},
+                                   {&Rules::fixed_heartbeat_retry, {3, 9, 2}},
+                                   {&Rules::cleaner_keeps_last_batch, {3, 9, 2}}};
+
 }  // namespace
 
 std::string release_name(Release release) {
@@ -28,6 +38,9 @@ Rules rules_of(Release release) {
   Rules rules;
   rules.release = release;
   for (const NamedRule& rule : kNamedRules) rules.*rule.member = release >= rule.since;
+  const Release series{release.major_number, release.minor_number};
+  for (const Backport& backport : kBackports)
+    if (series <= backport.since && backport.since <= release) rules.*backport.member = true;
   return rules;
 }
 

@@ -63,12 +63,30 @@ void add_setting_changes(std::vector<Change>& changes) {
   }
 }
 
+/// Adds the rules in which the releases differ. A bug-fix release can have a rule that the next series begins without.
+void add_rule_changes(std::vector<Change>& changes, Release older, Release newer) {
+  const Rules older_rules = rules_of(older), newer_rules = rules_of(newer);
+  for (const NamedRule& rule : named_rules()) {
+    const bool is_on = newer_rules.*rule.member;
+    if (older_rules.*rule.member == is_on) continue;
+    Release release = is_on && rule.since <= newer ? rule.since : Release{newer.major_number, newer.minor_number};
+    while (rules_of(release).*rule.member != is_on) ++release.patch_number;
+    changes.push_back({Kind::rule, release, rule.ticket, is_on ? rule.before : rule.after,
+                       is_on ? rule.after : rule.before, rule.name});
+  }
+}
+
+/// A name that read_release() reads as exactly this release.
+std::string exact_name(Release release) {
+  const std::string name = release_name(release);
+  return read_release(name).value == release ? name : name + ".0";
+}
+
 /// The changes that `newer` has and `older` does not, ordered by kind and release.
 std::vector<Change> changes_between(Release older, Release newer) {
   std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
   for (Change& change : changes) change.modelled = change.kind != Kind::not_modelled;
-  for (const NamedRule& rule : named_rules())
-    changes.push_back({Kind::rule, rule.since, rule.ticket, rule.before, rule.after, rule.name});
+  add_rule_changes(changes, older, newer);
   add_setting_changes(changes);
   std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
   std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) {
@@ -83,8 +101,8 @@ std::string changes_json(const std::vector<Change>& changes, Release older, Rele
     text.empty() ? json.key(key).null() : json.key(key).string(text);
   };
   json.begin_object();
-  json.key("from").string(release_name(older));
-  json.key("to").string(release_name(newer));
+  json.key("from").string(exact_name(older));
+  json.key("to").string(exact_name(newer));
   json.key("changes").begin_array();
   for (const Change& change : changes) {
     json.begin_object();
@@ -133,7 +151,7 @@ std::vector<std::string> paragraphs_of(const Change& change, Release older) {
 void print_changes(const std::vector<Change>& changes, Release older, Release newer, const Terminal& terminal) {
   constexpr std::size_t kTicketColumn = 10, kTextColumn = 23;
   const Style style{terminal.out_colours};
-  terminal.out << style(Colour::bold, "From Kafka " + release_name(older) + " to " + release_name(newer)) << "\n";
+  terminal.out << style(Colour::bold, "From Kafka " + exact_name(older) + " to " + exact_name(newer)) << "\n";
   if (changes.empty()) terminal.out << "\nThe simulator knows of no difference.\n";
   for (std::size_t i = 0; i < changes.size(); ++i) {
     const Change& change = changes[i];

@@ -8,11 +8,14 @@
 namespace kafkasim::sim {
 namespace {
 
-/// The last release of each series.
+/// The release that the first two numbers of each series stand for.
 constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1},     {2, 2, 2},
                                {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2},     {3, 0, 2},
                                {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2},     {3, 7, 2},
                                {3, 8, 1},  {3, 9, 1},  {4, 0, 1}, {4, 1, 1}, {4, 2, 0}, kNewestRelease};
+
+/// The last bug-fix release of the series that went on after the release in kSeries.
+constexpr Release kLaterReleases[] = {{3, 9, 2}, {4, 0, 2}, {4, 1, 2}, {4, 2, 1}, {4, 3, 1}};
 
 constexpr SettingLifetime kLifetimes[] = {
 #include "sim/scenario/schema/setting_lifetimes.inc"
@@ -56,7 +59,7 @@ constexpr OlderDefault kOlderDefaults[] = {
     {Section::producer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
     {Section::producer, "retries", {2, 1}, "KIP-91", "0"},
     // Without the setting, Linux gives up after 127 s.
-    {Section::producer, "socket.connection.setup.timeout.max.ms", {2, 8}, "KIP-601", "127000"},
+    {Section::producer, "socket.connection.setup.timeout.max.ms", {2, 8}, "", "127000"},
     {Section::producer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
     {Section::consumer, "default.api.timeout.ms", {2, 0}, "KIP-266", kMaxInt},
     {Section::consumer, "fetch.max.bytes", {0, 10, 1}, "KIP-74", kMaxInt},
@@ -72,7 +75,7 @@ constexpr OlderDefault kOlderDefaults[] = {
     {Section::consumer, "request.timeout.ms", {0, 10, 1}, "KIP-62", "40000"},
     {Section::consumer, "session.timeout.ms", {3, 0}, "KIP-735", "10000"},
     {Section::consumer, "session.timeout.ms", {0, 10, 1}, "KIP-62", "30000"},
-    {Section::consumer, "socket.connection.setup.timeout.max.ms", {2, 8}, "KIP-601", "127000"},
+    {Section::consumer, "socket.connection.setup.timeout.max.ms", {2, 8}, "", "127000"},
     {Section::consumer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
 };
 
@@ -144,14 +147,16 @@ bool ignores_default_idempotence(Release release) { return release == Release{3,
 Read<Release> read_release(std::string_view text) {
   const std::vector<std::int64_t> numbers = release_numbers(text);
   const std::size_t most = !numbers.empty() && numbers.front() == 0 ? 4 : 3;
-  for (const Release last : kSeries) {
+  for (Release last : kSeries) {
     if (numbers.size() < 2 || numbers.size() > most) break;
     if (numbers[0] != last.major_number || numbers[1] != last.minor_number) continue;
     if (numbers.size() == 2) return {last, {}};
-    if (numbers[2] <= last.patch_number)
-      return {{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])}, {}};
+    for (const Release later : kLaterReleases)
+      if (later.major_number == last.major_number && later.minor_number == last.minor_number) last = later;
+    const Release exact{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])};
+    if (numbers[2] <= last.patch_number) return {std::min(exact, kNewestRelease), {}};
     return unreadable<Release>(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
-                               "." + std::to_string(numbers[1]) + " for the last known one of that series");
+                               "." + std::to_string(numbers[1]) + " for that series");
   }
   return unreadable<Release>(in_quotes(text) +
                              " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
@@ -197,8 +202,11 @@ std::string missing_setting(Release release, Section section, std::string_view n
   for (const NewerValue& row : kNewerValues)
     if (release < row.since && row.section == section && row.name == name && contains_ignoring_case(value, row.part))
       return missing_feature(release, row.feature, row.since);
-  if ((name == "cleanup.policy" || name == "log.cleanup.policy") && value.empty() && release < Release{4, 2})
-    return missing_feature(release, "empty " + in_quotes(name), {4, 2});
+  if (name == "cleanup.policy" || name == "log.cleanup.policy") {
+    if (value.empty() && release < Release{4, 2}) return missing_feature(release, "empty " + in_quotes(name), {4, 2});
+    if (value.find(',') != std::string_view::npos && release < Release{0, 10, 1})
+      return missing_feature(release, "list of policies in " + in_quotes(name), {0, 10, 1});
+  }
   if (!is_newer_setting(release, section, name)) return {};
   return missing_feature(release, std::string{section_name(section)} + " setting " + in_quotes(name),
                          find_lifetime(section, name)->added);

@@ -13,7 +13,10 @@
 
 namespace kafkasim::sim {
 
-/// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for the last bug-fix release of that series.
+/// An older release runs in ZooKeeper mode by default.
+inline constexpr Release kKraftIsProductionReady{3, 3};
+
+/// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for a bug-fix release of that series, mostly the last.
 Read<Release> read_release(std::string_view text);
 
 /// A setting that not every release has.
