@@ -274,16 +274,16 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Rout
                                                                       ProducerIdSource& ids, Turn& turn) {
   const std::int32_t version = config_.transaction_version;
   ProducerId next;
-  if (!bumps_epoch(version)) {
-    metadata.fence();
-  } else if (exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch
+  const bool fences = !bumps_epoch(version) || config_.rules.release < Release{4, 0, 1};
+  if (fences) metadata.fence();
+  if (bumps_epoch(version) && exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
     next = fresh.producer_id;
   }
   TransactionWrite transition;
   transition.reply = reply;
-  transition.fences = !bumps_epoch(version);
+  transition.fences = fences;
   transition.timed_out = timed_out;
   transition.records.push_back(metadata.prepare_end(false, version, next, false, turn.wall));
   write(target, std::move(transition), turn);

@@ -470,7 +470,7 @@ Adapter consumer_adapter() {
        {changes_metadata, "metadata changes within a call; a consumer here asks for it (tests/core/client/consumer)"},
        {misses_one_partition, "committed offsets of one partition among several that are there cannot be asked for"},
        {has_unknown_error, "authorisation, wakeup(), errors of a broken broker"},
-       {has_no_leader_epochs, "a broker older than leader epochs"},
+       {has_no_leader_epochs, "needs a broker that is older than the client"},
        {reads_transactions, "transactions"},
        {reads_from_a_follower, "whether the preferred replica is in service is not told"},
        {has_corrupt_records, "rotten bytes"},

@@ -310,7 +310,7 @@ bool written_before(const Json& step) {
   const Json record = group.value(step.at("partition").get<std::string>(), Json::object());
   return record.value("commit_ts", step.at("t")) != step.at("t");
 }
-/// Old clients set the retention time of an offset in the request.
+/// OffsetCommit before version 5 can set the retention time of an offset. The Java clients do not use that.
 bool has_expiry_time(const Json& step) { return step.dump().find("expire_ts") != std::string::npos; }
 
 /// A case is checked up to the first step that has no counterpart in the simulator.
@@ -429,7 +429,9 @@ Adapter offsets_adapter() {
           judge_offsets,
           {{has_unreachable_state, "starts from a state set by hand that no request leads to"},
            {omits_commit_fields, "the recorded commit lacks the leader epoch or the metadata that the test sent"},
-           {nothing_to_judge, "begins with what old clients or only Kafka's tests do"}}};
+           {nothing_to_judge,
+            "begins with a step that no simulated client takes, such as OffsetDelete, OffsetCommit before "
+            "version 2, or a commit with a retention time"}}};
 }
 
 }  // namespace kafkasim::golden

@@ -319,8 +319,10 @@ Adapter producer_transactions_adapter() {
           {{no_transactions, "no transactional producer in it"},
            {access_control, "access control is not modelled"},
            {sets_state_directly, "the test puts the state there by hand"},
-           {answer_has_changed, "the answer of then has changed by 4.3"},
-           {old_brokers, "brokers that do not know a request, or old message formats, are not modelled"}}};
+           {answer_has_changed,
+            "INVALID_PRODUCER_ID_MAPPING is fatal here, as in 4.3, and was abortable when it was recorded"},
+           {old_brokers,
+            "needs brokers that are older than the client, an old message format, or the errors before KIP-360"}}};
 }
 
 }  // namespace kafkasim::golden

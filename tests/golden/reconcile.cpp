@@ -32,7 +32,8 @@ Verdict judge_reconciliation(const Json& golden_case) {
 Adapter reconcile_adapter() {
   return {"reconcile",
           judge_reconciliation,
-          {{has_unknown_member_state, "a member state that only a newer broker can write, and all brokers are 4.3"}}};
+          {{has_unknown_member_state,
+            "a member state that only a newer broker can write, and all brokers have one release"}}};
 }
 
 }  // namespace kafkasim::golden

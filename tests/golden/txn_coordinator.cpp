@@ -136,6 +136,7 @@ class Script {
   static BrokerConfig config(std::int32_t version, Duration max_timeout) {
     BrokerConfig config;
     config.transaction_version = version;
+    config.rules.release = {4, 0, 0};
     config.transaction_state_log_num_partitions = 1;
     config.transaction_max_timeout = max_timeout;
     config.transaction_abort_interval = Duration{1};  // The case decides when the check runs.
@@ -381,14 +382,6 @@ bool has_partial_identity(const Json& golden_case) {
   };
   return half(golden_case) || (golden_case.contains("steps") && any_step(golden_case, half));
 }
-// Whether, with version 2, a step bumps the epoch to fence a producer before another step aborts its transaction.
-bool fenced_twice(const Json& golden_case) {
-  return golden_case.contains("config") && golden_case.at("config").at("transaction_version") == 2 &&
-         any_step(golden_case, [](const Json& step) {
-           const Json state = step.value("expect", Json::object()).value("state", Json::object());
-           return step.at("op") != "end_txn" && state.value("pending", Json()) == "PrepareAbort";
-         });
-}
 
 }  // namespace
 
@@ -396,8 +389,7 @@ Adapter txn_coordinator_adapter() {
   return {"txn-coordinator",
           judge,
           {{is_client_case, "the producer's own states"},
-           {has_partial_identity, "a producer id without an epoch is refused before it gets there"},
-           {fenced_twice, "since 4.0 a fence and the abort that follows raise the epoch once, not twice"}}};
+           {has_partial_identity, "a producer id without an epoch is refused before it gets there"}}};
 }
 
 }  // namespace kafkasim::golden
