@@ -36,7 +36,7 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";
   for (const auto& [kind, names] : others) {
     const std::string title = kind == OmissionKind::deployment ? "connections, security, directories, metrics: "
-                              : kind == OmissionKind::removed  ? "removed in Kafka 4.0: "
+                              : kind == OmissionKind::removed  ? "only in older releases: "
                                                                : "unknown to Kafka 4.3: ";
     std::string indent = "  ";
     for (const std::string& line : wrap(title + names, static_cast<std::size_t>(terminal.err_columns) - 4)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -36,8 +37,11 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
     return std::nullopt;
   };
   if (name.empty()) return rejected("", OmissionKind::unknown);
-  if (was_removed(name)) return rejected("", OmissionKind::removed);
+  if (section == Section::broker && name == "zookeeper.connect") return rejected(kZooKeeperNotImported);
+  if (was_removed(name) && is_modelled(section, name)) return rejected("it applies only to ZooKeeper mode");
   const KafkaSetting* setting = find_setting(section, name);
+  if (was_removed(name) || (setting == nullptr && find_lifetime(section, name) != nullptr))
+    return rejected("", OmissionKind::removed);
   if (setting == nullptr && !is_listener_setting(name)) {
     const std::string suggestion = omissions.size() < kMaxHints ? likely_setting(section, name) : "";
     if (suggestion.empty()) return rejected("", OmissionKind::unknown);

@@ -58,9 +58,13 @@ struct SpringDocument {
 enum class OmissionKind : std::uint8_t {
   may_affect_result,  // the real system may behave differently without it
   deployment,         // connections, security, directories or metrics
-  removed,            // removed in Kafka 4.0
+  removed,            // only older releases have it, and it is not modelled
   unknown,            // unknown to Kafka
 };
+
+/// The reason for the omission of a key that selects ZooKeeper mode.
+inline constexpr const char* kZooKeeperNotImported =
+    "the scenario uses KRaft mode; set 'kafka' and 'cluster.zookeeper' for ZooKeeper mode";
 
 /// An omitted setting, with the files or services that contain it.
 struct Omission {

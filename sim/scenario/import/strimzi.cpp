@@ -34,6 +34,7 @@ void read_strimzi_resource(const Node& document, ImportedConfig& imported) {
     ImportedBroker broker{parse_count(text_of(find_below(spec, {"kafka", "replicas"}))), {}};
     imported.add_settings(Section::broker, find_below(spec, {"kafka", "config"}), broker.config);
     imported.brokers.push_back(std::move(broker));
+    if (find_below(spec, {"zookeeper"}) != nullptr) imported.omit("spec.zookeeper", kZooKeeperNotImported);
   } else if (kind == "KafkaNodePool") {
     const Node* roles = find_below(spec, {"roles"});
     const auto has_role = [roles](std::string_view wanted) {
