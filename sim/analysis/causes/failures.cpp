@@ -95,7 +95,6 @@ class FailureAnalysis {
                            cause == Cause::leader_out_of_reach;
     if (!temporary || explanation_.impairments.empty()) return false;
     const ClientConfig& client = analyzer_.index.producer_spec(failure_.host).config.client;
-    if (!client.rules.delivery_timeout) return false;
     for (const Finding& outage : analyzer_.findings)
       if (outage.kind == SymptomKind::outage && outage.client == analyzer_.index.host_fact(failure_.host).name &&
           outage.from <= failure_.stamp.at && failure_.stamp.at <= outage.to &&

@@ -74,7 +74,6 @@ class Placeholders {
     for (const Entry& entry : scenario.timeline)
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
     throttled_move_ = last_throttled_move(scenario);
-    if (scenario.cluster.zookeeper == 0) kraft_rules_ = scenario.rules;
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
@@ -90,8 +89,6 @@ class Placeholders {
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
     if (placeholder == "size limit") return consumer_protocol_ ? "group.consumer.max.size" : "group.max.size";
     if (placeholder == "successor") return successor();
-    if (placeholder == "kip903") return kraft_rules_.isr_checks_broker_epoch ? "" : "3.5";
-    if (placeholder == "elr") return kraft_rules_.elr ? "" : "4.1";
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
     if (placeholder == "unused") return unused_topic();
@@ -102,7 +99,7 @@ class Placeholders {
     if (placeholder == "more") return assignment(false);
     // At most one of these has the placeholder.
     return producer_value(placeholder) + group_value(placeholder) + topic_value(placeholder) +
-           control_value(placeholder) + throttle_value(placeholder);
+           control_value(placeholder) + throttle_value(placeholder) + release_value(placeholder);
   }
 
  private:
@@ -113,6 +110,18 @@ class Placeholders {
     if (placeholder != "10t" || rate == 0 || rate > kUnlimited / 10) return "";
     if (rate % 100'000 == 0) return std::to_string(rate / 100'000) + "MB/s";
     return rate % 100 == 0 ? std::to_string(rate / 100) + "KB/s" : std::to_string(rate * 10) + "B/s";
+  }
+  // The placeholders that have a value only in older releases. Most are the release that changed a rule.
+  std::string release_value(std::string_view placeholder) const {
+    if (about_controller_) return "";
+    const Rules& rules = cluster_->config.rules;
+    if (placeholder == "queue timeout") return rules.delivery_timeout ? "" : "request.timeout.ms";
+    if (placeholder == "kip62") return rules.heartbeat_thread ? "" : "0.10.1";
+    if (placeholder == "kip91") return rules.delivery_timeout ? "" : "2.1";
+    if (placeholder == "kip211") return rules.active_groups_keep_offsets ? "" : "2.1";
+    if (cluster_->zookeeper > 0) return "";
+    if (placeholder == "kip903") return rules.isr_checks_broker_epoch ? "" : "3.5";
+    return placeholder == "elr" && !rules.elr ? "4.1" : "";
   }
   std::string control_value(std::string_view placeholder) const {
     const auto next_odd = [](int count) { return std::to_string(count + 1 + count % 2); };
@@ -232,7 +241,6 @@ class Placeholders {
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
   const Entry* throttled_move_ = nullptr;
-  Rules kraft_rules_;  // of the release in KRaft mode, else those of the newest release
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
   std::string unclean_election_;    // the id of the entry that requests an unclean election

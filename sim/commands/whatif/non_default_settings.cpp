@@ -43,6 +43,12 @@ ProducerConfig defaults_for(const ProducerConfig& config) {
   return defaults;
 }
 
+ConsumerConfig defaults_for(const ConsumerConfig& config) {
+  ConsumerConfig defaults = consumer_defaults(config.client.kind, config.client.rules);
+  follow_rules(defaults);
+  return defaults;
+}
+
 class NonDefaultSettings {
  public:
   explicit NonDefaultSettings(const Scenario& scenario) : scenario_{scenario} {}
@@ -65,7 +71,7 @@ class NonDefaultSettings {
     for (const GroupSpec& group : scenario_.consumers)
       if (group.name == symptom.client && group.prototype.pipeline.name.empty())
         add("consumers." + group.name, setting_values(group.prototype.config),
-            setting_values(consumer_defaults(group.prototype.config.client.kind, scenario_.rules)));
+            setting_values(defaults_for(group.prototype.config)));
     const BrokerConfig broker = broker_defaults(scenario_.rules);
     for (const TopicSpec& topic : scenario_.topics)
       if (topics_.contains(topic.name))
