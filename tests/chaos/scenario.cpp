@@ -173,7 +173,8 @@ class Writer {
     for (const FaultKind& kind : control_fault_kinds())
       if (!cast_.servers.empty() && !draws_.one_in(4)) on.insert(on.end(), 3, &kind);
     for (const FaultKind& kind : operation_kinds())
-      if (operations_ && !draws_.one_in(3)) on.insert(on.end(), 3, &kind);
+      if (operations_ && !draws_.one_in(3) && (plane_.release >= 204 || std::string_view{kind.name} != "cancel"))
+        on.insert(on.end(), 3, &kind);
     std::vector<std::pair<int, std::string>> entries = planned_operations();
     for (int left = on.empty() ? 0 : draws_.between(0, 8); left > 0; --left) {
       const FaultKind& kind = *draws_.of(on);

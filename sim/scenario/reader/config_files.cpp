@@ -8,6 +8,7 @@
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -81,7 +82,8 @@ class ConfigFiles {
     std::vector<std::string> ignored;
     for (const Property& property : parse_properties(*text)) {
       const bool known = find_setting(section, property.key) != nullptr || is_listener_setting(property.key) ||
-                         was_removed(property.key) || is_librdkafka_setting(section, property.key) ||
+                         was_removed(property.key) || find_lifetime(section, property.key) != nullptr ||
+                         is_librdkafka_setting(section, property.key) ||
                          (section == Section::consumer && find_setting(Section::group, property.key) != nullptr);
       if (known)
         add_property(property, section, {path, property.line, property.column}, map);
@@ -96,7 +98,7 @@ class ConfigFiles {
     for (std::size_t i = 0; i < std::min<std::size_t>(ignored.size(), 3); ++i)
       names += (i == 0 ? "" : ", ") + in_quotes(ignored[i]);
     if (ignored.size() > 3) names += " and " + std::to_string(ignored.size() - 3) + " more";
-    diagnostics_.warning(name.place, in_quotes(path) + ": Kafka 4.3 ignores these unknown " +
+    diagnostics_.warning(name.place, in_quotes(path) + ": Kafka ignores these unknown " +
                                          std::string(section_name(section)) + " settings: " + names);
   }
 

@@ -73,7 +73,7 @@ const Node* owner_of(const Node& tree, std::string_view path) {
 std::optional<std::string> default_value(const std::string& path, ClientKind kind, Release release) {
   if (path == "kafka") return release_name(release);
   for (const NamedRule& rule : named_rules())
-    if (path == "rules." + std::string{rule.name}) return release >= rule.since ? "true" : "false";
+    if (path == "rules." + std::string{rule.name}) return rules_of(release).*rule.member ? "true" : "false";
   const std::string_view section = std::string_view{path}.substr(0, path.find('.'));
   if (const std::size_t at = path.find("config."); at != std::string::npos) {
     const bool of_producer = section == "producers" || path.find(".producer.config.") != std::string::npos;
@@ -89,6 +89,7 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
     return std::string{setting_in(release, *setting).fallback};
   }
   if (path == "cluster.features.eligible.leader.replicas.version" && !rules_of(release).elr) return "0";
+  if (path == "cluster.zookeeper") return release < kKraftIsProductionReady ? "3" : "none";
   if (path == "cluster.features.transaction.version")
     return std::to_string(broker_defaults(rules_of(release)).transaction_version);
   if (section == "cluster")

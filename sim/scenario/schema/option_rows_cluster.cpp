@@ -14,7 +14,7 @@ constexpr Option kClusterRows[] = {
      "Compares acks=1 with acks=all."},
     {"kafka", K::text, "4.3",
      "The Kafka release of the brokers and the Java clients, from 0.10 to 4.3. It selects the defaults and the rules. "
-     "`2.8` means the last release of that series, 2.8.2. A release before 2.8 runs in ZooKeeper mode.", "3.9"},
+     "`2.8` means 2.8.2. A release before 3.3 runs in ZooKeeper mode by default.", "3.9"},
     {"rules", K::named, "",
      "Switches single rules on or off, whatever the release is. `kafkasim rules` prints their names."},
     {"rules/*", K::boolean, "", "`true` selects the newer behaviour, and `false` the older one.", "false"},
@@ -30,11 +30,12 @@ constexpr Option kClusterRows[] = {
     {"cluster/brokers", K::count, "3", "The number of brokers. Their ids are 1, 2, 3 and so on.", "5", "", 1, 100},
     {"cluster/controllers", K::count, "1",
      "The number of KRaft controllers. Each has its own machine, and their ids are 101, 102 and so on. The first is "
-     "the active controller at the start. A change of metadata needs a majority of them.", "3", "", 1, 9},
+     "the active controller at the start. A change of metadata needs a majority of them. From Kafka 2.8 to 3.2, this "
+     "key selects KRaft mode.", "3", "", 1, 9},
     {"cluster/combined", K::boolean, "false",
      "Runs the controllers in the processes of the first brokers (`process.roles=broker,controller`). The controllers "
      "then have the ids 1, 2 and so on, and each fault of such a node affects both roles.", "true"},
-    {"cluster/zookeeper", K::count, "3 before Kafka 2.8, otherwise none",
+    {"cluster/zookeeper", K::count, "3 before Kafka 3.3, otherwise none",
      "The number of ZooKeeper servers. It selects ZooKeeper mode, which needs Kafka 3.9 or older. Broker 1 is the "
      "controller at the start.", "3", "", 1, 9},
     {"cluster/racks", K::free_form, "",

@@ -2,6 +2,8 @@
 // release that removed it. Settings about connections, security, directories and metrics are not listed.
 {Section::broker, "add.partitions.to.txn.retry.backoff.max.ms", {4, 0}},
 {Section::broker, "add.partitions.to.txn.retry.backoff.ms", {4, 0}},
+{Section::broker, "advertised.host.name", {0, 10}, {3, 0}},
+{Section::broker, "advertised.port", {0, 10}, {3, 0}},
 {Section::broker, "alter.config.policy.class.name", {0, 11}},
 {Section::broker, "alter.log.dirs.replication.quota.window.num", {1, 1}},
 {Section::broker, "alter.log.dirs.replication.quota.window.size.seconds", {1, 1}},

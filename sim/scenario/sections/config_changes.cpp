@@ -107,6 +107,7 @@ class SettingChanges {
     if (config.group_protocol == GroupProtocol::classic && config.heartbeat_interval >= config.session_timeout)
       reject(user, {"session.timeout.ms", "heartbeat.interval.ms"},
              "heartbeat.interval.ms must be below session.timeout.ms");
+    if (!user.places.empty()) check_consumer_request_timeout(context_, user, config, user.places.begin()->second);
   }
 
   Context& context_;
@@ -130,6 +131,15 @@ std::string in_flight_problem(const ProducerConfig& config) {
   return config.client.rules.idempotence_allows_five_in_flight
              ? "the idempotent producer allows at most 5 requests in flight"
              : "before Kafka 1.0, the idempotent producer allows only 1 request in flight";
+}
+
+void check_consumer_request_timeout(Context& context, const UserSettings& user, const ConsumerConfig& config,
+                                    const Place& place) {
+  const bool too_short = config.client.request_timeout <= std::max(config.session_timeout, config.fetch_max_wait);
+  if (!too_short || config.client.is_librdkafka() || context.release >= Release{2, 0}) return;
+  context.error(user.place("request.timeout.ms", user.place("session.timeout.ms", place)),
+                "before Kafka 2.0, request.timeout.ms must be above session.timeout.ms and fetch.max.wait.ms: the "
+                "client refuses to start");
 }
 
 void check_changed_settings(Context& context, const Scenario& scenario) {

@@ -55,11 +55,12 @@ void unknown_setting(Context& context, const Field& field, Section section) {
   if (lifetime != nullptr ? lifetime->exists_in(context.release)
                           : was_removed(field.key) && context.release < Release{4, 0})
     return sum_up(context, {&field});
-  if (was_removed(field.key)) {
+  if (lifetime != nullptr || was_removed(field.key)) {
+    const Release removed = lifetime != nullptr ? lifetime->removed : Release{4, 0};
     context.warning(field.place,
                     in_quotes(field.key) +
-                        (context.release < Release{4, 0} ? " is not a setting of Kafka " + release_name(context.release)
-                                                         : " was removed in Kafka 4.0") +
+                        (context.release < removed ? " is not a setting of Kafka " + release_name(context.release)
+                                                   : " was removed in Kafka " + release_name(removed)) +
                         ": it has no effect");
     return;
   }

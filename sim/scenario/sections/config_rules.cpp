@@ -11,6 +11,7 @@
 #include "core/protocol/broker_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -224,6 +225,10 @@ std::vector<Violation> change_broker(SettingTexts& settings, const UserSettings&
 }
 
 void start_broker(Context& context, SettingTexts& settings, const UserSettings& changed) {
+  // The checks use the defaults of the newest release. This is the only one of their settings whose default changed.
+  const KafkaSetting& lag_time = *find_setting(Section::broker, "replica.lag.time.max.ms");
+  if (const std::string_view older = setting_in(context.release, lag_time).fallback; older != lag_time.fallback)
+    settings.try_emplace(std::string{lag_time.name}, older);
   for (const Violation& violation : change_broker(settings, changed, BrokerCheck::at_start))
     context.error(violation.place, violation.text + ": brokers refuse to start");
 }
@@ -259,7 +264,9 @@ void warn_of_cluster_settings(Context& context, const UserSettings& user) {
 }
 
 void check_internal_topics(Context& context, ClusterSpec& cluster) {
-  cluster.lacks_offsets_topic = cannot_be_created(context, "__consumer_offsets", "offsets.topic.replication.factor",
+  // Before KIP-115, the topic gets as many replicas as there are brokers.
+  cluster.lacks_offsets_topic = context.release >= Release{0, 11} &&
+                                cannot_be_created(context, "__consumer_offsets", "offsets.topic.replication.factor",
                                                   "no consumer group can form or commit offsets");
   cluster.lacks_transactions_topic = cannot_be_created(
       context, "__transaction_state", "transaction.state.log.replication.factor", "initTransactions() times out");

@@ -43,6 +43,10 @@ Duration least_delivery_timeout(const ProducerConfig& config);
 int most_in_flight_with_idempotence(const ProducerConfig& config);
 std::string in_flight_problem(const ProducerConfig& config);
 
+/// Reports a request.timeout.ms that a Java consumer before Kafka 2.0 rejects. `place` is that of the consumer.
+void check_consumer_request_timeout(Context& context, const UserSettings& user, const ConsumerConfig& config,
+                                    const Place& place);
+
 /// Checks the settings of each `start` and `restart` together with those that the process already has.
 void check_changed_settings(Context& context, const Scenario& scenario);
 

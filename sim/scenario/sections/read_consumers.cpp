@@ -9,6 +9,7 @@
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
+#include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
@@ -237,6 +238,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
       !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     member.config.client.reconnect_backoff_max = member.config.client.reconnect_backoff;
   follow_rules(member.config);
+  check_consumer_request_timeout(context, user, member.config, section.place());
   if (java && member.config.group_protocol == GroupProtocol::classic &&
       member.config.heartbeat_interval >= member.config.session_timeout)
     context.error(

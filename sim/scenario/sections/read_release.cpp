@@ -10,7 +10,6 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr Release kFirstKraftRelease{2, 8};
 constexpr int kDefaultZooKeeperServers = 3;
 
 struct NewerVerb {
@@ -25,6 +24,13 @@ constexpr NewerVerb kNewerVerbs[] = {
     {"delete_group", "DeleteGroups request", {1, 1}},
     {"abort_transaction", "request that aborts a hanging transaction", {3, 0}},
     {"fence", "fenceProducers()", {3, 2}},
+};
+
+/// The first releases of KRaft mode lack these requests. ZooKeeper mode has them.
+constexpr NewerVerb kNewerKraftVerbs[] = {
+    {"add_partitions", "CreatePartitions request", {3, 0}},
+    {"reassign", "partition reassignment", {3, 0}},
+    {"elect", "ElectLeaders request", {3, 1}},
 };
 
 void read_rule_switches(Context& context, const Node& map, Rules& rules) {
@@ -60,7 +66,35 @@ void check_entry(Context& context, const Entry& entry) {
     require_release(context, entry.place, "request for an unclean election (KIP-460)", {2, 4});
   if (const auto* seek = entry.get_if<verbs::Seek>(); seek != nullptr && seek->target.to == SeekTarget::To::time)
     require_release(context, entry.place, "offsetsForTimes()", {0, 10, 1});
+  if (const auto* move = entry.get_if<verbs::Reassign>()) {
+    if (move->throttle)
+      require_release(context, entry.place, "replication throttle", {0, 10, 1});
+    else if (move->replicas.empty())
+      require_release(context, entry.place, "request that cancels a reassignment (KIP-455)", {2, 4});
+  }
+  if (const auto* change = entry.get_if<verbs::AlterConfig>(); change != nullptr && change->broker) {
+    const auto is_throttle = [](const std::string& name) { return name.ends_with(".throttled.rate"); };
+    if (!std::all_of(change->settings.begin(), change->settings.end(), is_throttle))
+      require_release(context, entry.place, "dynamic broker settings (KIP-226)", {1, 1});
+  }
   if (const auto* join = entry.get_if<verbs::Join>()) check_member(context, join->member, entry.place);
+}
+
+void require_kraft_release(Context& context, const Place& place, std::string_view feature, Release since) {
+  if (context.release >= since) return;
+  context.error(place, missing_feature(context.release, std::string{feature} + " in KRaft mode", since) +
+                           ", or ZooKeeper mode ('cluster.zookeeper')");
+}
+
+void check_kraft_features(Context& context, const Scenario& scenario) {
+  for (const ProducerSpec& producer : scenario.producers)
+    if (!producer.transactional_id.empty()) require_kraft_release(context, producer.place, "transactions", {3, 0});
+  for (const Entry& entry : scenario.timeline) {
+    for (const NewerVerb& row : kNewerKraftVerbs)
+      if (entry.verb().name == row.verb) require_kraft_release(context, entry.place, row.feature, row.since);
+    if (scenario.cluster.disk.dirs > 1 && (entry.verb().name == "fail_disk" || entry.verb().name == "fill_disk"))
+      require_kraft_release(context, entry.place, "offline log directories (KIP-858)", {3, 7});
+  }
 }
 
 }  // namespace
@@ -81,7 +115,7 @@ void read_release_and_rules(Context& context, const SectionReader& top, Scenario
   context.rules = scenario.rules;
   scenario.cluster.config = broker_defaults(scenario.rules);
   scenario.cluster.elr = scenario.rules.elr;
-  if (scenario.release < kFirstKraftRelease) scenario.cluster.zookeeper = kDefaultZooKeeperServers;
+  if (scenario.release < kKraftIsProductionReady) scenario.cluster.zookeeper = kDefaultZooKeeperServers;
 }
 
 void finish_cluster_rules(Context& context, Scenario& scenario) {
@@ -111,6 +145,7 @@ void check_release_features(Context& context, const Scenario& scenario) {
         check_member(context, member, group.place);
   }
   for (const Entry& entry : scenario.timeline) check_entry(context, entry);
+  if (scenario.cluster.zookeeper == 0) check_kraft_features(context, scenario);
 }
 
 }  // namespace kafkasim::sim

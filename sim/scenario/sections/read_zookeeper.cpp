@@ -10,6 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
+constexpr Release kFirstReleaseWithKraft{2, 8};
 constexpr Release kFirstReleaseWithoutZooKeeper{4, 0};
 
 bool only_kraft_uses(std::string_view name) {
@@ -27,7 +28,8 @@ bool only_zookeeper_mode_uses(std::string_view name) {
 
 void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec& cluster) {
   const std::string release = "Kafka " + release_name(context.release);
-  const bool has_kraft = cluster.zookeeper == 0;
+  const bool has_kraft = context.release >= kFirstReleaseWithKraft;
+  if (has_kraft && (section.wrote("controllers") || section.wrote("combined"))) cluster.zookeeper = 0;
   if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
     return section.error("zookeeper",
                          release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
