@@ -68,12 +68,14 @@ JsonValue changes_between(const char* from, const char* to) {
 
 }  // namespace
 
-TEST_CASE("a series stands for its last release", "[releases]") {
+TEST_CASE("a series stands for one of its releases", "[releases]") {
   CHECK(read_release("0.10").value == Release{0, 10, 2});
   CHECK(read_release("0.10.0").value == Release{0, 10, 0});
   CHECK(read_release("0.11.0.3").value == Release{0, 11, 0});
   CHECK(read_release("2.8").value == Release{2, 8, 2});
   CHECK(read_release("4.3").value == kNewestRelease);
+  CHECK(read_release("3.9.2").value == Release{3, 9, 2});
+  CHECK(read_release("4.3.1").value == kNewestRelease);
   for (const char* text : {"", "4", "0.1", "0.9", "2.9", "2.8.3", "2.8.2.1", "2.8.", "2.-8", "2.08", "4.4", "latest"})
     CHECK_FALSE(read_release(text).ok());
 }
@@ -85,6 +87,9 @@ TEST_CASE("a rule is on from its release on", "[releases]") {
   CHECK(consumer_defaults(ClientKind::java, {}) == ConsumerConfig{});
   CHECK_FALSE(rules_of({2, 0, 0}).isr_join_needs_epoch_start);
   CHECK(rules_of({2, 0, 1}).isr_join_needs_epoch_start);
+  CHECK(rules_of({3, 9, 2}).fixed_heartbeat_retry);  // a backport
+  CHECK_FALSE(rules_of({3, 9, 1}).fixed_heartbeat_retry);
+  CHECK_FALSE(rules_of({4, 0, 0}).fixed_heartbeat_retry);
   for (const NamedRule& rule : named_rules()) {
     INFO(rule.name);
     CHECK(read_release(release_name(rule.since)).ok());
@@ -120,7 +125,8 @@ TEST_CASE("librdkafka keeps its defaults and follows only the rules of the broke
 
 TEST_CASE("kafkasim rules lists the changes after the older release, up to the newer one", "[releases]") {
   std::set<std::string> changes;
-  for (const JsonValue& change : changes_between("2.1", "2.0").elements())
+  const JsonValue listed = changes_between("2.1", "2.0");
+  for (const JsonValue& change : listed.elements())
     changes.insert(change["kind"].string() + " " + change["name"].string() + " " + change["ticket"].string());
   CHECK(changes.contains("rule delivery_timeout KIP-91"));
   CHECK(changes.contains("default retries KIP-91"));
