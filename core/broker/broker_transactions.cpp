@@ -27,8 +27,8 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
     for (const ProduceRequest::Partition& part : produce->partitions) begin_partition(part.partition, part.batch);
   } else {
     const auto& commit = std::get<TxnOffsetCommitRequest>(held.request);
-    const auto deleted = [this](const OffsetCommitRequest::Partition& one) {  // OP-4
-      return image().incarnations.of(one.partition.topic) > 0 && image().partition(one.partition) == nullptr;
+    const auto deleted = [this](const OffsetCommitRequest::Partition& offset) {  // OP-4
+      return image().incarnations.of(offset.partition.topic) > 0 && image().partition(offset.partition) == nullptr;
     };
     if (std::any_of(commit.partitions.begin(), commit.partitions.end(), deleted))
       return turn.out.reply(held.from, TxnOffsetCommitResponse{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION});
