@@ -12,16 +12,16 @@ about: |
 duration: 40s
 cluster: { brokers: 4 }
 topics: { orders: { assignment: [[2, 3, 4]] } }
-producers: { shop: { topic: orders, rate: 20/s, bootstrap: [broker 2] } }
+producers: { shop: { topic: orders, rate: 20/s, bootstrap: [broker 2], config: { linger.ms: 5 } } }
 timeline:
   - { id: kill, at: 10s, crash: controller, for: 25s }
   - { after: kill, delay: 0.1s, create_topic: payments, assignment: [[2, 3, 4]], gets: ok }
 variants:
-  kraft: { cluster.controllers: 3 }
-  zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
+  kraft-mode: { cluster.controllers: 3 }
+  zookeeper-mode: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
-  - kraft: ["elapsed(kill, controller_changes() == 1) between 1.4s and 8.5s"]
-  - zookeeper: ["elapsed(kill, controller_changes() == 1) between 11.9s and 22s"]
+  - kraft-mode: ["elapsed(kill, controller_changes() == 1) between 1.4s and 8.5s"]
+  - zookeeper-mode: ["elapsed(kill, controller_changes() == 1) between 11.9s and 22s"]
   - elapsed(kill, leader(payments-0) == 2) - elapsed(kill, controller_changes() == 1) between 0s and 2.5s
   - controller_changes() == 1
   - elections(orders-0) == 0
@@ -30,11 +30,10 @@ expect:
 show:
   - time until a new controller is active: elapsed(kill, controller_changes() == 1)
   - time until the new topic exists: elapsed(kill, leader(payments-0) == 2)
-  - longest write outage: gap(shop)
 ask:
   - question: The active controller of a quorum of three crashes. What happens to a producer of an existing topic?
     until: kill
-    variant: kraft
+    variant: kraft-mode
     answers:
       - its writes continue as usual: gap(shop) < 1s
       - its writes stall until a new controller is elected: gap(shop) between 1s and 10s

@@ -6,8 +6,9 @@ name: Three combined nodes tolerate one failure, because the controllers need a 
 about: |
   No. Each node is both a broker and a controller, so the loss of two nodes also ends the majority of the controller
   quorum. The remaining node has an in-sync replica, but no controller can elect it as the partition leader. The
-  partition is unavailable until a second node is back, even with min.insync.replicas=1. With three dedicated
-  controllers, the same two brokers are fenced, and broker 3 takes over.
+  partition is unavailable even with min.insync.replicas=1. It gets a new leader only when a second node is back and the
+  new controller has waited one broker session (9 s). With three dedicated controllers, the same two brokers are fenced
+  after about 9 s, and broker 3 takes over.
 duration: 70s
 cluster: { brokers: 3, controllers: 3 }
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } } }
@@ -21,8 +22,6 @@ expect:
   - combined: [controller() == none at 44s, leader(orders-0) == 1 at 44s, gap(shop) > 35s]
   - dedicated: [controller_changes() == 0, leader(orders-0) == 3 at 25s, gap(shop) < 14s]
   - lost(shop) == 0
-show:
-  - longest write outage: gap(shop)
 ask:
   - question: Two of three combined nodes crash, and min.insync.replicas is 1. When do writes resume?
     until: kill

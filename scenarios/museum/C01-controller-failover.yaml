@@ -25,7 +25,6 @@ expect:
   - lost(shop) == 0
 show:
   - time until broker 1 is fenced: elapsed(kill, fenced(broker 1))
-  - longest write outage: gap(shop)
 ask:
   - question: The leader and the active controller crash. The session timeout is 9 s. When is a new leader elected?
     until: kill

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: on combined nodes one crash is a controller failover followed by a broker failover
+name: On combined nodes, one crash is a controller failover followed by a broker failover
 about: |
-  The two survivors elect a controller, and only then does the dead broker's session start to run: 11 s instead of 8.6 s.
+  The two other nodes elect a controller, which starts the session of the crashed broker again. That broker is fenced
+  after about 11 s instead of about 8.6 s.
 duration: 45s
 cluster: { brokers: 3, controllers: 3, combined: true, config: { auto.leader.rebalance.enable: false } }
 topics:
@@ -19,13 +20,14 @@ timeline:
   - { id: kill, at: 10s..12s, crash: broker 1 }
   - { after: kill, delay: 0.1s, create_topic: probe, partitions: 1, replication.factor: 1, gets: ok }
 expect:
-  - elapsed(kill, controller() in [2, 3]) between 1.4s and 8.5s   # fetch timeout of 2 s, of which up to 0.5 s has passed; 1 to 2 s more per split vote (room for three)
+  # Up to 0.5 s of the fetch timeout of 2 s has passed. Each split vote adds 1 to 2 s; the range allows for three.
+  - elapsed(kill, controller() in [2, 3]) between 1.4s and 8.5s
   - elapsed(kill, fenced(broker 1)) - elapsed(kill, controller() in [2, 3]) between 8.9s and 10.2s
   - gap(p) - elapsed(kill, fenced(broker 1)) between -0.1s and 2.4s
   - gap(pu) - elapsed(kill, fenced(broker 1)) between -0.2s and 0.7s
   - gap(pw) < 1s
   - leader(t-0) == 2
-  - isr(t-0) == [2, 3]
+  - isr(t-0) == [2, 3] at 44s
   - controller_changes() == 1
   - rebalances(g) == 0
   - lost() == 0

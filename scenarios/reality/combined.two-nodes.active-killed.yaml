@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: two combined nodes do not survive the loss of the active controller
+name: Two combined nodes do not survive the loss of the active controller
 about: |
   A majority of two is two. With one node dead there is no controller, so no leader moves and no ISR shrinks,
   and acks=all stalls even with min.insync.replicas=1.

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: two of three combined nodes die and the third can only take acks=1
+name: Two of three combined nodes crash, and the third acknowledges only acks=1 writes
 about: |
-  The survivor has no quorum, so it can neither become leader nor shrink an ISR. When one node returns it votes at once,
-  but its broker must wait until the session of its dead predecessor, started afresh, has run out.
+  The remaining node has no majority, so it can neither become a partition leader nor shrink an ISR. A node that returns
+  votes at once. The new controller starts the session of its previous process again, so its broker registers 9 s later.
 duration: 95s
 cluster: { brokers: 3, controllers: 3, combined: true, config: { auto.leader.rebalance.enable: false }, host: { start: 5s..8s } }
 topics:
@@ -36,7 +36,7 @@ expect:
   - gap(pu) - elapsed(back, controller() != none) between 39.7s and 48s   # the restarted follower fetches before it is registered
   - gap(p) - elapsed(back, fenced(broker 1)) between 39.7s and 47s   # registration, unfencing, ISR of two
   - leader(t-0) == 3
-  - isr(t-0) == [1, 3]
+  - isr(t-0) == [1, 3] at 94s
   - lost() == 0
   - duplicated() == 0
   - failed() == 0

@@ -31,7 +31,7 @@ expect:
   - gap(g, w-0) > 10s   # acks=1 is acknowledged, but the high watermark does not advance
   - leader(t-0) == 2
   - leader_epoch(t-0) == 1
-  - isr(t-0) == [2, 3]
+  - isr(t-0) == [2, 3] at 44s
   - controller_changes() == 1
   - rebalances(g) == 0
   - lost() == 0
