@@ -74,6 +74,8 @@ void ControlRecorder::add_controller(const World& world, const ControllerChanged
   fact.split_votes =
       static_cast<std::int32_t>(std::distance(split_epochs_.begin(), split_epochs_.lower_bound(note.epoch)));
   if (const auto trigger = triggers_.find(fact.host); trigger != triggers_.end()) fact.trigger = trigger->second;
+  if (deposed_) fact.trigger = QuorumReason::higher_epoch;
+  deposed_ = false;
   facts_.controllers.push_back(fact);
   triggers_.clear();
   split_epochs_.clear();
@@ -82,7 +84,11 @@ void ControlRecorder::add_controller(const World& world, const ControllerChanged
 void ControlRecorder::follow_voter(HostIndex origin, const QuorumRoleChanged& note) {
   if (note.role == QuorumRole::resigned && note.reason != QuorumReason::started)
     resign(origin, note.reason == QuorumReason::check_quorum);
-  if (note.reason == QuorumReason::split_vote) split_epochs_.insert(note.epoch);
+  // Without pre-vote, the voter is already a candidate of the next epoch.
+  if (note.reason == QuorumReason::split_vote)
+    split_epochs_.insert(note.role == QuorumRole::candidate ? note.epoch - 1 : note.epoch);
+  if (note.reason == QuorumReason::higher_epoch && !blocked_ && !facts_.controllers.empty())
+    deposed_ = deposed_ || origin == facts_.controllers.back().host;
   if (note.reason == QuorumReason::fetch_timeout || note.reason == QuorumReason::leader_resigned)
     triggers_[origin] = note.reason;
 }

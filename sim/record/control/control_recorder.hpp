@@ -32,10 +32,11 @@ class ControlRecorder : public EventObserver {
   void resign(HostIndex host, bool lost_majority);
 
   ControlFacts facts_;
-  Stamp now_{};                                 // the latest event
-  bool changed_ = false;                        // that event had a note about the control plane
-  bool blocked_ = false;                        // the last outage has not ended
-  std::vector<std::size_t> zombies_;            // in ControlFacts::controllers
+  Stamp now_{};                       // the latest event
+  bool changed_ = false;              // that event had a note about the control plane
+  bool blocked_ = false;              // the last outage has not ended
+  bool deposed_ = false;              // the controller of this term was working when it learned of a higher epoch
+  std::vector<std::size_t> zombies_;  // in ControlFacts::controllers
   std::map<HostIndex, QuorumReason> triggers_;  // why each voter last gave up on the controller of this term
   std::set<std::int32_t> split_epochs_;         // in this term
 };

@@ -79,13 +79,19 @@ void QuorumInvariants::on(const World& world, const MetadataTruncated& note) con
 bool QuorumInvariants::may_lose_log(const World& world, BrokerId voter) const {
   if (!is_on_majority(world, committed_, voter)) return false;
   const View view{world};
+  const std::vector<const Host*> voters = view.voters();
+  // An erased disk keeps the metadata of time 0, but that copy counts only after the voter has found a leader again.
+  const auto holders = std::count_if(voters.begin(), voters.end(), [voter](const Host* other) {
+    return other->node != voter && voter_state(*other).first.leader.known();
+  });
+  if (committed_.epoch == 0 && 2 * holders <= std::ssize(voters)) return false;
   const auto [election, log_end] = voter_state(*view.node_host(voter));
   // The voter could vote again in an epoch that has no committed record yet, or follow a leader of an older one.
   if (election.epoch > std::max(committed_.epoch, kFirstQuorumEpoch)) return false;
   // The leader may still count the records that the voter has acknowledged.
   if (log_end > committed_ && election.leader != voter && !is_on_majority(world, log_end, voter)) return false;
   // A candidate that has lost its election without knowing it could get the voter's second vote.
-  for (const Host* other : view.voters()) {
+  for (const Host* other : voters) {
     const core::ElectionState state = voter_state(*other).first;
     const bool is_candidate = state.voted_for == other->node && !state.leader.known();
     if (other->node != voter && is_candidate && state.epoch <= election.epoch) return false;

@@ -231,7 +231,8 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       if (node == nullptr) node = at_path(tree, group_level_path(path));
       if (node != nullptr)
         values.push_back(value_text(*node));
-      else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path))
+      else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path) ||
+               (scenarios[i].cluster.zookeeper > 0 && (path == "cluster.controllers" || path == "cluster.combined")))
         values.emplace_back();
       else
         values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path)), scenarios[i].release));
