@@ -26,7 +26,7 @@ expect:
   - elapsed(kill, leader(t-0) == 2) - elapsed(kill, controller() in [2, 3]) between 0s and 1.5s
   - elapsed(kill, leader(probe-0) in [1, 2, 3]) - elapsed(kill, controller() in [2, 3]) between 0s and 2.5s
   - gap(p) - elapsed(kill, leader(t-0) == 2) between -0.2s and 2.4s
-  - isr(t-0) == [2, 3]
+  - isr(t-0) == [2, 3] at 49s
   - controller_changes() == 1
   - rebalances(g) == 0
   - lost(p) == 0

@@ -24,7 +24,7 @@ expect:
   - elapsed(kill, leader(t-0) == 3) between 11.9s and 22s
   - gap(p) - elapsed(kill, leader(t-0) == 3) between -0.2s and 2.4s
   - gap(pu) - elapsed(kill, leader(t-0) == 3) between -0.2s and 1.2s
-  - isr(t-0) == [1, 3]
+  - isr(t-0) == [1, 3] at 49s
   - leader_epoch(t-0) == 1
   - leader(u-0) == 3
   - leader_epoch(u-0) == 1   # in KRaft it would stay 0

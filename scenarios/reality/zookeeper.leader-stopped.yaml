@@ -24,7 +24,7 @@ expect:
   - gap(p) < 2.4s   # at worst a follower asks too early and backs off
   - gap(pu) < 2.4s
   - lost(pw) <= 2
-  - isr(t-0) == [1, 3]
+  - isr(t-0) == [1, 3] at 29s
   - controller_changes() == 0
   - rebalances(g) == 0
   - lost(p) == 0
