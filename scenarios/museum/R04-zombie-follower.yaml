@@ -22,7 +22,8 @@ timeline:
   - { reassign: orders-0, to: [4, 2, 3], gets: ok }
   - { elect: orders-0, gets: ok }
   - { wait: 500ms }
-  - { send: checkout, values: [b1, b2], gets: ok }
+  - { send: checkout, values: [b1], gets: ok }
+  - { send: checkout, values: [b2], gets: ok }
   - { wait: 2s }
   - { reassign: orders-0, to: [2, 4, 3], gets: ok }
   - { elect: orders-0, gets: ok }

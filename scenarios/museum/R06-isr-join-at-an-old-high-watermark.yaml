@@ -16,13 +16,14 @@ producers:
   checkout: { topic: orders, config: { acks: all } }
 timeline:
   - { at: 1s, send: checkout, values: [m0], gets: ok }
-  - { at: 2s, hold: Fetch response, to: broker 4 }
+  - { at: 2s, hold: Fetch response, from: broker 2, to: broker 4 }
   - wait: isr(orders-0) == [2, 3, 5]
   - { send: checkout, values: [m1], gets: ok }
   - { id: first, crash: broker 2 }
   - { hold: Fetch request, from: broker 5 }             # the high watermark of broker 3 stays at 1
-  - wait: leader(orders-0) == 3
-  - { wait: 2s }
+  - { id: fetched, hold: Fetch response, from: broker 3, to: broker 4 }
+  - wait: held(fetched) == 1                            # broker 4 has fetched from the new leader
+  - { wait: 10ms }
   - { crash: broker 3 }
   - wait: elections(orders-0) == 2
 variants:

@@ -14,19 +14,19 @@ topics:
 producers:
   checkout: { topic: orders }
 timeline:
-  - { id: behind, at: 1s, hold: Fetch response, to: broker 2 }
+  - { id: behind, at: 1s, hold: Fetch response, from: broker 1, to: broker 2 }
   - { send: checkout, records: 100, gets: ok }          # acknowledged when broker 2 has left the ISR
   - { id: late, hold: AlterPartition request }
   - { release: behind }
   - wait: held(late) == 1
   - { id: replaced, crash: broker 2 }
   - { lose_data: broker 2, all: true }
-  - { hold: Fetch response, to: broker 2 }
+  - { hold: Fetch response, from: broker 1, to: broker 2 }
   - wait: fenced(broker 2)
   - { start: broker 2 }
   - wait: fenced(broker 2) == false
   - { release: late }
-  - { wait: 1s }
+  - { wait: 10ms }
   - { crash: broker 1 }
   - wait: fenced(broker 1)
 variants:

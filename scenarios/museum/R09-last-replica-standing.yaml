@@ -9,6 +9,7 @@ about: |
   to its log. With ELR (KIP-966, the default from Kafka 4.1 on), the controller remembers that broker 2 left when the
   ISR fell below min.insync.replicas. Broker 2 has every committed record, so the controller elects it.
 kafka: "3.9"
+cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
 producers:

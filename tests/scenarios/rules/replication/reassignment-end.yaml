@@ -8,9 +8,9 @@ timeline:
   - { at: 13s, reassign: t-0, to: [1, 2, 4], gets: ok }
 variants:
   added: { kafka: "3.7" }
-  all: { kafka: "4.2" }
+  every: { kafka: "4.2" }
   newest: {}
 expect:
   - added: ["replicas(t-0) == [1, 2, 4] at 19s"]
-  - all: ["replicas(t-0) == [1, 2, 4, 3] at 19s"]
+  - every: ["replicas(t-0) == [1, 2, 4, 3] at 19s"]
   - newest: ["replicas(t-0) == [1, 2, 4] at 19s"]

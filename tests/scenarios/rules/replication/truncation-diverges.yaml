@@ -5,7 +5,7 @@ topics: { t: { assignment: [[2, 3]], config: { unclean.leader.election.enable: t
 producers: { p: { topic: t, config: { acks: all, retries: 1000 } } }
 timeline:
   - { at: 1s, send: p, values: [a], gets: ok }
-  - { id: behind, hold: Fetch response, to: broker 3 }
+  - { id: behind, hold: Fetch response, from: broker 2, to: broker 3 }
   - { send: p, values: [b, c], gets: ok }
   - { wait: 6s }
   - { crash: broker 2 }

@@ -7,7 +7,7 @@ timeline:
   - { at: 1s, send: p, values: [a], gets: ok }
   - { send: p, values: [b], gets: ok }
   - { crash: broker 2 }
-  - { hold: Fetch request, from: broker 4 }
+  - { hold: Fetch request, from: broker 4, to: broker 3 }
   - wait: leader(t-0) == 3
   - { wait: 1s }
   - { crash: broker 3 }
