@@ -19,11 +19,11 @@ timeline:
   - { id: kill, at: 10s, crash: broker 2, for: 1s }
   - { id: again, at: 40s, start: broker 2 }
 variants:
-  kraft: { cluster.controllers: 3 }
-  zookeeper: { cluster.zookeeper: 3 }
+  kraft-mode: { cluster.controllers: 3 }
+  zookeeper-mode: { cluster.zookeeper: 3 }
 expect:
-  - kraft: ["elapsed(kill, leader(orders-0) == 3) between 7s and 9.5s", alive(broker 2) at 39s]
-  - zookeeper: ["elapsed(kill, leader(orders-0) == 3) between 12s and 21.5s", not alive(broker 2) at 39s]
+  - kraft-mode: ["elapsed(kill, leader(orders-0) == 3) between 7s and 9.5s", alive(broker 2) at 39s]
+  - zookeeper-mode: ["elapsed(kill, leader(orders-0) == 3) between 12s and 21.5s", not alive(broker 2) at 39s]
   - isr(orders-0) == [1, 2, 3]
   - lost(shop) == 0
 show:
@@ -33,10 +33,10 @@ show:
 ask:
   - question: In ZooKeeper mode, a leader crashes and is started again 1 s later. What is the state after 30 s?
     until: kill
-    variant: zookeeper
+    variant: zookeeper-mode
     answers:
       - the broker has exited again, and another broker leads: not alive(broker 2) at 39s
-      - the broker runs as a follower: alive(broker 2) and leader(orders-0) == 3 at 39s
+      - the broker runs as a follower: "isr(orders-0) == [1, 2, 3] at 39s"
       - the broker runs and still leads: leader(orders-0) == 2 at 39s
     overlooked: A crash does not end the ZooKeeper session. The broker's znode exists until that session expires.
     next: What changes with thousands of partitions?

@@ -17,13 +17,13 @@ timeline:
   - { id: split, at: 5s, cut: broker 1, from: zookeeper, for: 12s }
   - { id: halt, at: 6s, shutdown: broker 4, for: 30s }
 variants:
-  kafka-1.0: { kafka: "1.0" }
-  kafka-1.1: { kafka: "1.1" }
+  kafka-1-0: { kafka: "1.0" }
+  kafka-1-1: { kafka: "1.1" }
 expect:
-  - kafka-1.0:
+  - kafka-1-0:
       - elapsed(split.end, leader(orders-0) == 3) < 4.5s
       - elapsed(halt, believes(broker 3, leader(orders-0)) == 3) - elapsed(halt, leader(orders-0) == 3) > 90ms
-  - kafka-1.1:
+  - kafka-1-1:
       - elapsed(split.end, leader(orders-0) == 3) > 5s
       - elapsed(halt, believes(broker 3, leader(orders-0)) == 3) - elapsed(halt, leader(orders-0) == 3) < 50ms
   - controller() in [2, 3, 4] at 16s
@@ -33,8 +33,8 @@ show:
   - time until broker 3 knows of it: elapsed(split.end, believes(broker 3, leader(orders-0)) == 3)
 ask:
   - question: In Kafka 1.0, a replaced controller reconnects with a controlled shutdown in progress. What does it do?
-    until: split.end
-    variant: kafka-1.0
+    until: halt
+    variant: kafka-1-0
     answers:
       - it writes a new leader to ZooKeeper: elapsed(split.end, leader(orders-0) == 3) < 4.5s
       - it resigns, and its successor moves the leader: elapsed(split.end, leader(orders-0) == 3) between 5s and 20s

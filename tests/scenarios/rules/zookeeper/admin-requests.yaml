@@ -1,6 +1,6 @@
 name: The admin requests work in ZooKeeper mode, also after a controller failover
 duration: 60s
-cluster: { brokers: 4, zookeeper: 3 }
+cluster: { brokers: 4, zookeeper: 3, config: { auto.leader.rebalance.enable: false } }
 topics:
   t: { assignment: [[2, 3]] }
   old: { assignment: [[2, 3]] }
@@ -12,7 +12,7 @@ timeline:
   - { at: 9s, reassign: t-0, to: [1, 2], gets: INVALID_REPLICA_ASSIGNMENT }
   - { at: 20s, reassign: t-0, to: [4, 3], gets: ok }
   - { at: 30s, add_partitions: a, to: 4, gets: ok }
-  - { at: 32s, alter_config: t, config: { min.insync.replicas: 2 }, gets: ok }
+  - { at: 32s, alter_config: t, set: { min.insync.replicas: 2 }, gets: ok }
   - { at: 34s, delete_topic: old, gets: ok }
   - { at: 36s, restart: broker 4 }
   - { at: 50s, elect: t-0, gets: ok }

@@ -1,6 +1,8 @@
 name: Before KIP-380, a paused controller misses the quick restart of a broker (ZK-7)
 duration: 30s
-cluster: { zookeeper: 3, config: { controlled.shutdown.enable: false, zookeeper.session.timeout.ms: 40000 } }
+cluster:
+  zookeeper: 3
+  config: { auto.leader.rebalance.enable: false, controlled.shutdown.enable: false }
 topics: { t: { assignment: [[2, 3]] } }
 producers: { p: { topic: t, rate: 10/s, config: { acks: all } } }
 timeline:
