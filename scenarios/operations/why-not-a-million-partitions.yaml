@@ -12,7 +12,7 @@ about: |
 settle: 0s
 topics:
   orders: { assignment: [[1, 2, 3]] }
-  others: { partitions: 30 }
+  audit: { partitions: 30 }
 producers:
   shop: { topic: orders, rate: 2/s }
 timeline:
@@ -25,9 +25,9 @@ timeline:
   - wait: under_replicated() == 0
 variants:
   kraft-30: { cluster.controllers: 3, cluster.combined: true }
-  kraft-3000: { cluster.controllers: 3, cluster.combined: true, topics.others.partitions: 3000 }
+  kraft-3000: { cluster.controllers: 3, cluster.combined: true, topics.audit.partitions: 3000 }
   zookeeper-30: { kafka: "3.9", cluster.zookeeper: 3 }
-  zookeeper-3000: { kafka: "3.9", cluster.zookeeper: 3, topics.others.partitions: 3000 }
+  zookeeper-3000: { kafka: "3.9", cluster.zookeeper: 3, topics.audit.partitions: 3000 }
 expect:
   - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 6s"]
   - kraft-3000:
