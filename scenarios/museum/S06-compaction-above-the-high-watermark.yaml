@@ -10,7 +10,7 @@ about: |
 settle: 0s
 cluster: { brokers: 2, zookeeper: 1, config: { log.cleaner.backoff.ms: 500 } }
 topics:
-  users: { assignment: [[1, 2]], config: { cleanup.policy: compact, segment.ms: 1000 } }
+  users: { assignment: [[1, 2]], config: { cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.1 } }
 producers:
   registry: { topic: users, config: { acks: 1, enable.idempotence: false } }
 consumers:

@@ -9,39 +9,37 @@ about: |
   minutes for a million. A KRaft standby has that state in memory. The brokers' work remains in both modes: they apply a
   change to each partition of the failed broker, and that broker loads every log before it serves requests. The times of
   the brokers were measured on a small machine with up to 3,000 partitions. The controller's time is a published figure.
+kafka: "3.9"
 settle: 0s
+cluster: { config: { num.recovery.threads.per.data.dir: 2 } }   # the default from Kafka 4.0 on
 topics:
   orders: { assignment: [[1, 2, 3]] }
   audit: { partitions: 30 }
-producers:
-  shop: { topic: orders, rate: 2/s }
 timeline:
   - { id: kill, at: 2s, crash: broker 1 }
   - wait: controller_changes() == 1
-  - { id: elected, note: a new controller is elected }
-  - wait: leader(orders-0) == 2
+  - { id: elected, wait: leader(orders-0) == 2 }
   - wait: 3s
   - { id: back, start: broker 1 }
   - wait: under_replicated() == 0
 variants:
   kraft-30: { cluster.controllers: 3, cluster.combined: true }
   kraft-3000: { cluster.controllers: 3, cluster.combined: true, topics.audit.partitions: 3000 }
-  zookeeper-30: { kafka: "3.9", cluster.zookeeper: 3 }
-  zookeeper-3000: { kafka: "3.9", cluster.zookeeper: 3, topics.audit.partitions: 3000 }
+  zookeeper-30: { cluster.zookeeper: 3 }
+  zookeeper-3000: { cluster.zookeeper: 3, topics.audit.partitions: 3000 }
 expect:
-  - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 6s"]
+  - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 5s"]
   - kraft-3000:
       - elapsed(elected, controller_ready()) == 0s
       - dead(orders) - unnoticed(orders) between 1.7s and 2s
       - elapsed(back, under_replicated() == 0) between 25s and 32s
-  - zookeeper-30: ["elapsed(elected, controller_ready()) < 0.35s", "elapsed(back, under_replicated() == 0) < 8s"]
+  - zookeeper-30: ["elapsed(elected, controller_ready()) < 0.35s", "elapsed(back, under_replicated() == 0) < 5s"]
   - zookeeper-3000:
       - elapsed(elected, controller_ready()) between 0.7s and 0.75s
-      - elapsed(back, under_replicated() == 0) between 45s and 60s
-  - lost(shop) == 0
+      - elapsed(back, under_replicated() == 0) between 25s and 32s
 show:
   - load time of the new controller: elapsed(elected, controller_ready())
-  - time from the election to a new leader: dead(orders) - unnoticed(orders)
+  - time for the brokers to apply the failover: dead(orders) - unnoticed(orders)
   - time from the start to a full ISR: elapsed(back, under_replicated() == 0)
 ask:
   - question: A KRaft broker with 30 small partitions is back in all ISRs 4 s after its start. How long does it take with 3,000?

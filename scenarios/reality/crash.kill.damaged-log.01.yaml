@@ -23,6 +23,7 @@ timeline:
   - { start: broker 1 }
   - wait: offline() == 0
     within: 20s
+  - wait: 0.2s                                     # the broker learns of the elections
   - expect:
       - epochs(one-0) == [[0, 0], [2, 19]]
       - epochs(one-1) == [[0, 0], [2, 20]]

@@ -6,29 +6,55 @@
 #include "core/broker/fetcher/fetcher_thread.hpp"
 
 namespace kafkasim::core {
+namespace {
+
+// Above this number of partitions in a response, a search for each of them costs more than sorting.
+constexpr std::size_t kFewPartitions = 64;
+
+template <class Partitions>
+std::vector<TopicPartition> sorted_partitions(const Partitions& partitions) {
+  std::vector<TopicPartition> sorted{partitions.begin(), partitions.end()};
+  std::sort(sorted.begin(), sorted.end());
+  return sorted;
+}
+
+void move_to_the_end(std::vector<TopicPartition>& partitions, const SmallVector<TopicPartition, 8>& moved) {
+  if (moved.size() > kFewPartitions) {
+    const std::vector<TopicPartition> sorted = sorted_partitions(moved);
+    std::erase_if(partitions, [&](TopicPartition tp) { return std::binary_search(sorted.begin(), sorted.end(), tp); });
+    partitions.insert(partitions.end(), moved.begin(), moved.end());
+    return;
+  }
+  for (const TopicPartition tp : moved) {
+    const auto at = std::find(partitions.rbegin(), partitions.rend(), tp);
+    INVARIANT(at != partitions.rend(), "what brought data is still copied");
+    for (auto place = at.base(); place != partitions.end(); ++place) std::iter_swap(place - 1, place);
+  }
+}
+
+}  // namespace
 
 void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in) {
   SmallVector<TopicPartition, 8> to_the_end;
   std::size_t asked = response.partitions.empty() ? requested_.size() : first_answered(response);
   untouched_ = std::min(untouched_, asked);
+  const bool many = response.partitions.size() > kFewPartitions;
+  const std::vector<TopicPartition> own = many ? sorted_partitions(partitions_) : std::vector<TopicPartition>{};
   for (const FetchResponse::Partition& answer : response.partitions) {
     const TopicPartition tp = answer.partition;
     while (asked < requested_.size() && requested_[asked].partition != tp) ++asked;
     INVARIANT(asked < requested_.size(), "a leader answers in the order of the request");
     // Its next one is another.
     const FetchRequest::Partition request = std::exchange(requested_[asked], {});
-    if (!has(tp)) continue;  // removed while the fetch was under way (R2.6)
+    const bool is_own = many ? std::binary_search(own.begin(), own.end(), tp) : has(tp);
+    if (!is_own) continue;  // removed while the fetch was under way (R2.6)
     if (incarnations_.of(tp.topic) != in.replicas.image().incarnations.of(tp.topic)) continue;  // a deleted topic
     const FollowerStep step = in.replicas.follow(answer, request, in.turn);
     if (step.appended_bytes > 0) to_the_end.push_back(tp);
     settle(tp, step, request, in.turn);
   }
   if (named_) *named_ += to_the_end.size();  // their next offsets
-  for (const TopicPartition tp : to_the_end) {
-    const auto at = std::find(partitions_.rbegin(), partitions_.rend(), tp);
-    INVARIANT(at != partitions_.rend(), "what brought data is still copied");
-    for (auto place = at.base(); place != partitions_.end(); ++place) std::iter_swap(place - 1, place);
-  }
+  move_to_the_end(partitions_, to_the_end);
   if (out_of_range_.empty()) {
     run(in);
   } else {

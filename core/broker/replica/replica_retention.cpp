@@ -1,4 +1,6 @@
 // The task kafka-log-retention (R1.14-R1.20).
+#include <utility>
+
 #include "core/base/invariant.hpp"
 #include "core/broker/replica/replica_manager.hpp"
 
@@ -16,14 +18,16 @@ constexpr Duration kNearly = 1h;  // no run of a scenario with default settings 
 // task is left out altogether.
 bool ReplicaManager::retention_matters(const Turn& turn) const {
   for (const auto& [topic, said] : image().topics)
-    if (const TopicConfig config = topic_config(topic);
-        config.deletes && (config.retention < kDefaultRetention || config.retention_bytes >= 0))
+    if (const TopicConfig merged = topic_config(topic);
+        merged.deletes && (merged.retention < kDefaultRetention || merged.retention_bytes >= 0))
       return true;
+  TopicId last_topic;
+  TopicConfig config;
   for (const auto& [tp, partition] : partitions_) {
     const Segment& oldest = partition.log().segments().front();
     if (partition.log().log_start() > oldest.base) return true;  // an operator deleted records
     if (partition.log().size_bytes() == 0) continue;
-    const TopicConfig config = topic_config(tp.topic);
+    if (std::exchange(last_topic, tp.topic) != tp.topic) config = topic_config(tp.topic);
     if (!config.deletes || config.retention == kNever.time_since_epoch()) continue;
     if (turn.wall - oldest.first_timestamp > config.retention - kNearly) return true;
   }

@@ -39,21 +39,24 @@ void narrate_log_directories(Narration& story) {
   }
 }
 
-// Brokers that apply the same change share the line of the slowest one.
+// Brokers that apply the same change share a line, which has the time of the slowest one.
 void narrate_partition_work(Narration& story) {
-  std::vector<const PartitionWorkFact*> shown;
+  std::vector<std::pair<PartitionWorkFact, std::vector<HostIndex>>> lines;
   for (const PartitionWorkFact& work : story.index.facts.partition_work) {
     if (work.time < 500ms) continue;
-    const bool same_change = !shown.empty() && !work.loading && !shown.back()->loading &&
-                             work.partitions == shown.back()->partitions &&
-                             work.stamp.at < shown.back()->stamp.at + 100ms;
-    if (!same_change) shown.push_back(&work);
-    if (work.time > shown.back()->time) shown.back() = &work;
+    const PartitionWorkFact* last = lines.empty() ? nullptr : &lines.back().first;
+    const bool same_change = last != nullptr && !work.loading && !last->loading &&
+                             work.partitions == last->partitions && work.stamp.at < last->stamp.at + 100ms;
+    if (!same_change) lines.push_back({work, {}});
+    lines.back().first.time = std::max(lines.back().first.time, work.time);
+    lines.back().second.push_back(work.broker);
   }
-  for (const PartitionWorkFact* work : shown)
-    story.add(work->stamp, StoryKind::election, work->time < 5s ? 70 : 82,
-              {work->loading ? "story.loading-logs" : "story.applying-metadata",
-               {{"broker", story.index.name(work->broker)}, {"count", work->partitions}, {"span", work->time}}});
+  for (auto& [work, brokers] : lines) {
+    std::sort(brokers.begin(), brokers.end());
+    story.add(work.stamp, StoryKind::election, work.time < 5s ? 70 : 82,
+              {work.loading ? "story.loading-logs" : "story.applying-metadata",
+               {{"broker", story.index.names(brokers)}, {"count", work.partitions}, {"span", work.time}}});
+  }
 }
 
 // Whether a `restart` entry caused this start. The line of that entry already shows it.

@@ -55,6 +55,13 @@ std::vector<Message> degradations(const verbs::Degrade& link) {
   return parts;
 }
 
+Message damage_message(const verbs::Damage& damage) {
+  const MessageArgument partition{"partition", assigned_names({damage.partition})};
+  if (damage.flip) return {"story.damage-flip", {partition, {"offset", *damage.flip}}};
+  return {damage.cut ? "story.damage-cut" : "story.damage-append",
+          {partition, {"bytes", Bytes{damage.cut.value_or(damage.append.value_or(0))}}}};
+}
+
 std::string topic_setting(const TopicConfig& config, const std::string& setting) {
   for (const auto& [name, value] : setting_values(config))
     if (name == setting) return value;
@@ -133,6 +140,7 @@ class EntryMessages {
       return {heal->all_faults ? "story.heal-all" : "story.heal", {{"id", heal->id}}};
     if (const auto* undo = entry_.get_if<verbs::Undo>()) return {"story.undo", {{"id", undo->id}}};
     if (const auto* note = entry_.get_if<verbs::Note>()) return {"story.note", {{"text", note->text}}};
+    if (const auto* damage = entry_.get_if<verbs::Damage>()) return damage_message(*damage);
     if (const auto* records = entry_.get_if<verbs::SendRecords>()) return send(*records);
     if (const auto* rate = entry_.get_if<verbs::Rate>())
       return {"story.rate", {present_if(!rate_text(rate->to).empty(), {"rate", Rate{rate->to.per_1000s}})}};

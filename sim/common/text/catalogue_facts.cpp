@@ -44,7 +44,7 @@ std::span<const Template> fact_templates() {
       {"impairment.disk-full", "a log directory of {host} was full and went offline at {at}"},
       {"impairment.disk-failed", "a log directory of {host} failed and went offline at {at}"},
       {"impairment.data-lost", "{host} lost {host?its|their} data at {at}"},
-      {"impairment.log-damaged", "the log of {partition} on {host} was damaged at {at}"},
+      {"impairment.log-damaged", "the {partition?log|logs} of {partition} on {host} {partition?was|were} damaged at {at}"},
       {"impairment.slow-processing", "{host} {host?was|were} slowed down at {at}"},
       {"impairment.sleeping", "{host} slept from {at}[ to {until}]"},
       {"impairment.wrong-clock", "the clock of {host} was set wrong at {at}[, {value} {direction}]"},

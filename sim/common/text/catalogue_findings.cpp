@@ -231,7 +231,7 @@ std::span<const Template> finding_templates() {
       {"reason.session-restarted", "a new coordinator started the session again at {at}"},
       {"reason.healed", "the network fault had ended at {at}"},
       {"reason.reassignment", "a reassignment of {partition} was copying data at that time"},
-      {"reason.one-replica", "partition {partition} had no other replica"},
+      {"reason.one-replica", "{partition?partition|partitions} {partition} had no other replica"},
       {"reason.all-replicas-down", "all replicas were unavailable at the same time"},
       {"reason.uncaught", "the application did not catch {exception}"},
       {"reason.records-failed", "its records failed with {exception}"},

@@ -139,17 +139,18 @@ Duration append_delay(const World& world, const Host& host, const Response& resp
 
 void write_back(World& world, Host& host) {
   std::map<TopicPartition, Disk::Point> ends;
-  std::map<TopicPartition, std::int64_t> clean;
+  std::vector<std::int64_t> clean;  // in the order of the logs
   std::int64_t written = 0;
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
-    ends[tp] = {log.log_end(), log.end_position()};
-    clean[tp] = written_out(log, host.disk.durable_end(tp));
+    ends.emplace_hint(ends.end(), tp, Disk::Point{log.log_end(), log.end_position()});
+    clean.push_back(written_out(log, host.disk.durable_end(tp)));
     written += log.end_position();
   });
   host.disk.scan(world.now(), world.scenario().cluster.disk.writeback, ends);
+  std::size_t next = 0;
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
     host.page_cache.wrote(tp, log.log_end(), written);
-    const std::int64_t bytes = written_out(log, host.disk.durable_end(tp)) - clean.at(tp);
+    const std::int64_t bytes = written_out(log, host.disk.durable_end(tp)) - clean.at(next++);
     if (bytes > 0) host.disks.at(dir_of(host, tp)).write_behind(world.now(), transfer(world, bytes));
   });
   host.page_cache.trim(written, world.scenario().cluster.host.page_cache_bytes);
