@@ -17,8 +17,8 @@ topics:
   audit: { partitions: 30 }
 timeline:
   - { id: kill, at: 2s, crash: broker 1 }
-  - wait: controller_changes() == 1
-  - { id: elected, wait: leader(orders-0) == 2 }
+  - { id: elected, wait: controller_changes() == 1 }
+  - wait: leader(orders-0) == 2
   - wait: 3s
   - { id: back, start: broker 1 }
   - wait: under_replicated() == 0
