@@ -22,8 +22,7 @@ timeline:
   - { send: checkout, values: [m1], gets: ok }
   - { id: kill, crash: broker 2 }
   - { id: slow, hold: Fetch request, from: broker 4 }
-  - wait: leader(orders-0) == 3
-  - { start: audit }
+  - { at: 11s, start: audit }                           # broker 3 is the leader by now
   - { wait: 4s }
   - { release: slow }
   - { wait: 3s }

@@ -150,6 +150,7 @@ Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
   if (wait.kind == WaitKind::fetch_wait && wait.observed > 0) id = "wait.consume-timeout";
   if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
   const bool librdkafka =

@@ -224,7 +224,9 @@ class RemedyEvaluator {
     if (const ExpectationResult* const expected = expectation_of(after->result, symptom_))
       remedy.expectation_value = is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
     remedy.mostly_reduced = remedy.remaining * 2 < baseline_;
-    const bool same = after->result.fingerprint == before_.fingerprint;  // the change has no effect on this run
+    // The fingerprint covers the times and sizes of messages. Another release can change only their content.
+    const bool same = after->result.fingerprint == before_.fingerprint &&
+                      amount(after->result, symptom_.kind, "") == amount(before_, symptom_.kind, "");
     if (same || !is_gone(baseline_, *after)) return remedy;
     remedy.outcome = Remedy::Outcome::prevents;
     const std::int64_t sent_before = records_sent(before_, symptom_.client);

@@ -254,6 +254,8 @@ std::span<const Template> fact_templates() {
       {"wait.controller", "{host} could not reach the controller"},
       {"wait.min_isr", "the ISR of {partition} had {observed:replica} ({minimum})"},
       {"wait.follower", "the high watermark of {partition} waited for {peer}, which {peer?was|were} in the ISR"},
+      {"wait.joining-follower",
+       "the high watermark of {partition} waited for {peer}, which {peer?was|were} about to join the ISR"},
       {"wait.isr_change", "only the controller can remove {peer} from the ISR"},
       {"wait.fetch_backoff", "{host} paused fetching after an error (replica.fetch.backoff.ms = {time})"},
       {"wait.starting", "{host} had started and did not serve requests yet"},

@@ -142,7 +142,7 @@ std::span<const Template> story_templates() {
        "the session of its previous process has not expired; broker.session.timeout.ms = {timeout}"},
       {"story.truncation",
        "{broker} truncates {records:record} from {partitions#partition}[, starting at offset {offset}]"},
-      {"story.to-high-watermark", "it truncates to its own high watermark"},
+      {"story.to-high-watermark", "the follower truncates to its own high watermark"},
       {"story.leader-lacks", "the {leaders?leader|leaders}, {leaders}, {leaders?does|do} not have {records?it|them}"},
       {"story.unflushed-lost",
        "{broker} {broker?loses|each lose} {records:unflushed record} of {partitions#partition}"},

@@ -267,7 +267,10 @@ void WaitReader::expand_replication(const Wait& wait) {
     const bool counts = has_broker(replica->maximal_isr(), id) ||
                         (follower.broker_epoch && known.active(id) &&
                          follower.caught_up(replica->log().log_end(), now_, replica->settings().replica_lag_time_max));
-    if (counts) add(follower_wait(wait.host, broker_of(id).index, *replica));
+    if (!counts) continue;
+    Wait lagging = follower_wait(wait.host, broker_of(id).index, *replica);
+    lagging.observed = has_broker(replica->isr(), id) ? 0 : 1;  // 1: it is not in the ISR yet
+    add(lagging);
   }
 }
 
