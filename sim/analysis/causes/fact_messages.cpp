@@ -32,12 +32,15 @@ void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
 }
 
 // The other ends of a link fault, if they are few. Empty if the host is isolated from all others.
-std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts) {
+std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts, const ControlFacts& control) {
   constexpr std::size_t kMaxPeers = 2;
   std::set<HostIndex> peers;
   for (const auto& [from, to] : impairment.links)
     if (from == impairment.host || to == impairment.host) peers.insert(from == impairment.host ? to : from);
-  if (peers.size() > kMaxPeers || peers.size() + 1 == hosts) return {};
+  const bool only_control_plane = std::all_of(peers.begin(), peers.end(), [&](HostIndex peer) {
+    return std::count(control.servers.begin(), control.servers.end(), peer) > 0;
+  });
+  if ((peers.size() > kMaxPeers && !only_control_plane) || peers.size() + 1 == hosts) return {};
   return {peers.begin(), peers.end()};
 }
 
@@ -103,7 +106,7 @@ Message FactIndex::describe(ImpairmentId impairment) const {
                   {{"host", name(fault.host)},
                    {"at", fault.begin.at},
                    {"until", fault.end.at},
-                   {"peers", names(peers_of(fault, facts.hosts.size()))},
+                   {"peers", names(peers_of(fault, facts.hosts.size(), control()))},
                    {"value", std::chrono::abs(fault.value)},
                    {"cause", describe(fault.cause)}}};
   if (fault.kind == ImpairmentKind::log_damaged) message.set({"partition", name(fault.partition)});

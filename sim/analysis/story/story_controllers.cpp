@@ -1,7 +1,9 @@
 // Lines about the control plane: changes of the active controller, lost majorities, and the events of ZooKeeper mode.
+#include "core/zookeeper/channels.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -82,7 +84,7 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
 void narrate_resignation(Narration& story, const ControllerFact& controller) {
   const FactIndex& index = story.index;
   Message reason = index.describe(fault_in_term(index, controller, controller.resigned.at + 1ns));
-  if (index.control().zookeeper) reason = session_end(index, controller, controller.resigned);
+  if (Message end = session_end(index, controller, controller.resigned)) reason = std::move(end);
   if (controller.lost_majority)
     reason = {"story.controller.no-fetches",
               {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
@@ -154,7 +156,8 @@ Message control_remark(const FactIndex& index, std::size_t entry) {
     if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr ||
         !has_element(state.hosts, std::prev(next)->host))
       return {};
-    return {state.hosts.size() == 1 ? "story.controller.is-active" : "story.controller.host-is-active",
+    const bool only_host = state.hosts.size() == 1 && verbs::from_targets(spec).empty();
+    return {only_host ? "story.controller.is-active" : "story.controller.host-is-active",
             {{"host", index.name(std::prev(next)->host)}}};
   }
   const ControlOutage* outage = outage_before(control, state.applied_at + 1ns);
@@ -164,6 +167,25 @@ Message control_remark(const FactIndex& index, std::size_t entry) {
       (spec.is<verbs::AlterConfig>() && !control.zookeeper);
   if (outage == nullptr || !needs_controller) return {};
   return {"story.controller.request-waits", {{"until", outage->end.at}}};
+}
+
+Message session_restart(const FactIndex& index, const FencingFact& fencing) {
+  const ControlFacts& control = index.control();
+  if (control.single || !fencing.decision) return {};
+  const Decided& decided = index.facts.decisions[*fencing.decision].decided;
+  if (decided.decision != Decision::broker_session_expired) return {};
+  const Instant at = fencing.stamp.at;
+  const auto next = std::partition_point(control.controllers.begin(), control.controllers.end(),
+                                         [&](const ControllerFact& fact) { return fact.stamp.at < at; });
+  if (next == control.controllers.begin()) return {};
+  Instant since = control.zookeeper ? kStart : std::prev(next)->stamp.at;
+  if (control.zookeeper)
+    for (const ControlOutage& outage : control.outages)
+      if (const Instant regained = majority_regained(&outage); regained < at) since = regained;
+  // A session that lasted longer has been renewed since then.
+  const Duration longest = Duration{decided.limit} + (control.zookeeper ? core::kZooKeeperTick : Duration{500ms});
+  if (since == kStart || at - since > longest) return {};
+  return {index.mode_id("wait.fresh_session"), {{"peer", index.name(std::prev(next)->host)}, {"since", since}}};
 }
 
 Message registration_failure(const FactIndex& index, const Impairment& halt) {

@@ -142,6 +142,7 @@ class ControllerBatch {
     if (fencing.decision) {
       add_reason(main_, *fencing.decision);
       fencing_decisions_.push_back(*fencing.decision);
+      if (Message restart = session_restart(index_, fencing)) main_.reasons.push_back(std::move(restart));
     }
     for (const RegistrationFact& rejected : index_.facts.registrations)
       if (!fencing.fenced && rejected.broker == fencing.broker && rejected.stamp < fencing.stamp &&

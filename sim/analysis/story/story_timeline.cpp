@@ -25,7 +25,8 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
   const bool by_name = std::all_of(entry.targets.begin(), entry.targets.end(), [](const Target& target) {
     return target.kind == TargetKind::broker || target.kind == TargetKind::client ||
            target.kind == TargetKind::clients || target.kind == TargetKind::all_brokers ||
-           target.kind == TargetKind::controller;
+           target.kind == TargetKind::controller || target.kind == TargetKind::all_controllers ||
+           target.kind == TargetKind::zookeeper;
   });
   if (!by_name) return {"story.role", {{"role", written_targets(entry.targets)}}};
   if (!entry.verb().fault || entry.is<verbs::Restart>()) return {};

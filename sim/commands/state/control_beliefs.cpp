@@ -57,7 +57,8 @@ Belief control_belief(const View& view, const ControlPlane& plane, const Host& h
   } else if (host.broker() != nullptr) {
     parts.emplace_back("state.control.knows-none");
   }
-  if (plane.zookeeper() && !plane.has_session(host)) parts.emplace_back("state.control.no-session");
+  if (plane.zookeeper() && !plane.has_session(host))
+    parts.emplace_back(plane.is_registered(host) ? "state.control.disconnected" : "state.control.no-session");
   if (claimed && plane.last_term() != nullptr && *claimed < plane.last_term()->epoch)
     belief.stale_reason = {"state.wrong.zombie"};
   belief.description = clauses(std::move(parts));

@@ -130,7 +130,8 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   const std::optional<Line> line = parse_expectation(expected.text);
   const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};
   // A time without a controller does not explain which voter won an election.
-  if (measured.metric == nullptr || (measured.metric->text == "controller" && expected.value != "none")) return symptom;
+  if (measured.metric == nullptr || (measured.metric->text == "controller" && !expected.value.starts_with("none")))
+    return symptom;
   symptom.unrelated = false;
 
   std::string client;

@@ -186,7 +186,7 @@ std::span<const FixRow> fix_rows() {
       {{broker_session_restarted}, "cluster.config.{KRaft session}<3000"},
       {{no_controller_majority, controller_down}, "cluster.controllers={more voters}"},
       {{no_controller_majority, controller_election, broker_session_restarted}, "cluster.combined={separate}"},
-      {{controller_election, former_controller}, "cluster.config.controller.quorum.fetch.timeout.ms<500"},
+      {{controller_election, former_controller}, "cluster.config.controller.quorum.fetch.timeout.ms<1000"},
       {{zookeeper_unavailable}, "cluster.zookeeper={more servers}"},
       {{no_controller_majority, zookeeper_unavailable}, "topics.{t}.config.min.insync.replicas<1", kOneWillDo},
       {{no_controller_majority, zookeeper_unavailable, controller_session}, "producers.{p}.config.acks=1", kOneCopy},

@@ -13,9 +13,9 @@ std::span<const Template> control_templates() {
       {"name.release", "Kafka {version}"},
 
       // Waits and reasons.
-      {"wait.no_majority", "the controller quorum had no majority (at most {observed} of {limit} voters connected)"},
+      {"wait.no_majority", "the controller quorum had no majority ({observed} of {limit} voters connected)"},
       {"wait.controller_election", "the voters had not elected a new active controller yet"},
-      {"wait.zookeeper_down", "ZooKeeper had no majority (at most {observed} of {limit} servers connected)"},
+      {"wait.zookeeper_down", "ZooKeeper had no majority ({observed} of {limit} servers connected)"},
       {"wait.controller_session",
        "no other broker could become the controller while the ZooKeeper session of {host} lasted "
        "(zookeeper.session.timeout.ms = {time})"},
@@ -86,9 +86,8 @@ std::span<const Template> control_templates() {
       {"state.control.active.zookeeper", "{host} is the controller in controller epoch {epoch}"},
       {"state.control.none", "there is no active controller"},
       {"state.control.unavailable", "it cannot commit changes"},
-      {"state.control.no-majority", "the quorum has no majority (at most {available} of {count} voters connected)"},
-      {"state.control.no-majority.zookeeper",
-       "ZooKeeper has no majority (at most {available} of {count} servers connected)"},
+      {"state.control.no-majority", "the quorum has no majority ({available} of {count} voters connected)"},
+      {"state.control.no-majority.zookeeper", "ZooKeeper has no majority ({available} of {count} servers connected)"},
       {"state.control.loading", "{host} is loading the cluster's state from ZooKeeper"},
       {"state.control.session", "no other broker can take over before the ZooKeeper session of {host} expires"},
       {"state.control.down", "down"},
@@ -96,8 +95,9 @@ std::span<const Template> control_templates() {
       {"state.control.believes", "believes that {host} is the controller"},
       {"state.control.believes-itself", "acts as the controller of controller epoch {epoch}"},
       {"state.control.knows-none", "knows no controller"},
-      {"state.control.no-session", "has no working ZooKeeper session"},
-      {"state.wrong.controller", "stale controller"},
+      {"state.control.disconnected", "is not connected to ZooKeeper"},
+      {"state.control.no-session", "has no registration in ZooKeeper"},
+      {"state.wrong.controller", "stale belief"},
       {"state.wrong.zombie", "zombie controller"},
 
       // Rules.
@@ -125,8 +125,8 @@ std::span<const Template> control_templates() {
        "a new controller reads the state of all partitions from ZooKeeper before it elects a leader. That time grows "
        "with the number of partitions"},
       {"rule.no-zookeeper-session",
-       "the controller sends updates only to brokers that are registered in ZooKeeper. A broker without a session "
-       "keeps its old roles, and cannot change an ISR"},
+       "a broker needs a working ZooKeeper session to act as the controller and to stay registered. The controller "
+       "sends no updates to an unregistered broker, which therefore keeps its old roles"},
 
       // Rules in ZooKeeper mode.
       {"rule.isr-waits-for-the-slowest.zookeeper",
@@ -137,14 +137,16 @@ std::span<const Template> control_templates() {
        "zookeeper.session.timeout.ms from the last ping, and rounds it up to its next tick"},
       {"rule.controller-down.zookeeper",
        "only the controller elects leaders, and it sends the result to each broker. A broker that it cannot reach "
-       "keeps "
-       "its old roles"},
+       "keeps its old roles"},
       {"rule.leader-silent.zookeeper",
        "an interruption causes no failover if the leader's ZooKeeper session survives it "
        "(zookeeper.session.timeout.ms). Clients wait for the same broker"},
       {"rule.leader-out-of-reach.zookeeper",
        "the leader's ZooKeeper session is still alive, so there is no failover. A client can use a partition only "
        "through its leader"},
+      {"rule.former-leader.zookeeper",
+       "a former leader that has not heard of the failover does not redirect its clients. A producer with acks=all "
+       "uses it until a request times out, and other clients until their metadata expires (metadata.max.age.ms)"},
       {"rule.broker-starting.zookeeper",
        "a broker serves requests only after it has recovered its logs and registered in ZooKeeper"},
 

@@ -99,20 +99,24 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
     if (const auto own = zookeeper_status_of(other);
         own && own->role == core::ZooKeeperStatus::Role::loading && executes(other) && has_session(other))
       return ControlBlock{{.kind = WaitKind::controller_loading, .host = other.index}};
-  const auto* registration = view_.metadata().broker(host.node);
-  if (registration == nullptr || registration->fenced)
+  if (!is_registered(host))
     return ControlBlock{{.kind = WaitKind::controller_loading, .host = host.index}, {host.index}};
-  if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}};
+  if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}, missing_for(host)};
   return ControlBlock{
       {.kind = WaitKind::controller_session, .host = host.index, .limit = session_timeout(host).count()}, {host.index}};
 }
 
 bool ControlPlane::reaches_zookeeper(const Host& host) const { return missing_for(host).size() < servers_.size(); }
 
+bool ControlPlane::is_registered(const Host& broker) const {
+  const auto* registration = view_.metadata().broker(broker.node);
+  return registration != nullptr && !registration->fenced;
+}
+
 bool ControlPlane::has_session(const Host& broker) const {
   const std::optional<core::ZooKeeperStatus> status = zookeeper_status_of(broker);
   return status && status->session == core::ZooKeeperStatus::Session::connected && reaches_zookeeper(broker) &&
-         view_.metadata().broker(broker.node) != nullptr && !view_.metadata().broker(broker.node)->fenced;
+         is_registered(broker);
 }
 
 const Host* ControlPlane::believed_controller(const Host& broker) const {

@@ -35,6 +35,8 @@ class ControlPlane {
   std::optional<ControlBlock> block() const;
   /// Whether the host has a network path to a ZooKeeper server that runs.
   bool reaches_zookeeper(const Host& host) const;
+  /// In ZooKeeper mode: whether the broker has a registration, which can belong to an earlier process.
+  bool is_registered(const Host& broker) const;
   /// In ZooKeeper mode: whether the broker's process is registered and connected, and reaches ZooKeeper.
   bool has_session(const Host& broker) const;
   /// The controller to which a running broker sends its heartbeats. In ZooKeeper mode, it is the sender of the last

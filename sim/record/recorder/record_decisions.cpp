@@ -33,6 +33,14 @@ ImpairmentId first_process_end(const Facts& facts, HostIndex host, Instant since
   return first;
 }
 
+// The end of the process that owned the broker's session. A later process can start and fail while that session lasts.
+ImpairmentId session_owner_end(const Facts& facts, HostIndex broker) {
+  const auto registration = std::find_if(facts.fencings.rbegin(), facts.fencings.rend(), [&](const FencingFact& fact) {
+    return fact.broker == broker && !fact.fenced;
+  });
+  return first_process_end(facts, broker, registration == facts.fencings.rend() ? kStart : registration->stamp.at);
+}
+
 // Whether the processing that is in progress exceeds max.poll.interval.ms even without the time of this fault.
 bool exceeds_interval_without(const World& world, const DecisionFact& fact, const Impairment& fault) {
   if (!fact.activity || fact.activity->kind != WaitKind::processing || !fault.end.known()) return false;
@@ -158,8 +166,11 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       if (!concerns_running_process(fact)) return impairments_.process_outage(subject, kStart);
       [[fallthrough]];
     case Decision::follower_lagged:
-    case Decision::broker_session_expired:
     case Decision::transaction_timed_out:
+      return impairments_.between(subject, fact.host, since());
+    case Decision::broker_session_expired:
+      if (const ImpairmentId end = control_.facts().single ? std::nullopt : session_owner_end(facts_, subject))
+        return end;
       return impairments_.between(subject, fact.host, since());
     case Decision::member_replaced:
       return impairments_.process_outage(subject, concerns_running_process(fact) ? now_.at : kStart);

@@ -57,8 +57,12 @@ ImpairmentId WaitReader::cut_from_servers(HostIndex host) const {
 
 ImpairmentId WaitReader::session_cut(const Host& broker) const {
   if (control_->zookeeper) return plane_->reaches_zookeeper(broker) ? std::nullopt : cut_from_servers(broker.index);
-  if (broker.index == controller_ && block_) return cut_from_servers(broker.index);
-  return network_partition_between(broker.index, controller_);
+  if (!block_) return network_partition_between(broker.index, controller_);
+  // The next controller is one of the majority, so a link to the last controller does not matter.
+  const std::vector<HostIndex>& voters = control_->servers;
+  const auto is_cut = [&](HostIndex voter) { return network_partition_between(broker.index, voter).has_value(); };
+  const bool lacks_majority = std::count_if(voters.begin(), voters.end(), is_cut) * 2 > std::ssize(voters);
+  return lacks_majority ? cut_from_servers(broker.index) : std::nullopt;
 }
 
 Duration WaitReader::session_timeout(const Host& broker) const {

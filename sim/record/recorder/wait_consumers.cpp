@@ -147,6 +147,7 @@ void WaitReader::read_position(const Group& group, const GroupHistory& history, 
 Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumption& consumption) {
   consumption.first = Offset{};
   consumption.pending = nullptr;
+  consumption.on_former_leader = false;
   const core::Log* log = current_log(View{*world_}, tp, *metadata_->partition(tp));
   consumption.log_end = log == nullptr ? Offset{0} : log->log_end();
   if (!consumption.position.known() || group.members.empty()) return kNever;
@@ -173,7 +174,23 @@ Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumpt
     if (pending->unwritten < since) consumption.pending = &*pending;
     since = std::min(since, pending->unwritten);
   }
+  if (since != kNever) return since;
+  since = backlog_on_former_leader(tp, consumption);
+  consumption.on_former_leader = since != kNever;
   return since;
+}
+
+// A former leader appends records with acks=1, but its high watermark does not advance.
+Instant WaitReader::backlog_on_former_leader(TopicPartition tp, const Consumption& consumption) const {
+  const Host* leader = leader_of(tp);
+  if (!consumption.working || leader == nullptr) return kNever;
+  const BrokerId source = host_at(consumption.owner->host).consumer()->subscriptions().find(tp)->reads_from();
+  const core::Partition* replica = source.known() && source != leader->node ? leading(broker_of(source), tp) : nullptr;
+  if (replica == nullptr || replica->high_watermark() > consumption.position) return kNever;
+  const auto& batches = replica->log().batches();
+  const std::size_t index = batches.first_above(consumption.position);
+  if (index == batches.size() || batches[index].kind == Batch::Kind::control) return kNever;
+  return send_time(world_->history, batches[index], std::max(consumption.position, batches[index].base_offset));
 }
 
 void WaitReader::add_progress(std::vector<PartitionProgress>& progress) {
@@ -217,6 +234,11 @@ void WaitReader::expand_consume(const Wait& wait) {
         group.consumer_protocol || host_at(owner.host).consumer()->protocol() == GroupProtocol::consumer;
     return add(
         Wait{.kind = revokes ? WaitKind::revocation : WaitKind::rejoin, .host = owner.host, .group = wait.group});
+  }
+  if (consumption.on_former_leader) {
+    const core::NetworkClient& network = host_at(owner.host).consumer()->network(core::consumer::Link::data);
+    const BrokerId source = state.reads_from();
+    return static_cast<void>(add(stale_leader(owner.host, wait.partition, source, network.channel(source))));
   }
   if (consumption.working && consumption.pending != nullptr)
     return add(Wait{.kind = WaitKind::produce, .host = consumption.pending->host, .partition = wait.partition});

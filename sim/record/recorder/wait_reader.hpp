@@ -56,6 +56,7 @@ class WaitReader {
     Offset position{}, log_end{};
     Offset first{};                       // of the first record in the log that poll() will return
     const Pending* pending = nullptr;     // without such a record: the producer of the next one
+    bool on_former_leader = false;        // without either: the owner's former leader has the next one
     std::optional<std::size_t> progress;  // in WaitFacts::progress
   };
   /// A group of the consumer protocol at its coordinator, with the indices of its members by partition.
@@ -118,6 +119,8 @@ class WaitReader {
   void read_owners(Group& group);
   void read_position(const Group& group, const GroupHistory& history, TopicPartition tp,
                      Consumption& consumption) const;
+  /// When the oldest record was sent that a former leader holds for an owner that still uses it. Else kNever.
+  Instant backlog_on_former_leader(TopicPartition tp, const Consumption& consumption) const;
   Instant read_backlog(const Group& group, TopicPartition tp, Consumption& consumption);
   const ConsumerDriver& member_at(HostIndex host) const { return world_->consumers[clients_[host].driver]; }
   std::optional<std::pair<Wait, Instant>> activity(const ConsumerDriver& driver);
