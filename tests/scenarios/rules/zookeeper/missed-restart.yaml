@@ -2,7 +2,10 @@ name: Before KIP-380, a paused controller misses the quick restart of a broker (
 duration: 30s
 cluster:
   zookeeper: 3
-  config: { auto.leader.rebalance.enable: false, controlled.shutdown.enable: false }
+  config:
+    auto.leader.rebalance.enable: false
+    controlled.shutdown.enable: false
+    zookeeper.session.timeout.ms: 18000
 topics: { t: { assignment: [[2, 3]] } }
 producers: { p: { topic: t, rate: 10/s, config: { acks: all } } }
 timeline:
