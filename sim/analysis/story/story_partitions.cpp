@@ -173,7 +173,7 @@ class ControllerBatch {
                   80);
     }
     if (change.after.leader != change.before.leader)
-      add_election(draft, change);
+      add_election(draft, change, fences_ || follows_expiry(fact));
     else if (isr_shrinks(change))
       draft.add(isr_change(change, "story.isr-shrinks"), change.after.isr.size() == 1 ? 70 : 55);
     else if (change.after.isr.size() > change.before.isr.size())
@@ -181,7 +181,14 @@ class ControllerBatch {
     return draft;
   }
 
-  void add_election(LineDraft& draft, const PartitionChanged& change) const {
+  // In ZooKeeper mode, the election can come some time after the broker has lost its registration.
+  bool follows_expiry(const PartitionFact& fact) const {
+    return index_.control().zookeeper && std::any_of(fact.decisions.begin(), fact.decisions.end(), [&](std::size_t id) {
+             return index_.facts.decisions[id].decided.decision == Decision::broker_session_expired;
+           });
+  }
+
+  void add_election(LineDraft& draft, const PartitionChanged& change, bool failover) const {
     const MessageArgument partitions{"partitions", index_.name(change.partition)};
     const BrokerId leader = change.after.leader;
     const bool replicated = change.after.replicas.size() > 1;
@@ -199,7 +206,7 @@ class ControllerBatch {
     else if (had_leader && !in_sync && has_element(change.before.elr, leader))
       draft.reasons.push_back({"story.eligible-leader", {broker}});
     const bool surprising = (unclean && !last_leader) || (had_leader && !in_sync);
-    const int weight = surprising ? 90 : had_leader && !fences_ ? 62 : 82;
+    const int weight = surprising ? 90 : had_leader && !failover ? 62 : 82;
     draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}}, weight);
   }
 

@@ -212,8 +212,22 @@ export function describeControlRole(run, host, t) {
   const [, role, epoch, logEnd, believed] = stepAt(run.control?.nodes[host], t) || [0, "", 0, 0, ""];
   const active = stepAt(run.control?.states, t)?.[1], claims = role === "leader" || role === "controller";
   const parts = [role === "controller" ? `controller, epoch ${epoch}` : role ? `voter: ${role}, epoch ${epoch}, log end ${formatCount(logEnd)}` : "",
-    believed && !claims ? `controller: ${believed}` : ""];
+    believed && !claims ? `controller: ${believed.replace("controller ", "")}` : ""];
   return { text: parts.filter(Boolean).join("; "), stale: claims ? host !== active : !!believed && believed !== active };
+}
+
+/**
+ * Sentences about the control plane, if no controller works or a replaced one still has its role.
+ * @param {Run} run @param {number} t
+ */
+function describeControlPlane(run, t) {
+  const [, active, , block] = stepAt(run.control?.states, t) || [0, "", 0, ""];
+  const zombies = Object.entries(run.control?.nodes || {}).filter(([host, steps]) => {
+    const [, role, epoch] = stepAt(steps, t) || [0, "", 0];
+    return (role === "leader" || role === "controller") && host !== active && epoch < (stepAt(run.control?.states, t)?.[2] || 0);
+  });
+  if (!block && !zombies.length) return [];
+  return [describeController(run, t), ...zombies.map(([host]) => `${host} still believes that it is the controller`)].map(text => sentence(text));
 }
 
 /**
@@ -222,7 +236,7 @@ export function describeControlRole(run, host, t) {
  */
 export function observations(run, t) {
   const { major, minor } = describePartitions(run, t);
-  if (stepAt(run.control?.states, t)?.[3]) major.unshift(sentence(describeController(run, t)));
+  major.unshift(...describeControlPlane(run, t));
   major.push(...describeTransactions(run, t), ...Object.keys(run.producers).flatMap(producer => describeProducer(run, producer, t)));
   for (const misplaced of run.strays) if (misplaced.t <= t) major.push(`${pluralize(misplaced.records, "record")} from producer ${misplaced.who} ${misplaced.records > 1 ? "are" : "is"} ${misplacedLabel(misplaced)} in ${misplaced.partition}.`);
   for (const [name, group] of Object.entries(run.groups)) major.push(...describeGroup(run, name, group, t));

@@ -18,7 +18,10 @@ function keyEvents(run, name) {
   const partition = run.partitions[name], found = [];
   for (const f of run.faults) found.push({ t: f.start, text: f.label, priority: 2 });
   partition.registration.forEach(([t, leader, epoch, isr, replicas = partition.replicas], i) => {
-    if (epoch === DELETED_EPOCH) return void found.push({ t, text: "topic deleted", priority: 3 });
+    if (epoch === DELETED_EPOCH) {
+      found.push({ t, text: "topic deleted", priority: 3 });
+      return;
+    }
     const before = i ? partition.registration[i - 1][1] : leader, fullIsr = isr.length === replicas.length;  // an election with a full ISR only restores the preferred leader
     if (leader !== before && t > 0 && !fullIsr) found.push({ t, text: leader > 0 ? `broker ${leader} elected` : "partition offline", priority: 3 });
   });

@@ -55,10 +55,11 @@ export class MachinesView {
   /** @param {HTMLElement} parent @param {string} name @param {number} brokerId 0 for other machines */
   addCard(parent, name, brokerId) {
     const node = make(parent, "div", "machine"), head = make(node, "div", "true");
-    if (brokerId) make(head, "span", "badge " + brokerColour(brokerId), String(brokerId)); else make(head, "span", "member", name);
+    const server = !!this.run.control && !brokerId && !name.includes("/");  // the title of its rack names its kind
+    if (brokerId) make(head, "span", "badge " + brokerColour(brokerId), String(brokerId)); else make(head, "span", "member", server ? name.split(" ")[1] : name);
     const state = make(head, "b"), believed = make(node, "div", "believed"), text = make(believed, "span");
     this.cards.push({ name, brokerId, node, state, text, timeoutBar: make(believed, "i", "patience"), role: this.run.control?.nodes[name] ? make(node, "div", "control") : null });
-    if (this.run.control && !brokerId && !name.includes("/")) believed.classList.add("absent");
+    if (server) believed.classList.add("absent");
   }
 
   /** @param {number} t */
