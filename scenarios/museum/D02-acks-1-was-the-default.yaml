@@ -7,14 +7,14 @@ about: |
   the followers' fetch requests are delayed for 1 s before the leader crashes. They are still in the ISR, so one of them
   becomes the leader. The old leader truncates the acknowledged records when it returns. From Kafka 3.0 on the default
   is acks=all with idempotence (KIP-679). That producer retries the same records at the new leader.
-duration: 30s
+duration: 35s
 topics:
-  orders: { assignment: [[1, 2, 3]] }
+  orders: { assignment: [[2, 3, 1]] }
 producers:
   checkout: { topic: orders, rate: 50/s }
 timeline:
   - { id: delay, at: 5s, hold: Fetch request, from: followers of orders-0, for: 2s }
-  - { at: 6s, crash: broker 1, for: 12s }
+  - { at: 6s, crash: broker 2, for: 22s }
 variants:
   kafka-2-8: { kafka: "2.8" }
   kafka-3-0: { kafka: "3.0" }

@@ -6,9 +6,10 @@ name: Before Kafka 0.11 the defaults let a lagging replica replace the only in-s
 about: |
   Yes, up to Kafka 0.10. The leader loses contact with its followers and shrinks the ISR to itself. With the default
   min.insync.replicas=1 it then acknowledges acks=all records alone. It crashes, and unclean leader election, which is
-  on by default, elects a follower without those records. Jepsen showed this in 2013. Kafka 0.11 turned unclean election
-  off (KIP-106), so the partition is offline until the leader returns. min.insync.replicas=2 also prevents the loss,
-  because the leader alone then rejects the records.
+  on by default, elects a follower without those records. Jepsen showed such a loss for Kafka 0.8 in 2013. The old
+  leader keeps its own records when it returns, so the replicas also diverge. Kafka 0.11 turned unclean election off
+  (KIP-106), so the partition is offline until the leader returns. min.insync.replicas=2 also prevents the loss, because
+  the leader alone then rejects the records.
 kafka: "0.10"
 duration: 50s
 topics:
@@ -24,7 +25,7 @@ variants:
   kafka-0-11: { kafka: "0.11" }
   min-isr-2: { topics.orders.config.min.insync.replicas: 2 }
 expect:
-  - kafka-0-10: lost(checkout) > 200
+  - kafka-0-10: [lost(checkout) > 200, diverged(orders) > 0]
   - kafka-0-11: [lost(checkout) == 0, unavailable(orders-0) > 15s]
   - min-isr-2: [lost(checkout) == 0, "errors(checkout, NOT_ENOUGH_REPLICAS) > 0"]
 ask:

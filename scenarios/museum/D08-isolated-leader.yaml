@@ -3,11 +3,11 @@
 # keywords: isolated leader, zombie leader, split brain, metadata.max.age.ms, stale metadata, acks=1, no self-fencing
 name: An isolated leader accepts acks=1 records until the producer asks another broker for metadata
 about: |
-  Until it gets metadata from another broker, or the isolation ends. The controller fences the isolated broker and elects
-  a new leader, but a KRaft broker never fences itself. A producer with acks=1 gets no error, so it refreshes its
-  metadata only every metadata.max.age.ms, 5 min by default. All records that the old leader acknowledges in that time
-  are lost. A producer with acks=all gets no acknowledgement from it, times out, and loses nothing. Consumers on the old
-  leader see none of the lost records, because its high watermark does not advance.
+  Until it gets metadata from another broker, or the old leader reaches the controller again. The controller fences the
+  isolated broker and elects a new leader, but a KRaft broker never fences itself. A producer with acks=1 gets no error,
+  so it refreshes its metadata only every metadata.max.age.ms, 5 min by default. All records that the old leader
+  acknowledges in that time are lost. A producer with acks=all gets no acknowledgement from it, times out, and loses
+  nothing. Consumers on the old leader see none of the lost records, because its high watermark does not advance.
 duration: 55s
 topics:
   orders: { assignment: [[1, 2, 3]] }

@@ -5,8 +5,9 @@ name: A leader that pauses for longer than its session is replaced, and then ack
 about: |
   A pause of less than 7 s causes only latency. After a longer one the controller may have fenced the broker and elected
   another leader, which is certain after about 10 s. When the old leader resumes, it still acts as the leader until it
-  has read the new metadata. It appends and acknowledges the acks=1 requests that waited in its sockets, and later
-  truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer retries them at the new leader.
+  has read the new metadata. It acknowledges the acks=1 requests that waited in its sockets and in the producer's buffer,
+  and later truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer retries them at the new
+  leader.
 duration: 25s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:

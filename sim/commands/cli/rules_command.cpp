@@ -131,14 +131,14 @@ std::string short_value(std::string_view value) {
   return text;
 }
 
-std::vector<std::string> paragraphs_of(const Change& change, Release older) {
+std::vector<std::string> paragraphs_of(const Change& change) {
   const std::string setting = std::string{change.section} + " " + std::string{change.name};
   if (change.kind == Kind::feature) return {std::string{change.after}};
   if (change.kind == Kind::new_setting) return {setting};
   if (change.kind == Kind::setting_default) {
     const bool is_new =
         std::any_of(setting_lifetimes().begin(), setting_lifetimes().end(), [&](const SettingLifetime& row) {
-          return row.name == change.name && section_name(row.section) == change.section && row.added > older;
+          return row.name == change.name && section_name(row.section) == change.section && row.added == change.release;
         });
     return {setting + ": " + short_value(change.before) + (is_new ? " (no setting)" : "") + " -> " +
             short_value(change.after) + (change.modelled ? "" : " (not modelled)")};
@@ -160,7 +160,7 @@ void print_changes(const std::vector<Change>& changes, Release older, Release ne
     std::string margin = "  " + release_name(change.release);
     margin.resize(kTicketColumn, ' ');
     margin += change.ticket;
-    for (const std::string& paragraph : paragraphs_of(change, older))
+    for (const std::string& paragraph : paragraphs_of(change))
       for (const std::string& line : wrap(paragraph, static_cast<std::size_t>(terminal.columns) - kTextColumn)) {
         margin.resize(kTextColumn, ' ');
         terminal.out << margin << line << "\n";

@@ -3,7 +3,7 @@ name: the first join has no delay before KIP-134, and no second request before K
 duration: 5s
 topics: { t: {} }
 consumers:
-  g: { topics: [t] }
+  g: { topics: [t], start: 0s }
 timeline:
   - { id: begin, at: 0s, note: The member starts. }
 variants:
