@@ -92,12 +92,15 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
     succeed(batch, error == ErrorCode::NONE ? reply.base_offset : Offset{}, turn);
     return;
   }
-  const bool splits = error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done &&
-                      !batch.refused && config_.client.rules.producer_splits_batches;
+  const bool divisible =
+      error == ErrorCode::MESSAGE_TOO_LARGE && batch.record_count > 1 && !batch.done && !batch.refused;
+  const bool splits = divisible && config_.client.rules.producer_splits_batches;
   const bool retried = !splits && may_retry(batch, reply, turn.now);
   LocalDecision ruling;
   if (splits)
     ruling = {Decision::batch_split, config_.batch_size, batch.size_bytes};
+  else if (divisible)
+    ruling = {Decision::batch_not_split, config_.batch_size, batch.record_count};
   else if (!retried && !batch.done && retriable(error) && batch.attempts >= config_.retries)
     ruling = {Decision::retries_exhausted, config_.retries};
   else if (!retried && !batch.done && retriable(error) && batch.expired(config_.delivery_timeout, turn.now))

@@ -83,7 +83,7 @@ std::string_view FactIndex::cluster_variant(Cause cause) const {
   const bool before_elr = !rules.elr && rules.release < Release{4, 1};
   // Whether the usual wording of the cause's rule is false for this cluster.
   const std::pair<Cause, bool> older_rules[] = {{Cause::data_deleted, before_elr},
-                                                {Cause::last_in_sync_replica_away, before_elr},
+                                                {Cause::last_in_sync_replica_away, before_elr && !control().zookeeper},
                                                 {Cause::min_isr_not_met, !rules.hw_needs_min_isr},
                                                 {Cause::hanging_transaction, rules.release < Release{3, 6}},
                                                 {Cause::offset_out_of_range, !rules.clients_use_leader_epochs},
@@ -91,7 +91,7 @@ std::string_view FactIndex::cluster_variant(Cause cause) const {
                                                 {Cause::session_expired_while_alive, !rules.heartbeat_thread},
                                                 {Cause::commits_expired, !rules.active_groups_keep_offsets},
                                                 {Cause::delivery_timeout_too_short, !rules.delivery_timeout},
-                                                {Cause::batch_too_large, !rules.producer_splits_batches},
+                                                {Cause::batch_not_split, !rules.producer_splits_batches},
                                                 {Cause::share_delivery_limit, rules.release < Release{4, 3}}};
   for (const auto& [changed, is_older] : older_rules)
     if (changed == cause && is_older) return kOlderReleaseVariant;

@@ -226,10 +226,15 @@ class LossAnalysis {
   }
 
   // The time of the controller's decision. A restarted broker can act as the leader of its old epoch without one.
+  // A new epoch before the broker lost its own copy was not an election of a leader without the records.
   Instant elected_at() const {
+    Instant earliest = acked_;
+    for (const LogLoss* copy : batch_.copies)
+      if (copy->broker == ack_.broker && copy->broker == batch_.successor->broker && copy->impairment)
+        earliest = std::max(earliest, copy->stamp.at);
     for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
       if (fact.change.after.leader_epoch == batch_.successor->epoch)
-        return fact.stamp.at >= acked_ ? fact.stamp.at : kNever;
+        return fact.stamp.at >= earliest ? fact.stamp.at : kNever;
     return kNever;
   }
 

@@ -81,7 +81,8 @@ bool is_routine(Cause cause) {
          cause == Cause::initial_rebalance_delay;
 }
 
-// A producer also gets no acknowledgement while its records fail without waiting.
+// A producer also gets no acknowledgement while its records fail without waiting. Without retries, such failures
+// replace the waits as the explanation if they fill most of the outage.
 void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explanation& explanation) {
   for (const FailureFact& failure : analyzer.facts.failures) {
     const bool during =
@@ -89,6 +90,11 @@ void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explana
     if (!during || failure.source != FailureFact::Source::batch || !failure.rejection ||
         std::count(failure.partitions.begin(), failure.partitions.end(), window.partition) == 0)
       continue;
+    const bool dominant =
+        analyzer.index.producer_spec(window.producer).config.retries == 0 &&
+        std::min(failure.last, window.end) - std::max(failure.stamp.at, window.begin) > (window.end - window.begin) / 2;
+    if (!explanation.reasons.empty() && !dominant) continue;
+    if (dominant) explanation = {};
     explanation.cause = cause_of(analyzer.facts, failure.rejection);
     explanation.partition = window.partition;
     Analyzer::cite(explanation, {"reason.records-failed", {{"exception", failure.exception}}}, failure.stamp);
@@ -103,7 +109,7 @@ void find_write_outages(Analyzer& analyzer) {
     for (const OutageWindow& window : outage_windows(analyzer.index.view, client)) {
       Finding finding = stall_finding(analyzer, SymptomKind::outage, analyzer.index.host_fact(window.producer).name,
                                       WaitKind::produce, window.producer, window);
-      if (finding.explanation.reasons.empty()) cite_failures(analyzer, window, finding.explanation);
+      cite_failures(analyzer, window, finding.explanation);
       const bool open = window.end >= analyzer.facts.end.at;
       finding.symptom = {open ? "finding.write-outage-to-end" : "finding.write-outage",
                          {{"client", analyzer.index.name(window.producer)}}};

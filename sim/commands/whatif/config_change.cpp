@@ -116,10 +116,16 @@ class Placeholders {
     if (about_controller_) return "";
     const Rules& rules = cluster_->config.rules;
     if (placeholder == "queue timeout") return rules.delivery_timeout ? "" : "request.timeout.ms";
+    if (placeholder == "before kip91") return rules.delivery_timeout ? "" : "true";
+    if (placeholder == "poll limit") return rules.heartbeat_thread ? "" : "session.timeout.ms";
+    if (placeholder == "poll size") return rules.heartbeat_thread ? "" : "max.poll.records";
     if (placeholder == "kip62") return rules.heartbeat_thread ? "" : "0.10.1";
     if (placeholder == "kip91") return rules.delivery_timeout ? "" : "2.1";
     if (placeholder == "kip211") return rules.active_groups_keep_offsets ? "" : "2.1";
     if (cluster_->zookeeper > 0) return "";
+    if (placeholder == "KRaft unclean")
+      return !rules.kraft_unclean_election && topic_ != nullptr && topic_->config.unclean_leader_election_enable ? "3.9"
+                                                                                                                 : "";
     if (placeholder == "kip903") return rules.isr_checks_broker_epoch ? "" : "3.5";
     return placeholder == "elr" && !rules.elr ? "4.1" : "";
   }

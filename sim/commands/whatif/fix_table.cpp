@@ -123,6 +123,7 @@ std::span<const FixRow> fix_rows() {
        "producers.{p}.config.max.in.flight.requests.per.connection=1"},
       {{retry_after_lost_answer, several_in_flight_without_idempotence, reported_failed_yet_stored},
        "producers.{p}.config.retries=0"},
+      {{reported_failed_yet_stored}, "producers.{p}.config.enable.idempotence={before kip91}"},
       {{order_only_within_a_partition}, "topics.{t}.partitions=1"},
       {{order_only_within_a_partition, key_moved_by_new_partitions}, "consumers.{g}.config.max.poll.records<1"},
 
@@ -168,6 +169,8 @@ std::span<const FixRow> fix_rows() {
       {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.records<{fit}"},
       {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.interval.ms>1800000"},
       {{session_expired_while_alive}, "consumers.{classic}.config.session.timeout.ms>90000"},
+      {{session_expired_while_alive}, "consumers.{g}.config.{poll limit}>30000"},
+      {{session_expired_while_alive}, "consumers.{g}.config.{poll size}<{fit}"},
       {{session_expired_while_alive}, "kafka={kip62}"},
       {{dead_member_until_session_ends, poll_interval_exceeded, busy_member_holds_the_rebalance},
        "consumers.{classic}.config.session.timeout.ms<10000"},
@@ -207,6 +210,7 @@ std::span<const FixRow> fix_rows() {
       {{last_in_sync_replica_away, leader_dead_until_session_ends, controller_down},
        "topics.{t}.config.unclean.leader.election.enable=true",
        kMayLose},
+      {{last_in_sync_replica_away}, "kafka={KRaft unclean}", kMayLose},
       {{isr_waits_for_the_slowest, slow_disk}, "topics.{t}.assignment={without}", kOneLess},
 
       {{open_transaction}, "producers.{successor}.config.transactional.id={its id}"},

@@ -27,6 +27,10 @@ namespace kafkasim::sim {
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
 ///   {throttled move} {10t}      the last `reassign` entry with a throttle, and ten times that throttle
 ///   {kip903} {elr}              the first release with that fix, if the cluster is older and uses KRaft
+///   {KRaft unclean}             the first release whose KRaft controller obeys the topic's unclean election setting
+///   {kip62} {kip91} {kip211}    the first release with that change, if the scenario's is older
+///   {before kip91}              "true" before KIP-91, and {queue timeout} the setting that expires a batch there
+///   {poll limit} {poll size}    session.timeout.ms and max.poll.records, if the consumer has no heartbeat thread
 ///   {max batch}                 the topic's max.message.bytes
 ///   {KRaft session}             broker.session.timeout.ms, and {ZooKeeper session} its counterpart, each in its mode
 ///   {more voters}               the next odd number of controllers, and {more servers} of ZooKeeper servers

@@ -154,8 +154,11 @@ std::span<const Template> control_templates() {
       {"rule.data-deleted.older",
        "the last member of the ISR stays in the ISR. The controller elects it when it returns, even with an empty log, "
        "and the other replicas truncate their logs to match it"},
-      {"rule.last-in-sync-replica-away.older",
+      {"rule.last-in-sync-replica-away.zookeeper",
        "without an unclean election, only a member of the ISR can lead. The partition stays offline until one returns"},
+      {"rule.last-in-sync-replica-away.older",
+       "without an unclean election, only a member of the ISR can lead. The partition stays offline until one returns. "
+       "Before Kafka 3.9, the KRaft controller ignores unclean.leader.election.enable"},
       {"rule.min-isr-not-met.older",
        "below min.insync.replicas the leader rejects acks=all writes, including offset commits. Other writes still "
        "succeed, and consumers can read them"},
@@ -176,9 +179,9 @@ std::span<const Template> control_templates() {
        "active"},
       {"rule.poll-interval-exceeded.older",
        "a member that exceeds max.poll.interval.ms loses its partitions. The next owner starts at the last commit"},
-      {"rule.batch-too-large.older",
-       "max.message.bytes limits what the broker accepts. Before Kafka 0.11, the producer does not split a rejected "
-       "batch"},
+      {"rule.batch-not-split.older",
+       "max.message.bytes limits the whole batch. librdkafka and the Java producer before Kafka 0.11 do not split a "
+       "rejected batch, so all its records fail. Keep batch.size below the topic's limit"},
       {"rule.share-delivery-limit.older",
        "a share group archives a record that is not accepted within the limit of deliveries. Kafka reports no error "
        "and has no dead letter topic for it"},

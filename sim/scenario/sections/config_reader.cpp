@@ -102,7 +102,7 @@ std::optional<std::string> setting_text(Context& context, const Field& field, co
 }
 
 /// Reports a setting or a value that only a newer release has. Kafka ignores an unknown name, so a setting that is not
-/// modelled is only a warning.
+/// modelled is only a warning. Returns whether the reader must skip the setting.
 bool is_missing_in_release(Context& context, const Field& field, const KafkaSetting& setting, std::string_view text) {
   const std::string problem = missing_setting(context.release, setting.section, setting.name, text);
   if (problem.empty()) return false;
@@ -110,7 +110,7 @@ bool is_missing_in_release(Context& context, const Field& field, const KafkaSett
     context.error(field.place, problem);
   else
     context.warning(field.place, problem);
-  return true;
+  return setting.name != "transactional.id";  // without the id, each transaction would be a further error
 }
 
 template <class Config>
