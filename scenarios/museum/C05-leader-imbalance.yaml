@@ -21,6 +21,9 @@ expect:
   - leads(broker 3) == 0 at done
   - automatic: leader(orders) == [1, 2, 3, 1, 2, 3]
   - disabled: [leads(broker 1) == 4, leads(broker 2) == 2, leads(broker 3) == 0]
+show:
+  - partitions that broker 3 leads after the restarts: leads(broker 3) at done
+  - partitions that broker 3 leads after 400 s: leads(broker 3)
 ask:
   - question: Three brokers lead two partitions each. You restart them in turn. What does the last one lead when it is in sync again?
     until: roll

@@ -6,8 +6,8 @@ name: A running producer creates a deleted topic again, with the broker's defaul
 about: |
   A client still uses it. After the deletion, the producer asks for the topic's metadata, and auto.create.topics.enable
   is true by default. The broker then has the topic created again with its own defaults: one partition and one replica.
-  The old records and the old settings are gone, and records that waited for the other partitions time out. With
-  auto.create.topics.enable=false, the topic stays deleted and the producer's sends fail.
+  The old records and the old settings are gone. With auto.create.topics.enable=false, the topic stays deleted and the
+  producer's sends fail.
 duration: 30s
 topics:
   orders: { partitions: 3, config: { min.insync.replicas: 2 } }

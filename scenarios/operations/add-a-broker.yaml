@@ -6,7 +6,7 @@ name: A new broker stays empty until you reassign partitions to it
 about: |
   Start it with a new id, and then reassign partitions to it. Kafka does not move existing partitions by itself, so the
   new broker holds nothing at first. Only new topics and partitions use it. In a reassignment, the new replica copies
-  the whole log and joins the ISR, and then the old replica is removed. Here 10 MB take about 10 s with a throttle of
+  the whole log and joins the ISR, and then the old replica is removed. Here 10 MB take about 9 s with a throttle of
   1 MB/s. The broker is now the preferred leader, but it leads only after a preferred leader election. Remove the
   throttle afterwards, because it does not expire.
 duration: 40s
@@ -21,14 +21,14 @@ timeline:
   - { reassign: orders-3, throttle: none }
   - { elect: orders-3, type: preferred }
 variants:
-  only-added: { timeline.move: { to: [1, 3, 2] } }
+  only-added: { timeline: [{ id: added, at: 2s, add_broker: 4 }] }
   reassigned: {}
 expect:
   - lost() == 0
   - failed() == 0
   - only-added: [leads(broker 4) == 0, "replicas(orders-3) == [1, 3, 2]"]
   - reassigned:
-      - elapsed(move, copied) between 8s and 13s
+      - elapsed(move, replicas(orders-3) == [4, 1, 2]) between 8s and 13s
       - leader(orders-3) == 1 at copied
       - leader(orders-3) == 4
       - replicas(orders-3) == [4, 1, 2]

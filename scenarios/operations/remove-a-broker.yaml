@@ -20,11 +20,11 @@ producers:
 consumers:
   billing: { topics: [orders] }
 timeline:
-  - { id: orders_move, at: 8s, reassign: [orders, __consumer_offsets], to: [3, 1, 2] }
-  - { id: metrics_move, reassign: metrics, to: [1] }
+  - { at: 8s, reassign: [orders, __consumer_offsets], to: [3, 1, 2] }
+  - { reassign: metrics, to: [1] }
   - { id: removal, at: 15s, remove_broker: 4, gets: ok }
 variants:
-  not-drained: { timeline.orders_move: { to: [4, 1, 2] }, timeline.metrics_move: { to: [4] } }
+  not-drained: { timeline: [{ id: removal, at: 15s, remove_broker: 4, gets: ok }] }
   drained: {}
 expect:
   - not registered(broker 4)

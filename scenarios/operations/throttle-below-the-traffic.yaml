@@ -5,8 +5,8 @@
 name: A reassignment never completes if its throttle is below the live traffic
 about: |
   The throttle also counts the traffic of the in-sync followers, although it never slows them down. The producer writes
-  200 kB/s, so the leader sends 400 kB/s to its two followers. A throttle of 300 kB/s then leaves nothing for the new
-  replica. With 500 kB/s, the remainder is less than the producer adds, so the new replica still falls behind. The
+  200 KB/s, so the leader sends 400 KB/s to its two followers. A throttle of 300 KB/s then leaves nothing for the new
+  replica. With 500 KB/s, the remainder is less than the producer adds, so the new replica still falls behind. The
   throttle must exceed the traffic of all three followers. With 1.5 MB/s the reassignment completes.
 duration: 60s
 settle: 0s
@@ -28,13 +28,13 @@ expect:
   - high: ["replicas(orders-0) == [1, 2, 4]"]
 ask:
   - question: >-
-      A partition with three replicas holds 10 MB and gets 200 kB/s. You move one replica with a throttle of 300 kB/s.
+      A partition with three replicas holds 10 MB and gets 200 KB/s. You move one replica with a throttle of 300 KB/s.
       What do you see after a minute?
     until: move
     variant: low
     answers:
       - the new replica has stopped copying: size(orders-0 on broker 4) < 5MB
-      - the new replica copies at 300 kB/s: size(orders-0 on broker 4) > 12MB
+      - the new replica copies at 300 KB/s: size(orders-0 on broker 4) > 12MB
       - the in-sync followers fall behind and leave the ISR: isr_shrinks(orders-0) > 0
     overlooked: The fetches of in-sync followers count against the leader's throttle.
     next: Which throttle does a partition with this traffic need at least?

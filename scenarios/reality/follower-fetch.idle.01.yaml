@@ -13,10 +13,10 @@ topics:
 producers:
   w: { topic: rk, rate: 50/min, count: 20, start: 2s, config: { acks: all, linger.ms: 0 } }
 consumers:
-  near2: { assign: [rk-0], rack: r2, config: { client.rack: r2 } }
-  near3: { assign: [rk-0], rack: r3, config: { client.rack: r3 } }
-  nowhere: { assign: [rk-0], rack: rX, config: { client.rack: rX } }
-  norack: { assign: [rk-0] }
+  near2: { assign: [rk-0], commit: none, rack: r2, config: { client.rack: r2 } }
+  near3: { assign: [rk-0], commit: none, rack: r3, config: { client.rack: r3 } }
+  nowhere: { assign: [rk-0], commit: none, config: { client.rack: rX } }
+  norack: { assign: [rk-0], commit: none }
 expect:
   - end_to_end(near2, min) > 0.47s
   - end_to_end(near2, max) < 0.6s

@@ -108,6 +108,8 @@ void find_cleanup(Analyzer& analyzer);
 void find_reassignments(Analyzer& analyzer);
 /// cleanup.cpp: if the partition did not exist at that time because its topic was deleted, makes that the cause.
 void cite_topic_deletion(const Analyzer& analyzer, Explanation& explanation, TopicPartition tp, Instant at);
+/// cleanup.cpp: the same for any partition of the topics that a consumer reads.
+void cite_deleted_input(const Analyzer& analyzer, Explanation& explanation, HostIndex consumer, Instant at);
 /// cleanup.cpp: explains why a leader deleted records.
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion);
 void find_positions(Analyzer& analyzer);

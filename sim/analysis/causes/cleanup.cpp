@@ -1,6 +1,7 @@
 // Finds the records that retention and compaction removed, and the records that they have not removed yet.
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -19,9 +20,9 @@ void find_deletions(Analyzer& analyzer) {
         if (deletion.stamp < finding.stamp)
           finding = {.kind = SymptomKind::removed,
                      .client = analyzer.index.host_fact(producer).name,
-                     .symptom = {decision == Decision::deleted_by_request || decision == Decision::topic_deleted
-                                     ? "finding.deleted"
-                                     : "finding.removed",
+                     .symptom = {decision == Decision::deleted_by_request ? "finding.deleted"
+                                 : decision == Decision::topic_deleted    ? "finding.topic-deleted"
+                                                                          : "finding.removed",
                                  {{"client", analyzer.index.name(producer)}}},
                      .amount = finding.amount,
                      .stamp = deletion.stamp,
@@ -90,6 +91,14 @@ void cite_topic_deletion(const Analyzer& analyzer, Explanation& explanation, Top
   analyzer.cite_decision(explanation, deletion);
   if (const TopicPartition first{tp.topic, 0}; !analyzer.index.topic_deletion(first, at))
     Analyzer::cite(explanation, {"reason.fewer-partitions"});
+}
+
+void cite_deleted_input(const Analyzer& analyzer, Explanation& explanation, HostIndex consumer, Instant at) {
+  const FactIndex& index = analyzer.index;
+  if (index.host_fact(consumer).kind != HostFact::Kind::consumer) return;
+  const GroupHistory& group = *index.view.history().group(index.group_spec(index.host_fact(consumer).spec).name);
+  for (const auto& [tp, position] : group.standing)
+    if (index.topic_deletion(tp, at)) return cite_topic_deletion(analyzer, explanation, tp, at);
 }
 
 Explanation explain_deletion(const Analyzer& analyzer, const DeletionFact& deletion) {

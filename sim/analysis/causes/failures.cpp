@@ -36,7 +36,7 @@ class FailureAnalysis {
     } else {
       explain_error();
     }
-    if (explanation_.cause == Cause::unknown || explanation_.cause == Cause::topic_missing) explain_deleted_topic();
+    explain_deleted_topic();
     return explanation_;
   }
 
@@ -52,8 +52,13 @@ class FailureAnalysis {
   void explain_deleted_topic() {
     const bool unknown_topic = has_error(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION) ||
                                has_error(ErrorCode::LOCAL_UNKNOWN_TOPIC) || explanation_.cause == Cause::topic_missing;
-    if (unknown_topic && !failure_.partitions.empty())
+    if (!unknown_topic) return;
+    const Cause cause = explanation_.cause;
+    if (failure_.partitions.empty())
+      cite_deleted_input(analyzer_, explanation_, failure_.host, failure_.stamp.at);
+    else
       cite_topic_deletion(analyzer_, explanation_, failure_.partitions.front(), failure_.stamp.at);
+    if (cause == Cause::no_retries) explanation_.cause = cause;
   }
 
   void cite_broker_error() {

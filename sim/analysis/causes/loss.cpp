@@ -145,6 +145,7 @@ class LossAnalysis {
     explanation_.cause = Cause::acked_by_the_socket;
     Analyzer::cite(explanation_,
                    {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
+    analyzer_.cite_decision(explanation_, analyzer_.index.topic_deletion(tp_, acked_));
     analyzer_.cite(explanation_, batch_.undelivered->impairment);
     analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
   }

@@ -82,7 +82,7 @@ class PositionAnalysis {
                          group_.prototype.failure.given ? Cause::failing_record : moved, "position.seek-after-failure"},
                         {PositionSource::own_offsets, moved, "position.own-offsets"},
                         {PositionSource::truncation, Cause::offset_out_of_range,
-                         position_.topic_deletion ? "position.out-of-range" : "position.truncated"},
+                         position_.topic_deletion ? "position.of-deleted-topic" : "position.truncated"},
                         {PositionSource::out_of_range, Cause::offset_out_of_range, "position.out-of-range"},
                         {PositionSource::never_committed, Cause::nothing_committed, "position.never-committed"},
                         {PositionSource::offsets_expired, Cause::commits_expired, ""},

@@ -45,16 +45,26 @@ std::vector<Move> moves_of(const Facts& facts, TopicPartition tp, const Partitio
   return moves;
 }
 
-// The fault of a new replica's broker that lasted for at least half of the move.
-ImpairmentId blocking_outage(const Analyzer& analyzer, const Move& move) {
+// The fault of one of these brokers that lasted for at least half of the move.
+ImpairmentId blocking_outage(const Analyzer& analyzer, const Move& move, const std::vector<BrokerId>& brokers) {
   const Instant end = std::min(move.end, analyzer.facts.end.at);
-  for (const BrokerId broker : move.adding) {
+  for (const BrokerId broker : brokers) {
     const ImpairmentId id = analyzer.index.outage_of(analyzer.index.host_of(broker), move.begin.at, end);
     if (!id) continue;
     const Impairment& outage = analyzer.facts.impairments[*id];
     if ((std::min(outage.end.at, end) - std::max(outage.begin.at, move.begin.at)) * 2 >= end - move.begin.at) return id;
   }
   return std::nullopt;
+}
+
+// The fault of an old replica, if the partition had no leader in the middle of the move.
+ImpairmentId outage_of_source(const Analyzer& analyzer, const Move& move) {
+  const Instant middle = move.begin.at + (std::min(move.end, analyzer.facts.end.at) - move.begin.at) / 2;
+  const PartitionRegistration* partition = analyzer.index.registration(move.partition, middle);
+  if (partition == nullptr || partition->leader.known()) return std::nullopt;
+  std::vector<BrokerId> sources = partition->replicas;
+  std::erase_if(sources, [&move](BrokerId id) { return std::count(move.adding.begin(), move.adding.end(), id) > 0; });
+  return blocking_outage(analyzer, move, sources);
 }
 
 // Of the reports during the move, the one in which in-sync replicas left the least of the throttle.
@@ -73,10 +83,14 @@ DecisionId tightest_throttle(const Facts& facts, const Move& move, const std::ve
 
 Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::vector<std::size_t>& reports) {
   Explanation explanation{.evidence = {move.begin.event}, .partition = move.partition};
-  if (const ImpairmentId outage = blocking_outage(analyzer, move)) {
+  if (const ImpairmentId outage = blocking_outage(analyzer, move, move.adding)) {
     explanation.cause = Cause::new_replica_unavailable;
     Analyzer::cite(explanation, {"reason.new-replica-behind"});
     analyzer.cite(explanation, outage);
+  } else if (const ImpairmentId source = outage_of_source(analyzer, move)) {
+    explanation.cause = Cause::new_replica_unavailable;
+    Analyzer::cite(explanation, {"reason.no-leader-to-copy"});
+    analyzer.cite(explanation, source);
   } else if (const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports)) {
     const DecisionFact& fact = analyzer.facts.decisions[*throttle];
     const bool exhausted = fact.decided.observed > 0 && fact.decided.observed >= fact.decided.limit;

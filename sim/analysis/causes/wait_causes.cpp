@@ -130,8 +130,10 @@ class ChainAnalysis {
     cite_abandoned_membership();
     if (fault_ != nullptr && find(WaitKind::retransmission) && fault_->end.at <= at_)
       Analyzer::cite(explanation_, {"reason.healed", {{"at", fault_->end.at}}}, fault_->end);
-    if (const Wait* coordinator = find(WaitKind::coordinator);
-        coordinator != nullptr && coordinator->error != ErrorCode::NONE && explanation_.cause == Cause::unknown)
+    const Wait* coordinator = find(WaitKind::coordinator);
+    if (coordinator != nullptr && coordinator->error == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION)
+      cite_deleted_input(analyzer_, explanation_, coordinator->host, at_);
+    if (coordinator != nullptr && coordinator->error != ErrorCode::NONE && explanation_.cause == Cause::unknown)
       explanation_.cause = Cause::coordinator_unavailable;
     return explanation_;
   }

@@ -69,9 +69,11 @@ bool ends_a_restart(const FactIndex& index, const StartFact& start) {
 
 void narrate_starts(Narration& story) {
   const FactIndex& index = story.index;
+  std::set<int> added = index.view.scenario().cluster.added_brokers;
   for (const StartFact& start : index.facts.starts) {
     const HostFact::Kind kind = index.host_fact(start.host).kind;
-    const Message running{"story.running", {{"host", index.name(start.host)}}};
+    const bool is_new = kind == HostFact::Kind::broker && added.erase(index.host_fact(start.host).broker.value()) > 0;
+    const Message running{is_new ? "story.new-broker-running" : "story.running", {{"host", index.name(start.host)}}};
     if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper)
       story.add(start.stamp, StoryKind::good, 75, running);
     if (kind != HostFact::Kind::broker) continue;

@@ -256,13 +256,22 @@ class GroupNarrator {
     std::vector<PositionFact> resets;
     for (const PositionFact& position : facts_.positions) {
       if (position.redelivered + position.deleted + position.skipped > 0) continue;
-      if (position.source == PositionFact::Source::truncation)
+      if (position.topic_deletion && position.source == PositionFact::Source::committed && position.to > Offset{0})
+        add(position.stamp, StoryKind::bad, 84,
+            {"story.position-of-deleted-topic",
+             {{"member", index_.name(position.member)},
+              {"partition", index_.name(position.partition)},
+              {"offset", position.to.value()}}},
+            clauses({index_.describe_decision(position.topic_deletion), {"story.commit-to-new-topic"}}));
+      else if (position.source == PositionFact::Source::truncation)
         add(position.stamp, StoryKind::bad, 81,
             {"story.position-truncated",
              {{"member", index_.name(position.member)},
               {"partition", index_.name(position.partition)},
               {"offset", position.to.value()}}},
-            {"story.log-truncated-below"});
+            position.topic_deletion
+                ? clauses({index_.describe_decision(position.topic_deletion), {"position.new-topic"}})
+                : Message{"story.log-truncated-below"});
       else if (position.reset == PositionFact::Reset::earliest && position.backlog > 0)
         resets.push_back(position);
     }

@@ -30,7 +30,7 @@ std::span<const Template> operation_templates() {
       {"state.topic.deleted", "deleted"},
       {"state.replica.obsolete", "still has a log of the deleted topic"},
       {"position.new-topic", "a new topic with the same name began at offset 0"},
-      {"position.of-deleted-topic", "the consumer continued at its position in the deleted topic"},
+      {"position.of-deleted-topic", "the consumer had kept its position in the deleted topic"},
       {"rule.reassignment-copies-the-log",
        "a reassignment completes when every new replica has copied the log and joined the ISR"},
       {"rule.reassignment-throttled",
@@ -48,7 +48,7 @@ std::span<const Template> operation_templates() {
        "a topic that is created again begins at offset 0 without committed offsets, but a running consumer can keep "
        "its old position"},
       {"story.admin.delete-topic", "an admin client {succeeded?deletes|tries to delete} topic {topic}"},
-      {"story.admin.remove-broker", "{hosts} begins to shut down, and is removed from the cluster"},
+      {"story.admin.remove-broker", "an admin client {succeeded?removes|tries to remove} {hosts} from the cluster"},
       {"story.admin.set-throttle",
        "an admin client {succeeded?sets|tries to set} the replication throttle to {rate}/s"},
       {"story.admin.remove-throttle",
@@ -65,6 +65,13 @@ std::span<const Template> operation_templates() {
       {"story.metadata-request-creates", "a client asked for its metadata (auto.create.topics.enable = true)"},
       {"story.deleted-topic-offsets",
        "the coordinator removes the committed offsets of group {group} for topic {topic}"},
+      {"story.position-of-deleted-topic",
+       "{member} resumes {partition} at offset {offset}, which was its position in the deleted topic"},
+      {"story.commit-to-new-topic", "a commit stored that position for the new topic with the same name"},
+      {"story.new-broker-running", "{host} is running"},
+      {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
+      {"reason.no-leader-to-copy", "the partition had no leader from which a new replica could copy"},
+      {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
       {"story.deleted-unread", "the deleted topic had {count:record} that group {group} had not received"},
   };
   return kTemplates;

@@ -44,14 +44,17 @@ void Recording::on(HostIndex origin, const PositionSet& note) {
                     .first = !consumption.owner,
                     .last_commit = last_commit(driver.group, note.partition)};
   set_source(fact, note.why, consumption);
-  fact.topic_deletion = std::exchange(consumption.topic_deletion, std::nullopt);
+  // An offset that was committed for a deleted topic may still be reset, so a later fact counts what it skips.
+  fact.topic_deletion = consumption.topic_deletion;
+  const bool outdated = fact.topic_deletion && fact.source == PositionFact::Source::committed;
+  if (!outdated) consumption.topic_deletion.reset();
   // A member that has lost the partition can still seek in it.
   const bool seeks =
       fact.source == PositionFact::Source::seek || fact.source == PositionFact::Source::seek_after_failure;
   if (!seeks) fact.previous = previous_handover(origin, consumption);
   if (consumption.owner != origin && (!seeks || fact.first))
     consumption.former_owner = std::exchange(consumption.owner, origin);
-  count_skipped(fact);
+  if (!outdated) count_skipped(fact);
   std::vector<PositionFact>& positions = facts_.groups[driver.group].positions;
   const auto [window, inserted] = consumption.windows.try_emplace(origin);
   const auto is_retry = [&](const PositionFact& position) {
@@ -124,6 +127,7 @@ void Recording::count_skipped(PositionFact& fact) const {
   if (const auto jumps = history.jumps.find(fact.partition); !fact.first && jumps != history.jumps.end())
     if (const PositionJump& jump = jumps->second.back(); jump.at == now_.at && jump.to == fact.to.value())
       from = jump.from;
+  if (fact.topic_deletion) from = 0;
   each_gap(delivered_in(history, fact.partition).handed_out, from, to, [&](std::int64_t begin, std::int64_t end) {
     const std::int64_t present = std::clamp(start, begin, end);
     fact.deleted += present - begin;
@@ -243,10 +247,8 @@ void Recording::follow_new_topic(HostIndex member, const PolledRecords& range, C
                     .member = member,
                     .partition = range.partition,
                     .to = range.first,
-                    .first = true,
                     .topic_deletion = std::exchange(consumption.topic_deletion, std::nullopt)};
   count_skipped(fact);
-  fact.first = false;
   if (fact.skipped > 0) facts_.groups[consumer_driver(member).group].positions.push_back(fact);
 }
 

@@ -59,7 +59,7 @@ void add_unnoticed(const View& view, const GroupHistory& group, Pauses& pauses) 
     const bool idle = !partitions.empty() && view.consumer_driver(member)->to_process.empty();
     const Instant cut = idle ? partitioned_since(view, group, member) : kNever;
     for (const TopicPartition tp : partitions) {
-      if (group.last_owner.at(tp) != member) continue;
+      if (group.last_owner.at(tp) != member || view.metadata().partition(tp) == nullptr) continue;
       if (frozen != group.frozen_since.end()) pauses.push_back({tp, frozen->second, now});
       const auto gap = group.gap_by_partition.find(tp);
       if (cut == kNever || gap == group.gap_by_partition.end()) continue;

@@ -72,9 +72,24 @@ class PipelineChecker {
            producer.member.starts_with(group_.name + "/");
   }
 
-  static InputKey input_of(const ProducerDriver& sender, std::int64_t number) {
+  // A new topic with the name of a deleted one has other records at the same offsets.
+  bool is_in_deleted_topic(const RecordOrigin& input) const {
+    const History& history = view_.history();
+    if (history.incarnations().of(input.partition.topic) == 0) return false;
+    const core::Partition* leader = view_.leader_replica(input.partition);
+    if (leader == nullptr || input.source.preloaded.topic.known() || input.offset < leader->log().first_held())
+      return true;
+    const Batch* batch = leader->log().batch_at(input.offset);
+    const Payload* payload = batch == nullptr ? nullptr : history.payload(batch->payload);
+    return payload == nullptr || history.producer_of(batch->payload) != input.source.producer ||
+           History::record(*payload, static_cast<std::int32_t>(input.offset - batch->base_offset)).first !=
+               input.number;
+  }
+
+  // An input of a deleted topic gets the offset -1, which no check reads.
+  InputKey input_of(const ProducerDriver& sender, std::int64_t number) const {
     const RecordOrigin& input = sender.sent_on.at(number);
-    return {input.partition, input.offset.value()};
+    return {input.partition, is_in_deleted_topic(input) ? -1 : input.offset.value()};
   }
 
   void read_output(TopicPartition tp) {
@@ -224,7 +239,8 @@ class PipelineChecker {
     for (const auto& [host, history] : view_.history().producers()) {
       const ProducerDriver* sender = view_.producer_driver(host);
       if (sender == nullptr || !belongs_to_pipeline(view_.scenario().producers[sender->spec])) continue;
-      const auto add = [&attempts, sender](std::int64_t number, Instant from, Instant until, bool removed = false) {
+      const auto add = [this, &attempts, sender](std::int64_t number, Instant from, Instant until,
+                                                 bool removed = false) {
         Attempt& latest = attempts[input_of(*sender, number)];
         removed = removed || latest.removed;
         if (latest.from == kNever || latest.from <= from) latest = {sender->member, from, until};

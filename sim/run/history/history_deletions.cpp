@@ -24,6 +24,7 @@ void end_periods(PartitionHistory& partition, Instant now) {
   end_period(partition.under_min_isr_since, partition.under_min_isr);
   end_period(partition.offline_since, partition.offline);
   if (!partition.dead.empty() && partition.dead.back().end == kNever) partition.dead.back().end = now;
+  partition.created = kNever;
   partition.believed = {};
   partition.leading.clear();
 }
@@ -38,6 +39,7 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end
   if (const auto standing = group.standing.find(tp); standing != group.standing.end())
     group.unread_at_deletion[tp] = log_end - std::exchange(standing->second.next, 0);
   if (const auto began = group.began.find(tp); began != group.began.end()) began->second = 0;
+  group.ownerless_since.erase(tp);
   group.committed.erase(tp);
   group.commits.erase(tp);
   group.jumps.erase(tp);

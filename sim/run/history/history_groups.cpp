@@ -36,6 +36,9 @@ void count_aborted(DeliveredPartition& at, const PartitionHistory& partition, co
            [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
 }
 
+// A deleted partition needs no owner.
+bool exists(const PartitionHistory& partition) { return partition.created != kNever; }
+
 // Returns the number of records that were handed out before.
 std::int64_t hand_out(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range,
                       Instant now) {
@@ -292,7 +295,7 @@ void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::in
 // The member's partitions have no owner since then, unless somebody else has them already.
 void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
   for (const TopicPartition tp : group.owned[member]) {
-    if (group.last_owner.at(tp) == member) group.ownerless_since.try_emplace(tp, since);
+    if (group.last_owner.at(tp) == member && exists(partition(tp))) group.ownerless_since.try_emplace(tp, since);
     record_takeover_lost(group, member, tp, since);
   }
   group.owned.erase(member);
@@ -332,6 +335,7 @@ void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {
     }
     if (before->second != who && rebalance != nullptr) ++rebalance->moved;
     const HostIndex previous = std::exchange(before->second, who);
+    since = std::max(since, partition(tp).created);
     if (since >= now || rebalance == nullptr) continue;
     rebalance->pauses.push_back({tp, since, now});
     record_takeover(*group, {.partition = tp,
@@ -353,7 +357,8 @@ void History::on(HostIndex who, const PartitionsRevoked& note, Instant now) {
   for (const TopicPartition tp : note.partitions) {
     const auto owner = group->last_owner.find(tp);
     const bool still_its_own = owner == group->last_owner.end() || owner->second == who;
-    if (still_its_own) group->ownerless_since.try_emplace(tp, note.lost ? read_until(*group, who, tp, now) : now);
+    if (still_its_own && exists(partition(tp)))
+      group->ownerless_since.try_emplace(tp, note.lost ? read_until(*group, who, tp, now) : now);
     std::erase(owned, tp);
     record_takeover_lost(*group, who, tp, now);
   }

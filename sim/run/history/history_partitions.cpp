@@ -101,10 +101,6 @@ void History::on(HostIndex, const PartitionChanged& note, Instant now) {
   if (gone > 0) follow_service(partition, now);
   if (created) {
     partition.created = now;
-    for (auto& [name, group] : groups_)  // a deleted partition needs no owner
-      if (const auto since = group.ownerless_since.find(note.partition);
-          since != group.ownerless_since.end() && incarnations_.of(note.partition.topic) > 0)
-        since->second = now;
     follow_service(partition, now);
     await_readers(note.partition, now);
   } else if (after.leader_epoch > before.leader_epoch && !partition.dead.empty()) {

@@ -294,7 +294,8 @@ Value fenced(const Asked& asked) {
   return Value::boolean(of == nullptr || of->fenced);
 }
 Value registered_broker(const Asked& asked) {
-  return Value::boolean(asked.view.metadata().broker(BrokerId{asked.subject.broker}) != nullptr);
+  const BrokerRegistration* broker = asked.view.metadata().broker(BrokerId{asked.subject.broker});
+  return Value::boolean(broker != nullptr && !(broker->fenced && asked.view.scenario().cluster.zookeeper > 0));
 }
 Value leads(const Asked& asked) {
   std::int64_t count = 0;
@@ -460,7 +461,9 @@ constexpr Name kClusterNames[] = {
     {"fenced", "broker", Measure::state, Dimension::flag, kTruth,
      "True if the controller has fenced the broker or the broker is not registered.", fenced},
     {"registered", "broker", Measure::state, Dimension::flag, kTruth,
-     "True if the controller has a registration for the broker, fenced or not.", registered_broker},
+     "True if the controller has a registration for the broker, fenced or not. In ZooKeeper mode, the "
+     "registration ends with the broker's session.",
+     registered_broker},
     {"leads", "broker", Measure::state, Dimension::count, kTruth,
      "The number of partitions that the broker leads according to the controller, including those of internal "
      "topics.",

@@ -64,6 +64,10 @@ struct Pending {
         pending("summary.pending.partition.no-leader");
         continue;
       }
+      if (!registration.adding.empty() && registration.isr.size() < registration.replicas.size()) {
+        pending("summary.pending.partition.moving");
+        continue;
+      }
       // The replica of a removed broker never catches up.
       std::vector<BrokerId> replicas = registration.replicas;
       std::erase_if(replicas, [this](BrokerId id) { return !view.broker_host(id)->in_cluster; });

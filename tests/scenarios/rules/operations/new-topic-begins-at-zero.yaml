@@ -6,7 +6,7 @@ topics:
 producers:
   p: { topic: t, rate: 20/s, key: uniform(20) }
 consumers:
-  g: { topics: [t], members: 2, config: { auto.offset.reset: earliest } }
+  g: { topics: [t], members: 2, commit: async, config: { auto.offset.reset: earliest } }
 timeline:
   - { at: 2s, restart: broker 1 }
   - { id: deletion, at: 25s, delete_topic: t, gets: ok }
@@ -29,3 +29,5 @@ expect:
   - lost() == 0
   - redelivered(g) == 0
   - unread(g) == 0
+  - skipped(g) == 0
+  - rebalance_pause(g) < 6s
