@@ -74,6 +74,7 @@ void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
   for (std::size_t id = 0;
        impairment && facts.impairments[*impairment].kind == ImpairmentKind::halted && id < *impairment; ++id)
     if (facts.impairments[id].kind == ImpairmentKind::halted &&
+        facts.impairments[id].host == facts.impairments[*impairment].host &&
         facts.impairments[id].cause == facts.impairments[*impairment].cause)
       impairment = id;
   if (!impairment || !explanation.impairments.insert(*impairment).second) return;

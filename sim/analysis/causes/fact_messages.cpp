@@ -102,7 +102,8 @@ std::string_view FactIndex::cluster_variant(Cause cause) const {
 Message FactIndex::describe(ImpairmentId impairment) const {
   if (!impairment) return {};
   const Impairment& fault = facts.impairments[*impairment];
-  Message message{kImpairmentIds[static_cast<std::size_t>(fault.kind)],
+  const bool failed_restart = fault.cause && is_process_outage(facts.impairments[*fault.cause].kind);
+  Message message{failed_restart ? "impairment.restart-failed" : kImpairmentIds[static_cast<std::size_t>(fault.kind)],
                   {{"host", name(fault.host)},
                    {"at", fault.begin.at},
                    {"until", fault.end.at},

@@ -13,12 +13,13 @@ void narrate_halt(Narration& story, const Impairment& halt) {
   const FactIndex& index = story.index;
   const bool only_directory = index.view.scenario().cluster.disk.dirs == 1;
   const bool damaged = halt.cause && index.facts.impairments[*halt.cause].kind == ImpairmentKind::log_damaged;
+  const bool unregistered = !halt.cause || is_process_outage(index.facts.impairments[*halt.cause].kind);
   StoryLine& line =
       story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
-                !halt.cause ? registration_failure(index, halt)
-                            : Message{damaged          ? "story.log-not-loaded"
-                                      : only_directory ? "story.only-log-dir-offline"
-                                                       : "story.needed-log-dir-offline"});
+                unregistered ? registration_failure(index, halt)
+                             : Message{damaged          ? "story.log-not-loaded"
+                                       : only_directory ? "story.only-log-dir-offline"
+                                                        : "story.needed-log-dir-offline"});
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }

@@ -1,4 +1,6 @@
 // Lines about the control plane: changes of the active controller, lost majorities, and the events of ZooKeeper mode.
+#include <map>
+
 #include "core/zookeeper/channels.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
@@ -141,7 +143,14 @@ void narrate_controllers(Narration& story) {
     if (control.controllers[i].resigned.known()) narrate_resignation(story, control.controllers[i]);
   }
   for (const ControlOutage& outage : control.outages) narrate_lost_majorities(story, outage);
-  for (const ZooKeeperFact& fact : control.zookeeper_events) narrate_zookeeper_event(story, fact);
+  std::map<std::int32_t, ZooKeeperFact> rejections;  // the first one for each controller epoch, with their number
+  for (const ZooKeeperFact& fact : control.zookeeper_events) {
+    if (fact.event.kind == ZooKeeperEvent::Kind::stale_controller_epoch)
+      ++rejections.try_emplace(fact.event.epoch, fact).first->second.event.count;
+    else
+      narrate_zookeeper_event(story, fact);
+  }
+  for (const auto& [epoch, fact] : rejections) narrate_zookeeper_event(story, fact);
 }
 
 Message control_remark(const FactIndex& index, std::size_t entry) {

@@ -249,6 +249,15 @@ class ControllerBatch {
   LineDraft main_;
 };
 
+// In ZooKeeper mode, a broker can register while the controller moves the partitions of a broker that has stopped.
+bool is_unrelated_registration(const Facts& facts, const MetadataChange& first, const MetadataChange& next) {
+  if (first.fencing == nullptr || first.fencing->fenced || next.partition == nullptr) return false;
+  return std::any_of(next.partition->decisions.begin(), next.partition->decisions.end(), [&](std::size_t id) {
+    const Decided& decided = facts.decisions[id].decided;
+    return decided.decision == Decision::broker_shutting_down || decided.decision == Decision::broker_session_expired;
+  });
+}
+
 }  // namespace
 
 void narrate_partitions(Narration& story) {
@@ -261,6 +270,7 @@ void narrate_partitions(Narration& story) {
       if (!fact.change.before.replicas.empty()) changes.push_back({fact.stamp, nullptr, &fact});
   stable_order(changes, [](const MetadataChange& a, const MetadataChange& b) { return a.stamp < b.stamp; });
   const auto no_action_between = [&](const MetadataChange& first, const MetadataChange& next) {
+    if (story.index.control().zookeeper && is_unrelated_registration(facts, first, next)) return false;
     return std::none_of(facts.actions.begin(), facts.actions.end(), [&](const ActionFact& action) {
       return first.stamp <= action.stamp && action.stamp < next.stamp;
     });

@@ -34,6 +34,7 @@ std::span<const Template> control_templates() {
       {"decision.broker_session_expired.zookeeper",
        "the ZooKeeper session of {subject} expired[ (zookeeper.session.timeout.ms = {nonzero_time})]"},
       {"decision.broker_restarted.zookeeper", "{subject} registered in ZooKeeper with a new session"},
+      {"impairment.restart-failed", "{cause}, and its restart failed at {at}"},
       {"reason.split-votes", "{count:election} ended in a split vote"},
       {"finding.no-controller", "the cluster has no working controller for {time}"},
       {"finding.no-controller-to-end", "the cluster has no working controller for the last {time} of the run"},
@@ -72,11 +73,12 @@ std::span<const Template> control_templates() {
       {"story.zookeeper.loaded", "{broker} has loaded the state of {count:partition} from ZooKeeper in {time}"},
       {"story.zookeeper.zombie-write",
        "{broker}, a replaced controller, overwrites the state of {count:partition} in ZooKeeper"},
-      {"story.zookeeper.stale-controller", "a broker rejects a request from {broker}, a replaced controller"},
+      {"story.zookeeper.stale-controller", "the brokers reject {count:request} from {broker}, a replaced controller"},
       {"story.zookeeper.shutdown-failed", "the controlled shutdown of {broker} fails after {count:attempt}"},
       {"story.zookeeper.no-connection", "it could not connect to ZooKeeper within {time}"},
       {"story.zookeeper.node-exists",
        "NodeExistsException: its node in ZooKeeper still belongs to the session of its previous process"},
+      {"summary.pending.no-controller.zookeeper", "no broker is the controller"},
       {"summary.pending.broker-fenced.zookeeper", "{broker} is not registered in ZooKeeper"},
 
       // The command `state`.

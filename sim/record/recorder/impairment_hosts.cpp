@@ -97,6 +97,11 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     if (host.role == Role::broker) {
       stop.kind = ImpairmentKind::halted;
       stop.cause = tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : tracked.log_dirs.front();
+      // In ZooKeeper mode, any other halt is a failed start. Its cause is the stop that made the start necessary.
+      if (!stop.cause && world.zookeeper)
+        for (const ImpairmentKind kind :
+             {ImpairmentKind::crashed, ImpairmentKind::power_lost, ImpairmentKind::shut_down})
+          stop.cause = latest(stop.cause, find(host.index, kind, kStart));
     } else if (!tracked.leaving && kind_ != event_kind::stop_client) {
       stop.kind = ImpairmentKind::exited;
     }

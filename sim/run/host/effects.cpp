@@ -7,6 +7,7 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/zookeeper_server.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
@@ -176,9 +177,7 @@ struct Performer {
       world.shares->on({host.index, world.now(), world.scheduler.executing()}, what, world.history);
       world.touched |= domain::groups;
     }
-    if constexpr (std::is_same_v<What, ZooKeeperEvent>)
-      if (what.kind == ZooKeeperEvent::Kind::controller_resigned)
-        world.history.controller_deactivated(host.index, world.now());
+    if constexpr (std::is_same_v<What, ZooKeeperEvent>) follow_zookeeper_event(world, host, what);
     world.invariants.note(world, host.index, what);
     world.splits.note(host.index, what, world.now(), world.history);
     if (world.observer != nullptr) world.observer->noted(world, host.index, note);

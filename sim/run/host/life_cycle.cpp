@@ -211,7 +211,11 @@ void process_gone(World& world, Host& host) {
   close_sockets(world, host, Envelope::Kind::fin);
   const bool again = host.start_waits;
   end_process(world, host);
-  if (again) start_process(world, host);
+  // In ZooKeeper mode, the settle phase starts a broker only when its old session has ended.
+  if (again && world.zookeeper && world.phase == Phase::settling && host.role == Role::broker)
+    host.start_waits = true;
+  else if (again)
+    start_process(world, host);
 }
 
 void freeze(World& world, Host& host) {

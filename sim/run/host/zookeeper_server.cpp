@@ -44,6 +44,13 @@ void ZooKeeperServer::notify_other_servers() {
   }
 }
 
+void follow_zookeeper_event(World& world, Host& host, const ZooKeeperEvent& event) {
+  using enum ZooKeeperEvent::Kind;
+  if (event.kind == controller_resigned) world.history.controller_deactivated(host.index, world.now());
+  if (world.phase == Phase::settling && (event.kind == node_exists || event.kind == connection_timed_out))
+    host.start_waits = true;
+}
+
 std::vector<NodeId> zookeeper_ids(const ClusterSpec& cluster) {
   std::vector<NodeId> servers;
   servers.reserve(static_cast<std::size_t>(cluster.zookeeper));

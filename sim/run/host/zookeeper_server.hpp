@@ -37,4 +37,7 @@ std::vector<NodeId> zookeeper_ids(const ClusterSpec& cluster);
 /// Creates the ensemble of time 0 with this metadata, and starts its servers. It does nothing in KRaft mode.
 void form_zookeeper(World& world, const MetadataImage& image);
 
+/// Records the resignation of a controller. In the settle phase, a broker whose start has failed will start again.
+void follow_zookeeper_event(World& world, Host& host, const ZooKeeperEvent& event);
+
 }  // namespace kafkasim::sim

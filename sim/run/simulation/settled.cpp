@@ -37,7 +37,8 @@ struct Pending {
   void controllers() {
     const ClusterSpec& cluster = world.scenario().cluster;
     if ((cluster.controllers > 1 || cluster.zookeeper > 0) && !view.active_controller().known())
-      found.push_back({"summary.pending.no-controller", {}});
+      found.push_back(
+          {variant_id("summary.pending.no-controller", cluster.zookeeper > 0 ? kZooKeeperVariant : ""), {}});
   }
 
   void brokers() {

@@ -191,6 +191,7 @@ void Simulation::end_step(std::uint16_t step) {
     world_.scheduler.schedule(world_.now() + world_.scenario().settle, kBound, event_kind::end, 0);
   } else if (world_.phase == Phase::settling) {
     complete_restarts(world_);
+    start_waiting_brokers(world_);
     if (step == kBound || is_settled(world()))
       world_.phase = Phase::over;
     else

@@ -18,6 +18,14 @@ namespace {
 
 using Hosts = std::vector<HostIndex>;
 
+// ZK-3. A broker would exit if it started while the znode of its previous process exists.
+bool must_wait_for_session(const World& world, const Host& host) {
+  if (!world.zookeeper || host.role != Role::broker || !host.in_cluster) return false;
+  if (host.state == ProcessState::stopping) return true;
+  const BrokerRegistration* registration = View{world}.metadata().broker(host.node);
+  return host.state == ProcessState::down && registration != nullptr && !registration->fenced;
+}
+
 bool contains(const Hosts& hosts, HostIndex host) { return std::find(hosts.begin(), hosts.end(), host) != hosts.end(); }
 
 // The entry applies to these machines now; where it is in force already it goes on.
@@ -158,13 +166,26 @@ void put_right(World& world) {
       thaw(world, host);
       thawed.push_back(host.index);
     }
-    if (!is_client(host) && host.in_cluster && (host.state == ProcessState::down || host.stop_begun)) {
+    if (must_wait_for_session(world, host)) {
+      host.start_waits = true;
+    } else if (!is_client(host) && host.in_cluster && (host.state == ProcessState::down || host.stop_begun)) {
       start_process(world, host);
       started.push_back(host.index);
     }
   }
   note_undone(world, thawed, Recovery::thawed);
   note_undone(world, started, Recovery::started);
+}
+
+void start_waiting_brokers(World& world) {
+  if (!world.zookeeper) return;
+  for (Host& host : world.hosts) {
+    if (host.role != Role::broker || host.state != ProcessState::down || !host.start_waits) continue;
+    if (must_wait_for_session(world, host)) continue;
+    host.start_waits = false;
+    start_process(world, host);
+    note_undone(world, {host.index}, Recovery::started);
+  }
 }
 
 }  // namespace kafkasim::sim

@@ -38,6 +38,8 @@ void call_made(World& world, std::size_t entry);
 void admin_responded(World& world, std::size_t entry, ErrorCode error);
 /// The end of the traffic: faults are undone; links, frozen processes and brokers are put right.
 void put_right(World& world);
+/// In ZooKeeper mode, put_right() leaves a broker down while its old session lasts. This starts it afterwards.
+void start_waiting_brokers(World& world);
 
 // --- parts (one file each) -----------------------------------------------------------------------------------------
 
