@@ -45,7 +45,9 @@ void Voter::on_fetch(RequestToken from, const MetadataFetchRequest& request, Tur
     }
     record_fetch(peer_with(request.broker_id), request.fetch_offset, turn);
     // In Kafka, a no-op record ends the fetches of all idle followers together, so their fetch timeouts coincide.
+    // The leader's thread also flushes each of these records, so a very slow disk makes the followers time out.
     wait = kVoterFetchMaxWait - (turn.now - idle_phase_) % kVoterFetchMaxWait;
+    if (settings_.flush_time > kVoterFetchMaxWait) wait = settings_.flush_time;
   }
   fetches_.push_back({from, request, later(turn.now, wait)});
 }

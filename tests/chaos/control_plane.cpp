@@ -102,7 +102,7 @@ const std::vector<FaultKind>& operation_kinds() {
       {"reassign", Takes::nothing,
        [](const Cast& c, Draws& d) {
          return text({"reassign: ", d.of(c.partitions), ", to: ", replica_list(c, d),
-                      d.word({"", ", throttle: 200kB/s", ", throttle: 5MB/s"})});
+                      d.word({"", ", throttle: 200KB/s", ", throttle: 5MB/s"})});
        }},
       {"cancel", Takes::nothing,
        [](const Cast& c, Draws& d) { return "reassign: " + d.of(c.partitions) + ", cancel: true"; }},

@@ -27,6 +27,7 @@
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/failovers.hpp"
@@ -69,8 +70,13 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
       return of_it && simulation.world().invariants.written_twice(one.first);
     });
   };
+  // A consumer that commits the leader epoch of a deleted topic ignores the lower epochs of its successor, as in Kafka.
+  const auto& timeline = view.scenario().timeline;
+  const bool deletes_topic = std::any_of(timeline.begin(), timeline.end(),
+                                         [](const sim::Entry& entry) { return entry.is<sim::verbs::DeleteTopic>(); });
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
-    if (!given_up(pending)) outcome.problems.push_back("not settled: " + pending.text());
+    if (!given_up(pending) && !(deletes_topic && pending.id() == "summary.pending.behind"))
+      outcome.problems.push_back("not settled: " + pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp
       outcome.problems.push_back("promise broken: " + one.text + ": " + one.value);

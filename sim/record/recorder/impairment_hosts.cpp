@@ -94,7 +94,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
   } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker>()) {
     if (host.role == Role::admin) return;
     stop.entry = tracked.leaving;
-    if (host.role == Role::broker) {
+    if (host.role == Role::broker || host.metadata_disk_failed) {
       stop.kind = ImpairmentKind::halted;
       stop.cause = tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : tracked.log_dirs.front();
       // In ZooKeeper mode, any other halt is a failed start. Its cause is the stop that made the start necessary.
@@ -124,6 +124,11 @@ ImpairmentId ImpairmentTracker::damage_of(HostIndex broker, TopicPartition tp) c
 }
 
 void ImpairmentTracker::update_log_dirs(const World& world, const Host& host) {
+  if (host.role == Role::controller) {
+    if (host.metadata_disk_failed) return log_dir_failed(world, host.index, 0);
+    for (ImpairmentId& failure : hosts_[host.index].log_dirs) close(failure);
+    return;
+  }
   const core::LogDir* disk = disk_of(host);
   for (std::size_t dir = 0; disk != nullptr && dir < disk->dirs.size(); ++dir) {
     if (disk->dirs[dir].broken || disk->dirs[dir].offline)

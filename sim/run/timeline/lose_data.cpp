@@ -1,5 +1,8 @@
 // Data that is gone from the disk of a broker or controller that is down.
 #include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
@@ -53,6 +56,24 @@ bool wipe_metadata_log(const World& world, Host& host) {
   return true;
 }
 
+// Erases the logs of all the voters among `hosts`, or of none. Returns the reason for a refusal, or an empty text.
+std::string wipe_voters(World& world, const std::vector<HostIndex>& hosts, const verbs::LoseData& fault) {
+  std::vector<std::pair<HostIndex, core::DurableMetadata>> erased;
+  for (const HostIndex index : hosts) {
+    Host& host = world.hosts[index];
+    if (!wipes_voter(host, fault)) continue;
+    erased.emplace_back(index, host.metadata.value_or(core::DurableMetadata{}));
+    if (wipe_metadata_log(world, host)) continue;
+    for (auto& [voter, disk] : erased) world.hosts[voter].metadata = std::move(disk);
+    if (world.scenario().cluster.controllers == 1)
+      return host.name + " has the only copy of the metadata log, and its loss is not modelled";
+    return "the quorum needs the metadata log or the vote of " + host.name +
+           ", and their loss is not modelled; a majority of the controllers must keep its records, and no election "
+           "may be in progress";
+  }
+  return {};
+}
+
 void lose(World& world, Host& host, const verbs::LoseData& fault) {
   const std::optional<BrokerEpoch> marker = host.log_dir->clean_shutdown;
   if (fault.partitions.empty() && !fault.to) {
@@ -82,17 +103,12 @@ bool verbs::LoseData::apply(World& world, std::size_t index) const {
       return false;
     }
   }
-  for (const HostIndex index_of_host : state.hosts) {
-    Host& host = world.hosts[index_of_host];
-    if (wipes_voter(host, *this) && !wipe_metadata_log(world, host)) {
-      fail_entry(world, index,
-                 "the quorum still depends on the metadata log or the vote of " + host.name +
-                     ", and their loss is not modelled; a majority of the controllers must have its records, and "
-                     "no election may be in progress");
-      return false;
-    }
-    if (host.role == Role::broker) lose(world, host, *this);
+  if (std::string refusal = wipe_voters(world, {state.hosts.begin(), state.hosts.end()}, *this); !refusal.empty()) {
+    fail_entry(world, index, std::move(refusal));
+    return false;
   }
+  for (const HostIndex index_of_host : state.hosts)
+    if (Host& host = world.hosts[index_of_host]; host.role == Role::broker) lose(world, host, *this);
   world.touched |= domain::logs;
   return true;
 }

@@ -80,4 +80,11 @@ TEST_CASE("a voter may lose its log only while a majority keeps the committed me
   CHECK_FALSE(world.invariants.quorum().may_lose_log(world, kThirdVoter));
 }
 
+TEST_CASE("a voter may not lose a vote that an open election depends on", "[quorum-invariants]") {
+  World world = world_with_committed_topic();
+  crash(world, voter_host(world, kSecondVoter));
+  voter_host(world, kSecondVoter).metadata.value().voter.election = {2, {}, kThirdVoter};
+  CHECK_FALSE(world.invariants.quorum().may_lose_log(world, kSecondVoter));
+}
+
 }  // namespace kafkasim::sim
