@@ -13,7 +13,7 @@ namespace {
 std::string obstacle_to_damage(const Host& host, TopicPartition tp, const std::string& name,
                                const verbs::Damage& damage) {
   if (host.role != Role::broker) return host.name + " is not a broker";
-  if (host.state != ProcessState::down) return host.name + " is not down";
+  if (host.state != ProcessState::down) return host.name + " is not down; crash it or shut it down first";
   if (!host.log_dir || !host.log_dir->replicas.contains(tp)) return host.name + " has no replica of " + name;
   if (!damage.flip) return {};
   const core::Log& log = host.log_dir->replicas.at(tp).log;

@@ -101,7 +101,10 @@ void verbs::LoseData::read(ActionReader& in) {
 }
 
 void verbs::Damage::read(ActionReader& in) {
-  check_brokers(in);
+  for (const Target& target : in.entry.targets)
+    if (target.kind == TargetKind::client || target.kind == TargetKind::clients ||
+        target.kind == TargetKind::zookeeper || (in.context.dedicated_controllers && target.names_controllers()))
+      in.context.error(in.head.value.place, "'damage' applies only to brokers, not to " + in_quotes(target.text));
   const SectionReader& section = in.section;
   if (!section.wrote("partition")) {
     section.error("damage", "'damage' needs 'partition', such as orders-0");
