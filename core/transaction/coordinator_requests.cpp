@@ -275,8 +275,9 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Rout
   const std::int32_t version = config_.transaction_version;
   ProducerId next;
   const bool fences = !bumps_epoch(version) || config_.rules.release < Release{4, 0, 1};
-  if (fences) metadata.fence();
-  if (bumps_epoch(version) && exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch
+  if (fences) {
+    metadata.fence();
+  } else if (exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch
     const InitProducerIdResponse fresh = ids.claim(turn);
     if (fresh.error != ErrorCode::NONE) return fresh.error;
     next = fresh.producer_id;

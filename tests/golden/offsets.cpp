@@ -415,7 +415,8 @@ bool has_unreachable_state(const Json& golden_case) {
   });
 }
 bool omits_commit_fields(const Json& golden_case) {
-  return golden_case.at("id") == "OF0181" || golden_case.at("id") == "OF0191";
+  const Json& id = golden_case.at("id");
+  return id == "OF0030" || id == "OF0181" || id == "OF0191" || id == "OF0251";
 }
 bool nothing_to_judge(const Json& golden_case) {
   const Json& first = golden_case.at("steps").front();

@@ -254,7 +254,8 @@ class Script {
     if (logged) now["prev_pid"] = expected_.at("pid");
     if (!logged && expected_.contains("prev_pid")) now["prev_pid"] = expected_.at("prev_pid");
     if (now.at("state") == "Empty") now["start"] = -1;
-    if (version_ == 2 && expected_.contains("last_epoch") && (now.at("state") == "Ongoing" || ends(now)))
+    const bool continues = now.at("state") == "Ongoing" && now.at("epoch") == expected_.value("epoch", Json());
+    if (version_ == 2 && expected_.contains("last_epoch") && (continues || ends(now)))
       now["last_epoch"] = expected_.at("last_epoch");
     expected_ = now;
   }

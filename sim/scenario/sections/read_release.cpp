@@ -111,6 +111,8 @@ void read_release_and_rules(Context& context, const SectionReader& top, Scenario
   }
   scenario.rules = rules_of(scenario.release);
   if (const Node* switches = top.map("rules")) read_rule_switches(context, *switches, scenario.rules);
+  // A consumer validates its position with the epoch that KIP-279 added to the leader's response.
+  if (!scenario.rules.truncation_in_rounds) scenario.rules.clients_use_leader_epochs = false;
   context.release = scenario.release;
   context.rules = scenario.rules;
   scenario.cluster.config = broker_defaults(scenario.rules);
