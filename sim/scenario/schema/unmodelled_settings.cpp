@@ -25,7 +25,7 @@ bool looks_like_setting(Section section, std::string_view name, std::string_view
            c == '-';
   };
   if (value.empty() || value.front() == '=' || !std::all_of(name.begin(), name.end(), is_name_part)) return false;
-  return name.find('.') != std::string_view::npos || nearest(name, setting_names(section));
+  return name.find('.') != std::string_view::npos || was_removed(name) || nearest(name, setting_names(section));
 }
 
 bool is_listener_setting(std::string_view name) { return name.starts_with("listener.name."); }

@@ -51,6 +51,10 @@ void sum_up(Context& context, const std::vector<const Field*>& fields) {
 }
 
 void unknown_setting(Context& context, const Field& field, Section section) {
+  if (field.key == "zookeeper.connect" && section == Section::broker && context.zookeeper_servers == 0 &&
+      context.release < Release{4, 0})
+    return context.warning(field.place,
+                           "'zookeeper.connect' has no effect; 'cluster.zookeeper' selects ZooKeeper mode");
   const SettingLifetime* lifetime = find_lifetime(section, field.key);
   if (lifetime != nullptr ? lifetime->exists_in(context.release)
                           : was_removed(field.key) && context.release < Release{4, 0})
