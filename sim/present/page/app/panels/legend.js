@@ -4,7 +4,8 @@ import { make } from "../common/dom.js";
 const ENTRIES = [
   [".promise .bar", "A producer's records", "Grey records are acknowledged. Amber records are acknowledged but stored on one broker only. Red records are lost. Dashed records are not acknowledged."],
   [".machine .true", "Actual state", "The true state of the machine. No part of the cluster can see this directly."],
-  [".machine .believed", "State as others see it", "The controller fences a broker after broker.session.timeout.ms (9 s by default) without a heartbeat. In ZooKeeper mode, ZooKeeper removes its registration after zookeeper.session.timeout.ms without a ping. The group coordinator removes a consumer after its session timeout (45 s by default)."],
+  [".machine .believed", "State as others see it", "The controller fences a broker after broker.session.timeout.ms (9 s by default) without a heartbeat. "
+    + "In ZooKeeper mode, ZooKeeper removes its registration after zookeeper.session.timeout.ms without a ping. The group coordinator removes a consumer after its session timeout (45 s by default)."],
   [".machine .control", "Control plane", "The machine's role as a voter or controller, and the controller that it believes to be active. Hatching means that this belief is stale."],
   [".partition h3", "Partition", "One log of a topic. It is replicated to several brokers, and the leader handles all writes."],
   [".track", "Replica", "The bar ends at the log end offset. Amber records are on this broker only. Red records are truncated later. A dashed outline marks truncated or lost records."],
