@@ -20,6 +20,8 @@ add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..10
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 add_test(NAME chaos_explanations COMMAND kafkasim_chaos --explanations --seeds 1..20)
 add_test(NAME chaos_explanations_clients COMMAND kafkasim_chaos --explanations --clients all --seeds 1..20)
+add_test(NAME chaos_explanations_quorum COMMAND kafkasim_chaos --explanations --control quorum --seeds 1..8)
+add_test(NAME chaos_explanations_zookeeper COMMAND kafkasim_chaos --explanations --control zookeeper --seeds 1..8)
 # What failed once, reduced to what the failure needed.
 file(GLOB CHAOS_FOUND CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/*.yaml)
 add_test(NAME chaos_found COMMAND kafkasim_chaos ${CHAOS_FOUND})

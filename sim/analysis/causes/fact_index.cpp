@@ -66,10 +66,22 @@ const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant 
   return next->change.before.replicas.empty() ? nullptr : &next->change.before;
 }
 
+// A frozen process acts on the request to shut down only after it has resumed.
+bool FactIndex::is_deferred(const Impairment& fault, Instant at) const {
+  if (fault.kind != ImpairmentKind::shut_down) return false;
+  const std::vector<std::size_t>& outages = outages_[host_fact(fault.host).process];
+  return std::any_of(outages.begin(), outages.end(), [&](std::size_t id) {
+    const Impairment& freeze = facts.impairments[id];
+    return freeze.kind == ImpairmentKind::frozen && freeze.begin < fault.begin && freeze.end.at > at;
+  });
+}
+
 ImpairmentId FactIndex::outage_of(HostIndex host, Instant from, Instant to) const {
   const std::vector<std::size_t>& outages = outages_[host_fact(host).process];
   for (auto id = outages.rbegin(); id != outages.rend(); ++id)
-    if (facts.impairments[*id].begin.at <= to && facts.impairments[*id].end.at > from) return *id;
+    if (const Impairment& fault = facts.impairments[*id];
+        fault.begin.at <= to && fault.end.at > from && !is_deferred(fault, to))
+      return *id;
   return std::nullopt;
 }
 
@@ -84,7 +96,7 @@ ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
     const Impairment& fault = facts.impairments[id];
     const bool hits =
         is_process_outage(fault.kind)
-            ? fault.host == host
+            ? fault.host == host && !is_deferred(fault, at)
             : blocks_messages(fault.kind) && std::any_of(fault.links.begin(), fault.links.end(), separates);
     // A fault that is still in force goes before one that has ended.
     if (hits && (!found || fault.end.at > at || facts.impairments[*found].end.at <= fault.end.at)) found = id;

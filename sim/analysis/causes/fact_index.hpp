@@ -84,6 +84,8 @@ class FactIndex {
   std::uint64_t causing_event(DecisionId decision) const;
 
  private:
+  bool is_deferred(const Impairment& fault, Instant at) const;
+
   std::map<BrokerId, HostIndex> brokers_;
   std::vector<std::vector<std::size_t>> outages_;  // indices into Facts::impairments, by host
 };

@@ -136,7 +136,9 @@ ImpairmentId ImpairmentTracker::process_outage(HostIndex host, Instant since) co
   ImpairmentId found;
   for (const ImpairmentKind kind : {crashed, power_lost, shut_down, halted, exited, frozen})
     found = latest(found, find(host, kind, since));
-  return found;
+  // A frozen process acts on the request to shut down only after it has resumed.
+  const ImpairmentId freeze = found && at(*found).kind == shut_down ? find(host, frozen, kInForce) : std::nullopt;
+  return freeze ? freeze : found;
 }
 
 ImpairmentId ImpairmentTracker::between(HostIndex host, HostIndex peer, Instant since) const {

@@ -169,8 +169,8 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
     case Decision::transaction_timed_out:
       return impairments_.between(subject, fact.host, since());
     case Decision::broker_session_expired:
-      if (const ImpairmentId end = control_.facts().single ? std::nullopt : session_owner_end(facts_, subject))
-        return end;
+      if (!control_.facts().single && !host(subject).frozen)
+        if (const ImpairmentId end = session_owner_end(facts_, subject)) return end;
       return impairments_.between(subject, fact.host, since());
     case Decision::member_replaced:
       return impairments_.process_outage(subject, concerns_running_process(fact) ? now_.at : kStart);
