@@ -8,4 +8,4 @@ pipelines:
 timeline:
   - { at: 10s, delete_topic: in }
 expect:
-  - effects(copy, duplicated) == 0
+  - effects(copy, twice) == 0
