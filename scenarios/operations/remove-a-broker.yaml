@@ -18,7 +18,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 10/s }
 consumers:
-  billing: { topics: [orders] }
+  billing: { topics: [orders], config: { auto.offset.reset: earliest } }
 timeline:
   - { at: 8s, reassign: [orders, __consumer_offsets], to: [3, 1, 2] }
   - { reassign: metrics, to: [1] }

@@ -17,6 +17,11 @@ std::shared_ptr<const Scenario> rescheduled(const Scenario& scenario, std::size_
   return moved;
 }
 
+// A snapshot lacks the observers that measure these symptoms, so they must see the whole run.
+Instant last_usable_time(Instant change, const Symptom& symptom) {
+  return symptom.kind == SymptomKind::reassignment || symptom.kind == SymptomKind::controller ? kStart : change;
+}
+
 }  // namespace
 
 PrefixSnapshot::PrefixSnapshot(std::shared_ptr<const Scenario> scenario, const RunBudget& budget)
@@ -49,7 +54,7 @@ PrefixSnapshot::Snapshot PrefixSnapshot::before(Instant at) {
 }
 
 WhatIfRun PrefixSnapshot::without(std::size_t entry, Instant at, const Symptom& symptom) {
-  Snapshot snapshot = before(at);
+  Snapshot snapshot = before(last_usable_time(at, symptom));
   auto changed = std::make_shared<Scenario>(*scenario_);
   disable_entry(changed->timeline[entry]);
   snapshot.run.change_entry(std::move(changed), entry);
@@ -57,7 +62,7 @@ WhatIfRun PrefixSnapshot::without(std::size_t entry, Instant at, const Symptom& 
 }
 
 WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
-  Snapshot snapshot = before(at);
+  Snapshot snapshot = before(last_usable_time(at, symptom));
   snapshot.run.schedule_dormant_entry(rescheduled(*scenario_, entry, at - kStart), entry);
   return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
 }

@@ -47,10 +47,7 @@ std::int64_t amount_in(const View& view, const Result& result, const Symptom& sy
 // Measures the longest reassignment of a topic, because a what-if run has no findings.
 class ReassignmentMeter : public EventObserver {
  public:
-  explicit ReassignmentMeter(const View& view, std::string_view topic) : topic_{view.topic(topic)} {
-    for (const auto& [tp, partition] : view.metadata().partitions)  // the run may continue a snapshot
-      if (tp.topic == topic_ && is_moving(partition)) since_[tp.partition] = view.now();
-  }
+  explicit ReassignmentMeter(TopicId topic) : topic_{topic} {}
 
   bool watches_events() const override { return false; }
   bool watches(std::size_t kind) const override {
@@ -66,7 +63,7 @@ class ReassignmentMeter : public EventObserver {
     const auto* change = std::get_if<PartitionChanged>(&note);
     if (change == nullptr || change->partition.topic != topic_) return;
     const auto move = since_.try_emplace(change->partition.partition, now).first;
-    if (is_moving(change->after)) return;
+    if (!change->after.adding.empty() || !change->after.removing.empty()) return;
     longest_ = std::max(longest_, now - move->second);
     since_.erase(move);
   }
@@ -78,10 +75,6 @@ class ReassignmentMeter : public EventObserver {
   }
 
  private:
-  static bool is_moving(const PartitionRegistration& partition) {
-    return !partition.adding.empty() || !partition.removing.empty();
-  }
-
   TopicId topic_;
   std::map<std::int32_t, Instant> since_;  // by partition
   Duration longest_{};
@@ -102,7 +95,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   std::optional<ControlRecorder> control;
   if (symptom.kind == SymptomKind::controller) observers.add(control.emplace(simulation.world()));
   std::optional<ReassignmentMeter> moves;
-  if (symptom.kind == SymptomKind::reassignment) observers.add(moves.emplace(simulation.view(), symptom.client));
+  if (symptom.kind == SymptomKind::reassignment) observers.add(moves.emplace(simulation.view().topic(symptom.client)));
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
   try {

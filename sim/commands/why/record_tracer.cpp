@@ -146,6 +146,12 @@ void RecordTracer::on(const World& world, HostIndex, const PartitionChanged& not
        {{"broker", leader_.value()}, {"partition", View{world}.names().name(partition_)}}});
 }
 
+void RecordTracer::on(const World& world, HostIndex, const TopicDeleted& note) {
+  if (stored_.empty() || note.topic != partition_.topic) return;
+  stored_.clear();
+  add({"journey.topic-deleted", {{"topic", View{world}.names().topic(note.topic)}}});
+}
+
 // A consumer that seeks back gets the record again. A consumer that seeks past it skips the record.
 void RecordTracer::on(const World& world, HostIndex host_index, const PositionSet& note) {
   const Host* const leader = leader_.known() ? View{world}.broker_host(leader_) : nullptr;

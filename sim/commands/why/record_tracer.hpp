@@ -56,6 +56,7 @@ class RecordTracer : public EventObserver {
   void on(const World& world, HostIndex host_index, const LogAppended& note);
   void on(const World& world, HostIndex host_index, const LogTruncated& note);
   void on(const World& world, HostIndex host_index, const PartitionChanged& note);
+  void on(const World& world, HostIndex host_index, const TopicDeleted& note);
   void on(const World& world, HostIndex host_index, const PositionSet& note);
   void on(const World& world, HostIndex host_index, const TransactionStateChanged& note);
   bool still_stored(const World& world, const Host& host) const;

@@ -72,6 +72,7 @@ std::span<const Template> operation_templates() {
       {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
       {"reason.no-leader-to-copy", "the partition had no leader from which a new replica could copy"},
       {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
+      {"journey.topic-deleted", "it is deleted with topic {topic}"},
       {"story.deleted-unread", "the deleted topic had {count:record} that group {group} had not received"},
   };
   return kTemplates;

@@ -1,6 +1,6 @@
 name: A classic consumer retries its automatic commit for a deleted topic, which delays the rebalance
 duration: 40s
-cluster: { config: { auto.create.topics.enable: false } }
+cluster: { brokers: 1, config: { auto.create.topics.enable: false } }
 topics: { gone: {}, kept: {} }
 producers:
   p: { topic: gone, rate: 10/s, count: 50 }
