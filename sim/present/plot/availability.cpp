@@ -52,7 +52,8 @@ void add_leaders(const Csv& series, const std::string& name, double last, double
   for (std::size_t row = 0; row < series.rows.size(); ++row) {
     const std::string& id = series.text(row, leader);
     const bool dead = serving != std::string::npos && series.text(row, serving) == "0";
-    const std::string label = id.empty() ? "no leader" : "leader " + id;
+    const bool deleted = serving != std::string::npos && series.text(row, serving).empty();
+    const std::string label = deleted ? "deleted" : id.empty() ? "no leader" : "leader " + id;
     labels.rows.push_back({series.text(row, 0), label + (dead && !id.empty() ? " unavailable" : "")});
     short_labels[labels.rows.back()[1]] = label;
   }

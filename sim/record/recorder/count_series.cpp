@@ -16,6 +16,7 @@
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -127,6 +128,22 @@ bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<Brok
                      [&](BrokerId id) { return std::find(brokers.begin(), brokers.end(), id) == brokers.end(); });
 }
 
+// The replicas of a partition at time 0, and then those that a `reassign` entry adds.
+std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp) {
+  std::vector<BrokerId> replicas = view.metadata().partition(tp)->replicas;
+  const auto names_partition = [&](const AssignedPartition& named) {
+    return named.topic == view.names().topic(tp.topic) && (named.partition < 0 || named.partition == tp.partition);
+  };
+  for (const Entry& entry : view.scenario().timeline) {
+    const auto* move = entry.get_if<verbs::Reassign>();
+    if (move == nullptr || std::none_of(move->partitions.begin(), move->partitions.end(), names_partition)) continue;
+    for (const int id : move->replicas)
+      if (view.scenario().cluster.has_broker(id) && std::count(replicas.begin(), replicas.end(), BrokerId{id}) == 0)
+        replicas.emplace_back(id);
+  }
+  return replicas;
+}
+
 }  // namespace
 
 CountRecorder::CountRecorder(const World& world) : faults_{world} {
@@ -197,7 +214,7 @@ void CountRecorder::add_offsets(const View& view) {
       const std::string name = view.names().name(tp) + " ";
       for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
         offsets_.push_back({name + metric, metric_probe(cluster_names(), metric, subject)});
-      for (const BrokerId replica : view.metadata().partition(tp)->replicas) {
+      for (const BrokerId replica : replicas_at_any_time(view, tp)) {
         subject.broker = replica.value();
         offsets_.push_back({name + "log_end on broker " + std::to_string(subject.broker),
                             metric_probe(cluster_names(), "log_end", subject)});

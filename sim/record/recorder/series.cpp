@@ -197,7 +197,7 @@ std::string SeriesRecorder::throughput() const {
 }
 
 // state, as the controller believes: 3 every replica in sync, 2 some missing, 1 fewer than min.insync.replicas, 0 no
-// leader. serving: the truth in the same numbers (availability_level).
+// leader. serving: the truth in the same numbers (availability_level). All fields of a deleted partition are empty.
 void SeriesRecorder::sample_availability(const View& view) {
   for (const TopicPartition tp : partitions_) {
     const PartitionRegistration* of = view.metadata().partition(tp);
@@ -214,7 +214,8 @@ void SeriesRecorder::sample_availability(const View& view) {
     field(availability_, of->leader.known() ? std::to_string(of->leader.value()) : "");
     field(availability_, in_sync);
   }
-  for (const TopicPartition tp : partitions_) field(availability_, availability_level(view, tp));
+  for (const TopicPartition tp : partitions_)
+    field(availability_, view.metadata().partition(tp) == nullptr ? "" : std::to_string(availability_level(view, tp)));
 }
 
 std::vector<std::pair<std::string, std::string>> SeriesRecorder::files() const {

@@ -101,7 +101,8 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   Trackers& trackers = *trackers_;
   trackers.update(world);
   trackers.acks.sample(world, event.at);
-  trackers.diagrams.executing(world, number, event, trackers.hosts.fault_free());
+  trackers.diagrams.executing(world, number, event,
+                              trackers.hosts.fault_free() && world.history.incarnations().empty());
   trackers.at = event.at;
   trackers.target = event.target;
   if (event.kind == event_kind::packet) {

@@ -193,6 +193,8 @@ export function offsetRange(runs, name, [from, to]) {
   const positions = (/** @type {number} */ t) => runs.flatMap(r => Object.values(r.groups).map(g => g.position[name] || []).filter(c => c.length).map(c => valueAt(c, Math.max(t, c[0]))));
   const start = from <= 0 ? Math.min(...ends(0), ...positions(0)) : Math.min(...ends(from), ...logs.map(partition => valueAt(partition.visible, from)));
   const truncatedEnds = logs.flatMap(partition => partition.cuts.filter(c => c.t > from && c.t <= to).map(c => c.to));
+  const deleted = logs.filter(partition => partition.registration.some(([t, , epoch]) => epoch === DELETED_EPOCH && t > from && t <= to));
+  if (deleted.length) return [0, maxOf(logs.map(partition => partition.most))];
   const high = Math.max(start + 1, ...truncatedEnds, ...ends(from), ...ends((from + to) / 2), ...ends(to));
   return [start > high / 20 ? start - (high - start) / 5 : 0, high];  // the margin shows where the logs diverge
 }

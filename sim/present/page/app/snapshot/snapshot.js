@@ -194,7 +194,8 @@ export class SnapshotView {
     end.classList.toggle("pill", x(logEnd) - x(safe) > 2);
     const inSync = status.isr.includes(broker), stalled = status.notReplicating.includes(broker) && broker !== leader;
     const nominal = (broker === leader && (state.dead || failed)) || (broker !== leader && inSync && (!state.working || failed || stalled || soleLeader > 0));
-    const role = broker === leader ? "leader" : failed ? "disk failed" : actsAsLeader && !state.dead ? "stale leader" : inSync ? "in sync" : status.kind === "not created" ? "" : "out of sync";
+    const role = broker === leader ? "leader" : failed ? "disk failed" : actsAsLeader && !state.dead ? "stale leader" : inSync ? "in sync" : status.kind === "not created" || status.kind === "deleted" ? ""
+      : status.replicas.includes(broker) ? "out of sync" : "no replica";
     setText(row.nominalText, nominal ? "nominally " : "");  // screen readers skip quotation marks and underlines
     setText(row.role, nominal ? `“${role}”` : role);
     row.row.classList.toggle("lead", broker === leader);
