@@ -62,8 +62,7 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
     reason = {"story.controller.majority-back", {{"at", regained}}};
     fault.reset();
   } else if (next.trigger == QuorumReason::higher_epoch) {
-    const bool pre_vote = index.view.scenario().rules.quorum_pre_vote;
-    reason = {pre_vote ? "story.controller.deposed" : "story.controller.deposed-without-pre-vote", {former}};
+    reason = {"story.controller.deposed-without-pre-vote", {former}};
   } else if (next.trigger == QuorumReason::fetch_timeout) {
     reason = {"story.controller.fetch-timeout",
               {former, {"time", index.view.scenario().cluster.config.quorum_fetch_timeout}}};

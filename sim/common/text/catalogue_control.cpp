@@ -46,7 +46,6 @@ std::span<const Template> control_templates() {
       {"story.controller.active.zookeeper", "{host} becomes the controller in controller epoch {epoch}"},
       {"story.controller.fetch-timeout",
        "no fetch response from {host} for controller.quorum.fetch.timeout.ms = {time}"},
-      {"story.controller.deposed", "{host} stepped down because another voter had started an election"},
       {"story.controller.deposed-without-pre-vote",
        "{host} stepped down because another voter had raised the epoch, which needs no pre-vote before KIP-996"},
       {"story.controller.handed-over", "{host} resigned and named its successors"},

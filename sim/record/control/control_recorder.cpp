@@ -74,7 +74,8 @@ void ControlRecorder::add_controller(const World& world, const ControllerChanged
   fact.split_votes =
       static_cast<std::int32_t>(std::distance(split_epochs_.begin(), split_epochs_.lower_bound(note.epoch)));
   if (const auto trigger = triggers_.find(fact.host); trigger != triggers_.end()) fact.trigger = trigger->second;
-  if (deposed_) fact.trigger = QuorumReason::higher_epoch;
+  // With pre-vote, a majority had a fetch timeout first, which is the better reason.
+  if (deposed_ && !world.scenario().rules.quorum_pre_vote) fact.trigger = QuorumReason::higher_epoch;
   deposed_ = false;
   facts_.controllers.push_back(fact);
   triggers_.clear();
