@@ -26,7 +26,9 @@ class Writer {
 
   std::string write() {
     const std::string seed = std::to_string(seed_);
-    return text({"name: chaos ", seed, "\nseed: ", seed, "\nduration: ", number(duration_), "s\nsettle: 10min\n",
+    // After a deletion, a consumer can keep old metadata for 5 min and then retry its commit for another 5 min.
+    const std::string settle = operations_ ? "15min" : "10min";
+    return text({"name: chaos ", seed, "\nseed: ", seed, "\nduration: ", number(duration_), "s\nsettle: ", settle, "\n",
                  plane_.top_keys, cluster(), topics(), producers(), consumers(), timeline(), promises()});
   }
 

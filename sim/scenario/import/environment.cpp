@@ -73,6 +73,7 @@ void read_environment(const Variables& variables, const Variables& known, bool i
   for (const auto& [variable, text] : variables) {
     if (variable.find_first_of(" \t:") != std::string::npos) continue;  // a malformed name may contain a value
     const std::string setting = setting_of_variable(variable);
+    if (setting == "process.roles") continue;  // it becomes `controllers` and `combined`
     const auto value = expand_shell_variables(text, known);
     if (variable.starts_with("SPRING_"))
       spring.properties[property_of(variable)] = value.value_or("${" + variable + "}");

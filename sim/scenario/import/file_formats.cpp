@@ -92,7 +92,8 @@ bool read_kafka_properties(const Variables& properties, const std::string& path,
     const auto roles = properties.find("process.roles");
     const bool controller = roles != properties.end() && roles->second.find("broker") == std::string::npos;
     for (const auto& [name, value] : properties)
-      take_property(Section::broker, name, value, controller ? imported.controller_config : server.config, imported);
+      if (name != "process.roles")
+        take_property(Section::broker, name, value, controller ? imported.controller_config : server.config, imported);
     server.combined = roles != properties.end() && roles->second.find("controller") != std::string::npos;
     if (controller)
       ++imported.controllers;
