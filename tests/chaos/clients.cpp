@@ -117,6 +117,7 @@ class ConsumerGenerator {
 
   // A share group delivers each record at least once, unless it archives the record.
   std::string share_group(const std::string& name, int members) {
+    cast_.has_share_group = true;
     const bool explicit_mode = draws_.one_in(2);
     consumers_.expectations.push_back("any: [skipped(" + name + ") == 0, archived(" + name + ") > 0]");
     return text({"share: true, ", topic_list(), ", members: ", std::to_string(members), processing(),

@@ -20,7 +20,8 @@ struct Cast {
   std::vector<std::string> single_servers;    // "zookeeper 2", if the ensemble has several
   bool controller_is_broker = false;
   bool zookeeper = false;
-  int added_brokers = 0;  // their ids follow those of `brokers`
+  bool has_share_group = false;  // its topics cannot be deleted
+  int added_brokers = 0;         // their ids follow those of `brokers`
   /// A broker, by number or by role.
   std::string broker(Draws& draws) const;
   /// Any machine: a broker, the controller, a client.

@@ -71,11 +71,19 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
     });
   };
   // A consumer that commits the leader epoch of a deleted topic ignores the lower epochs of its successor, as in Kafka.
+  // A pipeline retries sendOffsetsToTransaction() for a deleted partition forever.
+  const auto& groups = view.scenario().consumers;
+  const bool has_pipeline = std::any_of(groups.begin(), groups.end(),
+                                        [](const sim::GroupSpec& group) { return group.prototype.pipeline.on(); });
+  const auto is_about_consumers = [has_pipeline](const sim::Message& pending) {
+    return pending.id() == "summary.pending.behind" ||
+           (has_pipeline && (pending.id() == "summary.pending.not-stable" || pending.id() == "summary.pending.busy"));
+  };
   const auto& timeline = view.scenario().timeline;
   const bool deletes_topic = std::any_of(timeline.begin(), timeline.end(),
                                          [](const sim::Entry& entry) { return entry.is<sim::verbs::DeleteTopic>(); });
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
-    if (!given_up(pending) && !(deletes_topic && pending.id() == "summary.pending.behind"))
+    if (!given_up(pending) && !(deletes_topic && is_about_consumers(pending)))
       outcome.problems.push_back("not settled: " + pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp

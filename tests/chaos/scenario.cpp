@@ -149,7 +149,7 @@ class Writer {
     std::vector<std::pair<int, std::string>> entries;
     if (cast_.added_brokers > 0)
       entries.emplace_back(100, "add_broker: " + number(cast_.brokers + 1) + (racks_ ? ", rack: a" : ""));
-    if (operations_ && draws_.one_in(4)) {
+    if (operations_ && !all_clients_ && draws_.one_in(4)) {  // the newer consumers do not support `damage`
       entries.emplace_back(400, lasting("id: damaged, crash: leader of a-0", draws_));
       entries.emplace_back(410, "damage: damaged, partition: a-0, " + draws_.word({"cut: 30B", "append: 50B"}));
       ++power_losses_;
@@ -182,7 +182,7 @@ class Writer {
       const FaultKind& kind = *draws_.of(on);
       const int at = draws_.between(500, duration_ * 1000 - 500);
       const std::string what = kind.write(cast_, draws_);
-      if (what.empty()) continue;
+      if (what.empty() || (kind.takes == Takes::topic && cast_.has_share_group)) continue;
       if (kind.takes == Takes::unflushed_data) ++power_losses_;
       if (kind.takes == Takes::broker) ++brokers_ended_;
       if (kind.takes == Takes::controller && cast_.controller_is_broker) ++brokers_ended_;

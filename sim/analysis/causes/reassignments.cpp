@@ -57,14 +57,23 @@ ImpairmentId blocking_outage(const Analyzer& analyzer, const Move& move, const s
   return std::nullopt;
 }
 
-// The fault of an old replica, if the partition had no leader in the middle of the move.
-ImpairmentId outage_of_source(const Analyzer& analyzer, const Move& move) {
+// The brokers other than the new replicas that the move needed in the middle of its time. These are the leader, or all
+// old replicas if there was none. When the new replicas are in the ISR, some releases also wait for the rest.
+std::vector<BrokerId> needed_replicas(const Analyzer& analyzer, const Move& move) {
   const Instant middle = move.begin.at + (std::min(move.end, analyzer.facts.end.at) - move.begin.at) / 2;
   const PartitionRegistration* partition = analyzer.index.registration(move.partition, middle);
-  if (partition == nullptr || partition->leader.known()) return std::nullopt;
-  std::vector<BrokerId> sources = partition->replicas;
-  std::erase_if(sources, [&move](BrokerId id) { return std::count(move.adding.begin(), move.adding.end(), id) > 0; });
-  return blocking_outage(analyzer, move, sources);
+  if (partition == nullptr) return {};
+  const auto is_in = [](const std::vector<BrokerId>& brokers, BrokerId id) {
+    return std::count(brokers.begin(), brokers.end(), id) > 0;
+  };
+  const bool copied =
+      std::all_of(move.adding.begin(), move.adding.end(), [&](BrokerId id) { return is_in(partition->isr, id); });
+  if (partition->leader.known() && !copied) return {partition->leader};
+  std::vector<BrokerId> needed = partition->replicas;
+  std::erase_if(needed, [&](BrokerId id) {
+    return is_in(move.adding, id) || (partition->leader.known() && is_in(partition->removing, id));
+  });
+  return needed;
 }
 
 // Of the reports during the move, the one in which in-sync replicas left the least of the throttle.
@@ -87,9 +96,9 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
     explanation.cause = Cause::new_replica_unavailable;
     Analyzer::cite(explanation, {"reason.new-replica-behind"});
     analyzer.cite(explanation, outage);
-  } else if (const ImpairmentId source = outage_of_source(analyzer, move)) {
+  } else if (const ImpairmentId source = blocking_outage(analyzer, move, needed_replicas(analyzer, move))) {
     explanation.cause = Cause::new_replica_unavailable;
-    Analyzer::cite(explanation, {"reason.no-leader-to-copy"});
+    Analyzer::cite(explanation, {"reason.old-replica-needed"});
     analyzer.cite(explanation, source);
   } else if (const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports)) {
     const DecisionFact& fact = analyzer.facts.decisions[*throttle];

@@ -70,7 +70,7 @@ std::span<const Template> operation_templates() {
       {"story.commit-to-new-topic", "a commit stored that position for the new topic with the same name"},
       {"story.new-broker-running", "{host} is running"},
       {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
-      {"reason.no-leader-to-copy", "the partition had no leader from which a new replica could copy"},
+      {"reason.old-replica-needed", "the reassignment needed an existing replica that was unavailable"},
       {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
       {"journey.topic-deleted", "it is deleted with topic {topic}"},
       {"story.deleted-unread", "the deleted topic had {count:record} that group {group} had not received"},

@@ -172,9 +172,10 @@ Facts Recording::finish() {
   for (std::size_t group = 0; group < groups_.size(); ++group) {
     facts_.groups[group].at_end = offsets_of(group);
     // Redeliveries are counted when they happen, so a position can turn out to have had no effect.
+    count_outdated_positions(group);
     std::erase_if(facts_.groups[group].positions, [](const PositionFact& fact) {
-      return fact.redelivered + fact.deleted + fact.skipped == 0 && fact.reset == PositionFact::Reset::none &&
-             fact.source != PositionFact::Source::truncation;
+      return !fact.topic_deletion && fact.redelivered + fact.deleted + fact.skipped == 0 &&
+             fact.reset == PositionFact::Reset::none && fact.source != PositionFact::Source::truncation;
     });
   }
   return std::move(facts_);

@@ -239,6 +239,15 @@ void Recording::record_offset_reset(const OffsetCommitRequest& request) {
   }
 }
 
+// At the end of the run, a group may still stand at an offset that it committed for a deleted topic.
+void Recording::count_outdated_positions(std::size_t group) {
+  std::vector<PositionFact>& positions = facts_.groups[group].positions;
+  for (auto fact = positions.rbegin(); fact != positions.rend(); ++fact)
+    if (fact->topic_deletion && host(fact->member).consumer() != nullptr &&
+        std::exchange(groups_[group].partitions[fact->partition].topic_deletion, std::nullopt) == fact->topic_deletion)
+      count_skipped(*fact);
+}
+
 // The consumer sets no position if its old one is valid in the new log, so only its first records show the gap.
 void Recording::follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption) {
   if (!consumption.topic_deletion) return;

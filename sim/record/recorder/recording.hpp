@@ -288,6 +288,7 @@ class Recording {
   void stop_consuming(HostIndex member, Consumption& consumption, bool ended) const;
 
   // record_positions.cpp
+  void count_outdated_positions(std::size_t group);
   void follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption);
   void on(HostIndex origin, const PositionSet& note);
   void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);

@@ -130,6 +130,9 @@ void WaitReader::read_position(const Group& group, const GroupHistory& history, 
   if (consumption.owner != nullptr) {
     const auto& state = *host_at(consumption.owner->host).consumer()->subscriptions().find(tp);
     consumption.position = state.position.offset;
+    // The owner's position may be that of a deleted topic with the same name.
+    if (metadata_->incarnations.of(tp.topic) > 0 && state.position.offset.known() && history.standing.contains(tp))
+      consumption.position = std::min(consumption.position, Offset{history.standing.at(tp).next});
     if (state.state == core::consumer::FetchState::await_reset)
       consumption.position = state.reset_to == OffsetSpec::earliest ? Offset{0} : Offset{};
     if (state.state != core::consumer::FetchState::initializing) return;

@@ -47,8 +47,22 @@ Wait WaitReader::coordinator_of(HostIndex client) const {
   return wait;
 }
 
+std::optional<Wait> WaitReader::deleted_partition_of(const Wait& wait) const {
+  if (metadata_->incarnations.empty() || host_at(wait.host).producer() == nullptr) return std::nullopt;
+  std::vector<TopicPartition> needed;
+  if (wait.partition == state_partition(wait.host)) {
+    for (const Pending& records : pending_)
+      if (records.host == wait.host && records.partition.partition >= 0) needed.push_back(records.partition);
+  } else if (const auto member = world_->producers[clients_[wait.host].driver].member) {
+    if (const core::Consumer* consumer = host_at(*member).consumer()) needed = consumer->assignment();
+  }
+  for (const TopicPartition tp : needed)
+    if (metadata_->partition(tp) == nullptr) return Wait{.kind = WaitKind::topic_missing, .partition = tp};
+  return std::nullopt;
+}
+
 void WaitReader::expand_coordinator(const Wait& wait) {
-  if (add(outage(wait.host, wait.partition, true))) return;
+  if (add(outage(wait.host, wait.partition, true)) || add(deleted_partition_of(wait))) return;
   const Host& client = host_at(wait.host);
   const Host& leader = *leader_of(wait.partition);
   const core::Consumer* consumer = client.consumer();

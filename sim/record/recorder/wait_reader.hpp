@@ -171,6 +171,8 @@ class WaitReader {
   Wait coordinator_of(HostIndex client) const;
   void expand_cluster_wait(const Wait& wait);
   void expand_coordinator(const Wait& wait);
+  /// The wait for a deleted partition that a transaction needs. The coordinator rejects the producer's requests for it.
+  std::optional<Wait> deleted_partition_of(const Wait& wait) const;
   void expand_coordinator_log(const Wait& wait, const Host& leader);
   const core::TransactionMetadata* transaction_of(HostIndex producer) const;
   std::optional<Wait> blocking_transaction(TopicPartition tp, const core::Partition& replica) const;

@@ -56,8 +56,9 @@ const core::Consumer* owner_of(const View& view, std::string_view group, TopicPa
 }
 
 Offset position_of(const View& view, std::string_view group, TopicPartition tp) {
-  if (const core::Consumer* owner = owner_of(view, group, tp); owner != nullptr && owner->position(tp).known())
-    return owner->position(tp);
+  // The owner's position may be that of a deleted topic with the same name.
+  const core::Consumer* owner = view.history().incarnations().of(tp.topic) == 0 ? owner_of(view, group, tp) : nullptr;
+  if (owner != nullptr && owner->position(tp).known()) return owner->position(tp);
   const auto& standing = view.history().group(group)->standing;
   const auto last = standing.find(tp);
   return last == standing.end() || !last->second.known ? Offset{} : Offset{last->second.next};
