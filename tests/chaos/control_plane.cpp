@@ -19,7 +19,8 @@ void add_quorum(ControlPlane& plane, Cast& cast, Draws& draws) {
   for (int i = 0; i < count; ++i) cast.servers.push_back("controller " + std::to_string((combined ? 1 : 101) + i));
   cast.controller_is_broker = combined;
   plane.keys = ", controllers: " + std::to_string(count) + (combined ? ", combined: true" : "");
-  for (const char* setting : {"fetch.timeout.ms: 800", "election.timeout.ms: 200", "append.linger.ms: 300"})
+  // A longer linger time would let every registration time out with a heartbeat interval of 500 ms.
+  for (const char* setting : {"fetch.timeout.ms: 800", "election.timeout.ms: 200", "append.linger.ms: 100"})
     if (draws.one_in(5)) plane.config += std::string{", controller.quorum."} + setting;
 }
 
