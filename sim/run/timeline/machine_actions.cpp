@@ -75,7 +75,8 @@ void verbs::ProcessStop::revert(World& world, std::size_t /*index*/, const std::
     return entry.verb().stops_process && fault.generation + 1 >= world.hosts[fault.host].generation;
   };
   for (const FaultOn& fault : ended)
-    if (!has_fault(world, fault.host, stopped)) start_process(world, world.hosts[fault.host]);
+    if (Host& host = world.hosts[fault.host]; host.in_cluster && !has_fault(world, fault.host, stopped))
+      start_process(world, host);
 }
 
 void verbs::Freeze::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {

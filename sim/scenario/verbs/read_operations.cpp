@@ -84,6 +84,13 @@ void warn_of_ignored_settings(Context& context, const Scenario& scenario) {
                         in_quotes(rate) + " has no effect in a broker's file; set it with 'alter_config'");
   if (!scenario.cluster.config.auto_create_topics_enable || !context.cluster_settings.has("auto.create.topics.enable"))
     return;
+  const ClusterSpec& cluster = scenario.cluster;
+  if (cluster.config.default_replication_factor > cluster.brokers + std::ssize(cluster.added_brokers))
+    for (const TopicSpec& topic : scenario.automatic_topics)
+      context.warning(topic.place,
+                      "'default.replication.factor' is above the number of brokers, so no broker can "
+                      "create " +
+                          in_quotes(topic.name) + " automatically");
   for (const Entry& entry : scenario.timeline) {
     const auto* creation = entry.get_if<verbs::CreateTopic>();
     if (creation != nullptr && !context.automatic_topics.contains(creation->topic.name))

@@ -3,8 +3,8 @@ duration: 30s
 topics:
   t: { assignment: [[1, 2, 3]] }
 timeline:
-  - { at: 1s, crash: broker 1 }
-  - { id: removal, remove_broker: 1, gets: ok }
+  - { at: 1s, crash: broker 1, for: 10s }
+  - { id: removal, at: 1.1s, remove_broker: 1, gets: ok }
   - { remove_broker: 1, gets: BROKER_ID_NOT_REGISTERED }
   - { reassign: t, to: [1, 2], gets: INVALID_REPLICA_ASSIGNMENT }
   - { reassign: t, to: [2, 3], gets: ok }
@@ -13,3 +13,4 @@ expect:
   - elapsed(removal, leader(t-0) == 2) < 1s
   - elapsed(stop, not alive(broker 3)) < 6s
   - replicas(t-0) == [2, 3]
+  - not alive(broker 1)
