@@ -41,7 +41,7 @@ struct ControllerFact {
   HostIndex host = 0;
   std::int32_t epoch = 0;
   std::int32_t split_votes = 0;           // epochs since the previous term that had several candidates and no leader
-  std::optional<QuorumReason> trigger{};  // fetch_timeout or leader_resigned, if that made it stand for election
+  std::optional<QuorumReason> trigger{};  // fetch_timeout, leader_resigned or higher_epoch: what began the election
   Stamp resigned{};                       // known if its process gave up the role
   bool lost_majority = false;             // it resigned because too few voters fetched from it
   /// Known if its process still held the role when the next controller became active. It is the time at which that

@@ -25,7 +25,7 @@ class QuorumInvariants {
   void on(const World& world, const MetadataCommitted& note);
   void on(const World& world, const MetadataTruncated& note) const;
 
-  /// True if a majority of all voters has the committed records even without this voter.
+  /// True if a majority of all voters has this voter's records without it, and no open election depends on its vote.
   bool may_lose_log(const World& world, BrokerId voter) const;
 
   friend bool operator==(const QuorumInvariants&, const QuorumInvariants&) = default;
