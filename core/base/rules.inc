@@ -145,7 +145,7 @@ RULE(controller_batches_writes, zookeeper, (1, 1, 0), "KAFKA-5642",
      "The controller reads and writes the znodes of partitions one after another.",
      "The controller sends its requests to ZooKeeper in batches, so that failovers and shutdowns are faster.")
 // ZK-9
-RULE(controller_resigns_at_expiry, zookeeper, (1, 1, 0), "",
+RULE(controller_resigns_at_expiry, zookeeper, (1, 1, 0), "KAFKA-5642",
      "A controller whose session has expired completes its current work in a new session, and then resigns.",
      "The controller resigns before the broker opens a new session, so its pending writes fail.")
 // ZK-7
