@@ -2,9 +2,9 @@
 //
 //   RULE(name, area, (first release), "KIP or ticket", "behaviour before", "behaviour from that release on")
 //
-// A rule is true from its first release on, so all rules are true in the newest release. Behaviour that existed only
-// between two releases takes two rules. The area is a `RuleArea`. Each behaviour is one or two short sentences.
-// A comment above a row cites the rule of core/rules.md.
+// A rule is true from its first release on, so all rules are true in the newest release. rules.cpp lists the backports
+// to older series. Behaviour that existed only between two releases takes two rules. The area is a `RuleArea`. Each
+// behaviour is one or two short sentences. A comment above a row cites the rule of core/rules.md.
 
 // --- Replication and elections ---------------------------------------------------------------------------------------
 
@@ -21,7 +21,7 @@ RULE(hw_counts_maximal_isr, replication, (2, 7, 0), "KIP-497",
      "The high watermark does not advance while the leader writes an ISR change to ZooKeeper.",
      "The high watermark advances during an ISR change. It waits for the old and the proposed members.")
 // R2.5
-RULE(follower_drops_newer_epochs, replication, (4, 0, 0), "KAFKA-18723",
+RULE(follower_drops_newer_epochs, replication, (4, 0, 1), "KAFKA-18723",
      "A follower appends every batch of a late fetch response.",
      "A follower drops batches whose leader epoch is newer than that of its fetch request.")
 // R3.25
@@ -175,6 +175,7 @@ RULE(cleaner_stops_at_high_watermark, log, (3, 1, 0), "KAFKA-13194",
 RULE(cleaner_keeps_last_batch, log, (4, 0, 0), "KAFKA-17076",
      "The log cleaner removes the last batch of a pass if none of its records remains.",
      "The log cleaner keeps that batch without records, so that a new replica reaches the same log end offset.")
+
 // --- Coordinators and clients ----------------------------------------------------------------------------------------
 
 // P-30
@@ -189,7 +190,7 @@ RULE(idempotence_allows_five_in_flight, producer, (1, 0, 0), "KAFKA-5494",
      "The idempotent producer allows 1 request in flight per connection.",
      "The idempotent producer allows 5 requests in flight per connection.")
 // P-43
-RULE(in_flight_limit_is_an_error, producer, (4, 0, 0), "KIP-679",
+RULE(in_flight_limit_is_an_error, producer, (4, 0, 0), "KAFKA-17927",
      "More than 5 requests in flight disable idempotence, unless enable.idempotence is set.",
      "More than 5 requests in flight are a configuration error, unless idempotence is disabled.")
 // P-57
@@ -226,6 +227,8 @@ RULE(fetch_waits_for_buffered_records, consumer, (4, 0, 0), "KAFKA-17182",
 // C-47
 RULE(close_ends_fetch_sessions, consumer, (3, 5, 0), "KAFKA-7109", "close() does not wait for fetch requests.",
      "close() ends the fetch sessions, so it waits for the fetch requests in flight.")
+RULE(rack_aware_assignment, consumer, (3, 5, 0), "KIP-881", "The assignors ignore client.rack.",
+     "The range and sticky assignors prefer partitions that have a replica in the consumer's rack.")
 // R5.5
 RULE(member_id_required, groups, (2, 2, 0), "KIP-394", "The first JoinGroup request adds a new member to the group.",
      "The coordinator answers MEMBER_ID_REQUIRED, and adds the member when it joins again with that id.")
@@ -249,7 +252,7 @@ RULE(unsubscribed_offsets_expire, groups, (2, 4, 0), "KIP-496",
 RULE(commit_reports_missing_group, groups, (4, 0, 0), "KIP-848",
      "A member's commit for a group that does not exist gets ILLEGAL_GENERATION.",
      "A member's commit for a group that does not exist gets GROUP_ID_NOT_FOUND.")
-RULE(uniform_assignor_keeps_extra_partitions, groups, (4, 1, 0), "KAFKA-18688",
+RULE(uniform_assignor_keeps_extra_partitions, groups, (4, 0, 1), "KAFKA-18688",
      "The uniform assignor gives the extra partitions to the first members.",
      "The uniform assignor leaves the extra partitions with the members that have them.")
 RULE(assignment_follows_subscription, groups, (4, 2, 0), "KAFKA-19431",
@@ -266,6 +269,10 @@ RULE(group_epoch_starts_at_one, groups, (4, 3, 0), "KAFKA-20268", "A new group o
 RULE(transactional_offsets_are_fenced, transactions, (2, 5, 0), "KIP-447",
      "Any producer can add a group's offsets to its transaction. OffsetFetch ignores open transactions.",
      "The coordinator rejects the offsets of an old generation. OffsetFetch waits for open transactions.")
+// R4.10, R4.16
+RULE(fence_raises_epoch_once, transactions, (4, 0, 1), "KAFKA-19367",
+     "With transaction.version 2, the coordinator raises the producer epoch twice when it aborts a transaction itself.",
+     "It raises the epoch once, so the producer can still abort and continue after a transaction timeout.")
 // R4.15
 RULE(markers_need_newer_epoch, transactions, (4, 2, 0), "KIP-1228",
      "A leader accepts a transaction marker with the producer's current epoch.",

@@ -47,7 +47,7 @@ struct TransactionWrite {
   std::uint64_t token = 0;  // PendingWrite::token
   std::vector<TransactionRecord> records;
   TransactionReply reply;
-  bool fences = false;     // before transaction.version 2: the epoch was bumped before the write, to fence the producer
+  bool fences = false;     // the epoch was bumped before the write, to fence the producer
   bool timed_out = false;  // transaction.timeout.ms caused it
   friend bool operator==(const TransactionWrite&, const TransactionWrite&) = default;
   FIELDS(token, records, reply, fences, timed_out)

@@ -274,7 +274,7 @@ TransactionCoordinator::ImmediateResult TransactionCoordinator::abort(const Rout
                                                                       ProducerIdSource& ids, Turn& turn) {
   const std::int32_t version = config_.transaction_version;
   ProducerId next;
-  const bool fences = !bumps_epoch(version) || config_.rules.release < Release{4, 0, 1};
+  const bool fences = !bumps_epoch(version) || !config_.rules.fence_raises_epoch_once;
   if (fences) {
     metadata.fence();
   } else if (exhausted(metadata.current().producer_epoch)) {  // ending the transaction bumps the epoch

@@ -136,7 +136,7 @@ class Script {
   static BrokerConfig config(std::int32_t version, Duration max_timeout) {
     BrokerConfig config;
     config.transaction_version = version;
-    config.rules.release = {4, 0, 0};
+    config.rules.fence_raises_epoch_once = false;  // The cases were recorded before that change.
     config.transaction_state_log_num_partitions = 1;
     config.transaction_max_timeout = max_timeout;
     config.transaction_abort_interval = Duration{1};  // The case decides when the check runs.

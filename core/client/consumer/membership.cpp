@@ -55,7 +55,7 @@ void ClassicMembership::see_metadata(const ClientMetadata& metadata, const Consu
   for (const TopicId topic : watched) {
     TopicSnapshot& snapshot = metadata_snapshot_[topic];
     snapshot.partitions = metadata.partition_count(topic);
-    if (config.client_rack.empty()) continue;
+    if (config.client_rack.empty() || !config.client.rules.rack_aware_assignment) continue;
     snapshot.racks = metadata.racks(topic);
     for (std::vector<std::string>& racks : snapshot.racks) {
       std::sort(racks.begin(), racks.end());
@@ -181,7 +181,7 @@ void ClassicMembership::initiate_join(MembershipHost& host) {
   request.subscription_generation = identity_.generation;
   request.group_instance_id = config.group_instance_id;
   request.details.owned = host.subscriptions.sorted();
-  request.details.rack = config.client_rack;
+  if (config.client.rules.rack_aware_assignment) request.details.rack = config.client_rack;
   request.details.previous = previous_;
   request.details.previous_generation = previous_generation_;
   if (assignment_snapshot_ && *assignment_snapshot_ != metadata_snapshot_)
