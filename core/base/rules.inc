@@ -40,6 +40,10 @@ RULE(epoch_start_on_election, replication, (2, 0, 1), "KAFKA-7415",
      "A leader records its epoch at the first write. A follower that asks for an epoch outside the recorded range "
      "truncates to its high watermark.",
      "A leader records its epoch when it is elected, and returns an end offset for every earlier epoch.")
+// R2.35
+RULE(truncation_after_missed_epoch, replication, (2, 0, 1), "KAFKA-7164",
+     "A follower truncates only when it learns of another leader.",
+     "It also truncates when the leader is the same, but the leader epoch has risen by more than one.")
 // R2.10
 RULE(fetch_checks_leader_epoch, replication, (2, 1, 0), "KIP-320",
      "A leader serves a follower that has missed leader changes.",

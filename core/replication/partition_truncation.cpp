@@ -10,8 +10,9 @@ namespace kafkasim::core {
 void Partition::plan_truncation() {
   if (!leader_.known()) return;
   const Rules& rules = settings_.rules;
-  const bool missed_epoch = leader_epoch_.value() > truncation_.leader_epoch.value() + 1;
-  if (leader_ != truncation_.leader || rules.fetch_checks_leader_epoch || (rules.truncation_in_rounds && missed_epoch))
+  const bool missed_epoch =
+      rules.truncation_after_missed_epoch && leader_epoch_.value() > truncation_.leader_epoch.value() + 1;
+  if (leader_ != truncation_.leader || rules.fetch_checks_leader_epoch || missed_epoch)
     truncation_.state = InitialTruncation::State::pending;
   truncation_.leader = leader_;
   truncation_.leader_epoch = leader_epoch_;
