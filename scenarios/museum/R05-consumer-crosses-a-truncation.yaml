@@ -32,8 +32,8 @@ variants:
 expect:
   - lost(checkout) == 20
   - position(billing, orders-0) == 70
-  - kafka-2-2: delivered(billing) == 70
-  - kafka-2-3: delivered(billing) == 90
+  - kafka-2-2: [delivered(billing) == 70, skipped(billing) == 20]
+  - kafka-2-3: [delivered(billing) == 90, skipped(billing) == 0]
 ask:
   - question: >-
       A consumer of Kafka 2.2 has read 60 records. An unclean election truncates the log to 40, and the producer writes

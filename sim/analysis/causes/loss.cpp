@@ -57,7 +57,9 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
                                [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
   for (const LeaderTerm& term : partition.terms) {
     const bool later_term = term.stamp.at >= payload.done || (epoch.known() && term.epoch > epoch);
-    const bool lacks = last.known() ? term.log_end <= last : term.broker != batch.ack->broker;
+    // A log can reach that offset with the records of an older epoch.
+    const bool has_older_records = term.last_epoch.known() && term.last_epoch < epoch;
+    const bool lacks = last.known() ? term.log_end <= last || has_older_records : term.broker != batch.ack->broker;
     if (batch.successor == nullptr && later_term && lacks && (!epoch.known() || term.epoch >= epoch))
       batch.successor = &term;
   }

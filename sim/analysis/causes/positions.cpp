@@ -89,6 +89,7 @@ class PositionAnalysis {
                         {PositionSource::offsets_deleted, Cause::commits_gone, ""},
                         {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost"},
                         {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
+    if (position_.source == PositionSource::undetected_truncation) return explain_undetected_truncation(explanation);
     if (position_.topic_deletion) {
       explanation.cause = Cause::topic_recreated;
       analyzer_.cite_decision(explanation, position_.topic_deletion);
@@ -109,6 +110,22 @@ class PositionAnalysis {
       Analyzer::cite(explanation, {"position.never-commits"});
     if (position_.reset != PositionFact::Reset::none)
       Analyzer::cite(explanation, {"position.reset", {{"policy", kResets[static_cast<std::size_t>(position_.reset)]}}});
+  }
+
+  void explain_undetected_truncation(Explanation& explanation) const {
+    explanation.cause = Cause::truncation_not_detected;
+    const std::vector<LeaderTerm>& terms = analyzer_.index.partition_facts(position_.partition).terms;
+    const auto shorter = std::find_if(terms.rbegin(), terms.rend(), [&](const LeaderTerm& term) {
+      return term.stamp <= position_.stamp && term.log_end < position_.to;
+    });
+    if (shorter != terms.rend())
+      Analyzer::cite(explanation,
+                     {"position.shorter-leader",
+                      {{"leader", analyzer_.index.name(shorter->broker)},
+                       {"at", shorter->stamp.at},
+                       {"offset", shorter->log_end.value()}}},
+                     shorter->stamp);
+    Analyzer::cite(explanation, {"position.not-validated", {{"offset", position_.to.value()}}});
   }
 
   void cite_lost_offsets(Explanation& explanation) const {

@@ -131,6 +131,9 @@ std::span<const Template> finding_templates() {
       {"loss.below-epoch-start",
        "its log ended at offset {offset}, and the epoch of its leader, {leader}, began at offset {start}"},
       {"loss.diverged-leader", "{broker} had other records at their offsets and became the leader at {at}"},
+      {"position.shorter-leader", "{leader} became the leader at {at} with a log that ended at offset {offset}"},
+      {"position.not-validated",
+       "the consumer continued at offset {offset}, although the records below that offset had been replaced"},
       {"divergence.records",
        "at offset {offset}, {follower} had a record of leader epoch {follower_epoch}, and {leader} had one of epoch "
        "{leader_epoch}"},

@@ -130,7 +130,8 @@ struct LeaderTerm {
   Stamp stamp{};
   HostIndex broker = 0;
   LeaderEpoch epoch{};
-  Offset log_end{};  // of its log then
+  Offset log_end{};          // of its log then
+  LeaderEpoch last_epoch{};  // of its last batch then; unknown if it had none, and for the leaders at time 0
 };
 
 /// A replica lost the offsets [from, to).
@@ -372,6 +373,7 @@ struct PositionFact {
     offsets_deleted,     // auto.offset.reset after `decision`
     offsets_lost,        // auto.offset.reset: a commit had been acknowledged, and the coordinator's log lost it
     deleted_topic,       // the member kept its position in a deleted topic, and read a new topic from there
+    undetected_truncation,  // the member kept its position although the records below it had been replaced
   } source = Source::committed;
   enum class Reset : std::uint8_t { none, earliest, latest, by_duration } reset = Reset::none;
   Stamp stamp{};

@@ -81,6 +81,7 @@ void Recording::on(HostIndex origin, const BecameLeader& note) {
   state->facts->terms.push_back({now_, origin, note.epoch, note.epoch_start});
   const core::Log* log = view().log(note.partition, host(origin).node);
   if (log == nullptr) return;
+  state->facts->terms.back().last_epoch = log->last_batch_epoch();
   // Each replica applies retention by itself, so the new leader can lack records that the old one had.
   if (log->log_start() > state->log_start && state->deletions.contains(origin))
     add_deletion(origin, {note.partition, log->log_start(), true, {}}, *state);

@@ -163,6 +163,7 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
     }
     if (world().history.is_deleted(range)) continue;
     follow_new_topic(origin, range, consumption);
+    record_undetected_truncation(origin, range);
     count_redelivered(origin, range, consumption);
   }
 }
@@ -246,6 +247,29 @@ void Recording::count_outdated_positions(std::size_t group) {
     if (fact->topic_deletion && host(fact->member).consumer() != nullptr &&
         std::exchange(groups_[group].partitions[fact->partition].topic_deletion, std::nullopt) == fact->topic_deletion)
       count_skipped(*fact);
+}
+
+// The first records of a newer epoch show whether the member has continued above replaced records.
+void Recording::record_undetected_truncation(HostIndex member, const PolledRecords& range) {
+  if (world().scenario().rules.clients_use_leader_epochs) return;
+  const std::size_t group = consumer_driver(member).group;
+  const DeliveredPartition& delivered = delivered_in(*groups_[group].history(world()), range.partition);
+  if (delivered.reached.empty()) return;
+  const LeaderEpoch previous = std::prev(delivered.reached.end())->first;
+  const core::Log* log = range.batch->leader_epoch > previous ? authoritative_log(view(), range.partition) : nullptr;
+  if (log == nullptr) return;
+  PositionFact fact{.source = PositionFact::Source::undetected_truncation,
+                    .stamp = now_,
+                    .member = member,
+                    .partition = range.partition,
+                    .to = range.first};
+  const bool read_committed = host(member).consumer()->config().read_committed;
+  const IntervalSet replaced = replaced_offsets(delivered, *log, range.batch->leader_epoch);
+  const IntervalSet recorded = replaced_offsets(delivered, *log, previous);
+  for (const auto& [first, end] : replaced.intervals())
+    each_gap(recorded, first, std::clamp(range.first.value(), first, end),
+             [&](std::int64_t from, std::int64_t to) { fact.skipped += records_in(*log, from, to, read_committed); });
+  if (fact.skipped > 0) facts_.groups[group].positions.push_back(fact);
 }
 
 // The consumer sets no position if its old one is valid in the new log, so only its first records show the gap.

@@ -64,6 +64,22 @@ Offset position_of(const View& view, std::string_view group, TopicPartition tp) 
   return last == standing.end() || !last->second.known ? Offset{} : Offset{last->second.next};
 }
 
+IntervalSet replaced_offsets(const DeliveredPartition& delivered, const core::Log& log, LeaderEpoch epoch) {
+  IntervalSet offsets;
+  std::int64_t begin = log.log_start().value();
+  for (const auto& [received_epoch, reached] : delivered.reached) {
+    if (received_epoch >= epoch) break;
+    const EpochEndOffset kept = log.end_offset_for(received_epoch);
+    const std::int64_t first = kept.epoch == received_epoch ? std::max(begin, kept.end_offset.value()) : begin;
+    if (first < reached) offsets.insert(first, reached);
+    begin = std::max(begin, reached);
+  }
+  IntervalSet received = offsets;
+  for (const auto& [first, end] : offsets.intervals())
+    each_gap(delivered.handed_out, first, end, [&](std::int64_t from, std::int64_t to) { received.erase(from, to); });
+  return received;
+}
+
 std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed) {
   const std::int64_t held = std::clamp(log.first_held().value(), from, to);
   std::int64_t count = held - from;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/ids.hpp"
+#include "sim/run/history/interval_set.hpp"
 
 namespace kafkasim::core {
 class Consumer;
@@ -14,6 +15,7 @@ class Log;
 namespace kafkasim::sim {
 
 class View;
+struct DeliveredPartition;
 struct GroupSpec;
 
 /// The partitions that the group is assigned or subscribed to, as they exist now.
@@ -32,6 +34,9 @@ const core::Log* authoritative_log(const View& view, TopicPartition tp);
 /// The number of records in the log that the group has not received. For a partition that the group never consumed, it
 /// counts the records that auto.offset.reset would give it. It is negative if no replica has the log.
 std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp);
+
+/// The offsets at which the group received a record of an epoch below `epoch`, and the log now has another record.
+IntervalSet replaced_offsets(const DeliveredPartition& delivered, const core::Log& log, LeaderEpoch epoch);
 
 /// The number of data records at the offsets [from, to), where from <= to. Each offset whose batch is no longer in
 /// memory counts as one record. With `read_committed`, aborted records do not count.

@@ -22,6 +22,16 @@ IntervalSet not_owed(const PartitionHistory& partition, const core::Log& log, bo
   return offsets;
 }
 
+// The offsets whose records in the final log the group has received. A consumer without leader epochs can continue
+// above records that an election has replaced (C-25).
+IntervalSet received_offsets(const View& view, const DeliveredPartition& delivered, const core::Log& log) {
+  IntervalSet offsets = delivered.handed_out;
+  if (view.scenario().rules.clients_use_leader_epochs || delivered.reached.empty()) return offsets;
+  const IntervalSet replaced = replaced_offsets(delivered, log, std::prev(delivered.reached.end())->first);
+  for (const auto& [first, end] : replaced.intervals()) offsets.erase(first, end);
+  return offsets;
+}
+
 // Calls visit(when, begin, end) for the parts of [from, to), each with the time at which the group's position passed
 // it. `otherwise` is the time for offsets that no jump passed.
 template <class Visit>
@@ -66,7 +76,8 @@ void judge_delivery(const View& view, Verdict& verdict) {
       const auto owed = [&](std::int64_t begin, std::int64_t end) {
         if (records_in(*log, begin, end, read_committed) > 0) each_jumped(group, tp, begin, end, view.now(), count);
       };
-      each_gap(handed_out, from_offset, std::min(position, log->log_end().value()),
+      const IntervalSet received = handed_out.empty() ? kNothing : received_offsets(view, found->second, *log);
+      each_gap(received, from_offset, std::min(position, log->log_end().value()),
                [&](std::int64_t from, std::int64_t to) { each_gap(excused, from, to, owed); });
       at.unread = unread_of(view, spec.name, tp);
     }
