@@ -59,19 +59,37 @@ bool explain_diverged_leader(const Analyzer& analyzer, const LostOffset& lost, E
   return false;
 }
 
-bool explain_truncated_copy(const Analyzer& analyzer, const LogLoss& copy, Explanation& explanation) {
+// Whether the leader that the follower asked had not yet led in the epoch of the truncated records, or in a later one.
+bool asked_outdated_leader(const Analyzer& analyzer, const LogLoss& copy, TopicPartition tp) {
+  const std::vector<LeaderTerm>& terms = analyzer.index.partition_facts(tp).terms;
+  return std::none_of(terms.begin(), terms.end(), [&](const LeaderTerm& term) {
+    return term.broker == analyzer.index.host_of(copy.leader) && term.stamp <= copy.stamp &&
+           term.epoch >= copy.last_epoch;
+  });
+}
+
+// The successor truncated the batch before its election, although every leader until then had the batch.
+bool explain_truncated_copy(const Analyzer& analyzer, const LostOffset& lost, Explanation& explanation) {
   const Rules& rules = release_rules(analyzer);
-  if (!copy.to_high_watermark || high_watermark_cause(rules) == Cause::unknown) return false;
-  explanation.cause = high_watermark_cause(rules);
-  const std::string broker = analyzer.index.name(copy.broker);
-  if (rules.truncation_by_epoch && copy.leader.known())
-    Analyzer::cite(explanation,
-                   {"loss.epoch-unknown",
-                    {{"leader", analyzer.index.name(analyzer.index.host_of(copy.leader))}, {"broker", broker}}});
-  Analyzer::cite(
-      explanation,
-      {"loss.truncated-to-high-watermark", {{"broker", broker}, {"offset", copy.from.value()}, {"at", copy.stamp.at}}},
-      copy.stamp);
+  const LogLoss& copy = *lost.successor_copy;
+  if (copy.kind != LogLoss::Kind::truncated || !copy.leader.known() || lost.successor->stamp < copy.stamp) return false;
+  Cause cause = copy.to_high_watermark ? high_watermark_cause(rules) : Cause::unknown;
+  if (rules.truncation_by_epoch && !rules.fetch_checks_leader_epoch &&
+      (cause == Cause::unknown || asked_outdated_leader(analyzer, copy, explanation.partition)))
+    cause = Cause::truncation_by_outdated_leader;
+  if (cause == Cause::unknown) return false;
+  explanation.cause = cause;
+  const auto clause = [&](std::string_view id) {
+    return Message{id,
+                   {{"broker", analyzer.index.name(copy.broker)},
+                    {"leader", analyzer.index.name(analyzer.index.host_of(copy.leader))},
+                    {"offset", copy.from.value()},
+                    {"at", copy.stamp.at}}};
+  };
+  if (rules.truncation_by_epoch && copy.to_high_watermark) Analyzer::cite(explanation, clause("loss.epoch-unknown"));
+  Analyzer::cite(explanation,
+                 clause(copy.to_high_watermark ? "loss.truncated-to-high-watermark" : "loss.truncated-to-epoch-end"),
+                 copy.stamp);
   return true;
 }
 
@@ -125,7 +143,7 @@ bool explain_loss_by_older_rule(const Analyzer& analyzer, const LostOffset& lost
   }
   const LogLoss* copy = lost.successor_copy;
   if (copy != nullptr && (join == nullptr || join->stamp < copy->stamp))
-    return explain_truncated_copy(analyzer, *copy, explanation);
+    return explain_truncated_copy(analyzer, lost, explanation);
   return join != nullptr && lost.committed && join->joined_log_end <= lost.last &&
          explain_isr_join(analyzer, lost, *join, explanation);
 }

@@ -53,7 +53,7 @@ std::span<const FixRow> fix_rows() {
       {{truncated_to_high_watermark}, "kafka=0.11"},
       {{truncated_to_high_watermark, leader_epoch_not_recorded, single_truncation_round, joined_isr_below_epoch_start},
        "kafka=2.0.1"},
-      {{follower_missed_leader_epoch}, "kafka=2.1"},
+      {{follower_missed_leader_epoch, truncation_by_outdated_leader}, "kafka=2.1"},
       {{outdated_isr_expansion}, "kafka={kip903}"},
       {{truncation_not_detected}, "kafka=2.3"},
       {{truncation_not_detected}, "topics.{t}.config.unclean.leader.election.enable=false"},

@@ -126,6 +126,9 @@ std::span<const Template> finding_templates() {
       {"loss.former-leader", "{broker} did not know that it was no longer the leader[ ({leader} led since {at})]"},
       {"loss.truncated-to-high-watermark",
        "{broker} had them and truncated its log to its high watermark, offset {offset}, at {at}"},
+      {"loss.truncated-to-epoch-end",
+       "{broker} had them and truncated its log to offset {offset} at {at}, after it had asked {leader} for the end of "
+       "its last epoch"},
       {"loss.epoch-unknown", "{leader} could not tell where the last leader epoch of {broker} ended"},
       {"loss.joined-without", "{broker} joined the ISR without them at {at}"},
       {"loss.below-epoch-start",

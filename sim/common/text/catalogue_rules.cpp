@@ -42,6 +42,9 @@ std::span<const Template> rule_templates() {
       {"rule.joined-isr-below-epoch-start",
        "before Kafka 2.0.1 (KAFKA-7128), a follower joins the ISR when it reaches the leader's high watermark. The "
        "high watermark of a new leader can be below committed records"},
+      {"rule.truncation-by-outdated-leader",
+       "before Kafka 2.1 (KIP-320), brokers do not compare their leader epochs when they replicate. A leader that "
+       "learns of an election late can make a follower truncate too many records"},
       {"rule.truncation-not-detected",
        "before Kafka 2.3 (KIP-320), a consumer does not validate its position with a new leader. If the new log has "
        "grown to that position, the consumer misses the new records below it"},
