@@ -171,6 +171,13 @@ RULE(producer_ids_from_controller, zookeeper, (3, 0, 0), "KIP-730",
 
 // --- Logs and operations ---------------------------------------------------------------------------------------------
 
+// R6.5
+RULE(broker_survives_log_dir_failure, log, (1, 0, 0), "KIP-112", "A disk error stops the broker.",
+     "Only the log directory with the error goes offline.")
+// R3.20
+RULE(kraft_reports_log_dirs, log, (3, 7, 0), "KIP-858",
+     "A KRaft broker does not report an offline log directory, so its partitions get no new leaders.",
+     "A KRaft broker reports an offline log directory, and the controller elects other leaders.")
 // R1.24
 RULE(cleaner_stops_at_high_watermark, log, (3, 1, 0), "KAFKA-13194",
      "The log cleaner also compacts closed segments above the high watermark.",

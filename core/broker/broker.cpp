@@ -57,7 +57,7 @@ void Broker::on_start(Turn& turn) {
     controller_->on_start(turn);
     follow_quorum(turn);
   }
-  replicas_.open_dirs();
+  replicas_.open_dirs(!zookeeper_);
   begin_loading(turn);
   coordinators_.start(formed_, turn);
   life_cycle_.set_offline_replicas(replicas_.offline_replicas(), turn);
@@ -252,7 +252,6 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
     apply_held_metadata(turn);
   } else if (key == kLoadTimer) {
     if (!finish_loading(turn)) return;
-    load_time_over_ = true;
     publish_first(turn);
   } else {
     replicas_.on_timer(key, turn);
@@ -332,7 +331,7 @@ void Broker::settle(Turn& turn) {
   if (life_cycle_.state() != BrokerLifecycle::State::stopped) return;
   terminated_ = true;
   fetchers_.stop(turn);
-  replicas_.close_cleanly(life_cycle_.epoch(), turn);
+  if (!has_unrecovered_logs()) replicas_.close_cleanly(life_cycle_.epoch(), turn);
   if (controller_) return controller_->on_shutdown(turn);  // it stops after the broker, and ends the process
   turn.out.add(Terminate{});
 }

@@ -170,6 +170,8 @@ class Broker {
   void begin_loading(Turn& turn);
   /// Returns false if the broker halts because of a damaged log.
   bool finish_loading(Turn& turn);
+  /// A broker that stops in this state writes no clean shutdown marker (R1.33).
+  bool has_unrecovered_logs() const;
   PartitionWork work_for(const std::vector<MetadataRecord>& records) const;
   void receive_metadata(MetadataFetchResponse&& response, Turn& turn);
   void apply_held_metadata(Turn& turn);

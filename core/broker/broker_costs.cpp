@@ -59,10 +59,19 @@ void Broker::begin_loading(Turn& turn) {
 
 bool Broker::finish_loading(Turn& turn) {
   work_.reset();
+  load_time_over_ = true;
   if (replicas_.check_logs(turn)) return true;
   terminated_ = true;
   turn.out.add(Halt{});
   return false;
+}
+
+// A KRaft broker with a few intact logs counts as recovered from its start on.
+bool Broker::has_unrecovered_logs() const {
+  if (formed_ || load_time_over_ || !disk().unclean) return false;
+  return zookeeper_ || work_ || std::any_of(disk().replicas.begin(), disk().replicas.end(), [](const auto& replica) {
+           return replica.second.log.may_be_damaged();
+         });
 }
 
 Duration Broker::closing_time() const {

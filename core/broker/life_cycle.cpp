@@ -55,6 +55,7 @@ void BrokerLifecycle::ready_to_unfence(Turn& turn) {
 }
 
 void BrokerLifecycle::set_offline_replicas(std::vector<TopicPartition> replicas, Turn& turn) {
+  if (sends_heartbeats_ && !config_.rules.kraft_reports_log_dirs) return;
   const bool news = replicas != offline_replicas_;
   offline_replicas_ = std::move(replicas);
   if (news && sends_heartbeats_ && epoch_.known() && state_ != State::stopped) schedule(Duration::zero(), turn);

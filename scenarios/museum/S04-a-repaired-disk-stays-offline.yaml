@@ -3,9 +3,10 @@
 # keywords: disk failure, I/O error, offline log directory, JBOD, KIP-112, KIP-858, KafkaStorageException
 name: A log directory stays offline until its broker restarts
 about: |
-  No. The first failed write takes the log directory offline. The broker reports this to the controller, which elects
-  another leader for the partition in that directory. The broker keeps serving its other directory. It does not try the
-  failed one again, so the partition stays under-replicated until the broker restarts.
+  No. The first failed write takes the log directory offline, and the broker does not try it again until it restarts.
+  It keeps serving its other directory. From Kafka 3.7 on (KIP-858), a KRaft broker reports the failure to the
+  controller, which elects another leader for the partition. Kafka 3.6 did not support several directories in KRaft
+  mode. Its controller never learns of the failure, so the partition is unavailable until the broker restarts.
 duration: 70s
 settle: 0s
 cluster: { disk: { dirs: 2 } }
@@ -17,15 +18,21 @@ timeline:
   - { id: failure, at: 5s, fail_disk: broker 1, dir: 2, for: 5s }
   - { id: later, at: 45s, note: the disk has worked for 35 s }
   - { at: 46s, restart: broker 1 }
+variants:
+  kafka-3-6: { kafka: "3.6" }
+  kafka-3-7: { kafka: "3.7" }
 expect:
-  - elapsed(failure, leader(orders-1) == 2) < 300ms
+  - kafka-3-6: [leader(orders-1) == 1 at later, dead(orders-1) between 40s and 42s]
+  - kafka-3-7: ["elapsed(failure, leader(orders-1) == 2) < 300ms", under_replicated() == 1 at later]
   - leader(orders-0) == 1 at later
-  - under_replicated() == 1 at later
   - under_replicated() == 0
   - lost(shop) == 0
+show:
+  - time without a working leader: dead(orders-1)
 ask:
   - question: A disk fails and works again after 5 s. What is the state of its replica 35 s later?
     until: failure
+    variant: kafka-3-7
     answers:
       - it has rejoined the ISR: under_replicated() == 0 at later
       - it is still offline: under_replicated() == 1 at later

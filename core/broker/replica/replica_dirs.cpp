@@ -5,6 +5,22 @@
 #include "core/broker/replica/replica_manager.hpp"
 
 namespace kafkasim::core {
+namespace {
+
+bool lacks_needed_dir(const LogDir& disk, bool has_metadata_log, const Rules& rules) {
+  const auto offline =
+      std::count_if(disk.dirs.begin(), disk.dirs.end(), [](const DirState& dir) { return dir.offline; });
+  if (!rules.broker_survives_log_dir_failure) return offline > 0;
+  return has_metadata_log ? disk.dirs.front().offline : offline == std::ssize(disk.dirs);
+}
+
+}  // namespace
+
+void ReplicaManager::open_dirs(bool has_metadata_log) {
+  disk_.open_dirs();
+  has_metadata_log_ = has_metadata_log;
+  must_halt_ = lacks_needed_dir(disk_, has_metadata_log_, rules_);
+}
 
 bool ReplicaManager::check_logs(Turn& turn) {
   std::vector<TopicPartition> damaged;
@@ -54,6 +70,7 @@ std::int64_t ReplicaManager::used_bytes(std::int32_t dir) const {
 void ReplicaManager::fail_dir(std::size_t dir, Turn& turn) {
   disturb_all(turn);
   disk_.dirs[dir].offline = true;
+  must_halt_ = lacks_needed_dir(disk_, has_metadata_log_, rules_);
   turn.out.note(LogDirFailed{static_cast<std::int32_t>(dir)});
   std::vector<TopicPartition> gone;
   for (const auto& [tp, stored] : disk_.replicas)

@@ -137,9 +137,11 @@ class ReplicaManager {
   /// Replicas that went offline since the last call; their partitions are gone from here already.
   std::vector<TopicPartition> take_offline() { return std::exchange(went_offline_, {}); }
   std::vector<TopicPartition> offline_replicas() const { return disk_.offline_replicas(); }
-  /// Without the directory of the metadata log, or without any, a broker cannot go on (R6.5, R3.20).
-  bool must_halt() const { return disk_.dirs.front().offline; }
-  void open_dirs() { disk_.open_dirs(); }
+  /// A broker cannot run without the directory of the metadata log, or without any. Before KIP-112 it needs all of them
+  /// (R6.5, R3.20).
+  bool must_halt() const { return must_halt_; }
+  /// `has_metadata_log`: the first directory holds the metadata log, as in KRaft mode.
+  void open_dirs(bool has_metadata_log = true);
 
   // --- state -------------------------------------------------------------------------------------------------------
 
@@ -171,7 +173,7 @@ class ReplicaManager {
   friend bool operator==(const ReplicaManager&, const ReplicaManager&) = default;
   FIELDS(self_, config_, throttles_, leader_quota_, follower_quota_, caught_up_, rules_, disk_, partitions_, produces_,
          fetches_, sessions_, unrest_, deletes_, alter_, touched_, advanced_, next_marker_, closed_cleanly_,
-         went_offline_, retention_armed_, started_, flushed_at_, cleaner_)
+         went_offline_, retention_armed_, started_, flushed_at_, cleaner_, has_metadata_log_, must_halt_)
   NOT_STATE(catalogue_)
 
  private:
@@ -280,6 +282,7 @@ class ReplicaManager {
   std::uint32_t next_marker_ = 0;  // names those that this broker has written
   std::optional<BrokerEpoch> closed_cleanly_;
   std::vector<TopicPartition> went_offline_;
+  bool has_metadata_log_ = true, must_halt_ = false;
   bool retention_armed_ = false;
   Instant started_ = Instant::min();
   std::map<TopicPartition, Instant> flushed_at_;  // kept while logs are flushed by time; none: started_

@@ -81,8 +81,13 @@ std::string FactIndex::mode_id(std::string id) const {
 std::string_view FactIndex::cluster_variant(Cause cause) const {
   const Rules& rules = view.scenario().rules;
   const bool before_elr = !rules.elr && rules.release < Release{4, 1};
+  const bool older_log_dirs =
+      view.scenario().cluster.disk.dirs > 1 &&
+      !(control().zookeeper ? rules.broker_survives_log_dir_failure : rules.kraft_reports_log_dirs);
   // Whether the usual wording of the cause's rule is false for this cluster.
   const std::pair<Cause, bool> older_rules[] = {{Cause::data_deleted, before_elr},
+                                                {Cause::disk_failed, older_log_dirs},
+                                                {Cause::disk_full, older_log_dirs},
                                                 {Cause::last_in_sync_replica_away, before_elr && !control().zookeeper},
                                                 {Cause::min_isr_not_met, !rules.hw_needs_min_isr},
                                                 {Cause::hanging_transaction, rules.release < Release{3, 6}},

@@ -9,17 +9,20 @@
 namespace kafkasim::sim {
 namespace {
 
+Message storage_failure(const FactIndex& index, std::size_t cause) {
+  const Scenario& scenario = index.view.scenario();
+  if (index.facts.impairments[cause].kind == ImpairmentKind::log_damaged) return {"story.log-not-loaded"};
+  if (scenario.cluster.disk.dirs == 1) return {"story.only-log-dir-offline"};
+  if (!scenario.rules.broker_survives_log_dir_failure) return {"story.any-log-dir-offline"};
+  return {scenario.cluster.zookeeper > 0 ? "story.all-log-dirs-offline" : "story.needed-log-dir-offline"};
+}
+
 void narrate_halt(Narration& story, const Impairment& halt) {
   const FactIndex& index = story.index;
-  const bool only_directory = index.view.scenario().cluster.disk.dirs == 1;
-  const bool damaged = halt.cause && index.facts.impairments[*halt.cause].kind == ImpairmentKind::log_damaged;
   const bool unregistered = !halt.cause || is_process_outage(index.facts.impairments[*halt.cause].kind);
   StoryLine& line =
       story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
-                unregistered ? registration_failure(index, halt)
-                             : Message{damaged          ? "story.log-not-loaded"
-                                       : only_directory ? "story.only-log-dir-offline"
-                                                        : "story.needed-log-dir-offline"});
+                unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }

@@ -45,8 +45,6 @@
  "A follower that has caught up also holds it back. The leader checks the ISR twice as often."},
 {Kind::not_modelled, {0, 11}, "KIP-98", "Each message has a header of its own.",
  "Records are stored in batches with a header of 61 bytes."},
-{Kind::not_modelled, {1, 0}, "KIP-112", "A disk error stops the broker.",
- "Only the log directory with the error goes offline."},
 {Kind::not_modelled, {0, 11}, "KAFKA-5634", "Retention can delete records above the high watermark.",
  "Retention stops at the high watermark."},
 {Kind::not_modelled, {1, 1}, "", "A follower with a longer log than its leader exits if unclean leader election is off.",

@@ -152,6 +152,12 @@ std::span<const Template> control_templates() {
        "a broker serves requests only after it has recovered its logs and registered in ZooKeeper"},
 
       // Rules of older releases. FactIndex::cluster_variant() has the release of each.
+      {"rule.disk-failed.older",
+       "before Kafka 1.0, an I/O error stops the broker. A KRaft broker before 3.7 keeps its other log directories but "
+       "does not tell the controller, so the offline replicas stay leaders"},
+      {"rule.disk-full.older",
+       "before Kafka 1.0, a full disk stops the broker. A KRaft broker before 3.7 keeps its other log directories but "
+       "does not tell the controller, so the offline replicas stay leaders"},
       {"rule.data-deleted.older",
        "the last member of the ISR stays in the ISR. The controller elects it when it returns, even with an empty log, "
        "and the other replicas truncate their logs to match it"},

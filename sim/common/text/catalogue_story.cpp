@@ -125,6 +125,8 @@ std::span<const Template> story_templates() {
       {"story.disk-failed", "a write to the disk failed"},
       {"story.broker-halts", "{broker} halts"},
       {"story.only-log-dir-offline", "its only log directory is offline"},
+      {"story.any-log-dir-offline", "before Kafka 1.0, an error in any log directory stops the broker"},
+      {"story.all-log-dirs-offline", "all its log directories are offline"},
       {"story.needed-log-dir-offline", "the log directory with its metadata log is offline"},
       {"story.not-registered", "it could not register with the controller"},
       {"story.running", "{host} is running again"},

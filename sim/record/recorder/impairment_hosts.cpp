@@ -32,6 +32,14 @@ std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, con
 }
 
 // Without a timeline entry behind it, the directory has reached its capacity.
+// The offline log directory that has halted a broker. In ZooKeeper mode it is the one that failed last.
+ImpairmentId fatal_log_dir(const World& world, const std::vector<ImpairmentId>& log_dirs) {
+  if (world.scenario().cluster.zookeeper == 0) return log_dirs.front();
+  const bool all_offline = std::find(log_dirs.begin(), log_dirs.end(), std::nullopt) == log_dirs.end();
+  if (!all_offline && world.scenario().rules.broker_survives_log_dir_failure) return std::nullopt;
+  return *std::max_element(log_dirs.begin(), log_dirs.end());
+}
+
 Impairment log_dir_failure(const World& world, const Host& host, std::int32_t dir) {
   Impairment failure{.kind = ImpairmentKind::disk_full, .host = host.index, .log_dir = dir};
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
@@ -96,7 +104,8 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     stop.entry = tracked.leaving;
     if (host.role == Role::broker || host.metadata_disk_failed) {
       stop.kind = ImpairmentKind::halted;
-      stop.cause = tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : tracked.log_dirs.front();
+      stop.cause =
+          tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : fatal_log_dir(world, tracked.log_dirs);
       // In ZooKeeper mode, any other halt is a failed start. Its cause is the stop that made the start necessary.
       if (!stop.cause && world.zookeeper)
         for (const ImpairmentKind kind :

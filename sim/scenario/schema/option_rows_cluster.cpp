@@ -123,8 +123,8 @@ constexpr Option kClusterRows[] = {
      "Occasional slow appends, written as a percentile and a duration. `p99.9 200ms` delays one append in a thousand "
      "by 200 ms.", "p99.9 200ms", "p99.9 200ms"},
     {"cluster/disk/dirs", K::count, "1",
-     "The number of log directories on each broker (JBOD). Each has its own disk. The first one also holds the "
-     "metadata log.", "2", "", 1, 100},
+     "The number of log directories on each broker (JBOD). Each has its own disk. In KRaft mode, the first one also "
+     "holds the metadata log.", "2", "", 1, 100},
 
     {"topics", K::named, "",
      "The topics that exist at the start: a map from topic name to topic. A scenario needs at least one topic, "
