@@ -20,20 +20,26 @@ std::int32_t FetcherManager::fetcher_for(TopicPartition tp, const Catalogue& cat
 
 void FetcherManager::apply(const std::vector<ReplicaManager::Transition>& transitions, bool leaving, FetcherTurn& in) {
   if (transitions.empty()) return;
-  std::set<Key> grown;
+  std::vector<TopicPartition> stopped;
+  std::vector<const ReplicaManager::Transition*> started;
   for (const ReplicaManager::Transition& change : transitions) {
     const PartitionRegistration& registration = in.replicas.image().partitions.at(change.partition);
     const bool in_isr = std::find(registration.isr.begin(), registration.isr.end(), self_) != registration.isr.end();
     const bool left_out = leaving && (!change.leader.known() || !in_isr);
     const bool follows = change.role == Partition::Role::follower && change.leader.known() && !left_out;
     if (follows && !change.leader_epoch_grew) continue;
-    for (auto& [key, thread] : threads_) thread.remove(change.partition);
-    if (!follows || in.replicas.image().broker(change.leader) == nullptr) continue;
-    const Key key{change.leader, fetcher_for(change.partition, in.replicas.catalogue())};
+    stopped.push_back(change.partition);
+    if (follows && in.replicas.image().broker(change.leader) != nullptr) started.push_back(&change);
+  }
+  std::sort(stopped.begin(), stopped.end());
+  for (auto& [key, thread] : threads_) thread.remove(stopped);
+  std::set<Key> grown;
+  for (const ReplicaManager::Transition* change : started) {
+    const Key key{change->leader, fetcher_for(change->partition, in.replicas.catalogue())};
     if (!threads_.contains(key)) {
       threads_.emplace(key, FetcherThread{self_, key.first, key.second, config_, first_wait(key, in.turn)});
     }
-    threads_.at(key).add(change.partition);
+    threads_.at(key).add(change->partition);
     grown.insert(key);
   }
   for (auto& [key, thread] : threads_) {
@@ -55,8 +61,10 @@ void FetcherManager::resize(std::int32_t fetchers, bool leaving, FetcherTurn& in
 }
 
 void FetcherManager::remove(const std::vector<TopicPartition>& gone, Turn& turn) {
+  std::vector<TopicPartition> ascending = gone;
+  std::sort(ascending.begin(), ascending.end());
   for (auto& [key, thread] : threads_) {
-    for (const TopicPartition tp : gone) thread.remove(tp);
+    thread.remove(ascending);
     if (thread.idle()) thread.stop(turn);
   }
   std::erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });

@@ -85,7 +85,7 @@ void FetcherThread::settle(TopicPartition tp, const FollowerStep& step, const Fe
       delay(tp, turn);
       return;
     case FollowerStep::Outcome::failed:
-      remove(tp);
+      remove({tp});
       return;
   }
 }

@@ -29,16 +29,18 @@ NetworkClient FetcherThread::fresh_client() const {
 }
 
 void FetcherThread::add(TopicPartition tp) {
-  if (has(tp)) return;
   partitions_.push_back(tp);
   may_truncate_ = !config_.rules.truncates_on_fetch();
   if (named_) ++*named_;
 }
 
-void FetcherThread::remove(TopicPartition tp) {
-  delayed_until_.erase(tp);
+void FetcherThread::remove(const std::vector<TopicPartition>& ascending) {
+  if (ascending.empty()) return;
+  const auto is_removed = [&](TopicPartition tp) { return std::binary_search(ascending.begin(), ascending.end(), tp); };
+  std::erase_if(delayed_until_, [&](const auto& delayed) { return is_removed(delayed.first); });
   untouched_ = 0;
-  if (std::erase(partitions_, tp) > 0 && named_) ++*named_;
+  const std::size_t removed = std::erase_if(partitions_, is_removed);
+  if (named_) *named_ += removed;
 }
 
 void FetcherThread::wake(FetcherTurn& in) {

@@ -34,8 +34,10 @@ class FetcherThread {
   /// `first_wait`: max wait of the first fetch (replica.fetch.wait.max.ms, or less to be out of step).
   FetcherThread(BrokerId self, BrokerId leader, std::int32_t fetcher, const BrokerConfig& config, Duration first_wait);
 
+  /// The thread must not have the partition yet.
   void add(TopicPartition tp);
-  void remove(TopicPartition tp);
+  /// `ascending` may contain partitions of other threads.
+  void remove(const std::vector<TopicPartition>& ascending);
   bool idle() const { return partitions_.empty(); }
   /// Partitions were added: if it sleeps, it looks again now.
   void wake(FetcherTurn& in);
@@ -55,7 +57,8 @@ class FetcherThread {
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
   FIELDS(self_, incarnations_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_,
-         as_before_, untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_, may_truncate_, asked_epochs_)
+         as_before_, untouched_, unrest_, out_of_range_, named_, next_wait_, wake_at_, armed_, may_truncate_,
+         asked_epochs_)
 
  private:
   void run(FetcherTurn& in);
