@@ -63,8 +63,9 @@ void find_uncleaned(Analyzer& analyzer, TopicPartition tp, const UncleanedFact& 
   static constexpr std::string_view kReasons[] = {"uncleaned.active-segment",     "uncleaned.newer-in-segment",
                                                   "uncleaned.check-interval",     "uncleaned.dirty-ratio",
                                                   "uncleaned.min-compaction-lag", "uncleaned.open-transaction",
-                                                  "uncleaned.high-watermark",     "uncleaned.cleaner-disabled"};
-  static_assert(std::size(kReasons) == static_cast<std::size_t>(UncleanedFact::Reason::cleaner_disabled) + 1);
+                                                  "uncleaned.high-watermark",     "uncleaned.cleaner-disabled",
+                                                  "uncleaned.future-timestamp",   "uncleaned.damaged-log"};
+  static_assert(std::size(kReasons) == static_cast<std::size_t>(UncleanedFact::Reason::damaged_log) + 1);
   Finding finding{.kind = SymptomKind::retained,
                   .client = analyzer.index.view.names().topic(tp.topic),
                   .symptom = {uncleaned.compaction ? "finding.not-compacted" : "finding.not-deleted"},

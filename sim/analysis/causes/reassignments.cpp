@@ -100,6 +100,9 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
     explanation.cause = Cause::new_replica_unavailable;
     Analyzer::cite(explanation, {"reason.old-replica-needed"});
     analyzer.cite(explanation, source);
+  } else if (move.end == kNever && analyzer.index.partition_facts(move.partition).follower_lacks_batch) {
+    explanation.cause = Cause::last_batch_compacted;
+    Analyzer::cite(explanation, {"reason.no-batch-to-fetch"});
   } else if (const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports)) {
     const DecisionFact& fact = analyzer.facts.decisions[*throttle];
     const bool exhausted = fact.decided.observed > 0 && fact.decided.observed >= fact.decided.limit;

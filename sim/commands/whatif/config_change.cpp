@@ -126,6 +126,7 @@ class Placeholders {
     if (placeholder == "KRaft unclean")
       return !rules.kraft_unclean_election && topic_ != nullptr && topic_->config.unclean_leader_election_enable ? "3.9"
                                                                                                                  : "";
+    if (placeholder == "last batch") return rules.cleaner_keeps_last_batch ? "" : "4.0";
     if (placeholder == "kip903") return rules.isr_checks_broker_epoch ? "" : "3.5";
     return placeholder == "elr" && !rules.elr ? "4.1" : "";
   }

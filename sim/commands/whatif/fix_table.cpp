@@ -57,6 +57,7 @@ std::span<const FixRow> fix_rows() {
       {{outdated_isr_expansion}, "kafka={kip903}"},
       {{truncation_not_detected}, "kafka=2.3"},
       {{truncation_not_detected}, "topics.{t}.config.unclean.leader.election.enable=false"},
+      {{last_batch_compacted}, "kafka={last batch}"},
       {{truncated_to_high_watermark, leader_epoch_not_recorded, single_truncation_round, joined_isr_below_epoch_start,
         follower_missed_leader_epoch, outdated_isr_expansion},
        "topics.{t}.config.min.insync.replicas=2"},

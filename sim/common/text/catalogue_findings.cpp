@@ -189,6 +189,9 @@ std::span<const Template> finding_templates() {
       {"uncleaned.min-compaction-lag", "they are younger than min.compaction.lag.ms = {time}"},
       {"uncleaned.high-watermark", "their segment is not fully replicated"},
       {"uncleaned.cleaner-disabled", "log.cleaner.enable = false"},
+      {"uncleaned.future-timestamp",
+       "retention stops at a segment with a timestamp that is {time} ahead of the broker's clock"},
+      {"uncleaned.damaged-log", "the log cleaner skips a log with an invalid batch"},
       {"uncleaned.open-transaction", "the log cleaner stops at an open transaction"},
 
       {"queue.after-snapshot", "queue {queue} received them after its last snapshot[ ({at})]"},

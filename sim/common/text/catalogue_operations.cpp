@@ -33,6 +33,11 @@ std::span<const Template> operation_templates() {
       {"position.of-deleted-topic", "the consumer had kept its position in the deleted topic"},
       {"rule.reassignment-copies-the-log",
        "a reassignment completes when every new replica has copied the log and joined the ISR"},
+      {"reason.no-batch-to-fetch",
+       "compaction had removed the leader's last batches, so the new replica did not reach the log end offset"},
+      {"rule.last-batch-compacted",
+       "a follower takes its log end offset from the batches that it fetches. Before Kafka 4.0, the log cleaner could "
+       "remove the last batch of a log (KAFKA-17076). The follower then waits for the next record"},
       {"rule.reassignment-throttled",
        "a new replica copies the log at the throttle rate minus the throttled traffic of in-sync replicas, and it must "
        "also keep up with new records"},

@@ -194,6 +194,8 @@ struct UncleanedFact {
     open_transaction,
     high_watermark,    // their segment is not completely replicated
     cleaner_disabled,  // log.cleaner.enable is false
+    future_timestamp,  // limit: how far a timestamp in their segment or an earlier one is ahead of the broker's clock
+    damaged_log,
   } reason = Reason::active_segment;
   bool compaction = false;              // else retention
   std::int64_t records = 0, limit = 0;  // `reason` is the one that keeps the most records
@@ -209,6 +211,8 @@ struct PartitionFacts {
   std::vector<DeletionFact> deletions;
   std::optional<CompactionFact> compaction;
   std::optional<UncleanedFact> uncleaned;
+  /// At the end, a new replica has all batches of the leader, but has not reached the leader's log end offset.
+  bool follower_lacks_batch = false;
 };
 
 // --- Producers -------------------------------------------------------------------------------------------------------

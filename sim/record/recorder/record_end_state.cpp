@@ -63,11 +63,14 @@ UncleanedByReason awaiting_retention(const core::Log& log, const BrokerConfig& b
   if (!config.deletes || config.retention == kNever.time_since_epoch()) return counts;
   const Instant horizon = wall - config.retention;
   bool deletable = true;
+  Duration ahead{};  // of the first closed segment with a timestamp in the future
   for (std::size_t i = 0; i < log.segments().size(); ++i) {
     const core::Segment& segment = log.segments()[i];
     const bool active = i + 1 == log.segments().size();
     const Offset end = active ? log.log_end() : log.segments()[i + 1].base;
-    if (segment.base == end || (segment.first_timestamp >= horizon && segment.largest_timestamp >= horizon)) break;
+    if (segment.base == end) break;
+    if (ahead == Duration{} && !active && segment.largest_timestamp > wall) ahead = segment.largest_timestamp - wall;
+    if (ahead == Duration{} && segment.first_timestamp >= horizon && segment.largest_timestamp >= horizon) break;
     deletable = deletable && segment.largest_timestamp < horizon;
     UncleanedFact part = expired_records(log, segment, end, horizon);
     using enum UncleanedFact::Reason;
@@ -75,6 +78,10 @@ UncleanedByReason awaiting_retention(const core::Log& log, const BrokerConfig& b
     part.limit = nanoseconds(deletable ? broker.log_retention_check_interval
                              : active  ? config.segment_ms
                                        : config.retention);
+    if (ahead > Duration{}) {
+      part.reason = future_timestamp;
+      part.limit = nanoseconds(ahead);
+    }
     add_uncleaned(counts, part);
   }
   return counts;
@@ -89,6 +96,7 @@ UncleanedFact compaction_obstacle(const core::Partition& leader, const core::Cle
     return UncleanedFact{.reason = reason, .compaction = true, .records = 1, .limit = limit};
   };
   if (!broker.log_cleaner_enable) return fact(cleaner_disabled, 0);
+  if (leader.log().has_defect_below(cleanable.end)) return fact(damaged_log, 0);
   if (newer >= leader.log().segments().back().base)
     return fact(active_segment, nanoseconds(std::min(config.segment_ms, config.max_compaction_lag)));
   const Offset stable = leader.last_stable_offset();
@@ -114,6 +122,17 @@ UncleanedByReason awaiting_compaction(const core::Partition& leader, Offset clea
     });
   }
   return counts;
+}
+
+bool follower_lacks_batch(const View& view, const core::Partition& leader) {
+  const core::Log& log = leader.log();
+  const PartitionRegistration* partition = view.metadata().partition(leader.topic_partition());
+  if (!log.config().compacts || partition == nullptr) return false;
+  return std::any_of(partition->adding.begin(), partition->adding.end(), [&](BrokerId broker) {
+    const core::Log* copy = view.log(leader.topic_partition(), broker);
+    return copy != nullptr && copy->log_end() < log.log_end() && copy->log_end() >= log.first_held() &&
+           log.batches().first_above(copy->log_end()) == log.batches().size();
+  });
 }
 
 }  // namespace
@@ -172,6 +191,7 @@ void Recording::record_uncleaned(TopicPartition tp, PartitionFacts& facts) const
     if (!facts.uncleaned || part.records > facts.uncleaned->records) facts.uncleaned = part;
   }
   if (facts.uncleaned) facts.uncleaned->total = total;
+  facts.follower_lacks_batch = follower_lacks_batch(view(), *leader);
 }
 
 // A replica that lacks an abort marker takes the producer's next commit marker as the end of the aborted transaction.

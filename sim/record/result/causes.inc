@@ -234,6 +234,7 @@ KAFKASIM_CAUSE(reassignment_copies_the_log, none)
 KAFKASIM_CAUSE(reassignment_throttled, none)
 KAFKASIM_CAUSE(throttle_below_traffic, none)
 KAFKASIM_CAUSE(new_replica_unavailable, none)
+KAFKASIM_CAUSE(last_batch_compacted, none)
 KAFKASIM_CAUSE(topic_deleted, none)
 KAFKASIM_CAUSE(topic_recreated, moves_position)
 
