@@ -26,7 +26,6 @@
 {Kind::feature, {3, 0}, "", "", "KRaft mode has transactions, reassignments and add_partitions."},
 {Kind::feature, {3, 1}, "", "", "An operator can request a leader election in KRaft mode."},
 {Kind::feature, {3, 3}, "KIP-833", "", "KRaft mode is production-ready. It is the default of a scenario."},
-{Kind::feature, {3, 7}, "KIP-858", "", "In KRaft mode, a broker continues when one of its log directories fails."},
 {Kind::feature, {3, 0}, "KIP-664", "", "An operator can abort a hanging transaction (abort_transaction)."},
 {Kind::feature, {3, 2}, "KIP-618", "", "An operator can fence a transactional id (fence)."},
 {Kind::feature, {4, 0}, "KIP-833", "", "ZooKeeper mode is removed."},

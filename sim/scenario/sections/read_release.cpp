@@ -92,8 +92,6 @@ void check_kraft_features(Context& context, const Scenario& scenario) {
   for (const Entry& entry : scenario.timeline) {
     for (const NewerVerb& row : kNewerKraftVerbs)
       if (entry.verb().name == row.verb) require_kraft_release(context, entry.place, row.feature, row.since);
-    if (scenario.cluster.disk.dirs > 1 && (entry.verb().name == "fail_disk" || entry.verb().name == "fill_disk"))
-      require_kraft_release(context, entry.place, "offline log directories (KIP-858)", {3, 7});
   }
 }
 
