@@ -114,7 +114,7 @@ Decided ZooKeeperController::decide(const Event& event, Write& write, Controller
       raise_leader_epochs(context_, write);
       return {};
     case Event::Kind::balance:
-      add_imbalance_elections(context_, config_.leader_imbalance_per_broker_percentage, write);
+      add_imbalance_elections(context_, config_.leader_imbalance_per_broker_percentage, config_.rules.release, write);
       return {Decision::preferred_election};
     case Event::Kind::request:
       if (const auto* shutdown = std::get_if<ControlledShutdownRequest>(&event.request))

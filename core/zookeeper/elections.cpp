@@ -87,12 +87,13 @@ std::int32_t add_shutdown_moves(const MetadataImage& image, BrokerId broker, Wri
   return remaining;
 }
 
-void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage, Write& write) {
+void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage, Release release, Write& write) {
   struct Count {
     std::int64_t preferred = 0, not_led = 0;
   };
   std::map<BrokerId, Count> counts;
   for (const auto& [tp, partition] : image.partitions) {
+    if (release < Release{3, 4} && is_being_reassigned(partition)) return;  // KAFKA-10149
     Count& count = counts[partition.replicas.front()];
     ++count.preferred;
     if (partition.leader != partition.replicas.front()) ++count.not_led;

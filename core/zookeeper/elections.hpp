@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "core/base/release.hpp"
 #include "core/controller/partition_changes.hpp"
 
 namespace kafkasim::core {
@@ -27,8 +28,8 @@ void add_leaderless_elections(const MetadataImage& image, Write& write);
 /// Returns the number of replicated partitions that it still leads.
 std::int32_t add_shutdown_moves(const MetadataImage& image, BrokerId broker, Write& write);
 
-/// ZK-11. Preferred elections for each broker that does not lead more than `percentage` of its preferred partitions.
-void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage, Write& write);
+/// ZK-11. Preferred elections for each broker that has lost more than `percentage` of its preferred leaderships.
+void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage, Release release, Write& write);
 
 /// Completes the reassignments whose new replicas have joined the ISR.
 void add_reassignment_completions(const MetadataImage& image, const ElectionRules& rules, Write& write);

@@ -5,8 +5,9 @@ name: Before Kafka 3.5, a delayed request could add a restarted, empty replica t
 about: |
   Yes, up to Kafka 3.4. Broker 2 catches up, and the leader asks the controller to add it to the ISR. While that request
   is delayed, broker 2 restarts with an empty disk. The controller then adds it, and elects it when the leader crashes.
-  All records are lost. From Kafka 3.5 on (KIP-903), the request has the broker epoch of the follower. The controller
-  rejects the outdated epoch, and the partition is offline until the leader returns.
+  All records are lost. From Kafka 3.5 on (KIP-903), the request has the broker epoch of the follower. The KRaft
+  controller rejects the outdated epoch, and the partition is offline until the leader returns. ZooKeeper mode does not
+  have this check in any release.
 kafka: "3.4"
 cluster: { config: { replica.lag.time.max.ms: 2000 } }
 topics:
