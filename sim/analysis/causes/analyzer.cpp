@@ -78,7 +78,9 @@ void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
         facts.impairments[id].cause == facts.impairments[*impairment].cause)
       impairment = id;
   if (!impairment || !explanation.impairments.insert(*impairment).second) return;
-  cite(explanation, index.describe(impairment), facts.impairments[*impairment].begin);
+  Explanation fault;
+  cite(fault, index.describe(impairment), facts.impairments[*impairment].begin);
+  explanation.append(fault);
 }
 
 void Analyzer::cite_damage(Explanation& explanation, const FailureFact& failure) const {

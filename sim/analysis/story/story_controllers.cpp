@@ -125,6 +125,8 @@ void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
       return add(90, "story.zookeeper.zombie-write");
     case stale_controller_epoch:
       return add(70, "story.zookeeper.stale-controller", {"story.result", {{"result", "STALE_CONTROLLER_EPOCH"}}});
+    case stale_broker_epoch:
+      return add(58, "story.zookeeper.stale-broker", {"story.result", {{"result", "STALE_BROKER_EPOCH"}}});
     case controlled_shutdown_failed:
       return add(84, "story.zookeeper.shutdown-failed");
     default:

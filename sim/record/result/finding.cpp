@@ -7,6 +7,11 @@ namespace kafkasim::sim {
 void Explanation::append(const Explanation& deeper) {
   for (const Message& clause : deeper.reasons)
     if (std::find(reasons.begin(), reasons.end(), clause) == reasons.end()) reasons.push_back(clause);
+  // The clause on a failed restart contains the one on the outage before it.
+  std::vector<Message> outages;
+  for (const Message& clause : reasons)
+    if (clause.id() == "impairment.restart-failed") outages.push_back(clause.find("cause")->messages.front());
+  for (const Message& outage : outages) std::erase(reasons, outage);
   evidence.insert(deeper.evidence.begin(), deeper.evidence.end());
   impairments.insert(deeper.impairments.begin(), deeper.impairments.end());
   if (cause == Cause::unknown) cause = deeper.cause;
