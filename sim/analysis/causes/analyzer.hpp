@@ -91,9 +91,7 @@ void find_stalls(Analyzer& analyzer);
 void find_latency(Analyzer& analyzer);
 void find_lag(Analyzer& analyzer);
 
-/// control_plane.cpp: the cause that a state of the control plane stands for, or Cause::unknown for any other state.
-Cause control_cause(WaitKind kind);
-/// Adds the changes of the active controller and the losses of a majority between two times to the evidence.
+/// control_plane.cpp: adds the changes of the active controller between two times to the evidence.
 void cite_control_changes(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to);
 /// One finding for each time without a working controller.
 std::vector<Finding> controller_outages(const Analyzer& analyzer);

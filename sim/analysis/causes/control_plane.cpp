@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/wait_rules.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -51,27 +52,6 @@ Explanation explain_outage(const Analyzer& analyzer, const ControlOutage& outage
 }
 
 }  // namespace
-
-Cause control_cause(WaitKind kind) {
-  switch (kind) {
-    case WaitKind::no_majority:
-      return Cause::no_controller_majority;
-    case WaitKind::controller_election:
-      return Cause::controller_election;
-    case WaitKind::zookeeper_down:
-      return Cause::zookeeper_unavailable;
-    case WaitKind::controller_session:
-      return Cause::controller_session;
-    case WaitKind::controller_loading:
-      return Cause::controller_loading;
-    case WaitKind::former_controller:
-      return Cause::former_controller;
-    case WaitKind::no_session:
-      return Cause::no_zookeeper_session;
-    default:
-      return Cause::unknown;
-  }
-}
 
 void cite_control_changes(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to) {
   const ControlFacts& control = analyzer.index.control();

@@ -8,74 +8,13 @@
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/prefetch_order.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
+#include "sim/analysis/causes/wait_rules.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-struct WaitRule {
-  WaitKind kind;
-  Cause cause;
-  bool transport = false;
-};
-
-constexpr WaitRule kWaitRules[] = {
-    {WaitKind::topic_missing, Cause::topic_missing},
-    {WaitKind::linger, Cause::linger_for_a_full_batch},
-    {WaitKind::in_flight_limit, Cause::one_round_trip_at_a_time},
-    {WaitKind::rejected, Cause::leader_changed},
-    {WaitKind::not_started, Cause::reader_came_late},
-    {WaitKind::no_members, Cause::client_not_running},
-    {WaitKind::partition_unknown, Cause::partition_not_seen},
-    {WaitKind::session, Cause::dead_member_until_session_ends},
-    {WaitKind::static_session, Cause::static_member_away},
-    {WaitKind::heartbeat, Cause::heard_with_the_next_heartbeat},
-    {WaitKind::target_assignment, Cause::assigned_with_the_next_heartbeat},
-    {WaitKind::member_heartbeat, Cause::assigned_with_the_next_heartbeat},
-    {WaitKind::initial_delay, Cause::initial_rebalance_delay},
-    {WaitKind::listener, Cause::listener_takes_long},
-    {WaitKind::processing, Cause::reader_too_slow},
-    {WaitKind::retrying_record, Cause::failing_record},
-    {WaitKind::between_polls, Cause::few_records_per_poll},
-    {WaitKind::committing, Cause::commit_for_each_record},
-    {WaitKind::paused, Cause::paused_by_the_application},
-    {WaitKind::pending_offsets, Cause::pending_offsets},
-    {WaitKind::fetch_min_bytes, Cause::fetch_waits_for_bytes},
-    {WaitKind::fetch_wait, Cause::fetch_waits_for_bytes},
-    {WaitKind::fetch_size, Cause::small_fetches},
-    {WaitKind::queue_backoff, Cause::prefetch_queue_full},
-    {WaitKind::error_backoff, Cause::fetch_error_backoff},
-    {WaitKind::follower_high_watermark, Cause::follower_high_watermark},
-    {WaitKind::transaction, Cause::open_transaction},
-    {WaitKind::hanging_transaction, Cause::hanging_transaction},
-    {WaitKind::stale_leader, Cause::former_leader},
-    {WaitKind::failover, Cause::leader_dead_until_session_ends},
-    {WaitKind::no_leader, Cause::last_in_sync_replica_away},
-
-    {WaitKind::min_isr, Cause::min_isr_not_met},
-    {WaitKind::follower, Cause::isr_waits_for_the_slowest},
-    {WaitKind::fetch_backoff, Cause::follower_paused_at_a_new_leader},
-    {WaitKind::replica_fetch_wait, Cause::isr_waits_for_the_slowest},
-    {WaitKind::bandwidth, Cause::full_links},
-    {WaitKind::disk, Cause::slow_disk},
-    {WaitKind::cold_read, Cause::page_cache_miss},
-    {WaitKind::loading_logs, Cause::many_logs_to_load},
-    {WaitKind::applying_metadata, Cause::many_partitions},
-    {WaitKind::damaged_log, Cause::unreadable_batch},
-    {WaitKind::share_joining, Cause::share_assignment_delay},
-    {WaitKind::share_session, Cause::share_dead_member},
-    {WaitKind::share_lock, Cause::share_lock_held},
-    {WaitKind::share_lock_limit, Cause::share_lock_limit},
-    {WaitKind::share_held_batch, Cause::share_batch_held},
-    {WaitKind::share_commit, Cause::share_commit_wait},
-    {WaitKind::fresh_session, Cause::broker_session_restarted},
-    {WaitKind::starting, Cause::broker_starting, true},
-    {WaitKind::network, Cause::far_away, true},
-    {WaitKind::request_queue, Cause::busy_broker, true},
-    {WaitKind::dead_connection, Cause::leader_silent_not_reset, true},
-};
 
 // These states stay the cause, whatever they wait for, unless the controller is missing.
 constexpr WaitKind kBindingWaits[] = {
@@ -84,13 +23,6 @@ constexpr WaitKind kBindingWaits[] = {
     WaitKind::share_lock};
 // These states are the cause if everything below them is healthy and no link or disk is saturated.
 constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::committing, WaitKind::fetch_size};
-
-bool has_host(WaitKind kind) {
-  using enum WaitKind;
-  return kind != topic_missing && kind != not_started && kind != no_members && kind != partition_unknown &&
-         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader &&
-         kind != no_majority && kind != zookeeper_down;
-}
 
 class ChainAnalysis {
  public:
@@ -116,7 +48,7 @@ class ChainAnalysis {
         Analyzer::cite(explanation_, describe(wait));
     }
     if (const Wait* deciding = deciding_state()) {
-      const WaitRule* rule = rule_for(deciding->kind);
+      const WaitRule* rule = wait_rule(deciding->kind);
       explanation_.cause = rule != nullptr                          ? rule->cause
                            : deciding->kind == WaitKind::controller ? Cause::controller_down
                                                                     : control_cause(deciding->kind);
@@ -139,12 +71,6 @@ class ChainAnalysis {
   }
 
  private:
-  static const WaitRule* rule_for(WaitKind kind) {
-    for (const WaitRule& rule : kWaitRules)
-      if (rule.kind == kind) return &rule;
-    return nullptr;
-  }
-
   const Wait* find(WaitKind kind) const {
     for (const WaitId id : chain_)
       if (analyzer_.wait(id).kind == kind) return &analyzer_.wait(id);
@@ -223,7 +149,7 @@ class ChainAnalysis {
       if (const Wait* limit = find(kind); limit != nullptr && healthy) return limit;
     for (const bool transport : {false, true})
       for (auto id = chain_.rbegin(); id != chain_.rend(); ++id)
-        if (const WaitRule* rule = rule_for(analyzer_.wait(*id).kind); rule != nullptr && rule->transport == transport)
+        if (const WaitRule* rule = wait_rule(analyzer_.wait(*id).kind); rule != nullptr && rule->transport == transport)
           return &analyzer_.wait(*id);
     return nullptr;
   }

@@ -1,12 +1,12 @@
+// Lists the rows of the summary with their weights.
 #include "sim/present/terminal/metric_rows.hpp"
 
 #include <algorithm>
 #include <functional>
-#include <initializer_list>
-#include <numeric>
 #include <string_view>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/row_builder.hpp"
 #include "sim/present/terminal/shown_rows.hpp"
 
 namespace kafkasim::sim {
@@ -14,56 +14,14 @@ namespace {
 
 // A part of a latency is shown if it is at least 1/20 of the total.
 constexpr std::int64_t kPartShown = 20;
-// Variants differ if the spread of a count is more than 1/10 of its maximum, or the spread of a time more than 1/2.
-constexpr std::int64_t kCountsDiffer = 10;
-constexpr std::int64_t kTimesDiffer = 2;
-// The value of a metric that was not measured.
-constexpr std::int64_t kUnknown = -1;
 // A shorter wait is neither a blocked call nor an outage.
 constexpr Duration kMinNotableWait = 100ms;
 
-// A client of the scenario with all its instances.
-struct Client {
-  std::string name;
-  std::vector<std::string> instances;
-};
+std::int64_t known_lag(const LagFigures& lag, std::int64_t value) { return has_lag(lag) ? value : kUnmeasured; }
 
-template <class Figures>
-std::vector<Client> clients_of(const std::vector<Result>& variants, const Named<Figures> Result::*member) {
-  std::vector<Client> clients;
-  for (const Result& result : variants)
-    for (const auto& [name, figures] : result.*member) {
-      const std::string base = name.substr(0, name.find('/'));
-      auto it = std::find_if(clients.begin(), clients.end(), [&](const Client& client) { return client.name == base; });
-      if (it == clients.end()) it = clients.insert(clients.end(), {base, {}});
-      if (std::find(it->instances.begin(), it->instances.end(), name) == it->instances.end())
-        it->instances.push_back(name);
-    }
-  return clients;
-}
-
-// The values of the instances for which a metric was measured.
-using InstanceValues = std::vector<std::int64_t>;
-
-std::string duration_cell(const InstanceValues& values) {
-  const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-  const std::string low = short_duration(Duration{*minimum}), high = short_duration(Duration{*maximum});
-  return low == high ? high : say("summary.cell.range", {{"low", low}, {"high", high}});
-}
-
-std::string count_cell(const InstanceValues& values) {
-  std::int64_t sum = 0;
-  for (const std::int64_t value : values) sum += value;
-  if (values.size() < 2 || sum == 0) return grouped(sum);
-  const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-  return say("summary.cell.total", {{"total", sum}, {"low", *minimum}, {"high", *maximum}});
-}
-
-std::int64_t known_lag(const LagFigures& lag, std::int64_t value) { return has_lag(lag) ? value : kUnknown; }
-
-class RowBuilder {
+class SummaryRows : public RowBuilder {
  public:
-  explicit RowBuilder(const std::vector<Result>& variants) : variants_{variants} {}
+  using RowBuilder::RowBuilder;
 
   void shown() { rows_ = shown_rows(variants_); }
 
@@ -178,21 +136,9 @@ class RowBuilder {
     if (row.problem) rows_.push_back(std::move(row));
   }
 
-  std::vector<MetricRow> take() { return std::move(rows_); }
-
  private:
   // Whether these producers run in the members of a group, for example to write to a retry topic.
   static bool is_in_group(const Client& client) { return client.instances.front().ends_with("/sender"); }
-
-  enum Kind : std::uint8_t { kNeutral, kProblem, kTime };  // a count, a count that should be 0, a duration
-
-  struct Weight {
-    int if_zero = 0;                                  // weight if all values are 0; a weight of 0 omits the row
-    int if_nonzero = 0;                               // weight if a value is not 0
-    std::initializer_list<std::string_view> names{};  // an expectation on one of these metrics adds weight
-    Kind kind = kNeutral;
-    const char* note = nullptr;  // a message id
-  };
 
   void producer_times(const Client& client) {
     // A producer may wait some hundred milliseconds at its start, so only a second counts as an outage by itself.
@@ -267,68 +213,6 @@ class RowBuilder {
     if (keyed || has_expectation(order, client.name))
       count("summary.row.processed-out-of-order", &ReceiverFigures::overtaken, order);
     count("summary.row.unread", &ReceiverFigures::unread, {0, 78, {"unread"}});
-  }
-
-  static bool differ(const std::vector<std::int64_t>& values, bool durations) {
-    const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-    return (*maximum - *minimum) * (durations ? kTimesDiffer : kCountsDiffer) > *maximum;
-  }
-
-  // Whether an expectation refers to one of the row's metrics for this client.
-  bool has_expectation(const Weight& weight, const std::string& client) const {
-    for (const Result& result : variants_)
-      for (const ExpectationResult& expectation : result.expectations)
-        for (const std::string_view name : weight.names) {
-          const std::size_t position = expectation.text.find(std::string{name} + "(" + client);
-          const bool starts_word =
-              position == 0 || (position != std::string::npos && expectation.text[position - 1] != '_');
-          if (position != std::string::npos && starts_word) return true;
-        }
-    return false;
-  }
-
-  template <class Figures>
-  void add_count(const char* label, const Named<Figures> Result::*member, const Client& client,
-                 std::int64_t Figures::*figure, const Weight& weight) {
-    add<Figures>({label}, member, client, {[figure](const Figures& figures) { return figures.*figure; }}, weight);
-  }
-
-  // Adds a row. Each cell has one value for each function in `figures`, separated by slashes.
-  template <class Figures>
-  void add(const Message& label, const Named<Figures> Result::*member, const Client& client,
-           const std::vector<std::function<std::int64_t(const Figures&)>>& figures, const Weight& weight) {
-    MetricRow row{subject_, label};
-    std::vector<std::vector<std::int64_t>> sums(figures.size());  // by variant
-    bool any = false;
-    for (const Result& result : variants_) {
-      std::string cell;
-      for (std::size_t f = 0; f < figures.size(); ++f) {
-        InstanceValues measured;
-        for (const std::string& instance : client.instances)
-          if (const Figures* source = find_figures(result.*member, instance))
-            if (const std::int64_t value = figures[f](*source); value != kUnknown) measured.push_back(value);
-        sums[f].push_back(std::accumulate(measured.begin(), measured.end(), std::int64_t{0}));
-        any = any || sums[f].back() != 0;
-        if (measured.empty()) continue;
-        cell += (f > 0 ? " / " : "") + (weight.kind == kTime ? duration_cell(measured) : count_cell(measured));
-      }
-      row.cells.push_back(cell.empty() ? "-" : cell);
-    }
-    if (!any && weight.if_zero == 0) return;
-    row.weight = any ? weight.if_nonzero : weight.if_zero;
-    row.problem = weight.kind == kProblem;
-    if (weight.note != nullptr && (any || !row.problem)) row.note = {weight.note};
-    const bool differs = std::any_of(sums.begin(), sums.end(), [&](const std::vector<std::int64_t>& values) {
-      return differ(values, weight.kind == kTime);
-    });
-    if (const auto shown = shown_as(variants_, weight.names, client.name, sums.front()); shown && sums.size() == 1) {
-      rows_[*shown].note = row.note;
-      rows_[*shown].problem = row.problem;
-      return;
-    }
-    row.weight += differs ? 20 : 0;
-    row.weight += has_expectation(weight, client.name) ? 25 : 0;
-    rows_.push_back(std::move(row));
   }
 
   template <class Predicate>
@@ -413,8 +297,9 @@ class RowBuilder {
   void latencies(const char* label, const Named<LatencyFigures> Result::*member, const Client& client,
                  std::string_view name) {
     const auto value = [](Duration LatencyFigures::*figure) {
-      return
-          [figure](const LatencyFigures& latency) { return latency.count == 0 ? kUnknown : (latency.*figure).count(); };
+      return [figure](const LatencyFigures& latency) {
+        return latency.count == 0 ? kUnmeasured : (latency.*figure).count();
+      };
     };
     const auto row = [&](const char* statistic,
                          const std::vector<std::function<std::int64_t(const LatencyFigures&)>>& figures, int weight) {
@@ -487,10 +372,6 @@ class RowBuilder {
       if (significant) rows_.push_back(std::move(row));
     }
   }
-
-  const std::vector<Result>& variants_;
-  std::vector<MetricRow> rows_;
-  Message subject_;  // of the rows that are added next
 };
 
 }  // namespace
@@ -498,7 +379,7 @@ class RowBuilder {
 bool has_lag(const LagFigures& lag) { return lag.max > 0 || lag.at_end.has_value(); }
 
 std::vector<MetricRow> metric_rows(const std::vector<Result>& variants) {
-  RowBuilder rows{variants};
+  SummaryRows rows{variants};
   rows.shown();
   rows.pipelines();
   rows.records();

@@ -1,0 +1,97 @@
+#include "sim/analysis/causes/wait_rules.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr WaitRule kWaitRules[] = {
+    {WaitKind::topic_missing, Cause::topic_missing},
+    {WaitKind::linger, Cause::linger_for_a_full_batch},
+    {WaitKind::in_flight_limit, Cause::one_round_trip_at_a_time},
+    {WaitKind::rejected, Cause::leader_changed},
+    {WaitKind::not_started, Cause::reader_came_late},
+    {WaitKind::no_members, Cause::client_not_running},
+    {WaitKind::partition_unknown, Cause::partition_not_seen},
+    {WaitKind::session, Cause::dead_member_until_session_ends},
+    {WaitKind::static_session, Cause::static_member_away},
+    {WaitKind::heartbeat, Cause::heard_with_the_next_heartbeat},
+    {WaitKind::target_assignment, Cause::assigned_with_the_next_heartbeat},
+    {WaitKind::member_heartbeat, Cause::assigned_with_the_next_heartbeat},
+    {WaitKind::initial_delay, Cause::initial_rebalance_delay},
+    {WaitKind::listener, Cause::listener_takes_long},
+    {WaitKind::processing, Cause::reader_too_slow},
+    {WaitKind::retrying_record, Cause::failing_record},
+    {WaitKind::between_polls, Cause::few_records_per_poll},
+    {WaitKind::committing, Cause::commit_for_each_record},
+    {WaitKind::paused, Cause::paused_by_the_application},
+    {WaitKind::pending_offsets, Cause::pending_offsets},
+    {WaitKind::fetch_min_bytes, Cause::fetch_waits_for_bytes},
+    {WaitKind::fetch_wait, Cause::fetch_waits_for_bytes},
+    {WaitKind::fetch_size, Cause::small_fetches},
+    {WaitKind::queue_backoff, Cause::prefetch_queue_full},
+    {WaitKind::error_backoff, Cause::fetch_error_backoff},
+    {WaitKind::follower_high_watermark, Cause::follower_high_watermark},
+    {WaitKind::transaction, Cause::open_transaction},
+    {WaitKind::hanging_transaction, Cause::hanging_transaction},
+    {WaitKind::stale_leader, Cause::former_leader},
+    {WaitKind::failover, Cause::leader_dead_until_session_ends},
+    {WaitKind::no_leader, Cause::last_in_sync_replica_away},
+    {WaitKind::min_isr, Cause::min_isr_not_met},
+    {WaitKind::follower, Cause::isr_waits_for_the_slowest},
+    {WaitKind::fetch_backoff, Cause::follower_paused_at_a_new_leader},
+    {WaitKind::replica_fetch_wait, Cause::isr_waits_for_the_slowest},
+    {WaitKind::bandwidth, Cause::full_links},
+    {WaitKind::disk, Cause::slow_disk},
+    {WaitKind::cold_read, Cause::page_cache_miss},
+    {WaitKind::loading_logs, Cause::many_logs_to_load},
+    {WaitKind::applying_metadata, Cause::many_partitions},
+    {WaitKind::damaged_log, Cause::unreadable_batch},
+    {WaitKind::share_joining, Cause::share_assignment_delay},
+    {WaitKind::share_session, Cause::share_dead_member},
+    {WaitKind::share_lock, Cause::share_lock_held},
+    {WaitKind::share_lock_limit, Cause::share_lock_limit},
+    {WaitKind::share_held_batch, Cause::share_batch_held},
+    {WaitKind::share_commit, Cause::share_commit_wait},
+    {WaitKind::fresh_session, Cause::broker_session_restarted},
+    {WaitKind::starting, Cause::broker_starting, true},
+    {WaitKind::network, Cause::far_away, true},
+    {WaitKind::request_queue, Cause::busy_broker, true},
+    {WaitKind::dead_connection, Cause::leader_silent_not_reset, true},
+};
+
+}  // namespace
+
+const WaitRule* wait_rule(WaitKind kind) {
+  for (const WaitRule& rule : kWaitRules)
+    if (rule.kind == kind) return &rule;
+  return nullptr;
+}
+
+Cause control_cause(WaitKind kind) {
+  switch (kind) {
+    case WaitKind::no_majority:
+      return Cause::no_controller_majority;
+    case WaitKind::controller_election:
+      return Cause::controller_election;
+    case WaitKind::zookeeper_down:
+      return Cause::zookeeper_unavailable;
+    case WaitKind::controller_session:
+      return Cause::controller_session;
+    case WaitKind::controller_loading:
+      return Cause::controller_loading;
+    case WaitKind::former_controller:
+      return Cause::former_controller;
+    case WaitKind::no_session:
+      return Cause::no_zookeeper_session;
+    default:
+      return Cause::unknown;
+  }
+}
+
+bool has_host(WaitKind kind) {
+  using enum WaitKind;
+  return kind != topic_missing && kind != not_started && kind != no_members && kind != partition_unknown &&
+         kind != initial_delay && kind != target_assignment && kind != pending_offsets && kind != no_leader &&
+         kind != no_majority && kind != zookeeper_down;
+}
+
+}  // namespace kafkasim::sim
