@@ -37,6 +37,27 @@ std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
   return cluster.empty() || variant_id(id, client) != id ? client : cluster;
 }
 
+// The stops whose clause would repeat a part of the clause of a failed restart.
+std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& explanation) {
+  std::set<std::size_t> stops;
+  for (const std::size_t impairment : explanation.impairments)
+    if (const ImpairmentId stop = index.facts.impairments[impairment].cause;
+        stop && is_process_outage(index.facts.impairments[*stop].kind))
+      stops.insert(*stop);
+  return stops;
+}
+
+Message describe_faults(const FactIndex& index, const Explanation& explanation) {
+  const std::set<std::size_t> repeated = repeated_stops(index, explanation);
+  std::vector<Message> faults;
+  for (const std::size_t impairment : explanation.impairments) {
+    if (repeated.contains(impairment)) continue;
+    if (const Message fault = index.describe(impairment); faults.empty() || !faults.back().absorb(fault))
+      faults.push_back(fault);
+  }
+  return clauses(std::move(faults));
+}
+
 // Fills in the finding's names, and the message arguments that all symptoms share.
 void fill_in_names(const FactIndex& index, Finding& finding) {
   const Explanation& explanation = finding.explanation;
@@ -84,6 +105,8 @@ void analyze(const FactIndex& index, Result& result) {
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);
+    for (const std::size_t stop : repeated_stops(index, finding.explanation))
+      std::erase(finding.explanation.reasons, index.describe(stop));
     fill_in_names(index, finding);
   }
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
@@ -147,11 +170,7 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
       const auto [earlier, inserted] =
           first_of_chain.try_emplace({finding.explanation.cause, finding.explanation.impairments}, i);
       if (!inserted && overlap(findings[earlier->second], finding) > Duration{}) {
-        std::vector<Message> faults;
-        for (const std::size_t impairment : finding.explanation.impairments)
-          if (const Message fault = index.describe(impairment); faults.empty() || !faults.back().absorb(fault))
-            faults.push_back(fault);
-        line.reason = clauses(std::move(faults));
+        line.reason = describe_faults(index, finding.explanation);
         if (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency) line.weight -= 15;
       }
     }

@@ -160,6 +160,8 @@ Message FactIndex::describe(const Wait& wait) const {
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
   if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
+  if (wait.kind == WaitKind::isr_change && wait.observed > 0) id = "wait.isr-expansion";
+  if (wait.kind == WaitKind::isr_change && !view.scenario().rules.isr_changes_through_controller) id = "wait.isr-write";
   if (wait.kind == WaitKind::fetch_wait && wait.observed > 0) id = "wait.consume-timeout";
   if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
   const bool librdkafka =

@@ -134,6 +134,43 @@ void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
   }
 }
 
+// Names the active controller if the fault of an entry affects it.
+Message controller_in_fault(const FactIndex& index, std::size_t entry) {
+  const ControlFacts& control = index.control();
+  const EntryState& state = index.view.timeline().entries[entry];
+  const auto next = std::partition_point(
+      control.controllers.begin(), control.controllers.end(),
+      [&](const ControllerFact& fact) { return fact.stamp.event == 0 || fact.stamp.at < state.applied_at; });
+  if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr) return {};
+  const HostIndex active = std::prev(next)->host;
+  const std::vector<Target> peers = verbs::from_targets(index.view.scenario().timeline[entry]);
+  const bool is_peer = std::any_of(peers.begin(), peers.end(), [](const Target& peer) {
+    return peer.kind == TargetKind::controller && peer.number == 0;
+  });
+  if (!is_peer && !has_element(state.hosts, active)) return {};
+  return {state.hosts.size() == 1 && peers.empty() ? "story.controller.is-active" : "story.controller.host-is-active",
+          {{"host", index.name(active)}}};
+}
+
+// A call can outlast the outage, because its broker finds the new controller only after a request has failed.
+Message admin_call_delay(const FactIndex& index, std::size_t entry) {
+  const ControlFacts& control = index.control();
+  const Entry& spec = index.view.scenario().timeline[entry];
+  // In ZooKeeper mode, any broker writes a configuration to ZooKeeper.
+  const bool needs_controller =
+      spec.is<verbs::CreateTopic, verbs::DeleteTopic, verbs::AddPartitions, verbs::Reassign, verbs::Elect>() ||
+      (spec.is<verbs::AlterConfig>() && !control.zookeeper);
+  if (!needs_controller) return {};
+  const Instant begin = index.view.timeline().entries[entry].applied_at;
+  std::vector<Message> parts;
+  if (const ControlOutage* outage = outage_before(control, begin + 1ns))
+    parts.push_back({"story.controller.request-waits", {{"until", outage->end.at}}});
+  if (const auto end = control.admin_returns.find(entry);
+      end != control.admin_returns.end() && end->second > begin + 1s)
+    parts.push_back({"story.controller.call-returns", {{"at", end->second}}});
+  return clauses(std::move(parts));
+}
+
 }  // namespace
 
 void narrate_controllers(Narration& story) {
@@ -155,28 +192,9 @@ void narrate_controllers(Narration& story) {
 }
 
 Message control_remark(const FactIndex& index, std::size_t entry) {
-  const ControlFacts& control = index.control();
   const Entry& spec = index.view.scenario().timeline[entry];
-  const EntryState& state = index.view.timeline().entries[entry];
-  if (control.single || spec.when.kind == When::Kind::every) return {};
-  if (spec.verb().fault) {
-    const auto next = std::partition_point(
-        control.controllers.begin(), control.controllers.end(),
-        [&](const ControllerFact& fact) { return fact.stamp.event == 0 || fact.stamp.at < state.applied_at; });
-    if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr ||
-        !has_element(state.hosts, std::prev(next)->host))
-      return {};
-    const bool only_host = state.hosts.size() == 1 && verbs::from_targets(spec).empty();
-    return {only_host ? "story.controller.is-active" : "story.controller.host-is-active",
-            {{"host", index.name(std::prev(next)->host)}}};
-  }
-  const ControlOutage* outage = outage_before(control, state.applied_at + 1ns);
-  // In ZooKeeper mode, any broker writes a configuration to ZooKeeper.
-  const bool needs_controller =
-      spec.is<verbs::CreateTopic, verbs::DeleteTopic, verbs::AddPartitions, verbs::Reassign, verbs::Elect>() ||
-      (spec.is<verbs::AlterConfig>() && !control.zookeeper);
-  if (outage == nullptr || !needs_controller) return {};
-  return {"story.controller.request-waits", {{"until", outage->end.at}}};
+  if (index.control().single || spec.when.kind == When::Kind::every) return {};
+  return spec.verb().fault ? controller_in_fault(index, entry) : admin_call_delay(index, entry);
 }
 
 Message session_restart(const FactIndex& index, const FencingFact& fencing) {

@@ -212,8 +212,9 @@ class BeliefObserver : public EventObserver {
                              {"leader", replica->leader().value()},
                              {"end", replica->log().log_end().value()},
                              {"watermark", replica->high_watermark().value()}}};
-      if (leads ? registration.leader != id || replica->leader_epoch() != registration.leader_epoch
-                : replica->leader() != registration.leader)
+      // The leader rejects the fetches of a follower with an older epoch.
+      if ((leads ? id : replica->leader()) != registration.leader ||
+          (registration.leader.known() && replica->leader_epoch() != registration.leader_epoch))
         belief.stale_reason = {"state.wrong.metadata"};
     } else if (log != nullptr) {
       belief.description = {"state.replica.offline", {{"end", log->log_end().value()}}};

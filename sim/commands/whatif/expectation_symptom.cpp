@@ -122,10 +122,24 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
   return nearest == nullptr ? std::nullopt : std::optional{nearest->scope};
 }
 
+// Whether the expectation is the `gets` of an admin call that timed out in the longest time without a controller.
+bool timed_out_without_controller(const Result& result, const ExpectationResult& expected) {
+  if (!expected.text.starts_with(kResultCheck) || expected.value != "REQUEST_TIMED_OUT") return false;
+  const Finding* outage = select(result, {SymptomKind::controller}).finding;
+  return outage != nullptr && std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
+           const MessageArgument* parts = line.reason.find("parts");
+           return line.at >= outage->from && line.at < outage->to && parts != nullptr && parts->messages.size() > 1 &&
+                  parts->messages[0].id() == "story.result" &&
+                  parts->messages[1].id() == "story.controller.request-waits";
+         });
+}
+
 }  // namespace
 
 Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   const ExpectationResult& expected = result.expectations[expectation];
+  if (timed_out_without_controller(result, expected))
+    return {.kind = SymptomKind::controller, .expectation = expectation, .expected = expected.text};
   Symptom symptom{.expectation = expectation, .expected = expected.text, .unrelated = true};
   const std::optional<Line> line = parse_expectation(expected.text);
   const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};

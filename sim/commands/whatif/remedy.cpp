@@ -399,7 +399,7 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
             (symptom.kind == SymptomKind::lag && keeps_up(after.result, symptom.client, after.remaining))) &&
            reordered_in_log(after.result, symptom) == 0;
   const ExpectationResult* const expected = expectation_of(after.result, symptom);
-  return expected != nullptr && expected->holds;
+  return expected == nullptr ? symptom.expected.starts_with(kResultCheck) : expected->holds;
 }
 
 std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,

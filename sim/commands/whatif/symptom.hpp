@@ -47,6 +47,9 @@ struct Selection {
 };
 Selection select(const Result& result, const Symptom& symptom);
 
+/// The start of the text of a `gets` check. A result lists such a check only if it failed.
+inline constexpr std::string_view kResultCheck = "gets: ";
+
 /// The symptom's expectation in any run of the scenario. Null if it has none, or if the timeline did not reach it.
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom);
 

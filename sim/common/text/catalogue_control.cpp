@@ -30,9 +30,11 @@ std::span<const Template> control_templates() {
       {"wait.failover.zookeeper",
        "the controller had not yet replaced {host} as the leader of {partition} (zookeeper.session.timeout.ms = "
        "{time})"},
-      {"wait.isr_change.zookeeper", "the ISR change for {peer} had to be written to ZooKeeper"},
+      {"wait.isr-expansion", "only the controller can add {peer} to the ISR"},
+      {"wait.isr-write", "the ISR change for {peer} had not been written to ZooKeeper yet"},
       {"decision.broker_session_expired.zookeeper",
-       "the ZooKeeper session of {subject} expired[ (zookeeper.session.timeout.ms = {nonzero_time})]"},
+       "the ZooKeeper {subject?session|sessions} of {subject} expired[ (zookeeper.session.timeout.ms = "
+       "{nonzero_time})]"},
       {"decision.broker_restarted.zookeeper", "{subject} registered in ZooKeeper with a new session"},
       {"impairment.restart-failed", "{cause}, and its restart failed at {at}"},
       {"reason.split-votes", "{count:election} ended in a split vote"},
@@ -63,6 +65,7 @@ std::span<const Template> control_templates() {
       {"story.controller.needed.zookeeper",
        "it needs {needed} of {count:server}; no leader or ISR can change, and no session expires"},
       {"story.controller.request-waits", "the cluster has no working controller[ until {until}]"},
+      {"story.controller.call-returns", "the call returns at {at}"},
       {"story.controller.is-active", "the active controller"},
       {"story.controller.host-is-active", "{host} is the active controller"},
       {"story.fenced.zookeeper", "ZooKeeper removes the {brokers?registration|registrations} of {brokers#broker}"},

@@ -27,6 +27,7 @@ void ControlRecorder::executing(const World& world, std::uint64_t number, const 
   // A single controller changes only with its process. Brokers in ZooKeeper mode also change without a note.
   const bool unsettled = !zombies_.empty() || (blocked_ && facts_.zookeeper);
   if (changed_ || unsettled || (world.touched & (domain::hosts | domain::timeline)) != 0) inspect(world);
+  if ((world.touched & domain::timeline) != 0) inspect_admin_calls(world);
   now_ = {event.at, number};
 }
 
@@ -40,6 +41,7 @@ void ControlRecorder::noted(const World& world, HostIndex origin, const Note& no
 
 ControlFacts ControlRecorder::finish(const World& world) {
   inspect(world);
+  inspect_admin_calls(world);
   for (const std::size_t zombie : zombies_) facts_.controllers[zombie].stale_until = {world.now(), 0};
   return std::move(facts_);
 }
@@ -61,6 +63,14 @@ void ControlRecorder::inspect(const World& world) {
   if (!was_blocked) facts_.outages.emplace_back();
   std::vector<ControlOutage::Phase>& phases = facts_.outages.back().phases;
   if (phases.empty() || phases.back().block != *block) phases.push_back({now_, std::move(*block)});
+}
+
+void ControlRecorder::inspect_admin_calls(const World& world) {
+  for (std::size_t entry = 0; !facts_.single && entry < world.timeline.entries.size(); ++entry) {
+    const EntryState& state = world.timeline.entries[entry];
+    if (!state.got.empty() && state.unanswered == 0 && world.scenario().timeline[entry].verb().admin_request)
+      facts_.admin_returns.try_emplace(entry, now_.at);
+  }
 }
 
 void ControlRecorder::add_controller(const World& world, const ControllerChanged& note) {

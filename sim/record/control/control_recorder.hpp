@@ -26,6 +26,7 @@ class ControlRecorder : public EventObserver {
 
  private:
   void inspect(const World& world);
+  void inspect_admin_calls(const World& world);
   void add_controller(const World& world, const ControllerChanged& note);
   void follow_voter(HostIndex origin, const QuorumRoleChanged& note);
   void follow_zookeeper(const World& world, HostIndex origin, const ZooKeeperEvent& note);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -64,6 +65,7 @@ struct ControlFacts {
   std::vector<ControlOutage> outages;
   Instant zookeeper_recovered = kStart;  // the last time at which ZooKeeper regained its majority
   std::vector<ZooKeeperFact> zookeeper_events;
+  std::map<std::size_t, Instant> admin_returns;  // by timeline entry: when its admin call had its result
 };
 
 }  // namespace kafkasim::sim

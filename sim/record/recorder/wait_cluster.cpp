@@ -19,6 +19,15 @@ Wait follower_wait(HostIndex leader, HostIndex follower, const core::Partition& 
           .limit = replica.settings().replica_lag_time_max.count()};
 }
 
+// `observed` is 1 if the change adds the follower to the ISR.
+Wait isr_change_wait(HostIndex leader, const Host& follower, const core::Partition& replica) {
+  return {.kind = WaitKind::isr_change,
+          .host = leader,
+          .peer = follower.index,
+          .partition = replica.topic_partition(),
+          .observed = has_broker(replica.isr(), follower.node) ? 0 : 1};
+}
+
 // The wait of a broker that is busy with many partitions.
 std::optional<Wait> partition_work_of(const Host& host) {
   if (host.broker() == nullptr || host.frozen) return std::nullopt;
@@ -264,8 +273,7 @@ void WaitReader::expand_replication(const Wait& wait) {
   for (const auto& [id, follower] : replica->followers()) {
     // Before KIP-497 the high watermark stops during the write of an ISR change, wherever the follower is.
     if (writes_isr && has_broker(replica->pending()->isr, id) && !has_broker(replica->isr(), id))
-      return add(Wait{
-          .kind = WaitKind::isr_change, .host = wait.host, .peer = broker_of(id).index, .partition = wait.partition});
+      return add(isr_change_wait(wait.host, broker_of(id), *replica));
     if (follower.log_end > replica->high_watermark()) continue;
     // A follower that is about to join the ISR holds the high watermark too.
     const bool counts = has_broker(replica->maximal_isr(), id) ||
@@ -300,8 +308,7 @@ void WaitReader::expand_follower(const Wait& wait) {
   }
   const Host& leader = host_at(wait.host);
   const core::Partition& replica = *leading(leader, wait.partition);
-  if (awaits_isr_change(replica, follower))
-    return add(Wait{.kind = WaitKind::isr_change, .host = wait.host, .peer = wait.peer, .partition = wait.partition});
+  if (awaits_isr_change(replica, follower)) return add(isr_change_wait(wait.host, follower, replica));
   if (add_unavailability(follower, wait.partition)) return;
   const core::Partition* copy = follower.broker()->partition(wait.partition);
   if (copy != nullptr && copy->leader_epoch() > replica.leader_epoch())
