@@ -4,7 +4,7 @@
 name: A controlled shutdown moves the leaders before the broker stops
 about: |
   It saves the wait for the broker's session to expire. In a controlled shutdown, the controller elects new leaders
-  while the broker still runs, so the producer retries once and continues. With controlled.shutdown.enable=false, the
+  while the broker still runs, so the producer only has to find them. With controlled.shutdown.enable=false, the
   broker exits while it is the leader. Its partitions then accept no writes until the controller fences it, about 9 s
   after its last heartbeat. A crash has the same effect. With acks=all, no record is lost in either case.
 duration: 30s

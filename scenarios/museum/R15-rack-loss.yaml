@@ -5,8 +5,8 @@ name: Without broker.rack, the loss of a rack blocks some partitions
 about: |
   None with broker.rack, and some without it. Nine brokers stand in three racks, and brokers 1 to 3 fail together. If
   the controller knows the racks, each partition has one replica in each rack and keeps two in-sync replicas. If it does
-  not, some partitions have two or three replicas in the failed rack. They fall below min.insync.replicas=2 and reject
-  acks=all writes.
+  not, some partitions have two or three replicas in the failed rack. With two, a partition falls below
+  min.insync.replicas=2 and rejects acks=all writes. With three, it has no leader.
 duration: 20s
 settle: 0s
 cluster: { brokers: 9 }
@@ -23,7 +23,7 @@ expect:
 ask:
   - question: >-
       Nine brokers stand in three racks, but broker.rack is not set. A topic has 90 partitions with three replicas and
-      min.insync.replicas=2. One rack fails. How many partitions reject acks=all writes?
+      min.insync.replicas=2. One rack fails. How many partitions cannot accept acks=all writes?
     until: outage
     variant: no-racks
     answers:

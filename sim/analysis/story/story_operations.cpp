@@ -4,6 +4,8 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/story/narration.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -79,7 +81,44 @@ void narrate_unread_records(Narration& story) {
               {"story.deleted-unread", {{"group", index.group_spec(key.second).name}, {"count", records}}});
 }
 
+// The brokers of the entry's reassignment and of those in progress.
+std::set<BrokerId> throttled_brokers(const FactIndex& index, const verbs::Reassign& move, Instant at) {
+  std::set<BrokerId> brokers;
+  for (const auto& [tp, facts] : index.facts.partitions) {
+    const PartitionRegistration* partition = index.registration(tp, at);
+    if (partition == nullptr) continue;
+    const auto is_this = [&index, id = tp](const AssignedPartition& named) {
+      return index.view.topic(named.topic) == id.topic && (named.partition < 0 || named.partition == id.partition);
+    };
+    const bool proposed =
+        !move.replicas.empty() && std::any_of(move.partitions.begin(), move.partitions.end(), is_this);
+    if (proposed)
+      for (const int id : move.replicas) brokers.insert(BrokerId{id});
+    if (proposed || !partition->adding.empty() || !partition->removing.empty())
+      brokers.insert(partition->replicas.begin(), partition->replicas.end());
+  }
+  return brokers;
+}
+
 }  // namespace
+
+Message throttle_remark(const FactIndex& index, std::size_t entry) {
+  constexpr Duration kAdminTimeout = 60s;  // default.api.timeout.ms
+  const auto* move = index.view.scenario().timeline[entry].get_if<verbs::Reassign>();
+  const EntryState& state = index.view.timeline().entries[entry];
+  if (move == nullptr || move->throttle.value_or(kUnlimited) == kUnlimited ||
+      !(state.got.empty() || state.got == name(ErrorCode::REQUEST_TIMED_OUT)))
+    return {};
+  const Instant end = std::min(state.applied_at + kAdminTimeout, index.facts.end.at);
+  std::vector<HostIndex> unavailable;
+  for (const BrokerId broker : throttled_brokers(index, *move, state.applied_at)) {
+    const ImpairmentId id = index.outage_of(index.host_of(broker), state.applied_at, state.applied_at);
+    if (id && is_process_outage(index.facts.impairments[*id].kind) && index.facts.impairments[*id].end.at >= end)
+      unavailable.push_back(index.host_of(broker));
+  }
+  if (unavailable.empty()) return {};
+  return {"story.throttle-not-set", {{"brokers", index.names(unavailable)}}};
+}
 
 void narrate_operations(Narration& story) {
   const FactIndex& index = story.index;

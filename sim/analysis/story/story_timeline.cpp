@@ -58,6 +58,7 @@ Message error_meaning(const Verb& verb, const std::string& result) {
   if (is(ErrorCode::OFFSET_OUT_OF_RANGE) && verb.is<verbs::DeleteRecords>())
     return {"story.error.beyond-high-watermark"};
   if (is(ErrorCode::PREFERRED_LEADER_NOT_AVAILABLE)) return {"story.error.preferred-unavailable"};
+  if (is(ErrorCode::TOPIC_DELETION_DISABLED)) return {"story.error.deletion-disabled"};
   return {};
 }
 
@@ -130,7 +131,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
                 action_message(story.index, action.entry),
                 clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
-                         control_remark(story.index, action.entry),
+                         control_remark(story.index, action.entry), throttle_remark(story.index, action.entry),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
@@ -169,8 +170,13 @@ Message why_not_due(const View& view, std::size_t number) {
     return {"story.never-met",
             {{"condition", when.condition}, present_if(when.lasting > Duration{}, {"span", when.lasting})}};
   if (when.kind != When::Kind::previous || number == 0) return {};
-  const bool began = view.timeline().entries[number - 1].applied_at != kNever || entries[number - 1].is<verbs::Wait>();
-  return began ? Message{"story.never-finished", {{"entry", entry_label(entries[number - 1])}}} : Message{};
+  std::size_t previous = number - 1;
+  // A wait that never began is not the reason.
+  while (previous > 0 && entries[previous].is<verbs::Wait>() && entries[previous].when.kind == When::Kind::previous &&
+         view.timeline().entries[previous].status == EntryStatus::waiting)
+    --previous;
+  const bool began = view.timeline().entries[previous].applied_at != kNever || entries[previous].is<verbs::Wait>();
+  return began ? Message{"story.never-finished", {{"entry", entry_label(entries[previous])}}} : Message{};
 }
 
 void narrate_omissions(Narration& story) {

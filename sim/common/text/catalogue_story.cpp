@@ -108,6 +108,8 @@ std::span<const Template> story_templates() {
       {"story.error.only-increase", "the number of partitions can only increase"},
       {"story.error.beyond-high-watermark", "the offset is above the high watermark"},
       {"story.error.preferred-unavailable", "the preferred replica is offline or not in the ISR"},
+      {"story.error.deletion-disabled", "delete.topic.enable = false"},
+      {"story.throttle-not-set", "the throttle must be set on {brokers#broker}, which did not respond"},
       {"story.no-response", "no response arrives"},
       {"story.records-stay", "existing records stay in their partitions"},
       {"story.is-note", "a note in the scenario"},

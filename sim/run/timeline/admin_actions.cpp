@@ -226,9 +226,12 @@ bool verbs::AbortTransaction::apply(World& world, std::size_t index) const {
 void admin_responded(World& world, std::size_t index, ErrorCode error) {
   EntryState& state = world.timeline.entries[index];
   INVARIANT(state.unanswered > 0, "an answer belongs to a call under way");
+  // The requests for a throttle precede the reassignment, so only the last response shows success.
+  const auto* move = world.scenario().timeline[index].get_if<verbs::Reassign>();
+  const bool preliminary = move != nullptr && move->throttle && state.unanswered > 1;
   if (error != ErrorCode::NONE)
     state.got = std::string{name(error)};
-  else if (state.got.empty())
+  else if (state.got.empty() && !preliminary)
     state.got = "ok";
   world.touched |= domain::timeline;
   if (--state.unanswered == 0 && state.status == EntryStatus::started) finish(world, index);
