@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/log/log.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 
@@ -76,6 +77,26 @@ std::vector<BrokerId> needed_replicas(const Analyzer& analyzer, const Move& move
   return needed;
 }
 
+// The damage to the leader's log at which a new replica stands when the run ends.
+ImpairmentId blocking_damage(const Analyzer& analyzer, const Move& move) {
+  const View& view = analyzer.index.view;
+  const PartitionRegistration* partition = view.metadata().partition(move.partition);
+  if (move.end != kNever || partition == nullptr || !partition->leader.known()) return std::nullopt;
+  const core::Log* source = view.log(move.partition, partition->leader);
+  const auto is_blocked = [&](BrokerId broker) {
+    const core::Log* copy = view.log(move.partition, broker);
+    return copy != nullptr && source->is_unreadable(copy->log_end());
+  };
+  if (source == nullptr || std::none_of(move.adding.begin(), move.adding.end(), is_blocked)) return std::nullopt;
+  ImpairmentId damage;
+  for (std::size_t id = 0; id < analyzer.facts.impairments.size(); ++id)
+    if (const Impairment& fault = analyzer.facts.impairments[id];
+        fault.kind == ImpairmentKind::log_damaged && fault.partition == move.partition &&
+        fault.host == analyzer.index.host_of(partition->leader))
+      damage = id;
+  return damage;
+}
+
 // Of the reports during the move, the one in which in-sync replicas left the least of the throttle.
 DecisionId tightest_throttle(const Facts& facts, const Move& move, const std::vector<std::size_t>& reports) {
   DecisionId tightest;
@@ -92,6 +113,7 @@ DecisionId tightest_throttle(const Facts& facts, const Move& move, const std::ve
 
 Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::vector<std::size_t>& reports) {
   Explanation explanation{.evidence = {move.begin.event}, .partition = move.partition};
+  const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports);
   if (const ImpairmentId outage = blocking_outage(analyzer, move, move.adding)) {
     explanation.cause = Cause::new_replica_unavailable;
     Analyzer::cite(explanation, {"reason.new-replica-behind"});
@@ -100,10 +122,14 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
     explanation.cause = Cause::new_replica_unavailable;
     Analyzer::cite(explanation, {"reason.old-replica-needed"});
     analyzer.cite(explanation, source);
+  } else if (const ImpairmentId damage = blocking_damage(analyzer, move)) {
+    explanation.cause = Cause::unreadable_batch;
+    Analyzer::cite(explanation, {"reason.new-replica-at-invalid-batch"});
+    analyzer.cite(explanation, damage);
   } else if (move.end == kNever && analyzer.index.partition_facts(move.partition).follower_lacks_batch) {
     explanation.cause = Cause::last_batch_compacted;
     Analyzer::cite(explanation, {"reason.no-batch-to-fetch"});
-  } else if (const DecisionId throttle = tightest_throttle(analyzer.facts, move, reports)) {
+  } else if (throttle) {
     const DecisionFact& fact = analyzer.facts.decisions[*throttle];
     const bool exhausted = fact.decided.observed > 0 && fact.decided.observed >= fact.decided.limit;
     explanation.cause = exhausted ? Cause::throttle_below_traffic : Cause::reassignment_throttled;
@@ -118,6 +144,9 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
     explanation.cause = Cause::reassignment_copies_the_log;
     Analyzer::cite(explanation, {"reason.copies-the-log"});
   }
+  // The throttle accounts for the time in which all brokers were available.
+  if (explanation.cause == Cause::new_replica_unavailable && move.completed)
+    analyzer.cite_decision(explanation, throttle);
   return explanation;
 }
 

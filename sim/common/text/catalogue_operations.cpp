@@ -75,6 +75,7 @@ std::span<const Template> operation_templates() {
       {"story.commit-to-new-topic", "a commit stored that position for the new topic with the same name"},
       {"story.new-broker-running", "{host} is running"},
       {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
+      {"reason.new-replica-at-invalid-batch", "a new replica could not fetch past an invalid batch of its leader"},
       {"reason.old-replica-needed", "the reassignment needed an existing replica that was unavailable"},
       {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
       {"journey.topic-deleted", "it is deleted with topic {topic}"},

@@ -19,6 +19,15 @@ TopicPartition offsets_partition_of(const View& view, const std::string& group) 
   return {topic, core::coordinator_partition(group, view.metadata().partition_count(topic))};
 }
 
+// A new topic with the same name begins at offset 0, without committed offsets.
+void forget_offsets(LagMeter::Group& group, const TopicDeleted& deletion) {
+  for (TopicPartition tp{deletion.topic, 0}; tp.partition < deletion.partitions; ++tp.partition) {
+    if (const auto lag = group.lag.find(tp); lag != group.lag.end()) group.total -= std::exchange(lag->second, 0);
+    group.visible.erase(tp);
+    group.committed.erase(tp);
+  }
+}
+
 }  // namespace
 
 LagMeter::LagMeter(const World& world) {
@@ -39,13 +48,20 @@ LagMeter::LagMeter(const World& world) {
 }
 
 bool LagMeter::watches(std::size_t note_kind) const {
-  return !groups_.empty() && (note_kind == kNoteKind<HighWatermarkMoved> ||
+  return !groups_.empty() && (note_kind == kNoteKind<HighWatermarkMoved> || note_kind == kNoteKind<TopicDeleted> ||
                               note_kind == kNoteKind<ShareRecordsChanged> || note_kind == kNoteKind<ShareStateLoaded>);
 }
 
 void LagMeter::noted(const World& world, HostIndex, const Note& note) {
   if (const auto* changed = std::get_if<ShareRecordsChanged>(&note)) return count_completed(world, changed->key);
   if (const auto* loaded = std::get_if<ShareStateLoaded>(&note)) return count_completed(world, loaded->state.key);
+  if (const auto* deletion = std::get_if<TopicDeleted>(&note)) {
+    for (auto& [name, group] : groups_) {
+      forget_offsets(group, *deletion);
+      look(world, group);
+    }
+    return;
+  }
   const auto& moved = std::get<HighWatermarkMoved>(note);
   if (moved.partition.topic == world.plan->names->offsets_topic) return hear_commits(world, moved.partition);
   const auto readers = readers_.find(moved.partition.topic);
