@@ -99,6 +99,7 @@ MetadataResponse Broker::metadata(const MetadataRequest& request) const {
   MetadataResponse response;
   response.incarnations = image().incarnations;
   if (const auto status = zookeeper_status()) response.controller = status->controller;
+  if (observer_.in_quorum()) response.controller = id_;  // KIP-590: clients are told a broker, which forwards
   for (const auto& [broker, registration] : image().brokers) {
     if (!registration.fenced) response.brokers.push_back(broker);
   }

@@ -105,7 +105,9 @@ void Admin::pursue(Turn& turn) {
       const Call& call = calls_.front();
       const std::optional<Request> lookup =
           call.to.known() ? std::nullopt : lookup_for(call.request, finds_controller_);
-      network_.send(*node, lookup ? *lookup : call.request, ClientConfig{}.request_timeout, call.number, turn);
+      // S-42: the thread sleeps until the deadline of the call, so it misses the timeout of the call's request.
+      const Duration timeout = finds_controller_ && !lookup ? call.deadline - turn.now : ClientConfig{}.request_timeout;
+      network_.send(*node, lookup ? *lookup : call.request, timeout, call.number, turn);
     }
   Instant at = network_.next_deadline();
   if (!calls_.empty()) {

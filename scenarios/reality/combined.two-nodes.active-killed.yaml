@@ -19,7 +19,7 @@ consumers:
 timeline:
   - { id: kill, at: 10s, crash: broker 1 }
   - { id: stuck, at: 14s, note: one voter of two is left }
-  - { after: kill, delay: 25s, create_topic: probe, partitions: 1, replication.factor: 1, gets: ok }
+  - { after: kill, delay: 5s, create_topic: probe, partitions: 1, replication.factor: 1, gets: ok }
   - { id: back, at: 50s, start: broker 1 }
 expect:
   - controller() == none from stuck to back

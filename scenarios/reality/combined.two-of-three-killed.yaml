@@ -19,7 +19,7 @@ consumers:
 timeline:
   - { id: kill, at: 10s, crash: [broker 1, broker 2] }
   - { id: stuck, at: 11s, note: one voter of three is left }
-  - { after: kill, delay: 25s, create_topic: probe, partitions: 1, replication.factor: 1, gets: ok }
+  - { after: kill, delay: 5s, create_topic: probe, partitions: 1, replication.factor: 1, gets: ok }
   - { id: back, at: 50s, start: broker 1 }
 expect:
   - controller() == none from stuck to back

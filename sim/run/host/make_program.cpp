@@ -107,7 +107,7 @@ Program make_program(World& world, Host& host, bool formed) {
       return make_consumer(world, host);
     case Role::admin:
       host.node = NodeId{world.next_client_node++};
-      return core::Admin{host.node, admin_bootstrap(world), cluster.zookeeper > 0};
+      return core::Admin{host.node, admin_bootstrap(world), cluster.zookeeper > 0 || cluster.controllers > 1};
     case Role::queue:
     case Role::sender:
     case Role::worker:
