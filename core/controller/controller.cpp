@@ -315,8 +315,9 @@ void Controller::sweep_unclean(Turn& turn) {
 
 bool Controller::equals(const Controller& other) const {
   const auto state = [](const Controller& of) {
-    return std::tie(of.id_, of.config_, of.rules_, of.commit_delay_, of.active_, of.formed_, of.log_, of.linger_end_,
-                    of.sessions_, of.registry_, of.replies_, of.fetches_, of.voter_, of.reported_end_);
+    return std::tie(of.id_, of.config_, of.rules_, of.commit_delay_, of.active_, of.formed_, of.balance_scheduled_,
+                    of.log_, of.linger_end_, of.sessions_, of.registry_, of.replies_, of.fetches_, of.voter_,
+                    of.reported_end_);
   };
   return state(*this) == state(other);
 }

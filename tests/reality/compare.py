@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the scenarios in scenarios/reality with the values recorded on real Kafka 4.3.0 brokers (recorded.csv).
+"""Compares the scenarios in scenarios/reality with the values recorded on real Kafka brokers (recorded.csv).
 
   compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md.
                         Fails if an expectation fails for any seed.
