@@ -1,5 +1,6 @@
 // The requests of groups: find the group, let it decide, see to the log.
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 
 #include "core/group/consumer_groups.hpp"
@@ -7,6 +8,15 @@
 
 namespace kafkasim::core {
 namespace {
+
+// R5.52. Before Kafka 4.3 (KIP-1251), a commit needs the member's current epoch.
+template <class Commit>
+ErrorCode validate_consumer_commit(const ConsumerGroup& group, const Commit& request, const Rules& rules) {
+  const ConsumerMember* member = rules.release < Release{4, 3} ? group.member(request.member_id) : nullptr;
+  if (member == nullptr || member->current().epoch == request.generation.value()) return group.validate_commit(request);
+  const bool uses_generation = member->metadata->classic || std::is_same_v<Commit, TxnOffsetCommitRequest>;
+  return uses_generation ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
+}
 
 // The coordinator accepts a commit in either direction.
 void note_lowered_offsets(const OffsetCommitRequest& request, const GroupCoordinator& coordinator,
@@ -138,7 +148,8 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
     found = to.shard->groups.emplace(request.group, ClassicGroup{request.group}).first;
   }
   GroupStep step{turn, config_, deadlines_};
-  reply.error = consumer != nullptr ? consumer->validate_commit(request) : found->second.validate_commit(request, step);
+  reply.error = consumer != nullptr ? validate_consumer_commit(*consumer, request, config_.rules)
+                                    : found->second.validate_commit(request, step);
   const bool writes = reply.error == ErrorCode::NONE && !request.partitions.empty();
   if (writes) {
     reply.error = omitted;
@@ -160,7 +171,7 @@ void GroupCoordinator::on_txn_offset_commit(RequestToken from, const TxnOffsetCo
   DeferredReply reply{.to = from, .api = DeferredReply::Api::txn_offset_commit, .error = ErrorCode::NONE};
   auto found = to.shard->groups.find(request.group);
   if (const ConsumerGroup* consumer = consumer_group(request.group)) {
-    reply.error = consumer->validate_commit(request);
+    reply.error = validate_consumer_commit(*consumer, request, config_.rules);
   } else if (!config_.rules.transactional_offsets_are_fenced) {  // the request names no member
     to.shard->groups.try_emplace(request.group, request.group);
   } else {

@@ -133,9 +133,8 @@ Adapter consumer_group_adapter() {
       {{has_number<66, 111, 125, 211, 220, 223, 226>, "a mock assignor returns another target than Kafka's assignors"},
        {has_number<75, 161>, "starts from a state that no request leads to: no member, or one without a timer"},
        {has_number<116>, "the case does not record the protocols of the classic member that it starts with"},
-       {has_number<1>, "in 4.3, an upgrade stores the topic metadata, so it does not raise the group epoch"},
-       {has_number<55, 90>, "in 4.3, a classic member rejoins for a new assignment epoch, not a new group epoch"},
-       {has_number<58>, "in 4.3, LeaveGroup also removes a member of the consumer protocol"}}};
+       {has_number<1>, "in every release, an upgrade stores the topic metadata, so it does not raise the group epoch"},
+       {has_number<58>, "in every release, LeaveGroup also removes a member of the consumer protocol"}}};
 }
 
 }  // namespace kafkasim::golden

@@ -42,6 +42,7 @@ struct ScriptProtocol {
 
 BrokerConfig script_config(const Json& given) {
   BrokerConfig config;
+  config.rules.release = {4, 0};  // the first release after the recording
   config.offsets_topic_num_partitions = 1;
   config.group_min_session_timeout = Duration{};
   config.offsets_retention_check_interval = Duration::max();

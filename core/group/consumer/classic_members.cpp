@@ -16,6 +16,11 @@ JoinGroupResponse join_error(ErrorCode error, const MemberId& id = {}) {
   return response;
 }
 
+// A classic member with a lower epoch must rejoin. Before Kafka 4.3 (KAFKA-20272), it does not wait for a new target.
+std::int32_t epoch_to_join(const ConsumerGroup& group, const ConsumerStep& step) {
+  return step.config.rules.release < Release{4, 3} ? group.epoch() : group.assignment_epoch();
+}
+
 ConsumerMemberMetadata updated_by(ConsumerMemberMetadata metadata, const JoinGroupRequest& request) {
   metadata.client = request.client_id;
   if (!request.group_instance_id.empty()) metadata.instance_id = request.group_instance_id;
@@ -127,7 +132,8 @@ SyncGroupResponse ConsumerGroup::sync(const SyncGroupRequest& request, ConsumerS
       (!request.protocol_name.empty() && request.protocol_name != classic.protocols.front()))
     return {ErrorCode::INCONSISTENT_GROUP_PROTOCOL, {}};
   // A member that must revoke partitions needs this response first. It rejoins afterwards.
-  if (known.current().epoch < assignment_epoch() && known.current().state != MemberState::unrevoked_partitions) {
+  if (known.current().epoch < epoch_to_join(*this, step) &&
+      known.current().state != MemberState::unrevoked_partitions) {
     step.timers.push_back({ConsumerTimer::join, id, known.metadata->rebalance_timeout, true});
     return {ErrorCode::REBALANCE_IN_PROGRESS, {}};
   }
@@ -149,7 +155,8 @@ ErrorCode ConsumerGroup::heartbeat(const HeartbeatRequest& request, ConsumerStep
   const ConsumerMember& known = members_.at(id);
   const CurrentAssignment& current = known.current();
   step.timers.push_back({ConsumerTimer::session, id, known.metadata->classic.value().session_timeout});
-  const bool must_rejoin = current.epoch < assignment_epoch() || current.state == MemberState::unrevoked_partitions ||
+  const bool must_rejoin = current.epoch < epoch_to_join(*this, step) ||
+                           current.state == MemberState::unrevoked_partitions ||
                            (current.state == MemberState::unreleased_partitions && !waits_for_release(known));
   if (!must_rejoin) return ErrorCode::NONE;
   step.timers.push_back({ConsumerTimer::join, id, known.metadata->rebalance_timeout, true});
