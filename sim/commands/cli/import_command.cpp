@@ -36,7 +36,7 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   if (!others.empty()) terminal.err << "omitted settings that have no effect in the simulator:\n";
   for (const auto& [kind, names] : others) {
     const std::string title = kind == OmissionKind::deployment ? "connections, security, directories, metrics: "
-                              : kind == OmissionKind::removed  ? "only in older releases: "
+                              : kind == OmissionKind::removed  ? "only in other releases: "
                                                                : "unknown to Kafka 4.3: ";
     std::string indent = "  ";
     for (const std::string& line : wrap(title + names, static_cast<std::size_t>(terminal.err_columns) - 4)) {
@@ -49,9 +49,7 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
 }  // namespace
 
 int import_command(const std::vector<std::string>& files, const Terminal& terminal) {
-  ImportedConfig found;
-  for (const std::string& file : files) import_file(file, found);
-  read_spring(found);
+  ImportedConfig found = import_files(files);
   const std::string scenario =
       found.empty() ? "" : write_scenario(found, std::filesystem::path{files.front()}.stem().string());
   terminal.out << scenario;

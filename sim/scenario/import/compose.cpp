@@ -132,6 +132,7 @@ class ComposeReader {
       imported_.omit("replicas", "not a number from 1 to 100; one broker is assumed");
     if (broker && service.settings_mounted)
       imported_.omit("volumes", "server.properties is mounted; import that file, too");
+    if (broker) imported_.add_broker_image(service.image);
     read_environment(variables, dotenv_, broker, std::max(count, 1), imported_);
     read_topic_commands(service.command, dotenv_, imported_);
   }

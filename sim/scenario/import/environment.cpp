@@ -85,6 +85,7 @@ void read_environment(const Variables& variables, const Variables& known, bool i
     else if (!setting.empty() && is_modelled(Section::broker, setting))
       imported.omit(variable, "neither the image nor KAFKA_LISTENERS identifies this service as a broker");
   }
+  if (is_broker && roles != variables.end() && !roles->second.empty()) imported.has_kraft_roles = true;
   broker.combined = roles != variables.end() && roles->second.find("controller") != std::string::npos;
   if (is_broker && is_controller) imported.controllers += count;
   if (is_broker && !is_controller) imported.brokers.push_back(std::move(broker));

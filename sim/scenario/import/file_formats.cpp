@@ -72,48 +72,7 @@ bool read_properties(const std::string& text, const std::string& path, ImportedC
   return true;
 }
 
-}  // namespace
-
-bool read_kafka_properties(const Variables& properties, const std::string& path, ImportedConfig& imported) {
-  const int broker = count_known(Section::broker, properties), producer = count_known(Section::producer, properties),
-            consumer = count_known(Section::consumer, properties);
-  const int best_match = std::max({broker, producer, consumer});
-  // Other text files can contain a few setting names too, so reject a file in which most lines are not settings.
-  const auto malformed = std::count_if(properties.begin(), properties.end(), [](const auto& property) {
-    return property.first.find_first_of("<>(){}\"'#/\\") != std::string::npos;
-  });
-  if (best_match == 0 || static_cast<std::size_t>(best_match) * 10 < properties.size() ||
-      static_cast<std::size_t>(malformed) * 2 > properties.size())
-    return false;
-  if (properties.contains("key.converter"))
-    throw OutputError{path + ": this file configures Kafka Connect, which is not modelled"};
-  if (broker == best_match && !properties.contains("bootstrap.servers")) {
-    ImportedBroker server;
-    const auto roles = properties.find("process.roles");
-    const bool controller = roles != properties.end() && roles->second.find("broker") == std::string::npos;
-    for (const auto& [name, value] : properties)
-      if (name != "process.roles")
-        take_property(Section::broker, name, value, controller ? imported.controller_config : server.config, imported);
-    server.combined = roles != properties.end() && roles->second.find("controller") != std::string::npos;
-    if (controller)
-      ++imported.controllers;
-    else
-      imported.brokers.push_back(std::move(server));
-    return true;
-  }
-  const bool named_consumer = lower(fs::path{path}.stem().string()).find("consumer") != std::string::npos;
-  const bool consumes = consumer > producer || (consumer == producer && named_consumer);
-  ImportedClient client;
-  for (const auto& [name, value] : properties)
-    if (consumes && name == "group.id")
-      client.name = expand_shell_variables(value).value_or("");
-    else
-      take_property(consumes ? Section::consumer : Section::producer, name, value, client.config, imported);
-  (consumes ? imported.consumers : imported.producers).push_back(std::move(client));
-  return true;
-}
-
-void import_file(const std::string& path, ImportedConfig& imported) {
+std::string text_of_file(const std::string& path) {
   const auto content = read_text_file(path);
   if (!content) throw OutputError{path + ": " + unreadable_reason(path)};
   std::string text = *content;
@@ -121,6 +80,10 @@ void import_file(const std::string& path, ImportedConfig& imported) {
   // Text that was copied from a web page can have no-break spaces. Replace them with spaces.
   for (std::size_t at = text.find("\xc2\xa0"); at != std::string::npos; at = text.find("\xc2\xa0", at))
     text.replace(at, 2, "  ");
+  return text;
+}
+
+void import_text(const std::string& text, const std::string& path, ImportedConfig& imported) {
   const fs::path name = fs::path{path}.filename();
   const std::string extension = lower(name.extension().string());
   const bool yaml = extension == ".yaml" || extension == ".yml" || extension == ".json";
@@ -147,6 +110,61 @@ void import_file(const std::string& path, ImportedConfig& imported) {
     throw OutputError{path +
                       ": found no Kafka settings in properties, Docker Compose, Strimzi or Spring format (see kafkasim "
                       "import --help)"};
+}
+
+}  // namespace
+
+bool read_kafka_properties(const Variables& properties, const std::string& path, ImportedConfig& imported) {
+  const int broker = count_known(Section::broker, properties), producer = count_known(Section::producer, properties),
+            consumer = count_known(Section::consumer, properties);
+  const int best_match = std::max({broker, producer, consumer});
+  // Other text files can contain a few setting names too, so reject a file in which most lines are not settings.
+  const auto malformed = std::count_if(properties.begin(), properties.end(), [](const auto& property) {
+    return property.first.find_first_of("<>(){}\"'#/\\") != std::string::npos;
+  });
+  if (best_match == 0 || static_cast<std::size_t>(best_match) * 10 < properties.size() ||
+      static_cast<std::size_t>(malformed) * 2 > properties.size())
+    return false;
+  if (properties.contains("key.converter"))
+    throw OutputError{path + ": this file configures Kafka Connect, which is not modelled"};
+  if (broker == best_match && !properties.contains("bootstrap.servers")) {
+    ImportedBroker server;
+    const auto roles = properties.find("process.roles");
+    const bool has_roles = roles != properties.end() && !roles->second.empty();
+    const bool controller = has_roles && roles->second.find("broker") == std::string::npos;
+    if (has_roles) imported.has_kraft_roles = true;
+    for (const auto& [name, value] : properties)
+      if (name != "process.roles")
+        take_property(Section::broker, name, value, controller ? imported.controller_config : server.config, imported);
+    server.combined = has_roles && roles->second.find("controller") != std::string::npos;
+    if (controller)
+      ++imported.controllers;
+    else
+      imported.brokers.push_back(std::move(server));
+    return true;
+  }
+  const bool named_consumer = lower(fs::path{path}.stem().string()).find("consumer") != std::string::npos;
+  const bool consumes = consumer > producer || (consumer == producer && named_consumer);
+  ImportedClient client;
+  for (const auto& [name, value] : properties)
+    if (consumes && name == "group.id")
+      client.name = expand_shell_variables(value).value_or("");
+    else
+      take_property(consumes ? Section::consumer : Section::producer, name, value, client.config, imported);
+  (consumes ? imported.consumers : imported.producers).push_back(std::move(client));
+  return true;
+}
+
+ImportedConfig import_files(const std::vector<std::string>& paths) {
+  std::vector<std::string> texts;
+  ImportedConfig survey;
+  for (const std::string& path : paths) import_text(texts.emplace_back(text_of_file(path)), path, survey);
+  // The release decides which settings are valid, and any file can name it. The files are therefore read twice.
+  ImportedConfig imported;
+  imported.release = choose_release(survey, imported.remarks);
+  for (std::size_t i = 0; i < paths.size(); ++i) import_text(texts[i], paths[i], imported);
+  read_spring(imported);
+  return imported;
 }
 
 }  // namespace kafkasim::sim

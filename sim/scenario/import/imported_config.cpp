@@ -21,6 +21,23 @@ std::string likely_setting(Section section, std::string_view name) {
   return is_typo ? *candidate : "";
 }
 
+// The number of servers in a value of zookeeper.connect, such as "a:2181,b:2181/kafka".
+int count_zookeeper_servers(const std::optional<std::string>& value) {
+  if (!value) return kDefaultZooKeeperServers;
+  return trimmed(*value).empty() ? 0 : 1 + static_cast<int>(std::count(value->begin(), value->end(), ','));
+}
+
+// Whether `release` has a setting that the newest release has removed.
+bool had_setting(Release release, Section section, std::string_view name) {
+  const SettingLifetime* lifetime = find_lifetime(section, name);
+  return lifetime != nullptr ? lifetime->exists_in(release) : release < kFirstReleaseWithoutZooKeeper;
+}
+
+bool is_removed_connection_setting(std::string_view name) {
+  return name.starts_with("zookeeper.") || name.starts_with("password.encoder.") || name == "host.name" ||
+         name == "port" || name == "control.plane.listener.name" || name == "reserved.broker.max.id";
+}
+
 }  // namespace
 
 void ImportedConfig::omit(const std::string& written, const std::string& reason, OmissionKind kind) {
@@ -37,12 +54,16 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
     return std::nullopt;
   };
   if (name.empty()) return rejected("", OmissionKind::unknown);
-  if (section == Section::broker && name == "zookeeper.connect") return rejected(kZooKeeperNotImported);
-  if (was_removed(name) && is_modelled(section, name)) return rejected("it applies only to ZooKeeper mode");
+  const bool is_kraft = release.zookeeper_servers == 0;
+  if (section == Section::broker && name == "zookeeper.connect") {  // it becomes `zookeeper`
+    zookeeper_servers = std::max(zookeeper_servers, count_zookeeper_servers(value));
+    return is_kraft ? rejected("the brokers run in KRaft mode") : std::nullopt;
+  }
+  if (is_kraft && was_removed(name) && is_modelled(section, name)) return rejected("it applies only to ZooKeeper mode");
   const KafkaSetting* setting = find_setting(section, name);
-  if (was_removed(name) || (setting == nullptr && find_lifetime(section, name) != nullptr))
-    return rejected("", OmissionKind::removed);
-  if (setting == nullptr && !is_listener_setting(name)) {
+  const bool is_removed = was_removed(name) || (setting == nullptr && find_lifetime(section, name) != nullptr);
+  if (is_removed && !had_setting(release.number, section, name)) return rejected("", OmissionKind::removed);
+  if (setting == nullptr && !is_removed && !is_listener_setting(name)) {
     const std::string suggestion = omissions.size() < kMaxHints ? likely_setting(section, name) : "";
     if (suggestion.empty()) return rejected("", OmissionKind::unknown);
     return rejected("not a " + std::string{section_name(section)} + " setting in Kafka 4.3; did you mean " +
@@ -50,13 +71,14 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
   }
   if (name == "broker.rack") return rejected("set racks under cluster.racks");
   if (setting == nullptr || !is_modelled(section, name)) {
-    const bool harmless = setting == nullptr || is_deployment_setting(name);
+    const bool harmless = is_deployment_setting(name) || is_removed_connection_setting(name);
     return rejected(harmless ? "" : "not modelled",
                     harmless ? OmissionKind::deployment : OmissionKind::may_affect_result);
   }
   if (!value) return rejected("its value comes from a variable");
   const std::string text{trimmed(*value)};
-  std::string problem = check_setting(*setting, text);
+  std::string problem = missing_setting(release.number, section, name, text);
+  if (problem.empty()) problem = check_setting(setting_in(release.number, *setting), text);
   if (problem.empty()) problem = unmodelled_value(section, name, text);
   if (!problem.empty()) return rejected(problem);
   return text;

@@ -5,11 +5,13 @@
 #include <initializer_list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/release.hpp"
 #include "sim/scenario/import/variables.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/yaml/tree.hpp"
@@ -58,13 +60,16 @@ struct SpringDocument {
 enum class OmissionKind : std::uint8_t {
   may_affect_result,  // the real system may behave differently without it
   deployment,         // connections, security, directories or metrics
-  removed,            // only older releases have it, and it is not modelled
+  removed,            // only other releases than that of the scenario have it
   unknown,            // unknown to Kafka
 };
 
-/// The reason for the omission of a key that selects ZooKeeper mode.
-inline constexpr const char* kZooKeeperNotImported =
-    "the scenario uses KRaft mode; set 'kafka' and 'cluster.zookeeper' for ZooKeeper mode";
+/// The release and the mode of the scenario.
+struct ImportedRelease {
+  std::string name;  // the value of the key `kafka`; empty for the newest release
+  Release number = kNewestRelease;
+  int zookeeper_servers = 0;  // 0 in KRaft mode
+};
 
 /// An omitted setting, with the files or services that contain it.
 struct Omission {
@@ -75,6 +80,10 @@ struct Omission {
 /// Collects the content of all imported files.
 class ImportedConfig {
  public:
+  ImportedRelease release;         // it decides which settings are valid
+  std::set<std::string> releases;  // the versions that the files name for the brokers
+  int zookeeper_servers = 0;       // the number that the files name
+  bool has_kraft_roles = false;    // a node has process.roles, or a Strimzi node pool has controllers
   std::vector<ImportedBroker> brokers;
   int controllers = 0;                 // nodes that are only controllers
   ImportedSettings controller_config;  // the settings of those nodes
@@ -104,12 +113,19 @@ class ImportedConfig {
                    const std::string& written, ImportedSettings& settings);
   /// Calls add_setting() for each entry of a map from Kafka's names to values. `map` may be null.
   void add_settings(Section section, const Node* map, ImportedSettings& settings);
+  /// Records the Kafka version at the start of `text`, if there is one.
+  void add_release(std::string_view text);
+  /// Records the Kafka version of an image, if its publisher is known.
+  void add_broker_image(std::string_view image);
   /// Records that a setting is omitted, so that the command can report it.
   void omit(const std::string& written, const std::string& reason, OmissionKind kind = OmissionKind::may_affect_result);
 };
 
-/// Reads a file in any supported format. Throws OutputError if the file is unreadable or the format is not recognized.
-void import_file(const std::string& path, ImportedConfig& imported);
+/// Reads files in any supported format. Throws OutputError if a file is unreadable or its format is not recognized.
+ImportedConfig import_files(const std::vector<std::string>& paths);
+
+/// Chooses the release and the mode that the files describe. `remarks` gets the assumptions behind the choice.
+ImportedRelease choose_release(const ImportedConfig& imported, std::vector<std::string>& remarks);
 
 /// Returns false if the properties are not Kafka settings. If they fit a producer and a consumer equally well, the file
 /// name in `path` decides.

@@ -7,6 +7,7 @@
 #include "sim/scenario/import/imported_config.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/context.hpp"
 
 namespace kafkasim::sim {
@@ -63,6 +64,7 @@ class ScenarioWriter {
     add_variants();
     Node root = map_node();
     put_field(root, "name", text_node(name));
+    if (!imported_.release.name.empty()) put_field(root, "kafka", text_node(imported_.release.name));
     put_field(root, "duration", text_node("30s"));
     put_field(root, "cluster", cluster());
     put_field(root, "topics", std::move(all_topics));
@@ -147,7 +149,8 @@ class ScenarioWriter {
              std::to_string(count) + ".");
     if (combined > 0 && !all_combined)
       remark("The files mix combined nodes and dedicated controllers. In the scenario, all controllers are dedicated.");
-    if (count > 1) put_field(cluster, "controllers", text_node(std::to_string(count)));
+    if (count > 1 || imported_.release.number < kKraftIsProductionReady)
+      put_field(cluster, "controllers", text_node(std::to_string(std::max(count, 1))));
     if (!all_combined) return;
     put_field(cluster, "combined", text_node("true"));
     std::stable_partition(imported_.brokers.begin(), imported_.brokers.end(),
@@ -160,7 +163,10 @@ class ScenarioWriter {
     Node node = map_node(), per_broker = map_node();
     const int count = count_brokers();
     put_field(node, "brokers", text_node(std::to_string(count)));
-    put_controllers(node, count);
+    if (imported_.release.zookeeper_servers > 0)
+      put_field(node, "zookeeper", text_node(std::to_string(imported_.release.zookeeper_servers)));
+    else
+      put_controllers(node, count);
     ImportedSettings common;
     for (const char* name : kControllerSettings)
       if (const std::string value = value_in(imported_.controller_config, name); !value.empty()) common[name] = value;

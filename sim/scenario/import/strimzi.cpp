@@ -34,7 +34,9 @@ void read_strimzi_resource(const Node& document, ImportedConfig& imported) {
     ImportedBroker broker{parse_count(text_of(find_below(spec, {"kafka", "replicas"}))), {}};
     imported.add_settings(Section::broker, find_below(spec, {"kafka", "config"}), broker.config);
     imported.brokers.push_back(std::move(broker));
-    if (find_below(spec, {"zookeeper"}) != nullptr) imported.omit("spec.zookeeper", kZooKeeperNotImported);
+    imported.add_release(text_of(find_below(spec, {"kafka", "version"})));
+    if (const Node* zookeeper = find_below(spec, {"zookeeper"}))
+      imported.zookeeper_servers = std::max(parse_count(text_of(zookeeper->find("replicas"))), 1);
   } else if (kind == "KafkaNodePool") {
     const Node* roles = find_below(spec, {"roles"});
     const auto has_role = [roles](std::string_view wanted) {
@@ -44,7 +46,9 @@ void read_strimzi_resource(const Node& document, ImportedConfig& imported) {
     const int replicas = parse_count(text_of(find_below(spec, {"replicas"})));
     const bool broker = roles == nullptr || has_role("broker");
     if (broker) imported.pool_brokers += replicas;
-    if (has_role("controller")) (broker ? imported.pool_combined : imported.controllers) += replicas;
+    if (!has_role("controller")) return;
+    imported.has_kraft_roles = true;
+    (broker ? imported.pool_combined : imported.controllers) += replicas;
   } else if (kind == "KafkaTopic") {
     read_topic(document, spec, imported);
   } else {

@@ -71,7 +71,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_sizing_settings(root);
   read_head(context, top, scenario);
   read_cluster(context, top.map("cluster"), scenario.cluster);
-  finish_cluster_rules(context, scenario);
+  finish_cluster_rules(context, top, scenario);
   const Node* topics = top.map("topics");
   if (!top.wrote("queues") && !top.wrote("direct")) need_topics(context, top, topics);
   if (topics != nullptr) require_within(InputLimit::topics, std::ssize(topics->fields), topics->place);

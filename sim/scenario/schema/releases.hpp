@@ -13,8 +13,11 @@
 
 namespace kafkasim::sim {
 
-/// An older release runs in ZooKeeper mode by default.
+inline constexpr Release kFirstReleaseWithKraft{2, 8};
+inline constexpr Release kFirstReleaseWithoutZooKeeper{4, 0};
+/// An older release runs in ZooKeeper mode by default, with kDefaultZooKeeperServers servers.
 inline constexpr Release kKraftIsProductionReady{3, 3};
+inline constexpr int kDefaultZooKeeperServers = 3;
 
 /// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for a bug-fix release of that series, mostly the last.
 Read<Release> read_release(std::string_view text);

@@ -10,8 +10,6 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr int kDefaultZooKeeperServers = 3;
-
 struct NewerVerb {
   std::string_view verb;
   std::string_view feature;
@@ -50,6 +48,16 @@ void read_rule_switches(Context& context, const Node& map, Rules& rules) {
       rules.*named_rules()[static_cast<std::size_t>(found - names.begin())].member = value.value;
     }
   }
+}
+
+void check_mode_of_switch(Context& context, const Field& field, const ClusterSpec& cluster) {
+  const bool is_kraft = cluster.zookeeper == 0;
+  if (field.key == "elr" && cluster.elr && !is_kraft)
+    return context.error(field.place, "ZooKeeper mode has no eligible leader replicas (KIP-966); remove 'elr'");
+  for (const NamedRule& rule : named_rules())
+    if (rule.name == field.key && (is_kraft ? rule.area == RuleArea::zookeeper : rule.name.starts_with("quorum_")))
+      context.warning(field.place, "the rule " + in_quotes(field.key) + " has no effect in " +
+                                       (is_kraft ? "KRaft" : "ZooKeeper") + " mode");
 }
 
 void check_member(Context& context, const MemberSpec& member, const Place& place) {
@@ -118,8 +126,10 @@ void read_release_and_rules(Context& context, const SectionReader& top, Scenario
   if (scenario.release < kKraftIsProductionReady) scenario.cluster.zookeeper = kDefaultZooKeeperServers;
 }
 
-void finish_cluster_rules(Context& context, Scenario& scenario) {
+void finish_cluster_rules(Context& context, const SectionReader& top, Scenario& scenario) {
   ClusterSpec& cluster = scenario.cluster;
+  if (const Field* switches = top.field("rules"))
+    for (const Field& field : switches->value.fields) check_mode_of_switch(context, field, cluster);
   scenario.rules.elr = cluster.elr;
   context.rules = scenario.rules;
   const auto finish = [&scenario](BrokerConfig& config) {

@@ -8,8 +8,9 @@ namespace kafkasim::sim {
 /// Sets the release, the rules and the cluster's defaults. Call it before any section is read.
 void read_release_and_rules(Context& context, const SectionReader& top, Scenario& scenario);
 
-/// Copies the rules, which the cluster's features may have changed, to the brokers. Call it after read_cluster().
-void finish_cluster_rules(Context& context, Scenario& scenario);
+/// Copies the rules, which the cluster's features may have changed, to the brokers, and reports the switches that the
+/// cluster's mode does not have. Call it after read_cluster().
+void finish_cluster_rules(Context& context, const SectionReader& top, Scenario& scenario);
 
 /// Reports an error if the scenario's release is older than `since`. `feature` completes "Kafka 2.0.1 has no ...".
 void require_release(Context& context, const Place& place, std::string_view feature, Release since);

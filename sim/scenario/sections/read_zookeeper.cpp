@@ -5,13 +5,10 @@
 
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-constexpr Release kFirstReleaseWithKraft{2, 8};
-constexpr Release kFirstReleaseWithoutZooKeeper{4, 0};
 
 bool only_kraft_uses(std::string_view name) {
   return name.starts_with("controller.quorum.") || name == "broker.session.timeout.ms" ||

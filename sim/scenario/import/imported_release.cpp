@@ -1,0 +1,99 @@
+// Chooses the Kafka release and the mode of an imported scenario.
+#include <algorithm>
+#include <utility>
+
+#include "sim/scenario/import/imported_config.hpp"
+#include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::string_view kLastZooKeeperSeries = "3.9";
+
+// The numbers at the start of a tag, such as "3.6.1" of "3.6.1-debian-11". The result is empty if it has only one.
+std::string leading_version(std::string_view tag) {
+  std::string_view version = tag.substr(0, tag.find_first_not_of("0123456789."));
+  while (version.ends_with('.')) version.remove_suffix(1);
+  return version.find('.') == std::string_view::npos ? "" : std::string{version};
+}
+
+// "3.6" of "3.6.1".
+std::string series_of(const std::string& version) {
+  return version.substr(0, version.find('.', version.find('.') + 1));
+}
+
+// The Kafka release in a release of Confluent Platform. Confluent numbers its bug-fix releases independently.
+std::string release_in_confluent_platform(const std::string& version) {
+  constexpr std::pair<std::string_view, std::string_view> kIrregular[] = {
+      {"3.0", "0.10.0"}, {"3.1", "0.10.1"}, {"3.2", "0.10.2"}, {"3.3", "0.11"}, {"4.0", "1.0"},
+      {"4.1", "1.1"},    {"6.0", "2.6"},    {"6.1", "2.7"},    {"6.2", "2.8"}};
+  constexpr std::pair<std::string_view, std::string_view> kMajors[] = {{"5.", "2."}, {"7.", "3."}, {"8.", "4."}};
+  const std::string series = series_of(version);
+  for (const auto& [platform, kafka] : kIrregular)
+    if (series == platform) return std::string{kafka};
+  for (const auto& [platform, kafka] : kMajors)
+    if (series.starts_with(platform)) return std::string{kafka} + series.substr(platform.size());
+  return "";
+}
+
+// The oldest of the named releases that the simulator has. An unknown bug-fix release counts as its series.
+ImportedRelease oldest_release(const std::set<std::string>& names, std::vector<std::string>& remarks) {
+  ImportedRelease oldest;
+  std::set<Release> known;
+  for (const std::string& written : names) {
+    const std::string name = read_release(written).ok() ? written : series_of(written);
+    const Read<Release> release = read_release(name);
+    if (!release.ok()) {
+      remarks.push_back("The files name Kafka " + written + ", which the simulator does not have.");
+      continue;
+    }
+    known.insert(release.value);
+    if (release.value < oldest.number) oldest = {name, release.value};
+  }
+  if (known.size() > 1) remarks.emplace_back("The brokers have different releases. The scenario has the oldest one.");
+  return oldest;
+}
+
+}  // namespace
+
+void ImportedConfig::add_release(std::string_view text) {
+  if (const std::string version = leading_version(text); !version.empty()) releases.insert(version);
+}
+
+void ImportedConfig::add_broker_image(std::string_view image) {
+  image = image.substr(0, image.find('@'));
+  const std::size_t colon = image.find(':', image.rfind('/') + 1);  // npos + 1 = 0
+  if (colon == std::string_view::npos) return;
+  const std::string_view repository = image.substr(0, colon), tag = image.substr(colon + 1);
+  // The tags of other publishers can be the versions of their own products.
+  for (const std::string_view name : {"apache/kafka", "apache/kafka-native", "bitnami/kafka", "bitnamilegacy/kafka"})
+    if (repository.ends_with(name)) add_release(tag);
+  // "2.13-2.8.1" begins with the Scala version, and "0.40.0-kafka-3.7.0" with the Strimzi version.
+  if (repository.ends_with("wurstmeister/kafka")) add_release(tag.substr(tag.find('-') + 1));
+  if (const std::size_t at = tag.find("-kafka-"); at != std::string_view::npos && repository.ends_with("strimzi/kafka"))
+    add_release(tag.substr(at + 7));
+  if (repository.find("confluentinc/") != std::string_view::npos)
+    add_release(release_in_confluent_platform(leading_version(tag)));
+}
+
+ImportedRelease choose_release(const ImportedConfig& imported, std::vector<std::string>& remarks) {
+  ImportedRelease release = oldest_release(imported.releases, remarks);
+  if (!imported.has_kraft_roles || release.number < kFirstReleaseWithKraft) {
+    const int servers = imported.zookeeper_servers == 0 && release.number < kKraftIsProductionReady
+                            ? kDefaultZooKeeperServers
+                            : imported.zookeeper_servers;
+    release.zookeeper_servers = std::min(servers, static_cast<int>(find_option("cluster/zookeeper")->high));
+  }
+  if (release.zookeeper_servers > 0 && release.number >= kFirstReleaseWithoutZooKeeper) {
+    release.name = kLastZooKeeperSeries;
+    release.number = read_release(release.name).value;
+    remarks.push_back("The brokers use ZooKeeper, so the scenario has the last release with it, Kafka " + release.name +
+                      ".");
+  }
+  if (!release.name.empty())
+    remarks.push_back("The clients also have the defaults and the rules of Kafka " + release.name + ".");
+  return release;
+}
+
+}  // namespace kafkasim::sim
