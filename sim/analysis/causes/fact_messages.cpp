@@ -90,6 +90,7 @@ std::string_view FactIndex::cluster_variant(Cause cause) const {
                                                 {Cause::disk_full, older_log_dirs},
                                                 {Cause::last_in_sync_replica_away, before_elr && !control().zookeeper},
                                                 {Cause::min_isr_not_met, !rules.hw_needs_min_isr},
+                                                {Cause::unclean_election, !rules.truncation_by_epoch},
                                                 {Cause::hanging_transaction, rules.release < Release{3, 6}},
                                                 {Cause::offset_out_of_range, !rules.clients_use_leader_epochs},
                                                 {Cause::poll_interval_exceeded, rules.release < Release{2, 3}},

@@ -170,6 +170,9 @@ std::span<const Template> control_templates() {
       {"rule.last-in-sync-replica-away.older",
        "without an unclean election, only a member of the ISR can lead. The partition stays offline until one returns. "
        "Before Kafka 3.9, the KRaft controller ignores unclean.leader.election.enable"},
+      {"rule.unclean-election.older",
+       "unclean.leader.election.enable lets an out-of-sync replica become the leader. Before Kafka 0.11, the other "
+       "replicas do not compare their logs with the new leader, so they can keep records that it lacks"},
       {"rule.min-isr-not-met.older",
        "below min.insync.replicas the leader rejects acks=all writes, including offset commits. Other writes still "
        "succeed, and consumers can read them"},
