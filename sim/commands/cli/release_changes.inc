@@ -9,7 +9,6 @@
  "The two settings are independent."},
 {Kind::rule, {3, 4}, "KAFKA-10149", "In ZooKeeper mode, any reassignment suspends the automatic election of preferred leaders.",
  "The controller also elects preferred leaders during a reassignment."},
-||||||| base
 {Kind::rule, {4, 3}, "KIP-1251", "In a group of the consumer protocol, a commit needs the member's current epoch.",
  "An older epoch is valid for the partitions that the member has owned since that epoch."},
 {Kind::rule, {4, 3}, "KAFKA-20272", "A classic member in a group of the consumer protocol rejoins for each new group epoch.",
@@ -67,7 +66,6 @@
  "It calls onPartitionsLost(). From 2.5 on, a commit during a rebalance throws RebalanceInProgressException."},
 {Kind::not_modelled, {2, 4}, "KIP-455", "A reassignment cannot start while another one is in progress.",
  "A reassignment can start at any time, and can replace an earlier one."},
-||||||| base
 {Kind::not_modelled, {2, 4}, "KIP-467", "A batch with an invalid record gets CORRUPT_MESSAGE, which the producer retries.",
  "It gets INVALID_RECORD, and the response names the invalid records."},
 {Kind::not_modelled, {2, 5}, "KIP-360", "A broker forgets a producer when its records are deleted, and answers UNKNOWN_PRODUCER_ID. Sequence errors fail batches.",
