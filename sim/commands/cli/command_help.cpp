@@ -176,7 +176,8 @@ std::span<const CommandText> command_texts() {
        "Lists the rules, defaults, features and settings that changed from the older release to the newer one, with "
        "their KIPs. It also lists the changes that are not modelled. The key `kafka` of a scenario selects a release.",
        {{"See what changed in Kafka 3.0", "kafkasim rules 2.8 3.0"},
-        {"Compare 3.9 with 4.3, as JSON", "kafkasim rules 3.9 --json"}},
+        {"Compare 3.9 with 4.3, as JSON", "kafkasim rules 3.9 --json"},
+        {"See what one KIP changed", "kafkasim rules KIP-101"}},
        "0 if the command ran."},
       {"metrics",
        "List the metrics for expect, show, when and wait",

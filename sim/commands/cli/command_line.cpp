@@ -188,7 +188,7 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
   why.add_option("SUBJECT", options.subject,
                  "What to explain: lost, failed, uncertain, removed, skipped, reordered, duplicated, outage, pause, "
-                 "lag, latency or controller. "
+                 "lag, latency, controller, reassignment or diverged. "
                  "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
                  "select a record.");
   add(why, "--of", "NAME", options.of, "The affected producer or consumer group.");
@@ -301,7 +301,8 @@ void describe_assign(CLI::App& assign, AssignOptions& options) {
 }
 
 void describe_rules(CLI::App& rules, RulesOptions& options) {
-  rules.add_option("FROM", options.from, "A Kafka release, such as 2.8 or 2.0.1.")->required();
+  rules.add_option("FROM", options.from, "A Kafka release, such as 2.8 or 2.0.1, or a ticket, such as KIP-101.")
+      ->required();
   rules.add_option("TO", options.to, "Another release (default: 4.3).");
   rules.add_flag("--json", options.json, "Print JSON.");
 }

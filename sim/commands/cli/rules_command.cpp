@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 namespace {
 
-enum class Kind : std::uint8_t { rule, setting_default, feature, new_setting, not_modelled };
+enum class Kind : std::uint8_t { setting_default, rule, feature, new_setting, not_modelled };
 
 struct KindText {
   std::string_view key;  // in JSON
@@ -22,8 +22,8 @@ struct KindText {
 };
 
 constexpr KindText kKindTexts[] = {
-    {"rule", "Rules"},
     {"default", "Defaults"},
+    {"rule", "Rules"},
     {"feature", "Features"},
     {"setting", "New settings that are modelled"},
     {"not_modelled", "Not modelled: every release has the newer behaviour in the simulator"},
@@ -44,22 +44,47 @@ constexpr Change kOtherChanges[] = {
 #include "sim/commands/cli/release_changes.inc"
 };
 
-/// Adds the changes of defaults, and the new settings. A new setting has the value `before` if it changed the
-/// behaviour.
-void add_setting_changes(std::vector<Change>& changes) {
+/// Whether the setting belongs to a feature of which `release` has at most a preview.
+bool is_preview_setting(const SettingLifetime& row, Release release) {
+  if (row.name.starts_with("share.") || row.name.starts_with("group.share.")) return release < Release{4, 2};
+  const bool of_consumer_protocol = row.section == Section::group || row.name.starts_with("group.consumer.") ||
+                                    row.name == "group.protocol" || row.name == "group.remote.assignor" ||
+                                    row.name == "group.coordinator.rebalance.protocols";
+  return of_consumer_protocol && release < Release{4, 0};
+}
+
+void add_new_settings(std::vector<Change>& changes, Release newer) {
   for (const SettingLifetime& row : setting_lifetimes())
     if (const KafkaSetting* setting = find_setting(row.section, row.name);
-        setting != nullptr && is_modelled(row.section, row.name))
+        setting != nullptr && is_modelled(row.section, row.name) && !is_preview_setting(row, newer))
       changes.push_back({Kind::new_setting, row.added, "", "", setting_in(row.added, *setting).fallback, row.name,
                          section_name(row.section)});
+}
+
+/// Adds the changes of defaults. A new setting has the value `before` if it changed the behaviour.
+void add_default_changes(std::vector<Change>& changes, Release older, Release newer) {
   for (const OlderDefault& row : older_defaults()) {
     const KafkaSetting* setting = find_setting(row.section, row.name);
     if (setting == nullptr) continue;
-    // Release 3.0.0 ignores one of its new defaults.
-    Release fixed = row.changed;
-    if (fixed == Release{3, 0}) fixed.patch_number = 1;
-    changes.push_back({Kind::setting_default, row.changed, row.ticket, row.value, setting_in(fixed, *setting).fallback,
-                       row.name, section_name(row.section), is_modelled(row.section, row.name)});
+    const std::string_view before = setting_in(older, *setting).fallback, after = setting_in(newer, *setting).fallback;
+    if (before == after) continue;
+    Change change{Kind::setting_default,
+                  row.changed,
+                  row.ticket,
+                  row.value,
+                  setting_in(row.changed, *setting).fallback,
+                  row.name,
+                  section_name(row.section),
+                  is_modelled(row.section, row.name)};
+    if (row.name == "enable.idempotence") {  // 3.0.0 and 3.1.0 ignore the new default
+      change.before = before;
+      change.after = after;
+      if (older >= row.changed) {
+        change.ticket = "KAFKA-13598";
+        change.release = after == "false" ? newer : Release{older.major_number, older.minor_number, 1};
+      }
+    }
+    changes.push_back(change);
   }
 }
 
@@ -87,7 +112,8 @@ std::vector<Change> changes_between(Release older, Release newer) {
   std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
   for (Change& change : changes) change.modelled = change.kind != Kind::not_modelled;
   add_rule_changes(changes, older, newer);
-  add_setting_changes(changes);
+  add_default_changes(changes, older, newer);
+  add_new_settings(changes, newer);
   std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
   std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) {
     return a.kind != b.kind ? a.kind < b.kind : a.release < b.release;
@@ -148,10 +174,21 @@ std::vector<std::string> paragraphs_of(const Change& change) {
   return paragraphs;
 }
 
-void print_changes(const std::vector<Change>& changes, Release older, Release newer, const Terminal& terminal) {
-  constexpr std::size_t kTicketColumn = 10, kTextColumn = 23;
+void print_heading(Release older, Release newer, const Terminal& terminal) {
   const Style style{terminal.out_colours};
   terminal.out << style(Colour::bold, "From Kafka " + exact_name(older) + " to " + exact_name(newer)) << "\n";
+  if (older >= kKraftIsProductionReady || newer < kKraftIsProductionReady) return;
+  std::string note = "By default, a scenario runs in ZooKeeper mode before Kafka 3.3, and in KRaft mode from 3.3 on.";
+  if (newer < kFirstReleaseWithoutZooKeeper)
+    note +=
+        " A real upgrade keeps ZooKeeper mode, and so does the key cluster.zookeeper. The rules of KRaft mode then do "
+        "not apply.";
+  for (const std::string& line : wrap(note, static_cast<std::size_t>(terminal.columns))) terminal.out << line << "\n";
+}
+
+void print_changes(const std::vector<Change>& changes, const Terminal& terminal) {
+  constexpr std::size_t kTicketColumn = 10, kTextColumn = 23;
+  const Style style{terminal.out_colours};
   if (changes.empty()) terminal.out << "\nThe simulator knows of no difference.\n";
   for (std::size_t i = 0; i < changes.size(); ++i) {
     const Change& change = changes[i];
@@ -169,9 +206,30 @@ void print_changes(const std::vector<Change>& changes, Release older, Release ne
   }
 }
 
+/// Prints the changes of one KIP or ticket.
+int show_ticket(const RulesOptions& options, const Terminal& terminal) {
+  constexpr Release kOldestRelease{0, 10, 0};
+  std::vector<Change> changes = changes_between(kOldestRelease, kNewestRelease);
+  std::erase_if(changes, [&](const Change& change) { return change.ticket != options.from; });
+  if (changes.empty()) {
+    terminal.err << "kafkasim: error: the simulator lists no change of " << printable_line(options.from)
+                 << "; 'kafkasim rules 0.10.0' lists all changes\n";
+    return exit_code::usage;
+  }
+  if (options.json) {
+    terminal.out << changes_json(changes, kOldestRelease, kNewestRelease) << "\n";
+  } else {
+    terminal.out << Style{terminal.out_colours}(Colour::bold, options.from) << "\n";
+    print_changes(changes, terminal);
+  }
+  return exit_code::holds;
+}
+
 }  // namespace
 
 int rules_command(const RulesOptions& options, const Terminal& terminal) {
+  if (options.to.empty() && (options.from.starts_with("KIP-") || options.from.starts_with("KAFKA-")))
+    return show_ticket(options, terminal);
   const Read<Release> first = read_release(options.from);
   const Read<Release> second = options.to.empty() ? Read<Release>{kNewestRelease, {}} : read_release(options.to);
   if (!first.ok() || !second.ok()) {
@@ -180,10 +238,12 @@ int rules_command(const RulesOptions& options, const Terminal& terminal) {
   }
   const Release older = std::min(first.value, second.value), newer = std::max(first.value, second.value);
   const std::vector<Change> changes = changes_between(older, newer);
-  if (options.json)
+  if (options.json) {
     terminal.out << changes_json(changes, older, newer) << "\n";
-  else
-    print_changes(changes, older, newer, terminal);
+  } else {
+    print_heading(older, newer, terminal);
+    print_changes(changes, terminal);
+  }
   return exit_code::holds;
 }
 

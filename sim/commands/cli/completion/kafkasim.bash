@@ -26,7 +26,7 @@ _kafkasim() {
       if [ "${current#-}" != "$current" ]; then
         COMPREPLY=($(compgen -W "--at --group --variant --seed --set --of --seeds --jobs --json --max-events --timeout --help" -- "$current"))
       elif [ "$COMP_CWORD" -eq 3 ]; then
-        COMPREPLY=($(compgen -W "lost failed skipped reordered duplicated outage pause lag latency" -- "$current"))
+        COMPREPLY=($(compgen -W "lost failed uncertain removed skipped reordered duplicated outage pause lag latency controller reassignment diverged" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

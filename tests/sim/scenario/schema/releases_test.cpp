@@ -134,6 +134,9 @@ TEST_CASE("kafkasim rules lists the changes after the older release, up to the n
   CHECK_FALSE(changes.contains("default offsets.retention.minutes KIP-186"));
   CHECK_FALSE(changes.contains("rule member_id_required KIP-394"));
   CHECK(changes_between("2.8", "2.8.2").elements().empty());
+  const JsonValue repaired = changes_between("3.1.0", "3.1.1");
+  REQUIRE(repaired.elements().size() == 1);
+  CHECK(repaired.elements().front()["ticket"].string() == "KAFKA-13598");
 }
 
 }  // namespace kafkasim::sim
